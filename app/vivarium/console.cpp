@@ -63,7 +63,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
       history_(QFileInfo(settings_.path()).absoluteDir().filePath(QStringLiteral("history"))),
       saved_(settings_.file()), viewChoices_(settings_.file()), none_(stage_, {}),
       directories_([this](const auto& ids, const auto& done) { findClients(ids, done); }),
-      classroom_(stage_, ports_.examiner),
+      classroom_(stage_, ports_.monitors),
       background_(std::make_unique<BackgroundLabs>(choices_.viv, settings_.file())) {
     if (!choices_.theme.isEmpty()) settings_.set(Choice::Theme, choices_.theme);
     putThemeOn(); // before there is a window: nothing has to be drawn anew
@@ -421,7 +421,7 @@ void Console::showFront() {
 // Connections to ensembles that are no lab's. Through a tunnel nobody asks their servers.
 std::vector<ClassroomModel::Remote> Console::remotes() const {
     std::vector<ClassroomModel::Remote> all;
-    if (ports_.examiner == nullptr) return all;
+    if (ports_.monitors == nullptr) return all;
     for (const auto& session : sessions_) {
         const QString title = window_->connections().titleOf(session.get()); // none: it is being closed
         if (!title.isEmpty() && !session->options().tunnel && labOf(session.get()) == nullptr)

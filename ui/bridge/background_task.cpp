@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kBackgroundTaskThreads = 8, kTaskProgressEveryMs = 100;
 
-// These tasks can take minutes, so they do not use the global pool, which sorts trees and formats values.
+// The work of start() can take minutes, so it has its own pool and cannot delay the work of run().
 QThreadPool& backgroundTaskPool() {
     static struct Pool : QThreadPool {
         Pool() {
@@ -39,6 +39,13 @@ BackgroundTask::BackgroundTask(QObject* parent) : QObject(parent) {}
 
 BackgroundTask::~BackgroundTask() {
     if (running_) running_->cancelled = true;
+}
+
+void BackgroundTask::dispatch(std::size_t bytes, QObject* receiver, std::function<std::any()> work,
+                              std::function<void(std::any&&)> then) {
+    if (bytes <= kInlineBytes) return then(work());
+    QThreadPool::globalInstance()->start(
+        [function = std::move(work), deliver = guarded(receiver, std::move(then))] { deliver(function()); });
 }
 
 void BackgroundTask::enqueue(std::function<void(const zk::inspect::OnProgress&)> work,
@@ -108,6 +115,7 @@ void BackgroundTask::release(std::shared_ptr<const void> object) {
 }
 
 void BackgroundTask::waitForAll() {
+    QThreadPool::globalInstance()->waitForDone();
     backgroundTaskPool().waitForDone();
 }
 

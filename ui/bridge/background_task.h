@@ -1,15 +1,16 @@
-// BackgroundTask runs one blocking, cancellable function at a time in the background, such as those in
-// tools/inspect, and delivers its progress and result on the GUI thread. Use it on the GUI thread only.
+// BackgroundTask runs a blocking function on another thread, and delivers its result on the GUI thread. The
+// function must capture only values and shared const data. Use this class on the GUI thread only.
 //
-//     task_.start([directory](const zk::inspect::OnProgress& report) { return findBursts(*directory, report);
-//     },
-//                 [this](zk::Result<std::vector<Burst>> bursts) { ... });
+// Work that always runs to its end, such as saving a file, needs no object: call run(). An object runs one
+// function at a time, reports its progress and can cancel it: call start().
 #pragma once
 
 #include <QObject>
 
 #include "inspect/progress.h"
 
+#include <any>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <type_traits>
@@ -20,13 +21,28 @@ class BackgroundTask : public QObject {
     Q_OBJECT
 
   public:
+    static constexpr std::size_t kInlineBytes = 256 * 1024; // Processing this many bytes takes a few ms.
+
+    // Runs `work` in the background, and passes its result to `then` unless `receiver` has been destroyed.
+    // `work` must not throw. If its input can change in the meantime, `then` must check for that.
+    template <class Work, class Then>
+    static void run(QObject* receiver, Work work, Then then) {
+        run(kInlineBytes + 1, receiver, std::move(work), std::move(then));
+    }
+    // Like the above, but calls both functions immediately if the input has at most kInlineBytes `bytes`.
+    template <class Work, class Then>
+    static void run(std::size_t bytes, QObject* receiver, Work work, Then then) {
+        dispatch(bytes, receiver, std::move(work), [deliver = std::move(then)](std::any&& outcome) mutable {
+            deliver(std::any_cast<std::invoke_result_t<Work&>>(std::move(outcome)));
+        });
+    }
+
     explicit BackgroundTask(QObject* parent = nullptr);
     // Cancels the work in progress without waiting for it.
     ~BackgroundTask() override;
 
     // Cancels the earlier work, and runs `work` once that has returned. `work` takes a
-    // zk::inspect::OnProgress and returns a zk::Result. It runs on another thread, so it must capture only
-    // values and shared const data. If it throws, the result is an error.
+    // zk::inspect::OnProgress and returns a zk::Result. If it throws, the result is an error.
     //
     // `then` receives the result on the GUI thread, and may call start() or destroy the task. It is never
     // called after cancel(), another start() or the destructor, so it needs no check for outdated results.
@@ -49,7 +65,7 @@ class BackgroundTask : public QObject {
 
     // Drops a reference on another thread, because destroying a large tree takes a long time.
     static void release(std::shared_ptr<const void> object);
-    // Blocks until the background work of all tasks has returned.
+    // Blocks until all background work has returned.
     static void waitForAll();
 
   Q_SIGNALS:
@@ -59,6 +75,8 @@ class BackgroundTask : public QObject {
 
   private:
     struct Job;
+    static void dispatch(std::size_t bytes, QObject* receiver, std::function<std::any()> work,
+                         std::function<void(std::any&&)> then);
     void enqueue(std::function<void(const zk::inspect::OnProgress&)> work,
                  std::function<void(const zk::Error&)> then);
     void runNext();

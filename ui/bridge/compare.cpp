@@ -2,12 +2,12 @@
 
 #include "acts/compare_apply.h"
 #include "formats/branch_file.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "undo/history.h"
 
 #include <QFileInfo>
 #include <QLocale>
-#include <QThreadPool>
 
 namespace viv {
 namespace {
@@ -86,13 +86,13 @@ QString ComparisonJob::describe(WhichSide side, const std::string& relative) con
 }
 
 void ComparisonJob::openFile() {
-    const auto opened = guarded(this, [this](zk::formats::BranchFile file) {
-        if (file.problem) return fail(fromCore(file.problem));
-        file_ = std::make_shared<const Branch>(std::move(file.branch));
-        start();
-    });
-    QThreadPool::globalInstance()->start(
-        [name = request_.file.toStdString(), opened] { opened(zk::formats::openBranchFile(name)); });
+    BackgroundTask::run(
+        this, [name = request_.file.toStdString()] { return zk::formats::openBranchFile(name); },
+        [this](zk::formats::BranchFile file) {
+            if (file.problem) return fail(fromCore(file.problem));
+            file_ = std::make_shared<const Branch>(std::move(file.branch));
+            start();
+        });
 }
 
 void ComparisonJob::start() {
@@ -127,16 +127,14 @@ void ComparisonJob::start() {
 }
 
 void ComparisonJob::query(WhichSide side, ZnodeQueries queries, Session::Done<ZnodeReplies> done) {
-    const auto answered = guarded(this, std::move(done));
     const auto batch = std::make_shared<ZnodeQueries>(std::move(queries));
     if (session(side) != nullptr)
-        session(side)->use([batch, answered](zk::client::Client& client) {
+        session(side)->use([batch, answered = guarded(this, std::move(done))](zk::client::Client& client) {
             queryServer(client, std::move(*batch), answered);
         });
     else if (side == WhichSide::Right && file_)
-        QThreadPool::globalInstance()->start([file = file_, batch, answered] {
-            answered(zk::Result<ZnodeReplies>(queryFile(*file, *batch)));
-        });
+        BackgroundTask::run(
+            this, [file = file_, batch] { return queryFile(*file, *batch); }, std::move(done));
 }
 
 ComparisonJob::Reader ComparisonJob::readerOf(WhichSide side, std::vector<std::string> paths) const {
@@ -144,9 +142,9 @@ ComparisonJob::Reader ComparisonJob::readerOf(WhichSide side, std::vector<std::s
     const std::string& root = scope_.roots[side];
     if (side == WhichSide::Right && file_)
         return [file = file_, root, shared](QObject* receiver, const Read& done) {
-            QThreadPool::globalInstance()->start([file, root, shared, picked = guarded(receiver, done)] {
-                picked(pickFromFile(*file, root, *shared), QString());
-            });
+            BackgroundTask::run(
+                receiver, [file, root, shared] { return pickFromFile(*file, root, *shared); },
+                [done](auto picked) { done(std::move(picked), QString()); });
         };
     return [source = request_.sessions[side], root, shared](QObject* receiver, const Read& done) {
         if (!source) return done({}, tr("The connection has been closed."));

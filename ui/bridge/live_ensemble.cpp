@@ -1,9 +1,8 @@
 #include "ui/bridge/live_ensemble.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
-
-#include <QThreadPool>
 
 #include <algorithm>
 
@@ -164,12 +163,13 @@ void LiveEnsemble::shutDown(std::function<void(QString)> done) {
         Q_EMIT viewChanged();
         Q_EMIT aboutToRelease();
         watching_.reset();
-        // Destroying an ensemble joins its threads: not here.
-        auto finished = guarded(this, [done, problem] { done(fromCore(problem)); });
-        QThreadPool::globalInstance()->start([held = std::exchange(ensemble_, nullptr), finished]() mutable {
-            held.reset();
-            finished();
-        });
+        // Destroying an ensemble joins its threads, which must not block the GUI thread.
+        const auto held = std::make_shared<decltype(ensemble_)>(std::exchange(ensemble_, nullptr));
+        const auto destroy = [held, problem] {
+            held->reset();
+            return problem;
+        };
+        BackgroundTask::run(this, destroy, [done](const zk::Sentence& why) { done(fromCore(why)); });
     };
     if (!ensemble_) return done({});
     if (attached_) return letGo({});

@@ -26,6 +26,9 @@ class LiveEnsemble : public QObject {
     LiveEnsemble(std::shared_ptr<zk::ensemble::Ensemble> ensemble, bool attached, QObject* parent = nullptr);
     ~LiveEnsemble() override;
 
+    // Returns the time on the clock with which real servers stamp their events.
+    static zk::Instant now() { return zk::Instant(std::chrono::steady_clock::now().time_since_epoch()); }
+
     // As last told, or looked at.
     const zk::ensemble::EnsembleView& view() const { return view_; }
     // Reads it, since zxids move on without a word. viewChanged() follows where more has changed than they.

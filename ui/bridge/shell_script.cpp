@@ -43,7 +43,7 @@ bool isPlain(const std::string& value) {
 
 // Precondition: it is plain.
 std::string valueWord(const std::string& value) {
-    return value.empty() ? "\"\"" : shellWord(value);
+    return value.empty() ? "\"\"" : zk::shell::asWord(value);
 }
 
 std::string settingLine(const std::string& path, const std::string& value, const std::string& options = {}) {
@@ -52,7 +52,7 @@ std::string settingLine(const std::string& path, const std::string& value, const
 }
 
 std::string creationLine(const Image& image) {
-    const std::string path = shellWord(image.path), acl = shellAcl(image.acl);
+    const std::string path = zk::shell::asWord(image.path), acl = shellAcl(image.acl);
     if (path.empty() || acl.empty() || isEphemeral(image.stat)) return {};
     const std::string create = "create " + path;
     const bool open = image.acl == zk::jute::openAcl();
@@ -64,7 +64,7 @@ std::string creationLine(const Image& image) {
 
 std::string changeLine(const zk::client::Op& op) {
     using namespace zk::client;
-    const std::string path = shellWord(std::visit([](const auto& each) { return each.path; }, op));
+    const std::string path = zk::shell::asWord(std::visit([](const auto& each) { return each.path; }, op));
     const auto version = [](std::int32_t of) { return "-v " + std::to_string(of) + " "; };
     if (const auto* create = std::get_if<CreateOp>(&op))
         return create->mode == zk::jute::CreateMode::Persistent
@@ -78,10 +78,6 @@ std::string changeLine(const zk::client::Op& op) {
 
 } // namespace
 
-std::string shellWord(const std::string& text) {
-    return zk::shell::asWord(text);
-}
-
 std::string shellAcl(const std::vector<zk::jute::Acl>& acl) {
     std::string text;
     for (const zk::jute::Acl& entry : acl) {
@@ -89,19 +85,19 @@ std::string shellAcl(const std::vector<zk::jute::Acl>& acl) {
         text += (text.empty() ? "" : ",") + entry.id.scheme + ":" + entry.id.id + ":" +
                 zk::shell::permsText(entry.perms);
     }
-    return shellWord(text);
+    return zk::shell::asWord(text);
 }
 
 QString deletionScript(const std::vector<std::string>& roots) {
     return scriptOf(roots, [](const std::string& root) {
-        const std::string path = shellWord(root);
+        const std::string path = zk::shell::asWord(root);
         return path.empty() ? path : "deleteall " + path;
     });
 }
 
 QString aclScript(const std::vector<std::string>& roots, const std::vector<zk::jute::Acl>& acl) {
     return scriptOf(roots, [word = shellAcl(acl)](const std::string& root) {
-        const std::string path = shellWord(root);
+        const std::string path = zk::shell::asWord(root);
         return path.empty() || word.empty() ? std::string() : "setAcl -R " + path + " " + word;
     });
 }
@@ -116,7 +112,7 @@ QString changesScript(const std::vector<zk::client::Op>& ops) {
 
 QString aclReturnScript(const Images& images) {
     return scriptOf(images, [](const Image& image) {
-        const std::string path = shellWord(image.path), acl = shellAcl(image.acl);
+        const std::string path = zk::shell::asWord(image.path), acl = shellAcl(image.acl);
         return path.empty() || acl.empty()
                    ? std::string()
                    : "setAcl -v " + std::to_string(image.stat.aversion) + " " + path + " " + acl;

@@ -12,8 +12,6 @@
 
 namespace viv {
 
-// As a word of the shell; empty where it has a line break, which no line can hold.
-std::string shellWord(const std::string& text);
 // "world:anyone:r,ip:10.0.0.1:cdrwa"; empty where an id has a comma, which would end it.
 std::string shellAcl(const std::vector<zk::jute::Acl>& acl);
 

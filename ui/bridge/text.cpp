@@ -1,6 +1,7 @@
 #include "ui/bridge/text.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QLocale>
 #include <QRegularExpression>
 
@@ -71,6 +72,16 @@ QString fromCore(const zk::Sentence& sentence) {
 
 QString countText(std::size_t count) {
     return QLocale().toString(qulonglong(count));
+}
+
+QString dateTimeText(zk::WallTime time) {
+    return QDateTime::fromMSecsSinceEpoch(time.ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+}
+
+QString momentText(zk::WallTime time) {
+    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(time.ms);
+    return moment.date() == QDate::currentDate() ? moment.toString(QStringLiteral("HH:mm:ss"))
+                                                 : dateTimeText(time);
 }
 
 QString listed(const QStringList& all) {

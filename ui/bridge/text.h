@@ -4,6 +4,7 @@
 
 #include "acts/failure.h"
 #include "base/ids.h"
+#include "base/time.h"
 
 #include <QString>
 #include <QStringList>
@@ -25,6 +26,10 @@ QString countText(std::size_t count);
 // "4·1287": epoch and counter.
 QString zxidText(zk::Zxid zxid);
 
+// Returns a local time, such as "2024-05-01 13:45:10".
+QString dateTimeText(zk::WallTime time);
+// Like dateTimeText(), but omits the date if it is today's.
+QString momentText(zk::WallTime time);
 // "1, 2, 3": as the user's language lists them.
 QString listed(const QStringList& all);
 // Sentences one after the other; empty ones are left out. Not every language has a blank between them.

@@ -13,8 +13,6 @@
 
 namespace zk::ensemble {
 
-class Ensemble;
-
 // In the order in which they are gone. Those up to Word are gone for each server, but the tunnel; the others
 // once.
 enum class Step { Tunnel, Name, Tcp, Tls, Word, Session, Authentication, Read };
@@ -48,11 +46,6 @@ class Examiner {
     virtual std::unique_ptr<Examination> examine(client::Options options,
                                                  std::function<void(const Finding&)> found,
                                                  std::function<void()> done) = 0;
-    // The servers of a connection as an ensemble, as far as they answer whoever asks: once a second, while
-    // somebody listens to transactions. It has no verbs, and tells neither votes nor messages. Its servers
-    // count up from 1, in the order of the connection: they do not say which ids they have. Not through a
-    // tunnel.
-    virtual std::shared_ptr<Ensemble> watch(client::Options options) = 0;
     // What stands in a PEM or PKCS12 file, read here and now.
     virtual Result<std::vector<CertificateInfo>> certificatesIn(const KeyStore& store) = 0;
 };

@@ -6,7 +6,6 @@
 
 #include "examine/findings.h"
 #include "examine/login_findings.h"
-#include "examine/watched.h"
 #include "net/clock.h"
 #include "net/loop_thread.h"
 #include "net/transport.h"
@@ -391,9 +390,6 @@ class LocalExaminer : public ensemble::Examiner {
             floor->walks[id]->start();
         });
         return std::make_unique<LocalExamination>(floor_, id, audience);
-    }
-    std::shared_ptr<ensemble::Ensemble> watch(client::Options options) override {
-        return examine::watch(std::move(options), kWatchEvery, patience_);
     }
     Result<std::vector<CertificateInfo>> certificatesIn(const KeyStore& store) override {
         return net::certificatesIn(store);

@@ -25,6 +25,7 @@ struct MonitorOptions {
     AdminTransport adminTransport;
     std::int64_t packetLimit = kDefaultPacketLimit; // The ensemble's jute.maxbuffer, in bytes.
     bool survey = true;                             // If false, the tree is not surveyed (see survey.h).
+    bool statusOnly = false;                        // If true, a poll sends only srvr.
 };
 
 // A command that the user sends to a server.

@@ -144,7 +144,8 @@ void EnsembleMonitor::tick() {
 void EnsembleMonitor::poll(Target& target) {
     if (target.poller->busy() || (options_.membership && !isPolling())) return;
     const bool full = target.isMember && isPolling();
-    target.poller->poll(full ? Poller::Depth::Full : Poller::Depth::Identity,
+    const Poller::Depth depth = options_.statusOnly ? Poller::Depth::Status : Poller::Depth::Full;
+    target.poller->poll(full ? depth : Poller::Depth::Identity,
                         [this, address = target.address, full](health::Sample sample, const std::string& ip) {
                             polled(address, full, std::move(sample), ip);
                         });

@@ -72,6 +72,7 @@ void Poller::statusReceived(const Response& response) {
 
 void Poller::continueAfter(Topic topic) {
     if (notServing_ && sample_.state == State::Unknown) sample_.state = State::Looking;
+    if (depth_ == Depth::Status) return finish();
     // If srvr did not reveal the state, mntr may.
     if (topic == Topic::Status && sample_.state == State::Unknown) return ask(Topic::Metrics);
     if (!health::isServing(sample_.state)) return finish();

@@ -19,6 +19,7 @@ class Poller {
   public:
     enum class Depth {
         Identity, // Only finds out whether a server is there, and which one it is.
+        Status,   // Only reads the state and the zxid.
         Full,
     };
     // Receives the sample, and the IP address of the connection if it is known. It may destroy the poller.

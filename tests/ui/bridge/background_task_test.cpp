@@ -47,6 +47,32 @@ TEST(BackgroundTasks, CancelledOrDestroyedTasksDeliverNothing) {
     QCoreApplication::processEvents();
 }
 
+TEST(BackgroundTasks, OnlySmallInputsAreProcessedOnTheGuiThread) {
+    QObject receiver;
+    const std::thread::id gui = std::this_thread::get_id();
+    std::vector<std::thread::id> workers;
+    const auto work = [] { return std::this_thread::get_id(); };
+    const auto keep = [&](std::thread::id worker) {
+        EXPECT_EQ(std::this_thread::get_id(), gui);
+        workers.push_back(worker);
+    };
+    BackgroundTask::run(BackgroundTask::kInlineBytes, &receiver, work, keep);
+    BackgroundTask::run(&receiver, work, keep);
+    EXPECT_EQ(workers, std::vector{gui});
+    ASSERT_TRUE(QTest::qWaitFor([&] { return workers.size() == 2; }, kPatienceMs));
+    EXPECT_NE(workers.back(), gui);
+}
+
+TEST(BackgroundTasks, WorkFinishesWithoutItsReceiverButDeliversNothing) {
+    auto receiver = std::make_unique<QObject>();
+    std::atomic<int> runs = 0;
+    BackgroundTask::run(receiver.get(), [&runs] { return ++runs; }, [](int) { ADD_FAILURE(); });
+    receiver.reset();
+    BackgroundTask::waitForAll();
+    QCoreApplication::processEvents();
+    EXPECT_EQ(runs, 1);
+}
+
 TEST(BackgroundTasks, AnExceptionBecomesAnError) {
     BackgroundTask task;
     std::string message;

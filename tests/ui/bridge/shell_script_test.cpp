@@ -9,13 +9,6 @@ using zk::jute::Acl;
 using zk::jute::kPermAll;
 using zk::jute::kPermRead;
 
-TEST(ShellScript, APathIsOneWordOfTheShell) {
-    EXPECT_EQ(shellWord("/plain"), "/plain");
-    EXPECT_EQ(shellWord("/two words"), "\"/two words\"");
-    EXPECT_EQ(shellWord("/a\"b\\c"), "\"/a\\\"b\\\\c\"");
-    EXPECT_EQ(shellWord("/line\nbreak"), "");
-}
-
 TEST(ShellScript, AnAclIsWrittenAsTheShellReadsIt) {
     EXPECT_EQ(shellAcl({{kPermRead, {"world", "anyone"}}, {kPermAll, {"ip", "10.0.0.1"}}}),
               "world:anyone:r,ip:10.0.0.1:cdrwa");

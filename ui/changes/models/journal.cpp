@@ -19,7 +19,7 @@ static std::shared_ptr<Images> shared(Images images) {
     return images.empty() ? nullptr : std::make_shared<Images>(std::move(images));
 }
 
-Journal::Journal(Session& session) : QAbstractTableModel(&session), session_(session) {
+Journal::Journal(Session& session) : TableModel(ColumnCount, &session), session_(session) {
     connect(&session, &Session::renewed, this, &Journal::examineInterruption);
 }
 
@@ -236,13 +236,6 @@ QString Journal::beforeText(const Entry& entry) const {
     return QStringLiteral("%1 \u00b7 %2").arg(fromUtf8(*image.bytes).simplified(), size);
 }
 
-int Journal::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(entries_.size());
-}
-int Journal::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QVariant Journal::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Entry& entry = entries_[std::size_t(index.row())];
@@ -250,11 +243,7 @@ QVariant Journal::data(const QModelIndex& index, int role) const {
         if (const Image* image = imageOf(index.row())) return aclText(image->acl);
     if (role != Qt::DisplayRole) return {};
     switch (index.column()) {
-    case When: {
-        const QDateTime at = QDateTime::fromMSecsSinceEpoch(entry.atMs);
-        const bool today = at.date() == QDate::currentDate();
-        return at.toString(today ? QStringLiteral("HH:mm:ss") : QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-    }
+    case When: return momentText({entry.atMs});
     case What: return whatText(entry);
     case Path: return rootsText(entry.roots);
     case Before: return beforeText(entry);
@@ -269,15 +258,8 @@ QVariant Journal::data(const QModelIndex& index, int role) const {
     }
 }
 
-QVariant Journal::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-    case When: return tr("Time");
-    case What: return tr("Change");
-    case Path: return tr("Path");
-    case Before: return tr("Previous state");
-    default: return tr("Status");
-    }
+QStringList Journal::titles() const {
+    return {tr("Time"), tr("Change"), tr("Path"), tr("Previous state"), tr("Status")};
 }
 
 } // namespace viv

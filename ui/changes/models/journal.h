@@ -6,11 +6,10 @@
 // much. After storeIn() it is also kept on disk, with the logs of bulk operations. GUI thread only.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "ui/bridge/requests.h"
 #include "ui/bridge/subtree.h"
 #include "ui/changes/models/history_folder.h"
+#include "ui/common/models/table_model.h"
 #include "undo/shared_log.h"
 
 #include <deque>
@@ -20,7 +19,7 @@ namespace viv {
 
 using zk::undo::Operation;
 
-class Journal : public QAbstractTableModel {
+class Journal : public TableModel {
     Q_OBJECT
 
   public:
@@ -115,10 +114,7 @@ class Journal : public QAbstractTableModel {
     // Forgets the interruption of the operation that started at this time, and looks for another one.
     void resolveInterruption(std::int64_t atMs);
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   Q_SIGNALS:
     void entered(const QString& what); // "/app · value set, now version 3"
@@ -130,6 +126,9 @@ class Journal : public QAbstractTableModel {
     void interruptionChanged();
 
   private:
+    int countRows() const override { return int(entries_.size()); }
+    QStringList titles() const override;
+
     using Stage = zk::undo::Change::Stage;
     using Mark = zk::undo::Change::Mark;
     using Moves = std::unordered_map<std::string, std::pair<Mark, Mark>>; // by path: from, to

@@ -33,7 +33,7 @@ bool hasFailed(const OpOutcome& outcome) {
 
 } // namespace
 
-PendingChanges::PendingChanges(Session& session) : QAbstractTableModel(&session), session_(session) {}
+PendingChanges::PendingChanges(Session& session) : TableModel(ColumnCount, &session), session_(session) {}
 
 PendingChanges& PendingChanges::of(Session& session) {
     auto* there = session.findChild<PendingChanges*>(QString(), Qt::FindDirectChildrenOnly);
@@ -181,13 +181,6 @@ Images PendingChanges::going() const {
     return going;
 }
 
-int PendingChanges::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(all_.size());
-}
-int PendingChanges::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QVariant PendingChanges::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || role != Qt::DisplayRole) return {};
     const Pending& pending = all_[std::size_t(index.row())];
@@ -208,14 +201,8 @@ QVariant PendingChanges::data(const QModelIndex& index, int role) const {
     }
 }
 
-QVariant PendingChanges::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-    case What: return tr("Change");
-    case Path: return tr("Path");
-    case Detail: return tr("Details");
-    default: return tr("Problem");
-    }
+QStringList PendingChanges::titles() const {
+    return {tr("Change"), tr("Path"), tr("Details"), tr("Problem")};
 }
 
 } // namespace viv

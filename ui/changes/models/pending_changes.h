@@ -7,13 +7,14 @@
 #pragma once
 
 #include "ui/changes/models/journal.h"
+#include "ui/common/models/table_model.h"
 
 #include <map>
 #include <vector>
 
 namespace viv {
 
-class PendingChanges : public QAbstractTableModel {
+class PendingChanges : public TableModel {
     Q_OBJECT
 
   public:
@@ -43,16 +44,16 @@ class PendingChanges : public QAbstractTableModel {
     std::vector<zk::client::Op> ops() const;
     Images going() const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   Q_SIGNALS:
     void committed(int count);
     void refused(const QString& sentence);
 
   private:
+    int countRows() const override { return int(all_.size()); }
+    QStringList titles() const override;
+
     struct Pending {
         zk::client::Op op;
         Image before;

@@ -16,9 +16,7 @@ BulkAct actFor(Session& session, const std::string& path, const std::vector<zk::
     act.buttonText = [](int count) {
         return AclBelowDialog::tr("&Set the ACL of %Ln znodes", nullptr, count);
     };
-    act.remark = [acl](const Subtree::Survey&) {
-        return AclBelowDialog::tr("New ACL: %1.").arg(aclText(acl));
-    };
+    act.note = [acl](const Subtree::Survey&) { return AclBelowDialog::tr("New ACL: %1.").arg(aclText(acl)); };
     act.script = [acl](const std::vector<std::string>& roots) { return aclScript(roots, acl); };
     act.memory = [](const Subtree::Survey& survey) {
         return survey.znodes * (sizeof(Image) + sizeof(zk::jute::Acl)) + std::size_t(survey.pathBytes);

@@ -5,6 +5,7 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/changes/views/undo_confirmation.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/tree/views/browser.h"
@@ -23,17 +24,6 @@
 #include <algorithm>
 
 namespace viv {
-namespace {
-
-QPushButton* addButton(QHBoxLayout* row, const QString& text, const char* name) {
-    auto* button = new QPushButton(text);
-    button->setObjectName(QString::fromLatin1(name));
-    button->setAutoDefault(false);
-    row->addWidget(button);
-    return button;
-}
-
-} // namespace
 
 ChangesPanel::ChangesPanel(QWidget* parent)
     : QWidget(parent), pendingRows_(new QIdentityProxyModel(this)),
@@ -59,10 +49,10 @@ QWidget* ChangesPanel::makePending() {
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(title, 1);
-    look_ = addButton(row, tr("Sho&w\u2026"), "lookPending");
-    remove_ = addButton(row, tr("Remo&ve"), "removePending");
-    clear_ = addButton(row, tr("Discard a&ll"), "discardPending");
-    commit_ = addButton(row, tr("C&ommit"), "commitPending");
+    look_ = appendButton(*row, tr("Sho&w\u2026"), "lookPending");
+    remove_ = appendButton(*row, tr("Remo&ve"), "removePending");
+    clear_ = appendButton(*row, tr("Discard a&ll"), "discardPending");
+    commit_ = appendButton(*row, tr("C&ommit"), "commitPending");
     makePrimary(*commit_);
     connect(look_, &QPushButton::clicked, this, &ChangesPanel::look);
     connect(remove_, &QPushButton::clicked, this,
@@ -89,8 +79,8 @@ QWidget* ChangesPanel::makeJournal() {
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(title, 1);
-    lookBack_ = addButton(row, tr("Com&pare\u2026"), "lookBack");
-    undo_ = addButton(row, tr("U&ndo"), "undoChange");
+    lookBack_ = appendButton(*row, tr("Com&pare\u2026"), "lookBack");
+    undo_ = appendButton(*row, tr("U&ndo"), "undoChange");
     connect(lookBack_, &QPushButton::clicked, this, &ChangesPanel::lookBack);
     connect(undo_, &QPushButton::clicked, this,
             [this] { Journal::of(*session_).undo(journal_->currentIndex().row()); });

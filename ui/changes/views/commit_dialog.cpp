@@ -57,7 +57,7 @@ BulkAct actFor(const PendingChanges& pending, bool careful) {
     act.buttonText = [](int count) {
         return CommitDialog::tr("C&ommit and delete %Ln znodes", nullptr, count);
     };
-    act.remark = [others](const Subtree::Survey&) {
+    act.note = [others](const Subtree::Survey&) {
         return others.empty()
                    ? QString()
                    : CommitDialog::tr("The same transaction also writes: %1.").arg(pathsText(others));

@@ -30,7 +30,7 @@ BulkAct actFor(Session& session, const std::vector<std::string>& paths, DeleteDi
     act.careful = asks == DeleteDialog::Asks::ForTheName;
     act.button = "delete";
     act.buttonText = [](int count) { return DeleteDialog::tr("&Delete %Ln znodes", nullptr, count); };
-    act.remark = [](const Subtree::Survey& survey) {
+    act.note = [](const Subtree::Survey& survey) {
         return survey.ofOtherSessions == 0
                    ? QString()
                    : DeleteDialog::tr("%Ln ephemeral znodes belong to other sessions and cannot be restored.",

@@ -28,7 +28,7 @@ struct BulkAct {
     bool careful = false;  // the one znode's name has to be typed first, or of several how many go
     bool dangerous = true; // false: it puts back what was there
     std::function<QString(int count)> buttonText;
-    std::function<QString(const Subtree::Survey& survey)> remark; // null: there is none
+    std::function<QString(const Subtree::Survey& survey)> note; // An optional sentence after the summary.
     std::function<QString(const std::vector<std::string>& roots)> script;
     // What keeping the former state takes, of how much there is; null: it is no question here.
     std::function<std::size_t(const Subtree::Survey& survey)> memory;
@@ -82,6 +82,8 @@ class PreviewDialog : public QDialog {
     void replan(Subtree::Known known);
 
   private:
+    enum Column { Path, Size, Special, AppliedAcl };
+
     QHBoxLayout* makeButtons();
     void count(std::vector<std::string> paths);
     void retry();

@@ -31,7 +31,7 @@ BulkAct actForWritten(Session& session, int id, const Journal::Bulk& change, boo
     act.careful = careful && act.dangerous;
     act.showsAcls = !std::ranges::all_of(*before, &Image::isAbsent);
     act.buttonText = [](int count) { return UndoDialog::tr("&Undo for %Ln znodes", nullptr, count); };
-    act.remark = [](const Subtree::Survey&) {
+    act.note = [](const Subtree::Survey&) {
         return UndoDialog::tr("Znodes that the operation created will be deleted. Znodes that it overwrote "
                               "will get their previous value and ACL back.");
     };
@@ -60,7 +60,7 @@ BulkAct actFor(Session& session, int id, const Journal::Bulk& change, bool caref
                       : UndoDialog::tr("Re&store %Ln znodes", nullptr, count);
     };
     if (!ofAcls)
-        act.remark = [](const Subtree::Survey&) {
+        act.note = [](const Subtree::Survey&) {
             return UndoDialog::tr("The znodes will be recreated, so their versions and timestamps "
                                   "are reset. Container and TTL znodes become persistent, because "
                                   "servers do not report these types to clients.");

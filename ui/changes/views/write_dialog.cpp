@@ -126,8 +126,8 @@ BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::share
     act.careful = plan.careful;
     act.dangerous = plan.why == Why::Move;
     act.buttonText = [why = plan.why](int count) { return buttonFor(why, count); };
-    act.remark = [text = notesFor(plan), work, isProtected = protectionOf(plan.branch.znodes).unreadable > 0](
-                     const Subtree::Survey& survey) {
+    act.note = [text = notesFor(plan), work, isProtected = protectionOf(plan.branch.znodes).unreadable > 0](
+                   const Subtree::Survey& survey) {
         if (!isProtected || !work->options.keepsAcls || survey.differing == 0) return text;
         return oneAfterTheOther(
             {text, tr("Some values are protected at the source. In an existing znode, only the "

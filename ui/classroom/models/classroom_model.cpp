@@ -8,8 +8,8 @@
 
 namespace viv {
 
-ClassroomModel::ClassroomModel(zk::ensemble::Stage& stage, zk::ensemble::Examiner* examiner)
-    : stage_(stage), examiner_(examiner) {}
+ClassroomModel::ClassroomModel(zk::ensemble::Stage& stage, zk::health::MonitorService* monitors)
+    : stage_(stage), monitors_(monitors) {}
 
 ClassroomModel::~ClassroomModel() = default;
 
@@ -114,9 +114,7 @@ void ClassroomModel::watch(OpenLab& lab) {
 }
 
 void ClassroomModel::watch(const zk::client::Options& remote) {
-    auto ensemble = std::make_unique<LiveEnsemble>(examiner_->watch(remote), true);
-    auto staged = std::make_unique<StagedEnsemble>(*ensemble, nullptr);
-    setEnsemble(std::move(staged), std::move(ensemble));
+    setEnsemble(std::make_unique<StagedEnsemble>(*monitors_, remote));
     pauseIfUnseen();
 }
 

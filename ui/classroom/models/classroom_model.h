@@ -5,7 +5,6 @@
 // GUI thread only.
 #pragma once
 
-#include "ensemble/examiner.h"
 #include "ui/classroom/models/lesson_play.h"
 #include "ui/classroom/models/staged_ensemble.h"
 #include "ui/labs/models/open_lab.h"
@@ -37,8 +36,8 @@ class ClassroomModel : public QObject {
     // The reason why nothing is shown. Refused means that the simulation could not be opened.
     enum class Problem { None, Closed, LabNotOpen, Refused };
 
-    // Both arguments must outlive the model. If `examiner` is null, remote ensembles cannot be shown.
-    explicit ClassroomModel(zk::ensemble::Stage& stage, zk::ensemble::Examiner* examiner = nullptr);
+    // Both arguments must outlive the model. If `monitors` is null, remote ensembles cannot be shown.
+    explicit ClassroomModel(zk::ensemble::Stage& stage, zk::health::MonitorService* monitors = nullptr);
     ~ClassroomModel() override;
 
     zk::ensemble::Stage& stage() const { return stage_; }
@@ -106,11 +105,11 @@ class ClassroomModel : public QObject {
     void pauseIfUnseen();
 
     zk::ensemble::Stage& stage_;
-    zk::ensemble::Examiner* const examiner_;
+    zk::health::MonitorService* const monitors_;
     std::vector<Source> sources_{Source{}};
     int current_ = 0;
     int voters_ = 5, observers_ = 0;
-    std::unique_ptr<LiveEnsemble> owned_; // A simulated or remote ensemble; null for a lab.
+    std::unique_ptr<LiveEnsemble> owned_; // Null unless the ensemble is simulated.
     std::unique_ptr<StagedEnsemble> staged_;
     std::unique_ptr<StagedEnsemble> hiddenRecording_;
     std::unique_ptr<LessonPlay> lesson_; // Refers to staged_.

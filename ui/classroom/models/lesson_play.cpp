@@ -1,9 +1,8 @@
 #include "ui/classroom/models/lesson_play.h"
 
-#include "ui/bridge/guarded.h"
+#include "ui/bridge/background_task.h"
 
 #include <QPointer>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <iterator>
@@ -46,14 +45,15 @@ void LessonPlay::enter(std::size_t step) {
     if (step < played_.size()) return play();
     if (stepRunning_) return;
     stepRunning_ = true;
-    const auto back = guarded(this, [this](Played played) { take(std::move(played)); });
-    QThreadPool::globalInstance()->start(
-        [player = player_, step = lesson_.steps[step], back,
+    BackgroundTask::run(
+        this,
+        [player = player_, step = lesson_.steps[step],
          atEnd = isLast() ? lesson_.atEnd : std::vector<zk::lesson::Condition>()] {
             Played played = player->play(step);
             if (!played.problem) played.problem = player->check(atEnd);
-            back(std::move(played));
-        });
+            return played;
+        },
+        [this](Played played) { take(std::move(played)); });
     Q_EMIT changed();
 }
 
@@ -147,17 +147,6 @@ std::size_t LessonPlay::znodeChangesShown() const {
                               changes.begin());
     }
     return count;
-}
-
-zk::lesson::Znodes LessonPlay::znodes() const {
-    zk::lesson::Znodes all;
-    std::size_t left = znodeChangesShown();
-    for (const Played& played : played_)
-        for (const zk::lesson::ZnodeChange& change : played.znodeChanges) {
-            if (left-- == 0) return all;
-            zk::lesson::applyChange(all, change);
-        }
-    return all;
 }
 
 void LessonPlay::goOn() {

@@ -50,8 +50,6 @@ class LessonPlay : public QObject {
     zk::Sentence problem() const;
     // Returns the clients' commands and output in this step, up to the playback position.
     std::vector<zk::lesson::Said> said() const;
-    // Returns the znodes at the playback position, or none if the user has left the lesson.
-    zk::lesson::Znodes znodes() const;
 
     // Moves to the next stop: the end of the step, its question, the answer, and then the next step, which
     // starts to play. While isBusy() is true, this call and goBack() are queued.

@@ -1,9 +1,9 @@
 #include "ui/classroom/models/staged_ensemble.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/polled_servers.h"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 namespace viv {
@@ -14,17 +14,13 @@ namespace {
 
 constexpr int kPassMs = 33;
 
-Instant clockNow() {
-    return Instant(std::chrono::steady_clock::now().time_since_epoch());
-}
-
 } // namespace
 
 StagedEnsemble::StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensemble::Dialer> dialer,
                                Time time)
     : ensemble_(&ensemble), transactions_(ensemble.listenToTransactions()), dialer_(std::move(dialer)),
       simulated_(ensemble.isSimulated()), playback_(recording_), led_(time == Time::Led) {
-    recording_.begin(ensemble.view().servers, simulated_ ? Instant() : clockNow());
+    recording_.begin(ensemble.view().servers, simulated_ ? Instant() : LiveEnsemble::now());
     for (const auto& [from, to] : ensemble.view().cuts)
         recording_.setLink({recording_.start(), from, to, true});
     connect(&ensemble, &LiveEnsemble::told, &recording_, &Recording::take);
@@ -39,7 +35,7 @@ StagedEnsemble::StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensem
     connect(&ensemble, &LiveEnsemble::viewChanged, this, &StagedEnsemble::followCuts);
     pass_.setSingleShot(true);
     pass_.setInterval(kPassMs);
-    connect(&pass_, &QTimer::timeout, this, [this] { recording_.reach(clockNow()); });
+    connect(&pass_, &QTimer::timeout, this, [this] { recording_.reach(LiveEnsemble::now()); });
     connect(&playback_, &Playback::moved, this, &StagedEnsemble::passTime);
     playback_.setFollows(true);
 }
@@ -49,7 +45,7 @@ void StagedEnsemble::followCuts() {
     const zk::ensemble::Links before = std::exchange(cuts_, ensemble_->view().cuts);
     std::vector<zk::ensemble::Link> changed;
     std::ranges::set_symmetric_difference(before, cuts_, std::back_inserter(changed));
-    const Instant at = clockNow();
+    const Instant at = LiveEnsemble::now();
     for (const zk::ensemble::Link& link : changed)
         recording_.setLink({at, link.from, link.to, cuts_.contains(link)});
 }
@@ -69,18 +65,28 @@ StagedEnsemble::StagedEnsemble(const zk::recording::Recorded& recorded)
     playback_.seek(recording_.start());
 }
 
+StagedEnsemble::StagedEnsemble(zk::health::MonitorService& monitors, const zk::client::Options& remote)
+    : simulated_(false), playback_(recording_),
+      polled_(std::make_unique<PolledServers>(monitors, remote, recording_)) {
+    playback_.seek(recording_.start());
+    playback_.setFollows(true);
+}
+
+StagedEnsemble::~StagedEnsemble() = default;
+
 zk::recording::Recorded StagedEnsemble::kept() const {
     return recording_.kept(simulated_ ? playback_.seen() : recording_.end());
 }
 
 void StagedEnsemble::setWatched(bool watched) {
+    if (polled_) return polled_->setPolling(watched);
     if (simulated_ || !ensemble_ || watched == (transactions_ != nullptr)) return;
     if (!watched) return transactions_.reset();
     transactions_ = ensemble_->listenToTransactions();
     ensemble_->look();
     std::vector<zk::trace::Event> reached; // Catches up on commits made while the ensemble was hidden.
     for (const auto& server : ensemble_->view().servers)
-        reached.push_back({clockNow(), {}, server.sid, zk::trace::Committed{server.zxid}});
+        reached.push_back({LiveEnsemble::now(), {}, server.sid, zk::trace::Committed{server.zxid}});
     recording_.take(reached);
 }
 
@@ -107,7 +113,7 @@ void StagedEnsemble::catchUp(Instant until, const std::vector<Recording::Link>& 
 
 // Some events were lost, so this resynchronises with the states that the servers report now.
 void StagedEnsemble::onMissed() {
-    const Instant now = simulated_ ? recording_.end() : clockNow();
+    const Instant now = simulated_ ? recording_.end() : LiveEnsemble::now();
     std::vector<zk::trace::Event> states;
     for (const auto& server : ensemble_->view().servers)
         if (recording_.sceneAt(now).servers.at(server.sid).state != server.state)
@@ -121,7 +127,7 @@ void StagedEnsemble::onMissed() {
 // Performs an action. A simulation is first rewound to the playback position, and continues from there.
 void StagedEnsemble::now(std::function<void(Instant)> act, bool alwaysForks) {
     if (!ensemble_) return;
-    if (!simulated_) return act(clockNow());
+    if (!simulated_) return act(LiveEnsemble::now());
     if (switching_) return afterPendingCalls([this, act, alwaysForks] { now(act, alwaysForks); });
     const Instant moment = playback_.moment(), seen = playback_.seen();
     // While a rewind is pending, the later events have already been dealt with.

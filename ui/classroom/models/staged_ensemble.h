@@ -19,7 +19,13 @@
 #include <utility>
 #include <vector>
 
+namespace zk::health {
+class MonitorService;
+}
+
 namespace viv {
+
+class PolledServers;
 
 class StagedEnsemble : public QObject {
     Q_OBJECT
@@ -34,6 +40,9 @@ class StagedEnsemble : public QObject {
     StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensemble::Dialer> dialer,
                    Time time = Time::OfThePicture);
     explicit StagedEnsemble(const zk::recording::Recorded& recorded);
+    // Shows the servers of a connection (see PolledServers). `monitors` must outlive this object.
+    StagedEnsemble(zk::health::MonitorService& monitors, const zk::client::Options& remote);
+    ~StagedEnsemble() override;
 
     const Recording& recording() const { return recording_; }
     // Returns the recording for saving. For a simulation, this is only the part that has been shown.
@@ -53,7 +62,7 @@ class StagedEnsemble : public QObject {
     bool isOf(const LiveEnsemble* ensemble) const { return ensemble_.data() == ensemble; }
     bool offers(Verb verb) const { return ensemble_ && ensemble_->offers(verb); }
     // Returns true for a remote ensemble, whose servers are only polled for their status.
-    bool isOnlyWatched() const { return ensemble_ && !takesActs(); }
+    bool isOnlyWatched() const { return polled_ != nullptr; }
     // Sets the session that createZnode() uses. For a lab, this is the session of the lab's tab, so the write
     // is refused while that tab is read-only.
     void setClient(Session* client) { lent_ = client; }
@@ -62,8 +71,8 @@ class StagedEnsemble : public QObject {
     // The external driver calls this after it has run the simulation up to `until` and made these changes to
     // links. `done` is called when the events are ready to be shown.
     void catchUp(Instant until, const std::vector<Recording::Link>& links, std::function<void()> done);
-    // Sets whether the ensemble is on screen. A lab's individual transactions are recorded only during that
-    // time.
+    // Sets whether the ensemble is on screen. A lab's individual transactions are recorded, and a remote
+    // ensemble is polled, only during that time.
     void setWatched(bool watched);
     // Returns true while the recording of a live ensemble grows without events, because a timeout is running.
     bool isPassingTime() const { return pass_.isActive() || awaitsTimeout(); }
@@ -127,6 +136,7 @@ class StagedEnsemble : public QObject {
     const bool simulated_;
     Recording recording_;
     Playback playback_;
+    std::unique_ptr<PolledServers> polled_;
     zk::ensemble::Links cuts_; // The cut links of a live ensemble at the end of the recording.
     QPointer<Session> lent_;
     std::unique_ptr<Session> client_; // Created on first use.

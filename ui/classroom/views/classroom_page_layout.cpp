@@ -12,7 +12,7 @@
 #include "ui/classroom/views/stage_acts.h"
 #include "ui/classroom/views/time_bar.h"
 #include "ui/classroom/views/view_bar.h"
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
@@ -85,9 +85,7 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     place_->addWidget(makeWorkArea());
     done_ = new QuietMessage(*place_);
     head_ = makeHead();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(head_);
     column->addWidget(&acts_->question());
     auto* page = new QHBoxLayout;
@@ -122,9 +120,7 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
 // Creates the diagram with its bar, and below them the collapsible timeline of messages.
 QWidget* ClassroomPage::makeWorkArea() {
     const auto stack = [](QWidget* parent, std::initializer_list<QWidget*> parts) {
-        auto* column = new QVBoxLayout(parent);
-        column->setContentsMargins(0, 0, 0, 0);
-        column->setSpacing(0);
+        auto* column = makeInnerColumn(parent, 0);
         for (QWidget* each : parts)
             column->addWidget(each, column->count() == 0 ? 0 : 1);
         return parent;
@@ -279,12 +275,10 @@ void ClassroomPage::makePresenter() {
 }
 
 QWidget* ClassroomPage::makePresentButton(QWidget* head) {
-    auto* present = new QToolButton(head);
+    auto* present = makeIconButton(QStringLiteral("present"),
+                                   tr("Start presentation mode (F5); press Esc to leave it"), head);
     present->setObjectName(QStringLiteral("present"));
-    present->setIcon(icon(QStringLiteral("present")));
     present->setIconSize({20, 20});
-    present->setToolTip(tr("Start presentation mode (F5); press Esc to leave it"));
-    present->setAccessibleName(present->toolTip());
     present->setFocusPolicy(Qt::TabFocus);
     connect(present, &QToolButton::clicked, this, [this] { presenter_->begin(); });
     return present;

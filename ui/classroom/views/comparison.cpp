@@ -1,6 +1,6 @@
 #include "ui/classroom/views/comparison.h"
 
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
@@ -16,19 +16,14 @@ Comparison::Comparison(HappenedView& above, QWidget* parent)
     makeCaption(*name_);
     view_->setAccessibleName(tr("Timeline of the second recording"));
     view_->setFollowsPlayback(false); // It scrolls with the main timeline.
-    auto* close = new QToolButton(this);
-    close->setIcon(icon(QStringLiteral("close")));
-    close->setToolTip(tr("Close the comparison"));
-    close->setAccessibleName(close->toolTip());
+    auto* close = makeIconButton(QStringLiteral("close"), tr("Close the comparison"), this);
     close->setFocusPolicy(Qt::TabFocus);
     connect(close, &QToolButton::clicked, this, &Comparison::end);
     auto* head = new QHBoxLayout;
     head->setContentsMargins(16, 2, 16, 0);
     head->addWidget(name_, 1);
     head->addWidget(close);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addLayout(head);
     column->addWidget(view_, 1);
     connect(&above, &HappenedView::looked, view_, &HappenedView::look);

@@ -1,11 +1,10 @@
 #include "ui/classroom/views/export_job.h"
 
-#include "ui/bridge/guarded.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/written_file.h"
 
 #include <QProgressBar>
 #include <QProgressDialog>
-#include <QThreadPool>
 
 #include <utility>
 
@@ -13,13 +12,13 @@ namespace viv {
 
 void ExportJob::start() {
     connect(this, &ExportJob::rendered, this, [this](const std::vector<ExportedFile>& files) {
-        const auto back = guarded(this, [this](const QString& problem) { Q_EMIT finished(problem); });
-        QThreadPool::globalInstance()->start([files, back] {
+        const auto write = [files] {
             QString problem;
             for (const ExportedFile& file : files)
                 if (problem.isEmpty()) problem = writeFile(file.path, file.bytes);
-            back(problem);
-        });
+            return problem;
+        };
+        BackgroundTask::run(this, write, [this](const QString& problem) { Q_EMIT finished(problem); });
     });
     render();
 }

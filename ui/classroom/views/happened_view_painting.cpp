@@ -257,8 +257,7 @@ void HappenedView::drawLetter(QPainter& painter, const Message& message) const {
     else if (message.received <= staged_->playback().seen())
         when = tr("Latency: %1 ms").arg(ms(message.received - message.sent), 0, 'f', 2);
     const QFont plain = baseFont();
-    QFont bold = plain;
-    bold.setBold(true);
+    const QFont bold = inBold(plain);
     const QString whole = letterOf(sending).whole;
     const double height = QFontMetricsF(plain).height() + 2;
     const double breadth =
@@ -285,8 +284,7 @@ void HappenedView::drawLetter(QPainter& painter, const Message& message) const {
 void HappenedView::drawNames(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
     const auto& servers = staged_->scene().servers;
-    QFont bold = baseFont();
-    bold.setBold(true);
+    const QFont bold = inBold(baseFont());
     for (const Sid sid : lanes_) {
         const double lane = laneOf(sid);
         const SceneServer& server = servers.at(sid);

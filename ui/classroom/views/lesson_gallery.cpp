@@ -28,12 +28,6 @@ constexpr QSize kLargestGallery(1160, 760), kGalleryInset(48, 32);
 constexpr int kMostCardColumns = 3, kCardBadge = 28, kCardPadding = 12;
 constexpr int kNarrowestCard = 19; // In line heights, so that a larger font gets fewer columns.
 
-void embolden(QLabel& label, double scale) {
-    QFont font = scaled(label.font(), scale);
-    font.setBold(true);
-    label.setFont(font);
-}
-
 } // namespace
 
 // A button with the number, the title and the description of a lesson.
@@ -47,7 +41,7 @@ class LessonGallery::Card : public QAbstractButton {
         setFocusPolicy(Qt::ClickFocus);
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         auto* title = new QLabel(textOf(lesson.title), this);
-        embolden(*title, 1);
+        title->setFont(inBold(scaled(title->font(), 1)));
         auto* about = new QLabel(textOf(lesson.about), this);
         makeQuiet(*about);
         auto* column = new QVBoxLayout(this);
@@ -93,9 +87,7 @@ class LessonGallery::Card : public QAbstractButton {
         painter.setPen(Qt::NoPen);
         painter.setBrush(isCurrent_ ? theme.accent : theme.selection);
         painter.drawEllipse(badge);
-        QFont bold = font();
-        bold.setBold(true);
-        painter.setFont(bold);
+        painter.setFont(inBold(font()));
         painter.setPen(isCurrent_ ? theme.onAccent : theme.text);
         painter.drawText(badge, Qt::AlignCenter, number_);
     }
@@ -123,9 +115,7 @@ LessonGallery::LessonGallery(const std::vector<zk::lesson::Lesson>& lessons,
     content->addWidget(empty_);
     content->addStretch(1);
     scroll_->setWidget(sheet_);
-    scroll_->setWidgetResizable(true);
-    scroll_->setFrameShape(QFrame::NoFrame);
-    scroll_->setFocusPolicy(Qt::NoFocus);
+    makeSeamless(*scroll_);
     scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // The cards keep their width when filtered.
     QVBoxLayout* column = makeDialogColumn(*this);
@@ -139,7 +129,7 @@ LessonGallery::LessonGallery(const std::vector<zk::lesson::Lesson>& lessons,
 
 QLayout* LessonGallery::makeHeader() {
     auto* title = new QLabel(tr("Choose a lesson"), this);
-    embolden(*title, 1.4);
+    title->setFont(inBold(scaled(title->font(), 1.4)));
     filter_->setAccessibleName(tr("Filter the lessons"));
     filter_->setPlaceholderText(tr("Filter by topic or number"));
     filter_->setClearButtonEnabled(true);
@@ -189,7 +179,7 @@ void LessonGallery::addCards(const std::vector<zk::lesson::Lesson>& lessons,
             auto* heading = new QLabel(textOf(lesson.group), sheet_);
             heading->setObjectName(QStringLiteral("lesson"));
             heading->setContentsMargins(0, 8, 0, 0);
-            embolden(*heading, 1.1);
+            heading->setFont(inBold(scaled(heading->font(), 1.1)));
             groups_.push_back({heading, {}});
         }
         auto* card = new Card(lesson, index, index == current, sheet_);

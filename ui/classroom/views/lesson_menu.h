@@ -18,7 +18,6 @@ class LessonMenu : public QPushButton {
     explicit LessonMenu(QWidget* parent);
     // Opens a built-in lesson by its zero-based index. The index wraps around after the last lesson.
     void open(std::size_t number);
-    void openFirst() { open(0); }
     void openNext() { open(latest_ + 1); }
     // Sets the lesson that is being played, or null for none. The gallery marks it, and if it is built in,
     // openNext() continues from it.

@@ -59,9 +59,7 @@ LessonPanel::LessonPanel(QWidget& page)
     setObjectName(QStringLiteral("sidebar"));
     setFixedWidth(kPanelWidth);
     makeCaption(*place_);
-    QFont large = scaled(font(), kTitleSize);
-    large.setBold(true);
-    title_->setFont(large);
+    title_->setFont(inBold(scaled(font(), kTitleSize)));
     for (QLabel* each : {place_, title_, text_, clients_, notice_})
         each->setWordWrap(true);
     for (QWidget* each : std::initializer_list<QWidget*>{title_, text_, clients_, steps_})
@@ -114,9 +112,7 @@ void LessonPanel::makeWords() {
     line->setFixedHeight(1);
     auto* words = new QWidget;
     words->setObjectName(QStringLiteral("cards"));
-    auto* column = new QVBoxLayout(words);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(kPanelSpacing);
+    auto* column = makeInnerColumn(words, kPanelSpacing);
     for (QWidget* each : std::initializer_list<QWidget*>{line, text_, notice_, question_, clients_})
         column->addWidget(each);
     column->addStretch(1);

@@ -63,8 +63,7 @@ class AnswerButton : public QPushButton {
         painter.setPen(theme.text);
         painter.drawText(rect().adjusted(kTextLeft, 0, -kPadding, 0),
                          int(Qt::AlignVCenter) | Qt::TextWordWrap, answer_);
-        QFont bold = font();
-        bold.setBold(true);
+        const QFont bold = inBold(font());
         painter.setFont(bold);
         painter.setPen(colour);
         const QString mark = verdict_ == Verdict::Right ? QStringLiteral("✓") : QStringLiteral("✗");
@@ -86,9 +85,7 @@ LessonQuestion::LessonQuestion(QWidget& parent)
     : QFrame(&parent), tabsAfter_(parent), question_(new QLabel(this)), why_(new QLabel(this)),
       grid_(new QGridLayout) {
     setObjectName(QStringLiteral("card"));
-    QFont bold = font();
-    bold.setBold(true);
-    question_->setFont(bold);
+    question_->setFont(inBold(font()));
     for (QLabel* each : {question_, why_}) {
         each->setWordWrap(true);
         each->setObjectName(QStringLiteral("lesson")); // Marks the label's text as lesson content.
@@ -123,8 +120,7 @@ void LessonQuestion::ask(const Slide::Question& question) {
     }
     answers_.clear();
     question_->setText(textOf(play_->shown().question->ask));
-    QFont large = scaled(font(), 1.3);
-    large.setBold(true);
+    const QFont large = inBold(scaled(font(), 1.3));
     QWidget* previous = &tabsAfter_;
     for (int row = 0; row < question.answers.size(); ++row) {
         auto* button = new AnswerButton(question.keys[row], question.answers[row], this);

@@ -77,9 +77,7 @@ LetterDialog::LetterDialog(StagedEnsemble& staged, std::size_t message, QWidget*
     setObjectName(QStringLiteral("letterDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Message details"));
-    QFont large = scaled(title_->font(), 1.15);
-    large.setBold(true);
-    title_->setFont(large);
+    title_->setFont(inBold(scaled(title_->font(), 1.15)));
     makeQuiet(*way_);
     makeQuiet(*meaning_);
     makeQuiet(*effects_);

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/words.h"
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
 #include <QEvent>
@@ -23,15 +23,10 @@ constexpr int kMaxNoteLength = 300; // Keeps notes short enough to read at a gla
 }
 
 NoteLine::NoteLine(QWidget* parent) : QWidget(parent), time_(new QLabel(this)), text_(new QLineEdit(this)) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    auto* row = makeInnerRow(this, 4);
     const auto button = [&](const QString& name, const QString& text, auto act) {
-        auto* made = new QToolButton(this);
-        made->setIcon(icon(name));
+        auto* made = makeIconButton(name, text, this);
         made->setIconSize({20, 20});
-        made->setToolTip(text);
-        made->setAccessibleName(text);
         made->setFocusPolicy(Qt::TabFocus);
         connect(made, &QToolButton::clicked, this, act);
         row->addWidget(made);

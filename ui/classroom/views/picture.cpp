@@ -27,10 +27,6 @@ QFont Picture::baseFont() const {
     return scaled(font(), 1 / zoom());
 }
 
-double Picture::hairline() const {
-    return zoom() > 1 ? 2 / zoom() : 1;
-}
-
 void Picture::explainSelection() {
     QToolTip::hideText();
     if (const QString text = explain(selectionPoint()); !text.isEmpty())

@@ -18,9 +18,8 @@ class Picture : public QWidget {
 
   protected:
     double zoom() const;
-    QRectF area() const;     // Use this instead of rect().
-    QFont baseFont() const;  // Use this instead of font().
-    double hairline() const; // The width of a thin line that is still visible on a projector.
+    QRectF area() const;                                                 // Use this instead of rect().
+    QFont baseFont() const;                                              // Use this instead of font().
     QPointF inside(QPointF position) const { return position / zoom(); } // Converts from widget coordinates.
     QPoint outside(QPointF place) const { return (place * zoom()).toPoint(); }
 

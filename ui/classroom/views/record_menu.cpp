@@ -1,7 +1,7 @@
 #include "ui/classroom/views/record_menu.h"
 
 #include "recording/file.h"
-#include "ui/bridge/guarded.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/written_file.h"
 #include "ui/classroom/views/exhibit.h"
@@ -16,7 +16,6 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <utility>
@@ -105,13 +104,12 @@ void RecordMenu::askToOpen() {
 
 template <class Use>
 void RecordMenu::read(const QString& file, Use use) {
-    using Read = zk::Result<Recorded>;
-    const auto back = guarded(this, [this, use](const std::shared_ptr<Read>& read) {
-        if (!*read) return Q_EMIT failed(fromCore(read->error().sentence()));
-        use(std::shared_ptr<const Recorded>(read, &**read));
-    });
-    QThreadPool::globalInstance()->start(
-        [path = file.toStdString(), back] { back(std::make_shared<Read>(zk::recording::open(path))); });
+    BackgroundTask::run(
+        this, [path = file.toStdString()] { return zk::recording::open(path); },
+        [this, use](zk::Result<Recorded> read) {
+            if (!read) return Q_EMIT failed(fromCore(read.error().sentence()));
+            use(std::make_shared<const Recorded>(std::move(*read)));
+        });
 }
 
 void RecordMenu::open(const QString& file) {
@@ -145,18 +143,18 @@ void RecordMenu::askWhereToSave() {
 void RecordMenu::save(const QString& file) {
     if (!staged_) return;
     Recorded recorded = staged_->kept();
-    const auto back =
-        guarded(this, [this, file, staged = staged_, notes = recorded.notes](const QString& problem) {
-            if (problem.isEmpty() && staged) {
-                staged->setObjectName(plainName(file));
-                staged->recording().notesAreWritten(notes);
-            }
-            tell(file, problem);
-        });
-    QThreadPool::globalInstance()->start([path = file.toStdString(), recorded = std::move(recorded), back] {
-        const auto saved = zk::recording::save(recorded, path);
-        back(saved ? QString() : fromCore(saved.error().sentence()));
-    });
+    const auto saved = [this, file, staged = staged_,
+                        notes = recorded.notes](const zk::Result<void>& result) {
+        if (result && staged) {
+            staged->setObjectName(plainName(file));
+            staged->recording().notesAreWritten(notes);
+        }
+        tell(file, result ? QString() : fromCore(result.error().sentence()));
+    };
+    BackgroundTask::run(
+        this,
+        [path = file.toStdString(), kept = std::move(recorded)] { return zk::recording::save(kept, path); },
+        saved);
 }
 
 void RecordMenu::tell(const QString& file, const QString& problem) {

@@ -1,7 +1,7 @@
 // Theme: every colour of the window, as data. Three of them: light, dark, and high contrast, which is dark
 // too. A server keeps one line colour by its id, which is never near that of a state; where the colours run
-// out, dashes tell the rest apart. The tests hold the themes to contrast(), and to what stays apart for the
-// colour-blind.
+// out, dashes tell the rest apart. The tests hold the themes to their contrast, and to what stays apart for
+// the colour-blind.
 #pragma once
 
 #include "trace/trace.h"
@@ -40,7 +40,5 @@ const Theme& themeOf(const QPalette& palette);
 QPalette paletteOf(const Theme& theme);
 // A colour between two, for grounds and hairlines: 0 gives `a`, 1 gives `b`.
 QColor mixed(const QColor& a, const QColor& b, double share);
-// WCAG's contrast ratio, 1 to 21.
-double contrast(const QColor& a, const QColor& b);
 
 } // namespace viv

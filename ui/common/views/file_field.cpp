@@ -1,6 +1,6 @@
 #include "ui/common/views/file_field.h"
 
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
 #include <QFileDialog>
@@ -16,10 +16,9 @@ FileField::FileField(const QString& name, const QString& placeholder, const QStr
     line_->setPlaceholderText(placeholder);
     line_->setAccessibleName(name);
     setFocusProxy(line_);
-    auto* choose = new QToolButton(this);
-    choose->setIcon(icon(QStringLiteral("folder")));
-    choose->setToolTip((filter.isEmpty() ? tr("Choose a directory: %1") : tr("Choose a file: %1")).arg(name));
-    choose->setAccessibleName(choose->toolTip());
+    auto* choose = makeIconButton(
+        QStringLiteral("folder"),
+        (filter.isEmpty() ? tr("Choose a directory: %1") : tr("Choose a file: %1")).arg(name), this);
     connect(line_, &QLineEdit::textChanged, this, &FileField::changed);
     connect(choose, &QToolButton::clicked, this, [this, name, filter] {
         const QString chosen =
@@ -28,9 +27,7 @@ FileField::FileField(const QString& name, const QString& placeholder, const QStr
                 : QFileDialog::getOpenFileName(this, name, line_->text(), filter + tr(";;All files (*)"));
         if (!chosen.isEmpty()) line_->setText(chosen);
     });
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    auto* row = makeInnerRow(this, 4);
     row->addWidget(line_, 1);
     row->addWidget(choose);
 }

@@ -8,9 +8,11 @@
 #include <QApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
+#include <QLabel>
 #include <QPainter>
 #include <QPixmapCache>
 #include <QProxyStyle>
+#include <QScrollArea>
 #include <QStyle>
 #include <QStyleFactory>
 #include <QStyleOption>
@@ -197,6 +199,11 @@ QFont scaled(QFont font, double factor) {
     return font;
 }
 
+QFont inBold(QFont font) {
+    font.setBold(true);
+    return font;
+}
+
 void makeCaption(QWidget& label) {
     // The font first: once a style sheet has polished a widget, it holds on to the font that it found.
     label.setFont(scaled(label.font(), 0.88));
@@ -207,6 +214,14 @@ void makeQuiet(QWidget& label) {
 }
 void makePrimary(QWidget& button) {
     setFlag(button, "primary");
+}
+void makeProblemText(QLabel& label) {
+    label.setProperty("problem", true);
+    label.setWordWrap(true);
+}
+void markAsProblem(QLabel& label, bool problem) {
+    label.setProperty("problem", problem);
+    label.style()->polish(&label);
 }
 void makeLink(QWidget& button) {
     setFlag(button, "link");
@@ -227,6 +242,26 @@ QVBoxLayout* makeDialogColumn(QDialog& dialog) {
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(12);
     return column;
+}
+
+QVBoxLayout* makeInnerColumn(QWidget* parent, int spacing) {
+    auto* column = new QVBoxLayout(parent);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(spacing);
+    return column;
+}
+
+QHBoxLayout* makeInnerRow(QWidget* parent, int spacing) {
+    auto* row = new QHBoxLayout(parent);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(spacing);
+    return row;
+}
+
+void makeSeamless(QScrollArea& area) {
+    area.setWidgetResizable(true);
+    area.setFrameShape(QFrame::NoFrame);
+    area.setFocusPolicy(Qt::NoFocus);
 }
 
 } // namespace viv

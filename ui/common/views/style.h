@@ -9,6 +9,9 @@
 
 class QApplication;
 class QDialog;
+class QHBoxLayout;
+class QLabel;
+class QScrollArea;
 class QVBoxLayout;
 class QWidget;
 
@@ -21,15 +24,25 @@ bool moves(const QWidget& widget);
 const Theme& themeOf(const QWidget& widget);
 // The same font, a share larger or smaller.
 QFont scaled(QFont font, double factor);
+QFont inBold(QFont font);
 // Small, quiet text above a region: marks a label with it.
 void makeCaption(QWidget& label);
 void makeQuiet(QWidget& label);
 void makePrimary(QWidget& button);
+// Gives a label the colour of errors, and lets its text wrap.
+void makeProblemText(QLabel& label);
+// Gives a label the colour of errors, or removes it. The label may be visible already.
+void markAsProblem(QLabel& label, bool problem);
 // Makes a push button look like a link.
 void makeLink(QWidget& button);
 // Sets the colour of a label's or a button's text. Call it again when the theme changes.
 void setTextColour(QWidget& widget, const QColor& colour);
 // The column that a dialog's parts stand in.
 QVBoxLayout* makeDialogColumn(QDialog& dialog);
+// These give `parent` a layout without margins, with `spacing` pixels between its items.
+QVBoxLayout* makeInnerColumn(QWidget* parent, int spacing);
+QHBoxLayout* makeInnerRow(QWidget* parent, int spacing);
+// Makes a scroll area resize its content, and removes its frame and its keyboard focus.
+void makeSeamless(QScrollArea& area);
 
 } // namespace viv

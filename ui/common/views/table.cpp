@@ -42,10 +42,7 @@ class RowDelegate : public QStyledItemDelegate {
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
         const Theme& theme = themeOf(option.palette);
-        if (option.state & QStyle::State_Selected)
-            painter->fillRect(option.rect, theme.selection);
-        else if (option.state & QStyle::State_MouseOver)
-            painter->fillRect(option.rect, theme.hover);
+        paintRowBackground(*painter, option);
         painter->save();
         painter->setFont(fontOf(option, index));
         const QVariant colour = index.data(Qt::ForegroundRole);
@@ -83,6 +80,14 @@ class RowDelegate : public QStyledItemDelegate {
 };
 
 } // namespace
+
+void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option) {
+    const Theme& theme = themeOf(option.palette);
+    if (option.state & QStyle::State_Selected)
+        painter.fillRect(option.rect, theme.selection);
+    else if (option.state & QStyle::State_MouseOver)
+        painter.fillRect(option.rect, theme.hover);
+}
 
 Table::Table(const QString& accessibleName, std::vector<int> monospaced, QWidget* parent)
     : QTreeView(parent) {

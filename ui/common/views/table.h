@@ -12,6 +12,9 @@ namespace viv {
 
 inline constexpr int kRowHeight = 26;
 
+// Fills a cell that is selected or under the pointer. Item delegates call this first.
+void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option);
+
 class Table : public QTreeView {
     Q_OBJECT
 

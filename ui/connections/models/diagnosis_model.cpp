@@ -79,14 +79,6 @@ QString DiagnosisModel::asText(const QString& connection) const {
     return text;
 }
 
-int DiagnosisModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(all_.size());
-}
-
-int DiagnosisModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : Columns;
-}
-
 QVariant DiagnosisModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Finding& one = at(index.row());
@@ -103,15 +95,8 @@ QVariant DiagnosisModel::data(const QModelIndex& index, int role) const {
     }
 }
 
-QVariant DiagnosisModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-    case Step: return tr("Step");
-    case Server: return tr("Server");
-    case Outcome: return tr("Status");
-    case Time: return tr("Time");
-    default: return tr("Details");
-    }
+QStringList DiagnosisModel::titles() const {
+    return {tr("Step"), tr("Server"), tr("Status"), tr("Time"), tr("Details")};
 }
 
 } // namespace viv

@@ -3,20 +3,19 @@
 #pragma once
 
 #include "ensemble/examiner.h"
-
-#include <QAbstractTableModel>
+#include "ui/common/models/table_model.h"
 
 #include <vector>
 
 namespace viv {
 
-class DiagnosisModel : public QAbstractTableModel {
+class DiagnosisModel : public TableModel {
     Q_OBJECT
 
   public:
     enum Column { Step, Server, Outcome, Time, Result, Columns };
 
-    explicit DiagnosisModel(QObject* parent = nullptr) : QAbstractTableModel(parent) {}
+    explicit DiagnosisModel(QObject* parent = nullptr) : TableModel(Columns, parent) {}
 
     void clear();
     void add(const zk::ensemble::Finding& finding);
@@ -26,12 +25,12 @@ class DiagnosisModel : public QAbstractTableModel {
     // Everything, to be pasted into a ticket.
     QString asText(const QString& connection) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(all_.size()); }
+    QStringList titles() const override;
+
     std::vector<zk::ensemble::Finding> all_;
 };
 

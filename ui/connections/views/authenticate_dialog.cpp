@@ -28,8 +28,7 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     user_->setObjectName(QStringLiteral("user"));
     password_->setObjectName(QStringLiteral("password"));
     password_->setEchoMode(QLineEdit::Password);
-    problem_->setWordWrap(true);
-    problem_->setProperty("problem", true);
+    makeProblemText(*problem_);
     problem_->hide();
     auto* form = new QFormLayout;
     form->setHorizontalSpacing(12);

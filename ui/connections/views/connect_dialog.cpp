@@ -4,7 +4,7 @@
 #include "config/connect.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/identities_page.h"
 #include "ui/connections/views/sasl_page.h"
@@ -57,9 +57,7 @@ class ScrollingPage : public QScrollArea {
 QScrollArea* scrolling(QWidget* page) {
     auto* area = new ScrollingPage;
     area->setWidget(page);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
+    makeSeamless(*area);
     const auto showFocus = [area, page] {
         if (QWidget* focus = page->focusWidget()) area->ensureWidgetVisible(focus);
     };
@@ -76,9 +74,7 @@ void addTwoFields(QFormLayout& form, QWidget& page, const QString& firstLabel, Q
     auto* right = new QLabel(secondLabel, both);
     left->setBuddy(first);
     right->setBuddy(second);
-    auto* row = new QHBoxLayout(both);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(12);
+    auto* row = makeInnerRow(both, 12);
     row->addWidget(first);
     row->addSpacing(8);
     row->addWidget(right);
@@ -129,8 +125,7 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     note_->setObjectName(QStringLiteral("note"));
     note_->setWordWrap(true);
     note_->hide();
-    problem_->setWordWrap(true);
-    problem_->setProperty("problem", true);
+    makeProblemText(*problem_);
     auto* column = makeDialogColumn(*this);
     column->addWidget(pages_);
     auto* kept = new QHBoxLayout;
@@ -149,10 +144,7 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
 
 void ConnectDialog::makeButtons() {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    connect_ = buttons->addButton(tr("Connect"), QDialogButtonBox::AcceptRole);
-    connect_->setObjectName(QStringLiteral("connect"));
-    connect_->setDefault(true);
-    makePrimary(*connect_);
+    connect_ = addAcceptButton(*buttons, tr("Connect"), "connect");
     save_ = buttons->addButton(tr("&Save only"), QDialogButtonBox::ApplyRole);
     save_->setObjectName(QStringLiteral("saveOnly"));
     save_->setToolTip(tr("Save the connection without connecting"));
@@ -175,11 +167,8 @@ void ConnectDialog::makeButtons() {
 QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     makeFields(recent);
     auto* page = new QWidget(this);
-    auto* fromFile = new QToolButton(page);
+    auto* fromFile = makeIconButton(QStringLiteral("folder"), tr("Read the hosts from a zoo.cfg file"), page);
     fromFile->setObjectName(QStringLiteral("fromZooCfg"));
-    fromFile->setIcon(icon(QStringLiteral("folder")));
-    fromFile->setToolTip(tr("Read the hosts from a zoo.cfg file"));
-    fromFile->setAccessibleName(fromFile->toolTip());
     connect(fromFile, &QToolButton::clicked, this, &ConnectDialog::readZooCfg);
     auto* hosts = new QHBoxLayout;
     hosts->setSpacing(4);

@@ -56,9 +56,7 @@ ConnectionTabs::ConnectionTabs(NoticeBar& notices, QWidget* parent)
     bar_->setExpanding(false);
     bar_->setElideMode(Qt::ElideMiddle);
     place_->addWidget(blank_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(bar_);
     column->addWidget(place_, 1);
     bar_->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -156,9 +154,7 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
     browser->setSession(session);
     browser->setConnection(connection);
     if (saved_ != nullptr) cares_[browser] = saved_->careOf(connection);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(page, 0);
     column->addWidget(makeBanner(session, page));
     column->addWidget(browser, 1);
     place_->addWidget(page);

@@ -1,6 +1,7 @@
 #include "ui/connections/views/connections_panel.h"
 
 #include "ui/common/models/shortcuts.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -34,10 +35,7 @@ class ConnectionDelegate : public QStyledItemDelegate {
                const QModelIndex& index) const override {
         const Theme& theme = themeOf(option.palette);
         const Connection& one = static_cast<const Connections*>(index.model())->at(index.row());
-        if (option.state & QStyle::State_Selected)
-            painter->fillRect(option.rect, theme.selection);
-        else if (option.state & QStyle::State_MouseOver)
-            painter->fillRect(option.rect, theme.hover);
+        paintRowBackground(*painter, option);
         QRect rect = option.rect.adjusted(12, 0, -12, 0);
         painter->save();
         painter->fillRect(QRect(rect.left(), rect.center().y() - 4, 10, 10), markOf(one, theme));
@@ -64,10 +62,7 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
     setAccessibleName(tr("Connections"));
     auto* title = new QLabel(tr("CONNECTIONS"), this);
     makeCaption(*title);
-    auto* add = new QToolButton(this);
-    add->setIcon(icon(QStringLiteral("add")));
-    add->setToolTip(tr("Add a connection"));
-    add->setAccessibleName(add->toolTip());
+    auto* add = makeIconButton(QStringLiteral("add"), tr("Add a connection"), this);
     connect(add, &QToolButton::clicked, this, &ConnectionsPanel::addAsked);
     auto* hint = static_cast<QLabel*>(hint_);
     hint->setText(tr("Connections that you save appear here."));
@@ -93,9 +88,7 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
     head->setContentsMargins(12, 8, 12, 4);
     head->addWidget(title, 1);
     head->addWidget(add);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addLayout(head);
     column->addWidget(hint_);
     column->addWidget(list_, 1);

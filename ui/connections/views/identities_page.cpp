@@ -1,5 +1,6 @@
 #include "ui/connections/views/identities_page.h"
 
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
@@ -59,17 +60,12 @@ void IdentitiesPage::add(const QString& user, const QString& password) {
     made.password->setEchoMode(QLineEdit::Password);
     made.password->setPlaceholderText(tr("password"));
     made.password->setAccessibleName(tr("Password for identity %1").arg(number));
-    auto* away = new QToolButton(line);
+    auto* away = makeIconButton(QStringLiteral("close"), tr("Remove identity %1").arg(number), line);
     away->setObjectName(QStringLiteral("removeIdentity"));
-    away->setIcon(icon(QStringLiteral("close")));
-    away->setToolTip(tr("Remove identity %1").arg(number));
-    away->setAccessibleName(away->toolTip());
     for (QLineEdit* field : {made.user, made.password})
         connect(field, &QLineEdit::textChanged, this, &IdentitiesPage::changed);
     connect(away, &QToolButton::clicked, this, [this, line] { remove(line); });
-    auto* row = new QHBoxLayout(line);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    auto* row = makeInnerRow(line, 8);
     auto* scheme = new QLabel(QStringLiteral("digest"), line);
     scheme->setFont(fixedFont());
     makeQuiet(*scheme);

@@ -136,6 +136,7 @@ void LinkStrip::refresh() {
                       ? tr("The session expires after %1 without a connection.").arg(spanText(timeout))
                       : tr("The session may have expired. The console will check after it reconnects."));
     if (!status.lastError.empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
+    // The hint explains a setting by its name, so it belongs to every message that names that setting.
     if (status.lastError.english().find("ssl.trustStore.location") != std::string::npos)
         whole += QLatin1Char('\n') +
                  tr("In the console, this setting is “Trusted CAs” on the connection's TLS tab.");

@@ -1,6 +1,6 @@
 #include "ui/connections/views/sasl_page.h"
 
-#include "ui/bridge/guarded.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/style.h"
@@ -15,8 +15,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QStyle>
-#include <QThreadPool>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -192,10 +190,11 @@ void SaslPage::chooseFile() {
 
 void SaslPage::importFile(const QString& file) {
     report(tr("Reading %1\u2026").arg(QFileInfo(file).fileName()), false);
-    const auto done = guarded(this, [this, file, number = ++imports_](zk::Result<JaasImport> result) {
-        if (number == imports_) takeImport(file, std::move(result));
-    });
-    QThreadPool::globalInstance()->start([path = file.toStdString(), done] { done(importJaas(path)); });
+    BackgroundTask::run(
+        this, [path = file.toStdString()] { return importJaas(path); },
+        [this, file, number = ++imports_](zk::Result<JaasImport> result) {
+            if (number == imports_) takeImport(file, std::move(result));
+        });
 }
 
 void SaslPage::takeImport(const QString& file, zk::Result<JaasImport> result) {
@@ -234,8 +233,7 @@ void SaslPage::applySection() {
 
 void SaslPage::report(const QString& text, bool isError) {
     imported_->setText(text);
-    imported_->setProperty("problem", isError);
-    imported_->style()->polish(imported_);
+    markAsProblem(*imported_, isError);
     form_->setRowVisible(imported_, true);
 }
 

@@ -42,8 +42,7 @@ TlsPage::TlsPage(QWidget* parent)
     warning_->setObjectName(QStringLiteral("verifyWarning"));
     warning_->setText(tr("Without host name verification, anyone with a certificate from the same authority "
                          "can impersonate the server and read what you send, including passwords."));
-    warning_->setWordWrap(true);
-    warning_->setProperty("problem", true);
+    makeProblemText(*warning_);
     verifyHost_->setChecked(true);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);

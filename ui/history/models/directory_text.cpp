@@ -3,8 +3,6 @@
 #include "ui/bridge/text.h"
 #include "ui/history/models/open_directory.h"
 
-#include <QDateTime>
-
 #include <algorithm>
 #include <limits>
 
@@ -13,9 +11,7 @@ namespace viv {
 QString pastMomentText(const zk::inspect::PastTree& tree) {
     const auto time = tree.time();
     if (!time) return zxidText(tree.zxid());
-    return OpenDirectory::tr("%1 (%2)").arg(
-        zxidText(tree.zxid()),
-        QDateTime::fromMSecsSinceEpoch(time->ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
+    return OpenDirectory::tr("%1 (%2)").arg(zxidText(tree.zxid()), dateTimeText(*time));
 }
 
 QString inexactTreeWarning(const zk::inspect::PastTree& tree) {

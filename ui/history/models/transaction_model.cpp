@@ -50,7 +50,7 @@ bool isAmongDataFiles(const QString& file, const zk::inspect::Files& files) {
 } // namespace
 
 TransactionModel::TransactionModel(OpenDirectory& directory, QObject* parent)
-    : QAbstractTableModel(parent), open_(directory) {
+    : TableModel(ColumnCount, parent), open_(directory) {
     for (const BackgroundTask* task : {&selectTask_, &exportTask_})
         connect(task, &BackgroundTask::progressChanged, this, &TransactionModel::statusChanged);
     connect(&open_, &OpenDirectory::clientsFound, this, &TransactionModel::updateRows);
@@ -173,14 +173,6 @@ const zk::inspect::Operation* TransactionModel::operationAt(int row) const {
     if (row < 0 || row >= rows_) return nullptr;
     const std::size_t number = first_ + std::size_t(row);
     return number >= firstRead_ && number - firstRead_ < read_.size() ? &read_[number - firstRead_] : nullptr;
-}
-
-int TransactionModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : rows_;
-}
-
-int TransactionModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
 }
 
 QString TransactionModel::textOf(const zk::inspect::Operation& operation, int column) const {

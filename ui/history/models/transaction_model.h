@@ -5,16 +5,15 @@
 // operations in and near the window are read in the background.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "inspect/operations.h"
 #include "ui/bridge/background_task.h"
+#include "ui/common/models/table_model.h"
 
 namespace viv {
 
 class OpenDirectory;
 
-class TransactionModel : public QAbstractTableModel {
+class TransactionModel : public TableModel {
     Q_OBJECT
 
   public:
@@ -52,8 +51,6 @@ class TransactionModel : public QAbstractTableModel {
     // Returns the operation in a row, or null if it has not been read yet.
     const zk::inspect::Operation* operationAt(int row) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
@@ -64,6 +61,7 @@ class TransactionModel : public QAbstractTableModel {
     void exported(const QString& file, std::size_t operations);
 
   private:
+    int countRows() const override { return rows_; }
     void readWindow();
     void updateRows();
     void setProblem(const QString& problem);

@@ -96,14 +96,6 @@ int VersionsModel::rowAt(zk::Zxid zxid) const {
     return std::min(int(later), rowCount() - 1);
 }
 
-int VersionsModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(versions_.list.size());
-}
-
-int VersionsModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QString VersionsModel::changeText(const zk::inspect::Version& version) {
     switch (version.change) {
     case VersionChange::Snapshot: return tr("in snapshot, version %1").arg(version.version);
@@ -138,15 +130,8 @@ QVariant VersionsModel::data(const QModelIndex& index, int role) const {
     }
 }
 
-QVariant VersionsModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-    case Time: return tr("Time");
-    case What: return tr("Change");
-    case Author: return tr("Session");
-    case Number: return QStringLiteral("zxid");
-    default: return {};
-    }
+QStringList VersionsModel::titles() const {
+    return {tr("Time"), tr("Change"), tr("Session"), QStringLiteral("zxid")};
 }
 
 } // namespace viv

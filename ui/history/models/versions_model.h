@@ -2,19 +2,18 @@
 // functions.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "inspect/versions.h"
+#include "ui/common/models/table_model.h"
 
 namespace viv {
 
-class VersionsModel : public QAbstractTableModel {
+class VersionsModel : public TableModel {
     Q_OBJECT
 
   public:
     enum Column { Time, What, Author, Number, ColumnCount };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit VersionsModel(QObject* parent = nullptr) : TableModel(ColumnCount, parent) {}
 
     // The directory may be null only if there are no versions.
     void setVersions(std::shared_ptr<const zk::inspect::DataDirectory> directory,
@@ -26,12 +25,11 @@ class VersionsModel : public QAbstractTableModel {
     // Returns the number of older versions that are not listed.
     std::size_t omitted() const { return versions_.omitted; }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(versions_.list.size()); }
+    QStringList titles() const override;
     static QString changeText(const zk::inspect::Version& version);
 
     std::shared_ptr<const zk::inspect::DataDirectory> directory_;

@@ -1,8 +1,8 @@
 #include "ui/history/views/directory_pages.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connection_tabs.h"
@@ -30,9 +30,7 @@ static constexpr int kWidestDirectoryName = 280, kDirectoryProgressWidth = 420;
 DirectoryPages::DirectoryPages(OpenDirectory& directory, ConnectionTabs& connections, QWidget* parent)
     : QFrame(parent), directory_(directory), connections_(connections) {
     setObjectName(QStringLiteral("page"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addLayout(makeHeader());
     column->addLayout(makeTabs());
     auto* hairline = new QFrame(this);
@@ -50,9 +48,7 @@ DirectoryPages::DirectoryPages(OpenDirectory& directory, ConnectionTabs& connect
 QLayout* DirectoryPages::makeHeader() {
     name_ = new CutLabel(this);
     name_->setObjectName(QStringLiteral("directoryName"));
-    QFont large = scaled(font(), 1.35);
-    large.setBold(true);
-    name_->setFont(large);
+    name_->setFont(inBold(scaled(font(), 1.35)));
     name_->setMaximumWidth(kWidestDirectoryName);
     summary_ = new CutLabel(this);
     summary_->setObjectName(QStringLiteral("directorySummary"));
@@ -72,11 +68,8 @@ QLayout* DirectoryPages::makeHeader() {
     row->addWidget(summary_, 1);
     row->addWidget(startLab_);
     const auto addButton = [this, row](const QString& picture, const QString& tip) {
-        auto* button = new QToolButton(this);
+        auto* button = makeIconButton(picture, tip, this);
         button->setObjectName(picture + QStringLiteral("Directory"));
-        button->setIcon(icon(picture));
-        button->setToolTip(tip);
-        button->setAccessibleName(tip);
         row->addWidget(button);
         return button;
     };

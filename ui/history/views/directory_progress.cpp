@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/moving_bar.h"
+#include "ui/common/views/style.h"
 
 #include <QVBoxLayout>
 
@@ -17,12 +18,9 @@ DirectoryProgress::DirectoryProgress(QWidget* parent)
     bar_->setTextVisible(false);
     bar_->setAccessibleName(tr("Progress"));
     problem_->setObjectName(QStringLiteral("directoryProblem"));
-    problem_->setProperty("problem", true);
-    problem_->setWordWrap(true);
+    makeProblemText(*problem_);
     problem_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto* column = makeInnerColumn(this, 4);
     for (QWidget* each : std::initializer_list<QWidget*>{stage_, bar_, problem_}) {
         column->addWidget(each);
         each->hide();

@@ -62,8 +62,7 @@ HistoryPage::HistoryPage(OpenDirectory& directory, QWidget* parent)
     toolBar_ = makeToolBar();
     momentProblem_ = new QLabel(this);
     momentProblem_->setObjectName(QStringLiteral("momentProblem"));
-    momentProblem_->setProperty("problem", true);
-    momentProblem_->setWordWrap(true);
+    makeProblemText(*momentProblem_);
     momentProblem_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     momentProblem_->setContentsMargins(12, 0, 12, 4);
     momentProblem_->hide();
@@ -71,9 +70,7 @@ HistoryPage::HistoryPage(OpenDirectory& directory, QWidget* parent)
     chart_->setFixedHeight(2 * fontMetrics().height() + 28);
     makeNotices();
     makePanes();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     for (QWidget* each :
          std::initializer_list<QWidget*>{toolBar_, momentProblem_, chart_, damageNotice_, accuracyNotice_})
         column->addWidget(each);

@@ -27,9 +27,7 @@ PastTreePane::PastTreePane(OpenDirectory& directory, QWidget* parent)
     view_->setAcceptDrops(false);
     view_->setModel(model_);
     makeWaiting();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addLayout(makeHead());
     column->addWidget(view_, 1);
     setMinimumWidth(200);

@@ -24,9 +24,7 @@ namespace viv {
 PastZnodePane::PastZnodePane(OpenDirectory& directory, QWidget* parent) : QWidget(parent), open_(directory) {
     makeHead();
     makePages();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(head_);
     column->addWidget(pages_, 1);
     setMinimumWidth(320);
@@ -78,9 +76,7 @@ void PastZnodePane::makeHead() {
     second->setContentsMargins(0, 0, 12, 0);
     second->addWidget(tabs_);
     second->addWidget(summary_, 1);
-    auto* column = new QVBoxLayout(head_);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(head_, 0);
     column->addLayout(first);
     column->addLayout(second);
     column->addWidget(hairline);

@@ -1,9 +1,10 @@
 #include "ui/history/views/transaction_panel.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/quiet_message.h"
+#include "ui/common/views/style.h"
 #include "ui/history/models/history_moments.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/views/transaction_table.h"
@@ -29,9 +30,7 @@ static constexpr int kTransactionFilterPauseMs = 400, kTransactionProgressSteps 
 
 TransactionPanel::TransactionPanel(OpenDirectory& directory, QWidget* parent)
     : QWidget(parent), open_(directory), model_(new TransactionModel(directory, this)) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addLayout(makeBar());
     problem_ = new QLabel(this);
     problem_->setObjectName(QStringLiteral("transactionProblem"));
@@ -117,11 +116,8 @@ QLayout* TransactionPanel::makeBar() {
 
 // The menu explains each kind of condition, and starts one in the field.
 QWidget* TransactionPanel::makeFilterHelp() {
-    auto* button = new QToolButton(this);
+    auto* button = makeIconButton(QStringLiteral("filter"), tr("Add a filter condition"), this);
     button->setObjectName(QStringLiteral("transactionFilterHelp"));
-    button->setIcon(icon(QStringLiteral("filter")));
-    button->setToolTip(tr("Add a filter condition"));
-    button->setAccessibleName(button->toolTip());
     button->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(button);
     const std::pair<const char*, QString> conditions[] = {

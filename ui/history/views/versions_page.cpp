@@ -33,9 +33,7 @@ VersionsPage::VersionsPage(QWidget* parent)
     difference_ = makeDifference();
     omitted_->setContentsMargins(12, 2, 12, 2);
     makeQuiet(*omitted_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(splitter_, 1);
     column->addWidget(omitted_);
     connect(list_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &VersionsPage::compare);

@@ -29,13 +29,6 @@ int LabsModel::rowOf(const std::string& name) const {
     return at == labs_.end() ? -1 : int(at - labs_.begin());
 }
 
-int LabsModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(labs_.size());
-}
-int LabsModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QString LabsModel::stateOf(int row) const {
     const SavedLab& lab = at(row);
     if (isOpenHere(row)) return tr("open in this window");
@@ -62,18 +55,9 @@ QVariant LabsModel::data(const QModelIndex& index, int role) const {
     }
 }
 
-QVariant LabsModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    switch (section) {
-    case Name: return tr("Name");
-    case Servers: return tr("Servers");
-    case Security: return tr("Security");
-    case Ports: return tr("Client ports");
-    case Data: return tr("Data");
-    case Written: return tr("Last write");
-    case State: return tr("State");
-    default: return {};
-    }
+QStringList LabsModel::titles() const {
+    return {tr("Name"), tr("Servers"),    tr("Security"), tr("Client ports"),
+            tr("Data"), tr("Last write"), tr("State")};
 }
 
 QString serversText(int servers, int observers) {

@@ -2,21 +2,20 @@
 // them open. It shows what it was given last; who asks the Stage anew gives it the answer.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "ensemble/ensemble.h"
+#include "ui/common/models/table_model.h"
 
 #include <set>
 
 namespace viv {
 
-class LabsModel : public QAbstractTableModel {
+class LabsModel : public TableModel {
     Q_OBJECT
 
   public:
     enum Column { Name, Servers, Security, Ports, Data, Written, State, ColumnCount };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit LabsModel(QObject* parent = nullptr) : TableModel(ColumnCount, parent) {}
 
     // `openHere`: the directories of those that this window has open.
     void setLabs(std::vector<zk::ensemble::SavedLab> labs, std::set<std::string> openHere, qint64 nowMs);
@@ -26,12 +25,11 @@ class LabsModel : public QAbstractTableModel {
     // -1 where there is none of this name.
     int rowOf(const std::string& name) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(labs_.size()); }
+    QStringList titles() const override;
     QString stateOf(int row) const;
 
     std::vector<zk::ensemble::SavedLab> labs_;

@@ -90,13 +90,6 @@ void LogModel::clear() {
     endResetModel();
 }
 
-int LogModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(shown_.size());
-}
-int LogModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QVariant LogModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Line& line = lines_[shown_[std::size_t(index.row())] - firstLine_];
@@ -111,9 +104,8 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
     }
 }
 
-QVariant LogModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Time ? tr("Time") : section == Server ? tr("Server") : tr("Message");
+QStringList LogModel::titles() const {
+    return {tr("Time"), tr("Server"), tr("Message")};
 }
 
 } // namespace viv

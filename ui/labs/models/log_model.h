@@ -3,9 +3,8 @@
 // batch.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "trace/trace.h"
+#include "ui/common/models/table_model.h"
 
 #include <deque>
 #include <optional>
@@ -13,7 +12,7 @@
 
 namespace viv {
 
-class LogModel : public QAbstractTableModel {
+class LogModel : public TableModel {
     Q_OBJECT
 
   public:
@@ -29,7 +28,7 @@ class LogModel : public QAbstractTableModel {
     };
 
     explicit LogModel(std::size_t limit = 20000, QObject* parent = nullptr)
-        : QAbstractTableModel(parent), limit_(limit) {}
+        : TableModel(ColumnCount, parent), limit_(limit) {}
 
     // Per-transaction events have no line.
     void append(const std::vector<zk::trace::Event>& events);
@@ -39,15 +38,15 @@ class LogModel : public QAbstractTableModel {
     void copy(const LogModel& other);
     std::size_t total() const { return lines_.size(); }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   Q_SIGNALS:
     void appended(); // whether a line of them passes or not
 
   private:
+    int countRows() const override { return int(shown_.size()); }
+    QStringList titles() const override;
+
     struct Line {
         qint64 wallMs;
         zk::Sid server;

@@ -1,12 +1,12 @@
 #include "ui/labs/models/open_lab.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/port_check.h"
 #include "ui/bridge/text.h"
 #include "ui/faults/models/lab_faults.h"
 
 #include <QDir>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <utility>
@@ -52,8 +52,7 @@ void OpenLab::take(zk::Result<zk::ensemble::Stage::Opened> result, When when) {
         Q_EMIT refused(fromCore(result.error().sentence()));
     } else if (when == When::OnlyIfHosted && !result->attached) {
         // Destroying an ensemble joins its threads, which must not block the GUI thread.
-        QThreadPool::globalInstance()->start(
-            [held = std::move(result->ensemble)]() mutable { held.reset(); });
+        BackgroundTask::release(std::move(result->ensemble));
         Q_EMIT refused({});
     } else {
         show(*result);

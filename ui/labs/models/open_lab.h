@@ -90,10 +90,7 @@ class OpenLab : public QObject {
     void updateSession();
     void findPortConflicts();
     void reportRefusal(const QString& sentence);
-    // Returns the time on the servers' clock, which is real time.
-    static double seconds() {
-        return Progress::secondsOf(zk::Instant(std::chrono::steady_clock::now().time_since_epoch()));
-    }
+    static double seconds() { return Progress::secondsOf(LiveEnsemble::now()); }
 
     zk::ensemble::Stage& stage_;
     Options asked_;

@@ -2,6 +2,7 @@
 
 #include "ensemble/lab_clients.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/models/labs_model.h"
@@ -64,10 +65,7 @@ QLayout* ClientSettingsDialog::makeForm() {
     hosts->setReadOnly(true);
     hosts->setFont(fixedFont());
     hosts->setAccessibleName(tr("Connect string"));
-    auto* copy = new QToolButton(this);
-    copy->setIcon(icon(QStringLiteral("copy")));
-    copy->setToolTip(tr("Copy the connect string"));
-    copy->setAccessibleName(copy->toolTip());
+    auto* copy = makeIconButton(QStringLiteral("copy"), tr("Copy the connect string"), this);
     connect(copy, &QToolButton::clicked, this,
             [hosts] { QGuiApplication::clipboard()->setText(hosts->text()); });
     auto* row = new QHBoxLayout;

@@ -1,8 +1,8 @@
 #include "ui/labs/views/empty_lab_bar.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
 #include <QClipboard>
@@ -19,11 +19,8 @@ EmptyLabBar::EmptyLabBar(QWidget* parent)
     setObjectName(QStringLiteral("labHint"));
     connectString_->setObjectName(QStringLiteral("labConnectString"));
     connectString_->setFont(fixedFont());
-    auto* copy = new QToolButton(this);
+    auto* copy = makeIconButton(QStringLiteral("copy"), tr("Copy the connect string"), this);
     copy->setObjectName(QStringLiteral("copyConnectString"));
-    copy->setIcon(icon(QStringLiteral("copy")));
-    copy->setToolTip(tr("Copy the connect string"));
-    copy->setAccessibleName(copy->toolTip());
     connect(copy, &QToolButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(connectString_->text()); });
     auto* samples = new QPushButton(tr("Add sample znodes"), this);

@@ -1,6 +1,7 @@
 #include "ui/labs/views/ensemble_panel.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
@@ -38,15 +39,11 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
     cards_->setObjectName(QStringLiteral("cards"));
     column_->setContentsMargins(12, 0, 12, 4);
     column_->addStretch(1);
-    scroll_->setWidgetResizable(true);
-    scroll_->setFrameShape(QFrame::NoFrame);
+    makeSeamless(*scroll_);
     scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll_->setFocusPolicy(Qt::NoFocus);
     scroll_->setWidget(cards_);
     scroll_->viewport()->installEventFilter(this);
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
+    auto* whole = makeInnerColumn(this, 0);
     whole->addWidget(makeHead());
     whole->addWidget(question_);
     whole->addWidget(empty_, 1);
@@ -83,10 +80,7 @@ QWidget* EnsemblePanel::makeHead() {
     connect(startAll_, &QPushButton::clicked, this, [this] {
         if (lab_) lab_->ensemble()->actOnAll(Verb::Start);
     });
-    menuButton_ = new QToolButton(head);
-    menuButton_->setIcon(icon(QStringLiteral("more")));
-    menuButton_->setToolTip(tr("Lab actions"));
-    menuButton_->setAccessibleName(menuButton_->toolTip());
+    menuButton_ = makeIconButton(QStringLiteral("more"), tr("Lab actions"), head);
     menuButton_->setPopupMode(QToolButton::InstantPopup);
     menuButton_->setMenu(menu_);
     title_->setMinimumHeight(
@@ -108,9 +102,7 @@ QWidget* EnsemblePanel::makeHead() {
 QWidget* EnsemblePanel::makeEmpty() {
     auto* place = new QWidget(this);
     labs_ = new QWidget(place);
-    labsColumn_ = new QVBoxLayout(labs_);
-    labsColumn_->setContentsMargins(0, 0, 0, 0);
-    labsColumn_->setSpacing(8);
+    labsColumn_ = makeInnerColumn(labs_, 8);
     startLab_ = new QPushButton(icon(QStringLiteral("lab")), tr("Start a lab"), place);
     startLab_->setToolTip(tr("A lab is a ZooKeeper ensemble that runs on this machine."));
     connect(startLab_, &QPushButton::clicked, this, &EnsemblePanel::startLabAsked);

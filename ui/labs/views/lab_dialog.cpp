@@ -1,6 +1,7 @@
 #include "ui/labs/views/lab_dialog.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/models/labs_model.h"
 
@@ -69,8 +70,7 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
     name_->setObjectName(QStringLiteral("labName"));
     name_->setText(suggestedName(what, labs_, of));
     name_->selectAll();
-    problem_->setWordWrap(true);
-    problem_->setProperty("problem", true);
+    makeProblemText(*problem_);
     problem_->setObjectName(QStringLiteral("labProblem"));
     note_->hide();
     form_->setHorizontalSpacing(12);
@@ -144,9 +144,7 @@ QWidget* LabDialog::makeServers() {
     row->addWidget(observers_);
     row->addWidget(observe);
     row->addStretch(1);
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto* column = makeInnerColumn(place, 4);
     column->addLayout(row);
     column->addWidget(quorum_);
     connect(servers_, &QSpinBox::valueChanged, this, &LabDialog::judge);
@@ -166,9 +164,7 @@ QWidget* LabDialog::makePorts() {
     row->addWidget(port_);
     row->addWidget(freePorts_);
     row->addStretch(1);
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto* column = makeInnerColumn(place, 4);
     column->addLayout(row);
     column->addWidget(ports_);
     connect(port_, &QSpinBox::valueChanged, this, &LabDialog::judge);
@@ -185,9 +181,7 @@ QWidget* LabDialog::makeSecurity() {
     sasl_ = new QCheckBox(tr("Require a S&ASL login"), place);
     sasl_->setObjectName(QStringLiteral("labSasl"));
     sasl_->setToolTip(tr("Generates users with passwords (DIGEST-MD5) for clients and for the servers"));
-    auto* row = new QHBoxLayout(place);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(16);
+    auto* row = makeInnerRow(place, 16);
     row->addWidget(tls_);
     row->addWidget(sasl_);
     row->addStretch(1);
@@ -196,13 +190,11 @@ QWidget* LabDialog::makeSecurity() {
 
 void LabDialog::makeButtons() {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    make_ = buttons->addButton(what_ == For::New    ? tr("&Start the lab")
-                               : what_ == For::Copy ? tr("&Clone")
-                                                    : tr("&Rename"),
-                               QDialogButtonBox::AcceptRole);
-    make_->setObjectName(QStringLiteral("makeLab"));
-    make_->setDefault(true);
-    makePrimary(*make_);
+    make_ = addAcceptButton(*buttons,
+                            what_ == For::New    ? tr("&Start the lab")
+                            : what_ == For::Copy ? tr("&Clone")
+                                                 : tr("&Rename"),
+                            "makeLab");
     connect(make_, &QPushButton::clicked, this, [this] {
         make_->setEnabled(false); // until it is done, or refused
         Q_EMIT entered(options());

@@ -1,6 +1,6 @@
 #include "ui/labs/views/log_panel.h"
 
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 
@@ -51,10 +51,7 @@ LogPanel::LogPanel(QWidget* parent)
     kind_->addItems({tr("All lines"), tr("Elections"), tr("Warnings and errors"), tr("Errors")});
     kind_->setAccessibleName(tr("Filter the log by message type"));
     server_->setAccessibleName(tr("Filter the log by server"));
-    auto* clear = new QToolButton(this);
-    clear->setIcon(icon(QStringLiteral("trash")));
-    clear->setToolTip(tr("Clear the log"));
-    clear->setAccessibleName(clear->toolTip());
+    auto* clear = makeIconButton(QStringLiteral("trash"), tr("Clear the log"), this);
     connect(clear, &QToolButton::clicked, this, [this] { model_->clear(); });
     auto* bar = new QHBoxLayout;
     bar->setContentsMargins(8, 6, 8, 6);
@@ -63,9 +60,7 @@ LogPanel::LogPanel(QWidget* parent)
     bar->addWidget(kind_);
     bar->addWidget(server_);
     bar->addWidget(clear);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addLayout(bar);
     column->addWidget(empty_, 1);
     column->addWidget(table_, 1);

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
@@ -68,8 +69,7 @@ ServerCard::ServerCard(const std::vector<Verb>& verbs, QWidget* parent) : QFrame
     facts_ = makeFacts();
     column->addWidget(facts_);
     problem_ = new QLabel(this);
-    problem_->setWordWrap(true);
-    problem_->setProperty("problem", true);
+    makeProblemText(*problem_);
     problem_->hide();
     column->addWidget(problem_);
     faults_ = new CutLabel(this);
@@ -85,8 +85,7 @@ QWidget* ServerCard::makeHead() {
     sign_ = new StateSign(head);
     sid_ = new QLabel(head);
     word_ = new QLabel(head);
-    QFont bold = word_->font();
-    bold.setBold(true);
+    const QFont bold = inBold(word_->font());
     sid_->setFont(bold);
     word_->setFont(bold);
     start_ = button(Verb::Start, QStringLiteral("play"), tr("Start"));
@@ -97,9 +96,7 @@ QWidget* ServerCard::makeHead() {
     stop_ = button(Verb::Stop, QStringLiteral("stop"), tr("Stop"));
     restart_ = button(Verb::Restart, QStringLiteral("restart"), tr("Restart"));
     crash_ = button(Verb::Crash, QStringLiteral("crash"), tr("Crash (like kill -9)"));
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
+    auto* row = makeInnerRow(head, 6);
     row->addWidget(sign_);
     row->addWidget(sid_);
     row->addWidget(word_, 1);
@@ -119,23 +116,15 @@ QWidget* ServerCard::makeFacts() {
     ports_ = new QLabel(facts);
     ports_->setFont(scaled(fixedFont(), 0.88));
     makeQuiet(*ports_);
-    auto* copy = new QToolButton(facts);
-    copy->setIcon(icon(QStringLiteral("copy")));
-    copy->setToolTip(tr("Copy this server's address"));
-    copy->setAccessibleName(copy->toolTip());
+    auto* copy = makeIconButton(QStringLiteral("copy"), tr("Copy this server's address"), facts);
     connect(copy, &QToolButton::clicked, this, &ServerCard::copyAddress);
-    folder_ = new QToolButton(facts);
-    folder_->setIcon(icon(QStringLiteral("folder")));
-    folder_->setToolTip(tr("Open this server's directory"));
-    folder_->setAccessibleName(folder_->toolTip());
+    folder_ = makeIconButton(QStringLiteral("folder"), tr("Open this server's directory"), facts);
     connect(folder_, &QToolButton::clicked, this, &ServerCard::openFolder);
     auto* text = new QVBoxLayout;
     text->setSpacing(2);
     text->addWidget(progress_);
     text->addWidget(ports_);
-    auto* row = new QHBoxLayout(facts);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto* row = makeInnerRow(facts, 0);
     row->addLayout(text, 1);
     row->addWidget(copy, 0, Qt::AlignBottom);
     row->addWidget(folder_, 0, Qt::AlignBottom);

@@ -102,14 +102,6 @@ const zk::acts::ActivityEntry* ActivityTable::at(const QModelIndex& index) const
     return index.isValid() && index.row() < rowCount() ? rows_[std::size_t(index.row())] : nullptr;
 }
 
-int ActivityTable::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(rows_.size());
-}
-
-int ActivityTable::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : Columns;
-}
-
 QString ActivityTable::cell(const zk::acts::ActivityEntry& entry, int column) const {
     using Type = zk::acts::ActivityEntry::Kind;
     switch (column) {
@@ -166,14 +158,6 @@ void BusiestTable::setPaths(std::vector<zk::acts::BusyPath> paths) {
 
 const zk::acts::BusyPath* BusiestTable::at(const QModelIndex& index) const {
     return index.isValid() && index.row() < rowCount() ? &paths_[std::size_t(index.row())] : nullptr;
-}
-
-int BusiestTable::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(paths_.size());
-}
-
-int BusiestTable::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : Columns;
 }
 
 QVariant BusiestTable::data(const QModelIndex& index, int role) const {

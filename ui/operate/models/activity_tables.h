@@ -1,16 +1,15 @@
 // The two tables of the Activity page: the feed of changes and the busiest paths. GUI thread only.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "acts/activity.h"
+#include "ui/common/models/table_model.h"
 
 #include <deque>
 
 namespace viv {
 
 // The changes, newest first.
-class ActivityTable : public QAbstractTableModel {
+class ActivityTable : public TableModel {
     Q_OBJECT
 
   public:
@@ -18,7 +17,7 @@ class ActivityTable : public QAbstractTableModel {
     // Beyond these limits, the oldest entries are dropped.
     static constexpr std::size_t kEntriesKept = 10'000, kBytesKept = 64 << 20;
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit ActivityTable(QObject* parent = nullptr) : TableModel(Columns, parent) {}
 
     // Adds entries, which are given oldest first.
     void append(const std::vector<zk::acts::ActivityEntry>& entries);
@@ -30,12 +29,12 @@ class ActivityTable : public QAbstractTableModel {
     // Returns the entry in a row, or null. The pointer is valid until the rows change.
     const zk::acts::ActivityEntry* at(const QModelIndex& index) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(rows_.size()); }
+
     // Entries, oldest first, with their total size.
     struct Entries {
         void push(const zk::acts::ActivityEntry& entry);
@@ -57,24 +56,24 @@ class ActivityTable : public QAbstractTableModel {
 };
 
 // The busiest paths. An update is a layout change, so the selection follows its path.
-class BusiestTable : public QAbstractTableModel {
+class BusiestTable : public TableModel {
     Q_OBJECT
 
   public:
     enum Column { Path, Rate, Total, Columns };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit BusiestTable(QObject* parent = nullptr) : TableModel(Columns, parent) {}
 
     void setPaths(std::vector<zk::acts::BusyPath> paths);
     // Returns the path in a row, or null.
     const zk::acts::BusyPath* at(const QModelIndex& index) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(paths_.size()); }
+
     std::vector<zk::acts::BusyPath> paths_;
 };
 

@@ -124,14 +124,6 @@ std::vector<Difference> DifferenceModel::checked() const {
     return all;
 }
 
-int DifferenceModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(rows_.size());
-}
-
-int DifferenceModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QVariant DifferenceModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Difference& difference = at(index.row());

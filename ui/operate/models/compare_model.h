@@ -3,16 +3,15 @@
 // never affects a znode that is not in the visible list. GUI thread only.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "acts/compare.h"
 #include "ui/bridge/acts.h"
+#include "ui/common/models/table_model.h"
 
 #include <array>
 
 namespace viv {
 
-class DifferenceModel : public QAbstractTableModel {
+class DifferenceModel : public TableModel {
     Q_OBJECT
 
   public:
@@ -20,7 +19,7 @@ class DifferenceModel : public QAbstractTableModel {
     // Value and Acl both match a znode that differs in its value and its ACL.
     enum class Filter { All, OnlyLeft, OnlyRight, Value, Acl, Unreadable };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit DifferenceModel(QObject* parent = nullptr) : TableModel(ColumnCount, parent) {}
 
     // Replaces the list, which must be in tree order. Differences that are also in `checked` are checked.
     void setDifferences(std::vector<Difference> differences, const std::vector<Difference>& checked = {});
@@ -45,8 +44,6 @@ class DifferenceModel : public QAbstractTableModel {
     // Returns the checked differences, including those that the filter hides.
     std::vector<Difference> checked() const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
@@ -57,6 +54,7 @@ class DifferenceModel : public QAbstractTableModel {
     void selectionChanged();
 
   private:
+    int countRows() const override { return int(rows_.size()); }
     void applyFilter();
     void setChecked(std::size_t firstRow, std::size_t endRow, bool checked);
     void countSelected();

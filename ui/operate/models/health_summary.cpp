@@ -3,7 +3,6 @@
 #include "ui/bridge/text.h"
 
 #include <QCoreApplication>
-#include <QDateTime>
 #include <QPainter>
 #include <QPolygonF>
 #include <QStringList>
@@ -83,12 +82,6 @@ QString productsText(const zk::health::Report& report) {
     for (const auto& [product, all] : versions)
         products += productWithVersions(product, listed(all));
     return listed(products);
-}
-
-QString momentText(zk::WallTime time) {
-    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(time.ms);
-    return moment.toString(moment.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss")
-                                                                 : QStringLiteral("yyyy-MM-dd HH:mm:ss"));
 }
 
 HealthLevel healthLevelOf(zk::health::Severity severity) {

@@ -26,8 +26,6 @@ HealthSummary summarizeHealth(const zk::health::Report& report);
 QString respondingText(const zk::health::Report& report);
 // Returns the members' products and versions, such as "Apache ZooKeeper 3.9.3", or an empty string.
 QString productsText(const zk::health::Report& report);
-// Returns the time of day, with the date if it is not today.
-QString momentText(zk::WallTime time);
 
 HealthLevel healthLevelOf(zk::health::Severity severity);
 QString severityText(zk::health::Severity severity);

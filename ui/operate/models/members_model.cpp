@@ -29,7 +29,7 @@ QString memberUptimeText(zk::Duration uptime) {
 } // namespace
 
 MembersModel::MembersModel(QObject* parent)
-    : QAbstractTableModel(parent), report_(std::make_shared<const zk::health::Report>()) {}
+    : TableModel(Columns, parent), report_(std::make_shared<const zk::health::Report>()) {}
 
 void MembersModel::setReport(std::shared_ptr<const zk::health::Report> report) {
     if (report->members.size() != report_->members.size()) {
@@ -39,14 +39,6 @@ void MembersModel::setReport(std::shared_ptr<const zk::health::Report> report) {
     }
     report_ = std::move(report);
     if (rowCount() > 0) Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, Columns - 1));
-}
-
-int MembersModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(report_->members.size());
-}
-
-int MembersModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(Columns);
 }
 
 // Returns an empty string if the figure is unknown.

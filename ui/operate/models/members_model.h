@@ -1,13 +1,12 @@
 // MembersModel is the table of an ensemble's members in a health report. GUI thread only.
 #pragma once
 
-#include <QAbstractTableModel>
-
+#include "ui/common/models/table_model.h"
 #include "ui/operate/models/health_summary.h"
 
 namespace viv {
 
-class MembersModel : public QAbstractTableModel {
+class MembersModel : public TableModel {
     Q_OBJECT
 
   public:
@@ -35,12 +34,11 @@ class MembersModel : public QAbstractTableModel {
     // Returns the level of the most severe finding about this cell's figure, or Unknown if there is none.
     HealthLevel highlight(const QModelIndex& cell) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(report_->members.size()); }
     static QString text(const zk::health::Member& member, int column);
     const zk::health::Finding* findingAbout(const QModelIndex& cell) const;
 

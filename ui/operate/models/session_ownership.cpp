@@ -1,6 +1,6 @@
 #include "ui/operate/models/session_ownership.h"
 
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 
 #include <QDateTime>
@@ -67,7 +67,7 @@ void SessionOwnership::take(Kind kind, zk::health::Reply reply) {
     const zk::client::Address member = reply.member.address;
     if (reply.problem) return finish(kind, member, zk::Error{{}, reply.problem});
     const auto text = std::make_shared<const std::string>(std::move(reply.text));
-    workOn(
+    BackgroundTask::run(
         text->size(), this,
         [kind, text] {
             return kind == Ephemerals ? zk::health::parseEphemerals(*text) : zk::health::parseWatches(*text);

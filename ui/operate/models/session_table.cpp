@@ -5,7 +5,6 @@
 #include "ui/common/models/theme.h"
 #include "ui/faults/models/lab_session_list.h"
 
-#include <QDateTime>
 #include <QGuiApplication>
 #include <QLocale>
 
@@ -18,14 +17,8 @@ QString clientAddressText(const zk::health::SessionInfo& session) {
     return fromUtf8(zk::withoutControls(zk::client::toString({session.host, session.port})));
 }
 
-QString lastSeenText(const zk::health::SessionInfo& session) {
-    const QDateTime time = QDateTime::fromMSecsSinceEpoch(session.lastSeen.ms);
-    return time.toString(time.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss")
-                                                             : QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-}
-
 SessionTable::SessionTable(const SessionOwnership& ownership, QObject* parent)
-    : QAbstractTableModel(parent), ownership_(ownership) {}
+    : TableModel(Columns, parent), ownership_(ownership) {}
 
 void SessionTable::setContents(Contents contents) {
     Q_EMIT layoutAboutToBeChanged();
@@ -139,14 +132,6 @@ QString SessionTable::asText() const {
     return text;
 }
 
-int SessionTable::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(rows_.size());
-}
-
-int SessionTable::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : Columns;
-}
-
 std::optional<std::size_t> SessionTable::owned(const zk::health::SessionInfo& session, int column) const {
     return ownership_.count(column == Watches ? SessionOwnership::Watches : SessionOwnership::Ephemerals,
                             session);
@@ -179,8 +164,8 @@ QString SessionTable::statusText(const zk::health::SessionInfo& session) const {
     const bool isOwn = session.isMonitor || contents_.own.contains(session.id);
     if (const auto faults = contents_.faults.find(session.id); faults != contents_.faults.end())
         return sessionMarks(isOwn, faults->second);
-    if (session.status == State::Ended) return tr("Ended %1").arg(lastSeenText(session));
-    if (session.status == State::Unknown) return tr("Seen %1").arg(lastSeenText(session));
+    if (session.status == State::Ended) return tr("Ended %1").arg(momentText(session.lastSeen));
+    if (session.status == State::Unknown) return tr("Seen %1").arg(momentText(session.lastSeen));
     return isOwn ? tr("This console") : tr("Connected");
 }
 

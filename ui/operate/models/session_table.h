@@ -2,10 +2,9 @@
 // selection follows its session. GUI thread only.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "ensemble/ensemble.h"
 #include "health/report.h"
+#include "ui/common/models/table_model.h"
 #include "ui/operate/models/session_ownership.h"
 
 #include <set>
@@ -13,7 +12,7 @@
 
 namespace viv {
 
-class SessionTable : public QAbstractTableModel {
+class SessionTable : public TableModel {
     Q_OBJECT
 
   public:
@@ -53,13 +52,13 @@ class SessionTable : public QAbstractTableModel {
     // Returns the headings and all rows, with tabs between the cells.
     QString asText() const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     void sort(int column, Qt::SortOrder order) override;
 
   private:
+    int countRows() const override { return int(rows_.size()); }
+
     using Rows = std::vector<const zk::health::SessionInfo*>;
     using SortKey = std::tuple<double, std::string_view, std::int64_t>;
 
@@ -81,7 +80,5 @@ class SessionTable : public QAbstractTableModel {
 
 // Returns the client's address and port, such as "10.0.0.7:51234" or "[::1]:51234".
 QString clientAddressText(const zk::health::SessionInfo& session);
-// Returns the time of day, preceded by the date unless it is today.
-QString lastSeenText(const zk::health::SessionInfo& session);
 
 } // namespace viv

@@ -1,6 +1,6 @@
 #include "ui/operate/views/activity_details.h"
 
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
@@ -104,13 +104,13 @@ void ActivityDetails::setEntry(const zk::acts::ActivityEntry* entry) {
     const int current = ++shown_;
     if (!entry_) return;
     const zk::acts::SharedValue before = entry_->before, after = entry_->after;
-    workOn((before ? before->bytes.size() : 0) + (after ? after->bytes.size() : 0), this,
-           [before, after] { return activityDifference(before, after); },
-           [this, current](ActivityDifference found) {
-               if (current != shown_) return;
-               difference_ = std::move(found);
-               display();
-           });
+    BackgroundTask::run((before ? before->bytes.size() : 0) + (after ? after->bytes.size() : 0), this,
+                        [before, after] { return activityDifference(before, after); },
+                        [this, current](ActivityDifference found) {
+                            if (current != shown_) return;
+                            difference_ = std::move(found);
+                            display();
+                        });
 }
 
 QString ActivityDetails::oldCaption() const {

@@ -120,9 +120,7 @@ void CommandsPage::arrange() {
     columns_->setSpacing(12);
     columns_->addWidget(empty_);
     area->setWidget(content);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
+    makeSeamless(*area);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(20, 12, 20, 12);
     column->setSpacing(8);

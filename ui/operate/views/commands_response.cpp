@@ -1,6 +1,6 @@
 #include "ui/operate/views/commands_response.h"
 
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
@@ -35,9 +35,7 @@ ResponsePane::ResponsePane(const zk::health::MemberInfo& member, QWidget* parent
     text_->setFont(fixedFont());
     text_->setTabStopDistance(4 * QFontMetricsF(fixedFont()).horizontalAdvance(QLatin1Char('0')));
     text_->setMinimumWidth(280);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto* column = makeInnerColumn(this, 4);
     column->addWidget(title_);
     column->addWidget(status_);
     column->addWidget(text_, 1);
@@ -61,7 +59,7 @@ void ResponsePane::setFilter(const QString& filter) {
 
 void ResponsePane::refresh() {
     if (!reply_ || reply_->problem || std::exchange(filtering_, true)) return;
-    workOn(
+    BackgroundTask::run(
         reply_->text.size(), this,
         [reply = reply_, filter = filter_] { return filterResponse(reply->text, filter); },
         [this, filter = filter_](ResponseLines lines) {

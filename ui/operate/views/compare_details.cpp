@@ -1,5 +1,6 @@
 #include "ui/operate/views/compare_details.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
@@ -9,7 +10,6 @@
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QScrollBar>
-#include <QThreadPool>
 #include <QToolButton>
 
 namespace viv {
@@ -50,8 +50,7 @@ CompareDetails::CompareDetails(QWidget* parent) : QWidget(parent), problem_(new 
     scrollEditorsTogether(*panes_.left.value, *panes_.right.value);
     scrollEditorsTogether(*panes_.left.acl, *panes_.right.acl);
     problem_->setObjectName(QStringLiteral("differenceProblem"));
-    problem_->setProperty("problem", true);
-    problem_->setWordWrap(true);
+    makeProblemText(*problem_);
     grid->addWidget(problem_, grid->rowCount(), 0, 1, 2);
     readTimer_.setSingleShot(true);
     readTimer_.setInterval(kCompareDetailsDelayMs);
@@ -133,12 +132,9 @@ void CompareDetails::read() {
         int awaited = 2;
     };
     const auto replies = std::make_shared<Replies>();
-    const auto decoded = guarded(this, [this, mine = generation_](const PerSide<ComparedZnode>& znodes) {
-        if (mine == generation_) display(znodes);
-    });
     for (const WhichSide side : kBothSides) {
-        const auto answered = [self = QPointer(this), mine = generation_, side, replies,
-                               decoded](zk::Result<ZnodeReplies> result) {
+        const auto answered = [self = QPointer(this), mine = generation_, side,
+                               replies](zk::Result<ZnodeReplies> result) {
             if (!self || mine != self->generation_) return;
             if (!result) {
                 self->display({});
@@ -147,9 +143,14 @@ void CompareDetails::read() {
             replies->values[side] = std::move(result->front());
             replies->acls[side] = std::move(result->back());
             if (--replies->awaited > 0) return;
-            QThreadPool::globalInstance()->start([replies, paths = self->paths_, decoded] {
-                decoded(compareForDisplay(replies->values, replies->acls, paths));
-            });
+            BackgroundTask::run(
+                self,
+                [replies, paths = self->paths_] {
+                    return compareForDisplay(replies->values, replies->acls, paths);
+                },
+                [self, mine](const PerSide<ComparedZnode>& znodes) {
+                    if (mine == self->generation_) self->display(znodes);
+                });
         };
         comparison_->query(
             side, {{paths_[side], ZnodeQuery::Property::Value}, {paths_[side], ZnodeQuery::Property::Acl}},

@@ -47,10 +47,7 @@ class DifferenceCheckDelegate : public QStyledItemDelegate {
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
-        const Theme& theme = themeOf(option.palette);
-        if (option.state & (QStyle::State_Selected | QStyle::State_MouseOver))
-            painter->fillRect(option.rect,
-                              option.state & QStyle::State_Selected ? theme.selection : theme.hover);
+        paintRowBackground(*painter, option);
         const QVariant state = index.data(Qt::CheckStateRole);
         if (!state.isValid()) return;
         QStyleOptionButton box;

@@ -3,6 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
@@ -19,21 +20,12 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
-#include <QStyle>
 #include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace viv {
-namespace {
-
-void markStatusAsProblem(QLabel& status, bool problem) {
-    status.setProperty("problem", problem);
-    status.style()->polish(&status);
-}
-
-} // namespace
 
 ComparePage::ComparePage(Session& left, ConnectionTabs& tabs, QWidget* parent)
     : QWidget(parent), tabs_(tabs), model_(new DifferenceModel(this)),
@@ -120,10 +112,7 @@ void ComparePage::makeMessageBar() {
     connect(undo_, &QPushButton::clicked, this, [this] {
         if (undoable_) undoable_->undo(0);
     });
-    auto* dismiss = new QToolButton(messageBar_);
-    dismiss->setIcon(icon(QStringLiteral("close")));
-    dismiss->setToolTip(tr("Dismiss the message"));
-    dismiss->setAccessibleName(dismiss->toolTip());
+    auto* dismiss = makeIconButton(QStringLiteral("close"), tr("Dismiss the message"), messageBar_);
     connect(dismiss, &QToolButton::clicked, this, [this] { showMessage({}); });
     auto* row = new QHBoxLayout(messageBar_);
     row->setContentsMargins(12, 4, 4, 4);
@@ -147,7 +136,7 @@ void ComparePage::start(const ComparisonJob::Request& request, std::vector<Diffe
     connect(comparison_, &ComparisonJob::failed, this, [this](const QString& problem) {
         discard(tr("There is no result."));
         status_->setText(problem);
-        markStatusAsProblem(*status_, true);
+        markAsProblem(*status_, true);
     });
     for (const WhichSide side : kBothSides)
         if (Session* session = comparison_->session(side)) watch(*session);
@@ -188,7 +177,7 @@ void ComparePage::showStatus() {
     const bool comparing = comparison_ != nullptr && comparison_->isRunning();
     form_->setRunning(comparing || reading_);
     progress_->setVisible(comparing || reading_);
-    markStatusAsProblem(*status_, false);
+    markAsProblem(*status_, false);
     details_->setVisible(!model_->differences().empty());
     if (comparing) return showProgress();
     status_->setText(reading_                 ? tr("Reading the selected znodes…")

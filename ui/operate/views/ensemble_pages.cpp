@@ -1,8 +1,8 @@
 #include "ui/operate/views/ensemble_pages.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connection_tabs.h"
@@ -41,9 +41,7 @@ static void focusFirstControl(QWidget& page) {
 EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections, QWidget* parent)
     : QFrame(parent), health_(health), connections_(connections) {
     setObjectName(QStringLiteral("page"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(connections.makeBanner(&health.session(), this));
     column->addLayout(makeHeader());
     tabs_ = new QTabBar(this);
@@ -77,9 +75,7 @@ EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections
 QLayout* EnsemblePages::makeHeader() {
     name_ = new CutLabel(this);
     name_->setObjectName(QStringLiteral("ensembleName"));
-    QFont large = scaled(font(), 1.35);
-    large.setBold(true);
-    name_->setFont(large);
+    name_->setFont(inBold(scaled(font(), 1.35)));
     name_->setMaximumWidth(kWidestEnsembleName);
     production_ = new QLabel(tr("Production"), this);
     production_->setObjectName(QStringLiteral("badge"));
@@ -116,11 +112,8 @@ QLayout* EnsemblePages::makeHeader() {
 }
 
 QWidget* EnsemblePages::makeMenuButton() {
-    auto* button = new QToolButton(this);
+    auto* button = makeIconButton(QStringLiteral("more"), tr("Exports and monitoring settings"), this);
     button->setObjectName(QStringLiteral("operateMenu"));
-    button->setIcon(icon(QStringLiteral("more")));
-    button->setToolTip(tr("Exports and monitoring settings"));
-    button->setAccessibleName(button->toolTip());
     button->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(button);
     menu->addAction(tr("Export the charts as PNG…"), this, [this] { showCharts().exportImage(); });

@@ -34,9 +34,7 @@ FindingCard::FindingCard(QWidget* parent)
       since_(new QLabel(this)), showRemedy_(new QPushButton(tr("What to do"), this)),
       showPage_(new QPushButton(this)) {
     setObjectName(QStringLiteral("card"));
-    QFont bold = scaled(font(), 1.06);
-    bold.setBold(true);
-    title_->setFont(bold);
+    title_->setFont(inBold(scaled(font(), 1.06)));
     title_->setObjectName(QStringLiteral("findingTitle"));
     remedy_->setObjectName(QStringLiteral("remedy"));
     remedy_->setContentsMargins(0, 4, 0, 0);
@@ -145,7 +143,7 @@ FindingCard* FindingCards::takeCard(std::vector<FindingCard*>& former, const zk:
     return card;
 }
 
-void FindingCards::setReport(const zk::health::Report& report, bool loginFailed) {
+void FindingCards::setReport(const zk::health::Report& report) {
     std::vector<FindingCard*> former = std::exchange(cards_, {});
     QWidget* previous = status_->findChildren<QPushButton*>().back();
     for (const zk::health::Finding& finding : report.findings) {
@@ -161,19 +159,15 @@ void FindingCards::setReport(const zk::health::Report& report, bool loginFailed)
             setTabOrder(std::exchange(previous, button), button);
     }
     qDeleteAll(former);
-    showStatus(report, loginFailed);
+    showStatus(report);
     fold();
 }
 
 // The status card is shown unless a warning or a critical finding takes its place.
-void FindingCards::showStatus(const zk::health::Report& report, bool loginFailed) {
+void FindingCards::showStatus(const zk::health::Report& report) {
     const HealthSummary summary = summarizeHealth(report);
     status_->setVisible(summary.problems == 0);
-    if (loginFailed && summary.level != HealthLevel::Warning)
-        status_->setStatus(
-            HealthLevel::Unknown, tr("The checks are incomplete because the login failed"),
-            tr("Without a session, the console cannot check the znodes or the configuration."));
-    else if (summary.level == HealthLevel::Healthy)
+    if (summary.level == HealthLevel::Healthy)
         status_->setStatus(summary.level, tr("No problems found"),
                            tr("Last checked at %1.").arg(momentText(report.time)));
     else if (summary.level == HealthLevel::Warning)

@@ -21,8 +21,7 @@ GapsDialog::GapsDialog(const std::vector<zk::health::Gap>& gaps, QWidget* parent
     setMinimumWidth(620);
     QVBoxLayout* column = makeDialogColumn(*this);
     column->setSpacing(6);
-    QFont bold = font();
-    bold.setBold(true);
+    const QFont bold = inBold(font());
     const auto addText = [this, column](const zk::Sentence& text) {
         auto* label = new QLabel(fromCore(text), this);
         label->setWordWrap(true);

@@ -29,19 +29,12 @@ static QLabel* makeHealthCaption(const QString& text, QWidget* parent) {
 
 HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent), health_(health) {
     auto* scroll = new QScrollArea(this);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidgetResizable(true);
+    makeSeamless(*scroll);
     scroll->setWidget(makeContent());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(scroll, 1);
     column->addWidget(makeFooter());
     connect(&health_, &EnsembleHealth::updated, this, &HealthPage::refresh);
-    connect(&health_.session(), &Session::statusChanged, this, [this] {
-        if (health_.session().status().state == zk::client::SessionState::AuthFailed) refresh();
-    });
 }
 
 QWidget* HealthPage::makeContent() {
@@ -107,9 +100,7 @@ QWidget* HealthPage::makeHistory(QWidget* parent) {
     events_ = new EventsTable(history);
     events_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     events_->setMinimumHeight(2 * kRowHeight);
-    auto* column = new QVBoxLayout(history);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(history, 0);
     column->addWidget(charts_, 3);
     column->addSpacing(10);
     column->addWidget(makeHealthCaption(tr("EVENTS"), history));
@@ -169,13 +160,12 @@ QString HealthPage::sourcesText() const {
 void HealthPage::refresh() {
     if (!isVisible()) return;
     const zk::health::Report& report = *health_.report();
-    const bool loginFailed = health_.session().status().state == zk::client::SessionState::AuthFailed;
-    findings_->setReport(report, loginFailed);
+    findings_->setReport(report);
     members_->setReport(health_.report());
     members_->setRolesChangeable(health_.lab() == nullptr);
     changeRole_->setVisible(health_.lab() == nullptr);
     sources_->setText(sourcesText());
-    footer_->setVisible(!report.gaps.empty() && !loginFailed); // The banner has the remedy.
+    footer_->setVisible(!report.gaps.empty());
     if (!report.gaps.empty()) {
         gaps_->setText(oneAfterTheOther(
             {fromCore(report.gaps.front().missing),

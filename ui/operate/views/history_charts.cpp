@@ -3,7 +3,7 @@
 #include "health/archive.h"
 #include "health/csv.h"
 #include "health/html.h"
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/written_file.h"
 #include "ui/operate/views/history_image.h"
@@ -244,8 +244,8 @@ void HistoryCharts::saveReportTo(const QString& file) {
 }
 
 void HistoryCharts::write(const QString& file, std::function<QByteArray()> content) {
-    workOn(
-        kWorkedAtOnce + 1, this, [file, make = std::move(content)] { return writePrivateFile(file, make()); },
+    BackgroundTask::run(
+        this, [file, make = std::move(content)] { return writePrivateFile(file, make()); },
         [this, file](const QString& problem) {
             if (problem.isEmpty())
                 Q_EMIT saved(tr("Saved %1").arg(QDir::toNativeSeparators(file)));

@@ -79,8 +79,7 @@ QImage historyImage(const QString& title, const std::shared_ptr<const zk::health
         painter.drawText(QRect(kHistoryImageMargin + left, top, kHistoryImageInner - left, row),
                          Qt::AlignVCenter | Qt::TextSingleLine, text);
     };
-    QFont bold = plot.font();
-    bold.setBold(true);
+    const QFont bold = inBold(plot.font());
     write(0, kHistoryImageMargin, title, scaled(bold, 1.3), theme.text);
     write(0, kHistoryImageMargin + row, historySpanText(*history), plot.font(), theme.quiet);
     for (const HistoryLegendEntry& entry : legend) {

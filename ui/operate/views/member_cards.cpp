@@ -20,8 +20,7 @@ MemberCard::MemberCard(QWidget* parent)
     : QFrame(parent), sign_(new StateSign(this)), id_(new QLabel(this)), state_(new CutLabel(this)),
       address_(new CutLabel(this)), zxid_(new CutLabel(this)) {
     setObjectName(QStringLiteral("card"));
-    QFont bold = font();
-    bold.setBold(true);
+    const QFont bold = inBold(font());
     id_->setFont(bold);
     state_->setFont(bold);
     address_->setFont(scaled(fixedFont(), 0.94));
@@ -91,14 +90,10 @@ MemberCards::MemberCards(QWidget* parent)
     cardsColumn_->setSpacing(8);
     cardsColumn_->addStretch(1);
     auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
+    makeSeamless(*scroll);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setWidget(content);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addLayout(head);
     column->addLayout(linkRow);
     column->addWidget(scroll, 1);

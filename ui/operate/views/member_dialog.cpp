@@ -31,8 +31,7 @@ MemberDialog::MemberDialog(EnsembleHealth& health, Kind kind, std::optional<zk::
     note_->setObjectName(QStringLiteral("memberNote"));
     note_->setWordWrap(true);
     problem_->setObjectName(QStringLiteral("memberProblem"));
-    problem_->setProperty("problem", true);
-    problem_->setWordWrap(true);
+    makeProblemText(*problem_);
     problem_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     QVBoxLayout* column = makeDialogColumn(*this);
     column->addLayout(makeContent(), 1);

@@ -54,9 +54,7 @@ MemberForm::MemberForm(MemberChange& change, bool usesTls, QWidget* parent)
     auto* howRow = new QHBoxLayout;
     howRow->addWidget(how, 1);
     howRow->addWidget(copy_, 0, Qt::AlignBottom);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
+    auto* column = makeInnerColumn(this, 8);
     column->addLayout(makeFields(usesTls));
     column->addLayout(howRow);
     column->addWidget(settings_, 1);

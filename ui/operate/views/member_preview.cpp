@@ -45,9 +45,7 @@ MemberPreview::MemberPreview(QWidget* parent) : QWidget(parent), warnings_(new Q
     grid->setColumnStretch(2, 1);
     warnings_->setObjectName(QStringLiteral("memberWarnings"));
     warnings_->setWordWrap(true);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(12);
+    auto* column = makeInnerColumn(this, 12);
     column->addLayout(grid);
     column->addWidget(warnings_);
     column->addStretch(1);

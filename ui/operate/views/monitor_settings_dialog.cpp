@@ -1,6 +1,7 @@
 #include "ui/operate/views/monitor_settings_dialog.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/style.h"
 
@@ -57,16 +58,12 @@ MonitorSettingsDialog::MonitorSettingsDialog(EnsembleHealth& health, QWidget* pa
     survey_->setObjectName(QStringLiteral("survey"));
     survey_->setChecked(settings.survey);
     problem_->setObjectName(QStringLiteral("problem"));
-    problem_->setProperty("problem", true);
-    problem_->setWordWrap(true);
+    makeProblemText(*problem_);
     problem_->hide();
 
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    QPushButton* apply = buttons->addButton(tr("Apply settings"), QDialogButtonBox::AcceptRole);
-    apply->setObjectName(QStringLiteral("applyMonitoring"));
-    apply->setDefault(true);
-    makePrimary(*apply);
+    addAcceptButton(*buttons, tr("Apply settings"), "applyMonitoring");
     connect(buttons, &QDialogButtonBox::accepted, this, &MonitorSettingsDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     QVBoxLayout* column = makeDialogColumn(*this);

@@ -59,9 +59,7 @@ OperateWorkspace::OperateWorkspace(MonitoredEnsembles& monitored, OpenDirectorie
 QWidget* OperateWorkspace::makeEmptyState() {
     auto* empty = new QWidget(this);
     auto* title = new QLabel(tr("Monitor an ensemble"), empty);
-    QFont large = scaled(font(), 1.35);
-    large.setBold(true);
-    title->setFont(large);
+    title->setFont(inBold(scaled(font(), 1.35)));
     auto* text = new QLabel(tr("Connect to ZooKeeper or start a lab to see the state of its servers, its "
                                "problems and their remedies, its sessions, and what uses its space."),
                             empty);

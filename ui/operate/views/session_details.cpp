@@ -25,8 +25,7 @@ SessionDetails::SessionDetails(EnsembleHealth& health, const SessionOwnership& o
     summary_->setObjectName(QStringLiteral("sessionSummary"));
     summary_->setWordWrap(true);
     problem_->setObjectName(QStringLiteral("sessionProblem"));
-    problem_->setProperty("problem", true);
-    problem_->setWordWrap(true);
+    makeProblemText(*problem_);
     problem_->hide();
     search_->setObjectName(QStringLiteral("searchEphemerals"));
     search_->setToolTip(
@@ -93,7 +92,7 @@ QString SessionDetails::describe(const zk::health::SessionInfo* session) const {
     if (session->status == Status::Connected)
         return tr("Session %1 is connected from %2 to %3.").arg(id, client, server);
     return oneAfterTheOther({tr("Session %1 was last seen at %2, connected from %3 to %4.")
-                                 .arg(id, lastSeenText(*session), client, server),
+                                 .arg(id, momentText(session->lastSeen), client, server),
                              session->status == Status::Unknown ? tr("It may still be open.") : QString()});
 }
 

@@ -223,7 +223,7 @@ QString SpacePage::summaryText() const {
     const QString heading = scan->complete ? tr("Scan of %1 from %2.")
                                            : tr("Partial scan of %1 from %2: the real totals may be larger.");
     QStringList sentences{
-        heading.arg(fromUtf8(scan->root), scanTimeText(*scan)),
+        heading.arg(fromUtf8(scan->root), dateTimeText(scan->time)),
         tr("Znodes: %1. Total size of the values: %2.")
             .arg(countText(static_cast<std::size_t>(total.znodes)), sizeText(total.valueBytes))};
     if (scan->unreadable > 0)

@@ -10,7 +10,6 @@
 
 #include <QClipboard>
 #include <QComboBox>
-#include <QDateTime>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -44,16 +43,10 @@ QWidget* makeSpacePane(QHBoxLayout* bar, QWidget* content, const QMargins& margi
 
 } // namespace
 
-QString scanTimeText(const zk::acts::SpaceSummary& scan) {
-    return QDateTime::fromMSecsSinceEpoch(scan.time.ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-}
-
 SpaceResults::SpaceResults(QWidget* parent)
     : QWidget(parent), rows_(new SpaceModel(this)), table_(new SpaceTable(*rows_, this)),
       treemap_(new TreemapView(*rows_, *table_->selectionModel(), this)) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
+    auto* column = makeInnerColumn(this, 8);
     column->addLayout(makeViewBar());
     auto* panes = new QSplitter(this);
     panes->setChildrenCollapsible(false);
@@ -191,7 +184,7 @@ void SpaceResults::listEarlierScans(const SpaceScanResult& scan, std::vector<Spa
     else
         baseline_->addItem(earlier_.empty() ? tr("No earlier scan") : tr("No comparison"));
     for (const SpaceScanResult& each : earlier_)
-        baseline_->addItem(scanTimeText(*each));
+        baseline_->addItem(dateTimeText(each->time));
     baseline_->setEnabled(!earlier_.empty());
     const auto found = std::ranges::find(earlier_, chosen);
     if (!earlier_.empty())

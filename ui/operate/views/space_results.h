@@ -61,7 +61,4 @@ class SpaceResults : public QWidget {
     std::vector<SpaceScanResult> earlier_; // Item 0 of baseline_ is "None", and these follow it.
 };
 
-// Returns the local date and time of a scan.
-QString scanTimeText(const zk::acts::SpaceSummary& scan);
-
 } // namespace viv

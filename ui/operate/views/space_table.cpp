@@ -2,6 +2,7 @@
 
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
 
 #include <QContextMenuEvent>
 #include <QHeaderView>
@@ -31,10 +32,7 @@ class SpaceCellDelegate : public QStyledItemDelegate {
         const Theme& theme = themeOf(option.palette);
         const SpaceRow& row = rows_.rows()[static_cast<std::size_t>(index.row())];
         const Column column = rows_.columnAt(index.column());
-        if (option.state & QStyle::State_Selected)
-            painter->fillRect(option.rect, theme.selection);
-        else if (option.state & QStyle::State_MouseOver)
-            painter->fillRect(option.rect, theme.hover);
+        paintRowBackground(*painter, option);
 
         const bool isZnode = row.kind == SpaceRow::Kind::Znode;
         const double share = rows_.limitShare(row);

@@ -6,11 +6,10 @@
 #include "shell/servers.h"
 #include "shell/words.h"
 #include "tree/path.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/znode/models/acl_model.h"
-
-#include <QThreadPool>
 
 #include <algorithm>
 
@@ -256,19 +255,20 @@ void Shell::runOnSubtree(const zk::shell::Command& command) {
             setBusy(false);
         }));
     // A renewed session ends the command, so `then` never runs after its client has been replaced.
-    const auto resume = guarded(this, whileUnderWay([this](const std::function<void()>& then) {
-                                    spoken_->use([then](zk::client::Client&) { then(); });
-                                }));
+    const auto resume = whileUnderWay(
+        [this](const std::function<void()>& then) { spoken_->use([then](zk::client::Client&) { then(); }); });
     zk::shell::Environment environment;
     environment.readOnly = spoken_->readOnly();
     environment.console = true;
     environment.now = [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; };
-    environment.background = [resume](const std::function<void()>& work, const std::function<void()>& then) {
-        QThreadPool::globalInstance()->start([work, then, resume] {
-            work();
-            resume(then);
+    environment.background =
+        guarded(this, [this, resume](const std::function<void()>& work, const std::function<void()>& then) {
+            const auto perform = [work, then] {
+                work();
+                return then;
+            };
+            BackgroundTask::run(this, perform, resume);
         });
-    };
     const zk::shell::Finish finish = [ended](const Outcome& outcome) {
         const bool failed = outcome.status != zk::shell::kStatusOk && outcome.out.empty();
         ended(shownText(outcome.out), shownText(outcome.err), failed ? Kind::Error : Kind::Note,

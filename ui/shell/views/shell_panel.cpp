@@ -3,8 +3,8 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/changes/views/write_dialog.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/shell/views/transcript.h"
@@ -18,7 +18,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QStyle>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -31,9 +30,7 @@ constexpr int kSlowMs = 300;
 ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
     : QWidget(parent), history_(settings), transcript_(new Transcript(this)) {
     setObjectName(QStringLiteral("shellPanel"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(transcript_, 1);
     column->addWidget(makeEntry());
     transcript_->installEventFilter(this);
@@ -71,11 +68,8 @@ QWidget* ShellPanel::makeEntry() {
     moving_->setFixedWidth(80);
     moving_->setAccessibleName(tr("In progress"));
     const auto button = [entry](const char* name, const QString& tip) {
-        auto* made = new QToolButton(entry);
+        auto* made = makeIconButton(QString::fromLatin1(name), tip, entry);
         made->setObjectName(QString::fromLatin1(name) + QStringLiteral("Shell"));
-        made->setIcon(icon(QString::fromLatin1(name)));
-        made->setToolTip(tip);
-        made->setAccessibleName(tip);
         return made;
     };
     stop_ = button("stop", tr("Cancel the command (Esc)"));
@@ -113,8 +107,7 @@ void ShellPanel::showPrompt() {
                      : session->readOnly() ? tr("%1, read-only ›").arg(name)
                      : production          ? tr("PRODUCTION · %1 ›").arg(name)
                                            : tr("%1 ›").arg(name));
-    prompt_->setProperty("problem", production);
-    prompt_->style()->polish(prompt_);
+    markAsProblem(*prompt_, production);
     line_->setPlaceholderText(session == nullptr ? tr("Type connect HOST:PORT to connect")
                                                  : tr("Type a command, such as ls /"));
 }

@@ -24,10 +24,6 @@ std::string summaryRowKey(const zk::summary::Row& row) {
     return row.path + '\n' + row.key;
 }
 
-QString summaryDateText(std::int64_t ms) {
-    return QDateTime::fromMSecsSinceEpoch(ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-}
-
 bool isSummaryCellLess(const SummaryCell& left, const SummaryCell& right) {
     using Type = SummaryCell::Type;
     const auto group = [](Type type) { return type == Type::AtLeast ? Type::Count : type; };
@@ -50,7 +46,7 @@ QString SummaryTableModel::textOf(const SummaryCell& cell) {
     case Type::Bytes: return sizeText(cell.number);
     case Type::Age:
         return ageText(QDateTime::currentMSecsSinceEpoch() - std::max<std::int64_t>(cell.number, 0));
-    case Type::Date: return summaryDateText(cell.number);
+    case Type::Date: return dateTimeText({cell.number});
     case Type::Session: return fromUtf8(zk::hex(cell.number));
     }
     return {};
@@ -128,7 +124,7 @@ QVariant SummaryTableModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const SummaryCell& cell = rowAt(index.row()).cells[std::size_t(index.column())];
     if (role == Qt::DisplayRole) return textOf(cell);
-    if (role == Qt::ToolTipRole && cell.type == SummaryCell::Type::Age) return summaryDateText(cell.number);
+    if (role == Qt::ToolTipRole && cell.type == SummaryCell::Type::Age) return dateTimeText({cell.number});
     if (role == Qt::ForegroundRole && colourOf(cell).isValid()) return colourOf(cell);
     return {};
 }

@@ -71,9 +71,7 @@ SummaryView::SummaryView(QWidget* parent)
     : QWidget(parent), titleRow_(new QHBoxLayout), title_(new CutLabel(this)), facts_(new QLabel(this)),
       warnings_(new QLabel(this)), gaps_(new QLabel(this)), tableNames_(new QTabBar(this)),
       tables_(new QStackedWidget(this)) {
-    QFont bold = title_->font();
-    bold.setBold(true);
-    title_->setFont(bold);
+    title_->setFont(inBold(title_->font()));
     title_->setObjectName(QStringLiteral("summaryTitle"));
     facts_->setObjectName(QStringLiteral("summaryFacts"));
     warnings_->setObjectName(QStringLiteral("summaryWarnings"));

@@ -2,12 +2,12 @@
 // is kept up of the rows in sight in tree_model_sight.cpp.
 #include "ui/tree/models/tree_model.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/znode/models/stat_model.h"
 
 #include <QDateTime>
 #include <QLocale>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <deque>
@@ -17,12 +17,6 @@ namespace viv {
 namespace {
 constexpr int kReadAgainAfterMs = 100;
 constexpr int kFollowAfterMs = 150; // of rest: what is only scrolled past is not watched
-
-// A tree of a million is put away where nobody waits for it.
-void dispose(std::unique_ptr<TreeNode> root) {
-    QThreadPool::globalInstance()->start(
-        [shared = std::shared_ptr<TreeNode>(std::move(root))]() mutable { shared = nullptr; });
-}
 } // namespace
 
 TreeModel::TreeModel(QObject* parent)
@@ -37,7 +31,7 @@ TreeModel::TreeModel(QObject* parent)
 }
 
 TreeModel::~TreeModel() {
-    dispose(std::move(root_));
+    BackgroundTask::release(std::move(root_));
 }
 
 void TreeModel::setSession(Session* session) {
@@ -45,7 +39,7 @@ void TreeModel::setSession(Session* session) {
     if (session_) session_->disconnect(this);
     session_ = session;
     ++generation_;
-    dispose(std::exchange(root_, std::make_unique<TreeNode>(nullptr, "/")));
+    BackgroundTask::release(std::exchange(root_, std::make_unique<TreeNode>(nullptr, "/")));
     listing_.clear();
     superseded_.clear();
     lost_.clear();

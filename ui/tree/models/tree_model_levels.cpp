@@ -1,10 +1,9 @@
 // How a level comes: how many names is asked first, then they are listed, arranged, here or on a thread of
 // the pool, and published. Of a large first listing the first rows are shown while the rest is sorted.
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/tree/models/tree_model.h"
-
-#include <QThreadPool>
 
 #include <algorithm>
 
@@ -176,11 +175,12 @@ void TreeModel::take(TreeNode* node, std::optional<std::vector<std::string>> nam
     const std::string path = node->path();
     if (level.all->empty() && work.names && work.names->size() >= std::size_t(kTellFrom))
         Q_EMIT loading(path, tr("sorting"));
-    const auto back = guarded(this, [this, path, ticket = level.ticket,
-                                     mine = generation_](Arranged done, const Arranging& asked, bool last) {
+    const auto show = [this, path, ticket = level.ticket,
+                       mine = generation_](Arranged done, const Arranging& asked, bool last) {
         if (mine == generation_) arrangedElsewhere(path, ticket, std::move(done), asked, last);
-    });
-    QThreadPool::globalInstance()->start([work = std::make_shared<Arranging>(std::move(work)), back]() {
+    };
+    const auto shared = std::make_shared<Arranging>(std::move(work));
+    const auto sort = [work = shared, showFirst = guarded(this, show)] {
         if (work->all->empty() && work->names && work->names->size() > kInPlace) {
             sortFirst(*work->names, kFirstRows, work->order);
             work->sorted = kFirstRows;
@@ -192,12 +192,13 @@ void TreeModel::take(TreeNode* node, std::optional<std::vector<std::string>> nam
             work->wasIn = work->order;
             work->alive.insert(work->alive.end(), shown.fresh.begin(), shown.fresh.end());
             first.names.reset();
-            back(shown, first, false);
+            showFirst(shown, first, false);
         }
         Arranged done = arrange(*work);
         work->names.reset(); // a million strings are put away here, where nobody waits
-        back(std::move(done), *work, true);
-    });
+        return done;
+    };
+    BackgroundTask::run(this, sort, [show, shared](Arranged done) { show(std::move(done), *shared, true); });
 }
 
 void TreeModel::arrangedElsewhere(const std::string& path, std::uint32_t ticket, Arranged arranged,

@@ -3,8 +3,8 @@
 #include "acts/natural_order.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/bookmarks.h"
 #include "ui/tree/views/node_tree.h"
@@ -24,19 +24,10 @@ namespace viv {
 AddressBar::AddressBar(QWidget* parent)
     : QWidget(parent), chroot_(new CutLabel(this)), line_(new QLineEdit(this)), marks_(new QMenu(this)),
       offered_(new QStringListModel(this)) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(2);
-    const auto button = [&](const char* name, const QString& text) {
-        auto* made = new QToolButton(this);
-        made->setIcon(icon(QString::fromLatin1(name)));
-        made->setToolTip(text);
-        made->setAccessibleName(text);
-        return made;
-    };
-    back_ = button("back", tr("Back (Alt+Left)"));
-    forward_ = button("forward", tr("Forward (Alt+Right)"));
-    star_ = button("bookmark", tr("Bookmark this znode (Ctrl+D)"));
+    auto* row = makeInnerRow(this, 2);
+    back_ = makeIconButton(QStringLiteral("back"), tr("Back (Alt+Left)"), this);
+    forward_ = makeIconButton(QStringLiteral("forward"), tr("Forward (Alt+Right)"), this);
+    star_ = makeIconButton(QStringLiteral("bookmark"), tr("Bookmark this znode (Ctrl+D)"), this);
     star_->setCheckable(true);
     chroot_->setObjectName(QStringLiteral("chroot"));
     chroot_->setFont(fixedFont());

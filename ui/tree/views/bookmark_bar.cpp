@@ -1,7 +1,7 @@
 #include "ui/tree/views/bookmark_bar.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/tree/views/address_bar.h"
 
 #include <QToolButton>
@@ -37,13 +37,10 @@ void BookmarkBar::refresh() {
     buttons_.clear();
     for (const std::string& path : paths_) {
         const QString text = fromUtf8(path);
-        auto* button = new QToolButton(this);
+        auto* button = makeIconButton(QStringLiteral("bookmark"), text, this);
         button->setObjectName(QStringLiteral("openBookmark"));
-        button->setIcon(icon(QStringLiteral("bookmark")));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         button->setText(withoutKeys(fontMetrics().elidedText(text, Qt::ElideMiddle, kWidestText)));
-        button->setToolTip(text);
-        button->setAccessibleName(text);
         connect(button, &QToolButton::clicked, this, [this, path] { address_.open(path); });
         buttons_.push_back(button);
     }

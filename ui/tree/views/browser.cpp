@@ -9,6 +9,7 @@
 #include "ui/common/models/settings.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/notice_bar.h"
+#include "ui/common/views/style.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/summary/views/summary_tab.h"
 #include "ui/tree/views/node_tree.h"
@@ -38,9 +39,7 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
     across->setSizes({330, 660});
     across->setStretchFactor(0, 1);
     across->setStretchFactor(1, 2);
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
+    auto* whole = makeInnerColumn(this, 0);
     band_->setObjectName(QStringLiteral("production"));
     band_->hide();
     whole->addWidget(band_);

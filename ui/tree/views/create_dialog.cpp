@@ -3,6 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/znode/models/acl_model.h"
 #include "ui/znode/models/inherited_acl.h"
@@ -53,8 +54,7 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     preview_->setProperty(session.isProduction() ? "problem" : "quiet", true);
     problem_->setObjectName(QStringLiteral("createProblem"));
     problem_->setMinimumWidth(200);
-    problem_->setWordWrap(true);
-    problem_->setProperty("problem", true);
+    makeProblemText(*problem_);
     ttl_->setRange(1, std::numeric_limits<int>::max());
     ttl_->setValue(60000);
     ttl_->setSuffix(tr(" ms"));
@@ -94,10 +94,7 @@ QWidget* CreateDialog::makeButtons() {
     keep_->setObjectName(QStringLiteral("keepCreation"));
     keep_->setAutoDefault(false);
     keep_->setToolTip(tr("Create the znode later, in one transaction with the other pending changes"));
-    create_ = buttons->addButton(tr("Create"), QDialogButtonBox::AcceptRole);
-    create_->setObjectName(QStringLiteral("create"));
-    create_->setDefault(true);
-    makePrimary(*create_);
+    create_ = addAcceptButton(*buttons, tr("Create"), "create");
     create_->setToolTip(tr("Create the znode (Ctrl+Enter)"));
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(QKeySequence(Qt::CTRL | key), this), &QShortcut::activated, create_,

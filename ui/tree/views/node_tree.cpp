@@ -3,8 +3,8 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/shortcuts.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
@@ -43,9 +43,7 @@ NodeTree::NodeTree(QWidget* parent)
     stack_ = new QStackedLayout(body);
     stack_->addWidget(empty_);
     stack_->addWidget(view_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(this, 0);
     column->addWidget(makeHead());
     column->addWidget(makeFilter());
     column->addWidget(bar_);
@@ -129,10 +127,7 @@ QWidget* NodeTree::makeHead() {
     row->addWidget(title_, 1);
     row->addWidget(marks_, 1);
     const auto button = [&](const QString& name, const QString& text, auto slot) {
-        auto* made = new QToolButton(head);
-        made->setIcon(icon(name));
-        made->setToolTip(text);
-        made->setAccessibleName(text);
+        auto* made = makeIconButton(name, text, head);
         connect(made, &QToolButton::clicked, this, slot);
         row->addWidget(made);
         return made;

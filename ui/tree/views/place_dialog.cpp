@@ -2,6 +2,7 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
 #include <QDialogButtonBox>
@@ -25,13 +26,9 @@ PlaceDialog::PlaceDialog(Question question, QWidget* parent)
     auto* label = new QLabel(tr("Destination &path:"), this);
     label->setBuddy(line_);
     problem_->setObjectName(QStringLiteral("placeProblem"));
-    problem_->setWordWrap(true);
-    problem_->setProperty("problem", true);
+    makeProblemText(*problem_);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    go_ = buttons->addButton(question_.button, QDialogButtonBox::AcceptRole);
-    go_->setObjectName(QStringLiteral("putThere"));
-    go_->setDefault(true);
-    makePrimary(*go_);
+    go_ = addAcceptButton(*buttons, question_.button, "putThere");
     connect(buttons, &QDialogButtonBox::accepted, this, [this] {
         accept();
         Q_EMIT placed(line_->text().toStdString());

@@ -106,9 +106,7 @@ QWidget* SearchPanel::makeQuestion() {
     for (QWidget* each : std::initializer_list<QWidget*>{names_, values_, expression_, capitals_})
         second->addWidget(each);
     second->addStretch(1);
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
+    auto* column = makeInnerColumn(box, 6);
     column->addLayout(first);
     column->addLayout(second);
     column->addLayout(makeStatusRow());

@@ -116,7 +116,7 @@ void confirmSourceDeletion(NodeTree& tree, const Journal::Interruption& found,
     act.button = "delete";
     act.careful = tree.isCareful();
     act.buttonText = [](int) { return NodeTree::tr("&Delete the source"); };
-    act.remark = [](const Subtree::Survey&) {
+    act.note = [](const Subtree::Survey&) {
         return NodeTree::tr("The destination is on another connection, so the console does not verify that "
                             "the copy still exists.");
     };

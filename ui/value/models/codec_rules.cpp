@@ -2,7 +2,7 @@
 
 #include "codecs/path_pattern.h"
 #include "codecs/proto_schema.h"
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/shared_file.h"
 
@@ -128,8 +128,9 @@ LoadedRule loadRule(const CodecRule& rule) {
 
 void loadRules(std::vector<CodecRule> rules, QObject* receiver,
                std::function<void(const std::vector<LoadedRule>&)> then) {
-    const std::size_t cost = std::ranges::any_of(rules, &CodecRule::needsSchema) ? kWorkedAtOnce + 1 : 0;
-    workOn(
+    const std::size_t cost =
+        std::ranges::any_of(rules, &CodecRule::needsSchema) ? BackgroundTask::kInlineBytes + 1 : 0;
+    BackgroundTask::run(
         cost, receiver,
         [rules = std::move(rules)] {
             std::vector<LoadedRule> loaded;

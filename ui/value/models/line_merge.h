@@ -36,7 +36,6 @@ class LineMerge {
   public:
     LineMerge(std::string_view base, std::string_view mine, std::string_view theirs);
 
-    const std::vector<MergePiece>& pieces() const { return pieces_; }
     std::size_t conflicts() const;
     // Of the conflict that stands at this place among the conflicts.
     const MergePiece& conflict(std::size_t index) const;

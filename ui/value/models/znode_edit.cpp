@@ -1,6 +1,7 @@
 #include "ui/value/models/znode_edit.h"
 
 #include "formats/json_merge.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
@@ -18,11 +19,11 @@ static std::size_t sizeOf(const zk::Buffer& bytes) {
     return bytes ? bytes->size() : 0;
 }
 
-// Returns the size to pass to workOn() for decoding these bytes.
+// Returns the size to pass to BackgroundTask::run() for decoding these bytes.
 static std::size_t decodingCostOf(const zk::Buffer& bytes) {
     constexpr std::size_t assumedRatio = 256;
     const std::size_t size = sizeOf(bytes);
-    if (size == 0 || size > kWorkedAtOnce || isPlainText(*bytes)) return size;
+    if (size == 0 || size > BackgroundTask::kInlineBytes || isPlainText(*bytes)) return size;
     return zk::codecs::mayExpandGreatly(*bytes) ? zk::codecs::kMaxDecodedBytes : size * assumedRatio;
 }
 
@@ -115,7 +116,7 @@ void ZnodeEdit::decodeBase() {
 
 void ZnodeEdit::decode(std::size_t bytes, std::function<Decoded()> work) {
     underWay_ = true;
-    workOn(bytes, this, std::move(work), [this, mine = ++decoding_](const Decoded& decoded) {
+    BackgroundTask::run(bytes, this, std::move(work), [this, mine = ++decoding_](const Decoded& decoded) {
         if (mine != decoding_) return;
         underWay_ = false;
         if (decoded.document) return setDocument(decoded.document);
@@ -187,7 +188,7 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
         std::optional<Fault> fault;
     };
     const bool accepted = faults == Faults::Accept || (typed_ && accepted_ && *typed_ == *accepted_);
-    workOn(
+    BackgroundTask::run(
         size(), receiver,
         [document = document_, typed = typed_, accepted]() -> Checked {
             if (!accepted)
@@ -231,7 +232,7 @@ void ZnodeEdit::write(const Ready& ready) {
     setValueOf(session_, path_, ready->bytes, base_.stat, this,
                [this](const zk::Result<zk::jute::Stat>& result) { answered(result); });
     // While the write is in flight, decode the written value, which becomes the new base.
-    workOn(
+    BackgroundTask::run(
         ready->bytes->size(), this,
         [ready]() -> Document {
             if (!ready->typed) return ready->document;
@@ -317,7 +318,7 @@ void ZnodeEdit::compare() {
 }
 
 void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
-    workOn(
+    BackgroundTask::run(
         std::max(size(), sizeOf(theirs.bytes)), this,
         [document = document_, typed = typed_, isText = isText(), base = base_.bytes, theirs]() -> Conflict {
             const Reading& reading = document->reading();

@@ -9,7 +9,7 @@
 // dropped if its input has changed in the meantime. GUI thread only.
 #pragma once
 
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
 #include "ui/value/models/value_document.h"
 
@@ -118,7 +118,7 @@ class ZnodeEdit : public QObject {
     template <class Work, class Then>
     void study(QObject* receiver, Work work, Then then) {
         const Text now = shown();
-        workOn(
+        BackgroundTask::run(
             now->size(), receiver, [now, work = std::move(work)] { return work(*now); },
             [edit = QPointer(this), now, then = std::move(then)](auto outcome) {
                 if (edit && edit->shown() == now) then(std::move(outcome));

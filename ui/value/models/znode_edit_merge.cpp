@@ -1,6 +1,7 @@
 // The part of ZnodeEdit that merges an edit with another client's change, and retries the save.
 #include "ui/value/models/znode_edit.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/value_merge.h"
 
@@ -55,7 +56,7 @@ void ZnodeEdit::mergeAgain(const Conflict& conflict) {
 void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
                            std::function<std::optional<std::string>()> merge) {
     underWay_ = true;
-    workOn(
+    BackgroundTask::run(
         size() + (theirs.bytes ? theirs.bytes->size() : 0), this,
         [merge = std::move(merge), bytes = theirs.bytes, reading = reading()] {
             return mergedValueOf(merge(), ValueDocument(bytes, reading));

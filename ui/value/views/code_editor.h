@@ -1,7 +1,7 @@
 // CodeEditor: text with line numbers and the colours of its syntax, by QScintilla. It holds UTF-8 and gives
 // back byte for byte what was put in, line ends of every kind included.
 //
-// QScintilla's header is known to the .cpp alone. Keys that the window uses elsewhere are not QScintilla's
+// QScintilla's headers stay out of this one. Keys that the window uses elsewhere are not QScintilla's
 // here.
 #pragma once
 
@@ -77,6 +77,8 @@ class CodeEditor : public QWidget {
     void changeEvent(QEvent* event) override;
 
   private:
+    static constexpr int kFaultIndicator = 8, kFoundIndicator = 9;
+
     void colour();
     void freeKeys();
     void fitMargin();

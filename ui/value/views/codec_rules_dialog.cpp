@@ -2,7 +2,7 @@
 
 #include "codecs/path_pattern.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/value/models/view_choices.h"
@@ -52,8 +52,7 @@ CodecRulesDialog::CodecRulesDialog(CodecRules& rules, QWidget* parent)
     explanation->setWordWrap(true);
     makeQuiet(*explanation);
     problem_->setObjectName(QStringLiteral("problem"));
-    problem_->setProperty("problem", true);
-    problem_->setWordWrap(true);
+    makeProblemText(*problem_);
     problem_->setMinimumWidth(200); // A long path must not widen the dialog.
     auto* sides = new QHBoxLayout;
     sides->setSpacing(16);
@@ -61,10 +60,7 @@ CodecRulesDialog::CodecRulesDialog(CodecRules& rules, QWidget* parent)
     sides->addWidget(makeForm(), 3);
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    QPushButton* save = buttons->addButton(tr("&Save rules"), QDialogButtonBox::AcceptRole);
-    save->setObjectName(QStringLiteral("saveRules"));
-    save->setDefault(true);
-    makePrimary(*save);
+    addAcceptButton(*buttons, tr("&Save rules"), "saveRules");
     connect(buttons, &QDialogButtonBox::accepted, this, &CodecRulesDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(this, &QDialog::rejected, this, [this] { ++generation_; }); // Cancels a save in progress.
@@ -160,10 +156,9 @@ QPlainTextEdit* CodecRulesDialog::addPathList(QFormLayout& form, const QString& 
     edit->setTabChangesFocus(true);
     edit->setFixedHeight(edit->fontMetrics().lineSpacing() * 3 + 20);
     connect(edit, &QPlainTextEdit::textChanged, this, &CodecRulesDialog::readForm);
-    auto* browse = new QToolButton(field);
-    browse->setIcon(icon(QStringLiteral("folder")));
-    browse->setToolTip(ofDirectories ? tr("Add an import directory") : tr("Add .proto files"));
-    browse->setAccessibleName(browse->toolTip());
+    auto* browse =
+        makeIconButton(QStringLiteral("folder"),
+                       ofDirectories ? tr("Add an import directory") : tr("Add .proto files"), field);
     connect(browse, &QToolButton::clicked, this, [this, edit, name, ofDirectories] {
         const QStringList chosen =
             ofDirectories ? QStringList(QFileDialog::getExistingDirectory(this, name))
@@ -172,9 +167,7 @@ QPlainTextEdit* CodecRulesDialog::addPathList(QFormLayout& form, const QString& 
         for (const QString& path : chosen)
             if (!path.isEmpty()) edit->appendPlainText(QDir::toNativeSeparators(path));
     });
-    auto* line = new QHBoxLayout(field);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(4);
+    auto* line = makeInnerRow(field, 4);
     line->addWidget(edit, 1);
     line->addWidget(browse, 0, Qt::AlignTop);
     auto* title = new QLabel(label, form_);

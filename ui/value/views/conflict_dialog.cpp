@@ -1,6 +1,6 @@
 #include "ui/value/views/conflict_dialog.h"
 
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/line_diff.h"
@@ -166,7 +166,7 @@ ConflictDialog::ConflictDialog(const QString& path, Sides sides, const zk::jute:
     discard_->setEnabled(false);
     overwrite_->setEnabled(false);
     const std::size_t size = sides.base.size() + sides.mine.size() + sides.theirs.size();
-    workOn(
+    BackgroundTask::run(
         size, this, [sides = std::move(sides)] { return compared(sides); },
         [this](ComparedSides found) { display(std::move(found)); });
 }
@@ -208,9 +208,7 @@ void ConflictDialog::display(ComparedSides found) {
 
 QWidget* ConflictDialog::makeSides(const QString& baseTitle, const QString& theirVersion) {
     auto* place = new QWidget(this);
-    auto* row = new QHBoxLayout(place);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(12);
+    auto* row = makeInnerRow(place, 12);
     const auto side = [&](const QString& title, const QString& name) {
         auto* label = new QLabel(title, place);
         makeCaption(*label);
@@ -247,18 +245,14 @@ QWidget* ConflictDialog::makeMerge() {
     if (merge_->isByKey()) result_->setSyntax(Syntax::Json);
     auto* scroll = new QScrollArea(place);
     scroll->setWidget(makeChoices(scroll));
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
+    makeSeamless(*scroll);
     scroll->setVisible(merge_->conflicts() > 0);
     scroll->setMaximumWidth(300);
     auto* row = new QHBoxLayout;
     row->setSpacing(12);
     row->addWidget(result_, 1);
     row->addWidget(scroll);
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto* column = makeInnerColumn(place, 4);
     column->addWidget(label);
     column->addLayout(row, 1);
     return place;

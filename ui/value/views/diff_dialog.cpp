@@ -1,6 +1,6 @@
 #include "ui/value/views/diff_dialog.h"
 
-#include "ui/bridge/beside.h"
+#include "ui/bridge/background_task.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/line_diff.h"
 
@@ -95,7 +95,7 @@ DiffDialog::DiffDialog(const QString& title, const std::string& before, const st
     column->addWidget(what_);
     column->addWidget(lines_, 1);
     column->addLayout(buttons);
-    workOn(
+    BackgroundTask::run(
         before.size() + after.size(), this, [before, after] { return differencesOf(before, after); },
         [this](const Differences& found) { display(found); });
 }

@@ -45,9 +45,7 @@ FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     connect(exact_, &QCheckBox::toggled, this, &FindBar::look);
     connect(&editor_, &CodeEditor::foundMore, this, &FindBar::tell);
     connect(&editor_, &CodeEditor::textChanged, this, [this] { way_.reset(); }); // Do not jump while editing.
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    auto* row = makeInnerRow(this, 4);
     row->addWidget(words_, 1);
     row->addWidget(count_);
     for (QWidget* each : std::initializer_list<QWidget*>{before, next, exact_, close})

@@ -2,6 +2,7 @@
 #include "ui/value/views/value_editor.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/value/views/codec_rules_dialog.h"
@@ -27,9 +28,7 @@ QWidget* ValueEditor::makeViewModes() {
     frame->setObjectName(QStringLiteral("viewModes"));
     frame->setStyleSheet(
         QStringLiteral("#viewModes { border: 1px solid palette(mid); border-radius: 7px; }"));
-    auto* row = new QHBoxLayout(frame);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto* row = makeInnerRow(frame, 0);
     const std::tuple<Face, QString, QString> faces[] = {
         {Face::Text, tr("Text"), tr("Show the value as text (Alt+1)")},
         {Face::Hex, tr("Hex"), tr("Show the value's bytes in hex (Alt+2)")},
@@ -89,9 +88,7 @@ void ValueEditor::makeBar() {
     row->addWidget(reading_);
     row->addWidget(format_);
     auto* actions = new QWidget(bar_);
-    actions_ = new QHBoxLayout(actions);
-    actions_->setContentsMargins(0, 0, 0, 0);
-    actions_->setSpacing(4);
+    actions_ = makeInnerRow(actions, 4);
     row->addWidget(actions);
     connect(faces_, &QButtonGroup::idClicked, this, &ValueEditor::showFace);
 }

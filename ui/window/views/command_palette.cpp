@@ -28,10 +28,7 @@ class CommandDelegate : public QStyledItemDelegate {
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override {
         const Theme& theme = themeOf(option.palette);
-        if (option.state & QStyle::State_Selected)
-            painter->fillRect(option.rect, theme.selection);
-        else if (option.state & QStyle::State_MouseOver)
-            painter->fillRect(option.rect, theme.hover);
+        paintRowBackground(*painter, option);
         QRect rect = option.rect.adjusted(12, 0, -12, 0);
         painter->save();
         index.data(Qt::DecorationRole)

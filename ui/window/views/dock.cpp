@@ -94,9 +94,7 @@ DockArea::DockArea(QWidget* centre, QWidget* parent)
     barRow_->setSpacing(0);
     barRow_->addStretch(1);
     auto* middle = new QWidget(this);
-    auto* column = new QVBoxLayout(middle);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(middle, 0);
     column->addWidget(centre, 1);
     column->addWidget(bar_);
     setCentralWidget(middle);

@@ -1,6 +1,6 @@
 #include "ui/window/views/help_window.h"
 
-#include "ui/common/views/icons.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -213,11 +213,8 @@ QWidget* HelpWindow::makeMain() {
     row->setContentsMargins(8, 6, 8, 0);
     const auto step = [&](const char* name, const QString& tip, void (QTextBrowser::*go)(),
                           void (QTextBrowser::*possible)(bool)) {
-        auto* button = new QToolButton(main);
+        auto* button = makeIconButton(QString::fromLatin1(name), tip, main);
         button->setObjectName(QString::fromLatin1(name));
-        button->setIcon(icon(QString::fromLatin1(name)));
-        button->setToolTip(tip);
-        button->setAccessibleName(tip);
         button->setEnabled(false);
         connect(button, &QToolButton::clicked, view_, go);
         connect(view_, possible, button, &QWidget::setEnabled);
@@ -226,9 +223,7 @@ QWidget* HelpWindow::makeMain() {
     step("back", tr("Back (Alt+Left)"), &QTextBrowser::backward, &QTextBrowser::backwardAvailable);
     step("forward", tr("Forward (Alt+Right)"), &QTextBrowser::forward, &QTextBrowser::forwardAvailable);
     row->addStretch(1);
-    auto* column = new QVBoxLayout(main);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(main, 0);
     column->addLayout(row);
     column->addWidget(view_, 1);
     return main;
@@ -245,9 +240,7 @@ void HelpWindow::showList() {
         if (words.isEmpty() && page.group != group) {
             auto* head = new QListWidgetItem(group = page.group, list_);
             head->setFlags(Qt::NoItemFlags);
-            QFont bold = list_->font();
-            bold.setBold(true);
-            head->setFont(bold);
+            head->setFont(inBold(list_->font()));
         }
         auto* item = new QListWidgetItem(page.title, list_);
         item->setData(Qt::UserRole, page.file);

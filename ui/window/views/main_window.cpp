@@ -4,11 +4,13 @@
 #include "ui/changes/models/journal.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/models/theme.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/quiet_message.h"
+#include "ui/common/views/style.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/connection_tabs.h"
@@ -90,9 +92,7 @@ MainWindow::MainWindow()
     place_->addWidget(busyPage);
 
     auto* whole = new QWidget(this);
-    auto* column = new QVBoxLayout(whole);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(whole, 0);
     column->addWidget(makeToolbar());
     column->addWidget(place_, 1);
     column->addWidget(makeFaultBar());
@@ -110,12 +110,9 @@ QWidget* MainWindow::makeToolbar() {
     auto* bar = new QFrame(this);
     bar->setObjectName(QStringLiteral("toolbar"));
     const auto button = [bar](const QString& name, const QString& text, const QString& tip) {
-        auto* made = new QToolButton(bar);
-        made->setIcon(icon(name));
+        auto* made = makeIconButton(name, tip, bar);
         made->setText(text);
         made->setToolButtonStyle(text.isEmpty() ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
-        made->setToolTip(tip);
-        made->setAccessibleName(tip);
         return made;
     };
     lab_ = button(QStringLiteral("lab"), tr("Start a lab"),
@@ -166,9 +163,7 @@ QWidget* MainWindow::makeServersColumn() {
     members_ = new MemberCards(servers);
     members_->hide();
     ensemble_ = new EnsemblePanel(servers);
-    auto* column = new QVBoxLayout(servers);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(servers, 0);
     column->addWidget(members_, 1);
     column->addWidget(ensemble_);
     return servers;
@@ -180,9 +175,7 @@ void MainWindow::makeWork() {
     savedPanel_ = new ConnectionsPanel(this);
     emptyLab_ = new EmptyLabBar(this);
     auto* centre = new QWidget(this);
-    auto* centreColumn = new QVBoxLayout(centre);
-    centreColumn->setContentsMargins(0, 0, 0, 0);
-    centreColumn->setSpacing(0);
+    auto* centreColumn = makeInnerColumn(centre, 0);
     centreColumn->addWidget(connections_, 1);
     centreColumn->addWidget(emptyLab_);
     constexpr int kLowestCentre =

@@ -1,8 +1,8 @@
 #include "ui/window/views/settings_dialog.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/file_field.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/value/views/codec_rules_dialog.h"
@@ -142,11 +142,8 @@ void SettingsDialog::addRow(Choice choice, const QString& label, QWidget* contro
     words->setBuddy(control);
     control->setObjectName(Settings::ruleOf(choice).key.section(QLatin1Char('/'), -1));
     control->setAccessibleName(name);
-    auto* reset = new QToolButton(this);
-    reset->setIcon(icon(QStringLiteral("undo")));
+    auto* reset = makeIconButton(QStringLiteral("undo"), tr("Reset “%1” to its default").arg(name), this);
     reset->setObjectName(control->objectName() + QStringLiteral("Reset"));
-    reset->setToolTip(tr("Reset “%1” to its default").arg(name));
-    reset->setAccessibleName(reset->toolTip());
     QSizePolicy keeps = reset->sizePolicy();
     keeps.setRetainSizeWhenHidden(true);
     reset->setSizePolicy(keeps);

@@ -41,9 +41,7 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     message_ = new QuietMessage(*this, QuietMessage::Placement::InLayout);
     message_->installEventFilter(this);
     metrics_ = new QWidget(this);
-    auto* metricsRow = new QHBoxLayout(metrics_);
-    metricsRow->setContentsMargins(0, 0, 0, 0);
-    metricsRow->setSpacing(16);
+    auto* metricsRow = makeInnerRow(metrics_, 16);
     for (QLabel** label : {&timeout_, &roundTrip_, &zxid_, &watches_, &pending_}) {
         *label = new QLabel(metrics_);
         metricsRow->addWidget(*label);

@@ -24,9 +24,7 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
     auto* sign = new QLabel(this);
     sign->setPixmap(applicationIcon().pixmap(56, 56));
     auto* title = new QLabel(tr("Vivarium"), this);
-    QFont large = scaled(title->font(), 2);
-    large.setBold(true);
-    title->setFont(large);
+    title->setFont(inBold(scaled(title->font(), 2)));
     auto* words = new QLabel(tr("A ZooKeeper console with a built-in server."), this);
     makeQuiet(*words);
 
@@ -79,9 +77,7 @@ Welcome::Welcome(QWidget* parent) : QWidget(parent) {
     others({{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked},
             {tr("Open &data directory\u2026"), &Welcome::directoryRequested}});
 
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
+    auto* whole = makeInnerColumn(this, 0);
     whole->addStretch(2);
     whole->addLayout(column);
     whole->addStretch(3);

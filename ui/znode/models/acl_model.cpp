@@ -135,10 +135,8 @@ QString aclFault(const zk::jute::Acl& entry) {
     if (entry.id.scheme == "digest" && (colons != 1 || id.front() == ':' || id.back() == ':'))
         return AclModel::tr("For the digest scheme, the id must have the form “user:hash”. Click “Generate "
                             "digest” to create it from a user name and password.");
-    if (entry.id.scheme == "ip" && id.find_first_not_of("0123456789abcdefABCDEF.:/") != std::string::npos)
-        return AclModel::tr(
-            "For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.");
-    if (entry.id.scheme == "ip" && id.empty())
+    if (entry.id.scheme == "ip" &&
+        (id.empty() || id.find_first_not_of("0123456789abcdefABCDEF.:/") != std::string::npos))
         return AclModel::tr(
             "For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.");
     return {};
@@ -193,13 +191,6 @@ bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& i
         for (zk::jute::Acl& entry : acl)
             if (entry.id.scheme == "auth") entry.id = *own;
     return !zk::tree::permits(acl, zk::jute::kPermAdmin, identities);
-}
-
-int AclModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(acl_.size());
-}
-int AclModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
 }
 
 QVariant AclModel::data(const QModelIndex& index, int role) const {

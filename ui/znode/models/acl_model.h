@@ -2,22 +2,21 @@
 // the model writes nothing to the server.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "jute/client_records.h"
+#include "ui/common/models/table_model.h"
 
 #include <optional>
 #include <vector>
 
 namespace viv {
 
-class AclModel : public QAbstractTableModel {
+class AclModel : public TableModel {
     Q_OBJECT
 
   public:
     enum Column { Scheme, Id, Create, Delete, Read, Write, Admin, ColumnCount };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit AclModel(QObject* parent = nullptr) : TableModel(ColumnCount, parent) {}
 
     void setAcl(std::vector<zk::jute::Acl> acl);
     const std::vector<zk::jute::Acl>& acl() const { return acl_; }
@@ -26,14 +25,14 @@ class AclModel : public QAbstractTableModel {
     // Sets whether a view may start editing a cell. It is off by default.
     void setEditable(bool editable) { editable_ = editable; }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     Qt::ItemFlags flags(const QModelIndex& index) const override;
     bool setData(const QModelIndex& index, const QVariant& value, int role) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(acl_.size()); }
+
     std::vector<zk::jute::Acl> acl_;
     bool editable_ = false;
 };

@@ -82,20 +82,6 @@ void StatModel::setStat(const Stat& stat, qint64 nowMs) {
     Q_EMIT dataChanged(index(0, Field), index(int(rows_.size()) - 1, Raw));
 }
 
-void StatModel::clear() {
-    if (rows_.empty()) return;
-    beginRemoveRows({}, 0, int(rows_.size()) - 1);
-    rows_.clear();
-    endRemoveRows();
-}
-
-int StatModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : int(rows_.size());
-}
-int StatModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QVariant StatModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Row& row = rows_[std::size_t(index.row())];
@@ -104,9 +90,8 @@ QVariant StatModel::data(const QModelIndex& index, int role) const {
     return index.column() == Field ? row.field : index.column() == Readable ? row.readable : row.raw;
 }
 
-QVariant StatModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Field ? tr("Field") : section == Readable ? tr("Formatted") : tr("Raw");
+QStringList StatModel::titles() const {
+    return {tr("Field"), tr("Formatted"), tr("Raw")};
 }
 
 } // namespace viv

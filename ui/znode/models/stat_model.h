@@ -1,32 +1,30 @@
 // StatModel: every field of a znode's Stat, three columns: name, readable, raw as the wire has it.
 #pragma once
 
-#include <QAbstractTableModel>
-
 #include "ui/bridge/acts.h"
+#include "ui/common/models/table_model.h"
 
 #include <vector>
 
 namespace viv {
 
-class StatModel : public QAbstractTableModel {
+class StatModel : public TableModel {
     Q_OBJECT
 
   public:
     enum Column { Field, Readable, Raw, ColumnCount };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit StatModel(QObject* parent = nullptr) : TableModel(ColumnCount, parent) {}
 
     // `nowMs`: the wall clock, for ages.
     void setStat(const zk::jute::Stat& stat, qint64 nowMs);
-    void clear();
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   private:
+    int countRows() const override { return int(rows_.size()); }
+    QStringList titles() const override;
+
     struct Row {
         QString field, readable, raw, meaning;
     };

@@ -6,6 +6,7 @@
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/seen.h"
 #include "ui/changes/views/acl_below_dialog.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/value/models/znode_edits.h"
@@ -33,14 +34,6 @@ using zk::jute::Acl;
 // The same ACL of the same znode.
 static bool isSameAcl(const zk::jute::Stat& one, const zk::jute::Stat& other) {
     return one.czxid == other.czxid && one.aversion == other.aversion;
-}
-
-static QPushButton* addAclButton(QLayout& layout, const QString& text, const char* name) {
-    auto* button = new QPushButton(text);
-    button->setObjectName(QString::fromLatin1(name));
-    button->setAutoDefault(false);
-    layout.addWidget(button);
-    return button;
 }
 
 AclPage::AclPage(QWidget* parent)
@@ -80,10 +73,10 @@ AclPage::AclPage(QWidget* parent)
 
 QLayout* AclPage::makeEntryButtons() {
     auto* row = new PageRow;
-    add_ = addAclButton(*row, tr("A&dd entry"), "aclAdd");
-    me_ = addAclButton(*row, tr("Add &me"), "aclMe");
-    generate_ = addAclButton(*row, tr("&Generate digest…"), "aclDigest");
-    remove_ = addAclButton(*row, tr("R&emove entry"), "aclRemove");
+    add_ = appendButton(*row, tr("A&dd entry"), "aclAdd");
+    me_ = appendButton(*row, tr("Add &me"), "aclMe");
+    generate_ = appendButton(*row, tr("&Generate digest…"), "aclDigest");
+    remove_ = appendButton(*row, tr("R&emove entry"), "aclRemove");
     me_->setAccessibleDescription(tr("Use the identity of this connection"));
     connect(add_, &QPushButton::clicked, this,
             [this] { addEntry({zk::jute::kPermRead, {"digest", ""}}, AclModel::Scheme); });
@@ -110,14 +103,12 @@ QLayout* AclPage::makeEntryButtons() {
 QWidget* AclPage::makeButtons() {
     auto* place = new QWidget(this);
     auto* row = new PageRow(PageRow::Last::AtRightEdge, place);
-    below_ = addAclButton(*row, tr("Apply to su&btree…"), "aclBelow");
+    below_ = appendButton(*row, tr("Apply to su&btree…"), "aclBelow");
     auto* right = new QWidget(place);
-    auto* pair = new QHBoxLayout(right);
-    pair->setContentsMargins(0, 0, 0, 0);
-    pair->setSpacing(8);
+    auto* pair = makeInnerRow(right, 8);
     row->addWidget(right);
-    discard_ = addAclButton(*pair, tr("D&iscard"), "aclDiscard");
-    apply_ = addAclButton(*pair, tr("&Apply"), "aclApply");
+    discard_ = appendButton(*pair, tr("D&iscard"), "aclDiscard");
+    apply_ = appendButton(*pair, tr("&Apply"), "aclApply");
     makePrimary(*apply_);
     connect(below_, &QPushButton::clicked, this, &AclPage::applyBelow);
     connect(discard_, &QPushButton::clicked, this, [this] {

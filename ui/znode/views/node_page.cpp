@@ -39,9 +39,7 @@ NodePage::NodePage(QWidget* parent)
     makeTabs();
     makeSaving();
 
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeInnerColumn(page, 0);
     column->addWidget(makeHead());
     column->addWidget(tabs_, 1);
     stack_ = new QStackedLayout(this);

@@ -2,6 +2,7 @@
 // file.
 #include "ui/znode/views/node_page.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/written_file.h"
 #include "ui/changes/models/pending_changes.h"
@@ -86,15 +87,16 @@ void NodePage::reviewAndSave() {
 // Shows the difference between two values as text, and calls `accepted` if the user confirms.
 void NodePage::showChanges(const QString& title, const zk::Buffer& before, const zk::Buffer& after,
                            const QString& act, std::function<void()> accepted) {
-    workOn((before ? before->size() : 0) + (after ? after->size() : 0), this,
-           [before, after, wording = edit_->wording()] { return std::pair(wording(before), wording(after)); },
-           [this, title, act, path = path(), accepted = std::move(accepted)](const auto& texts) {
-               auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);
-               dialog->setAttribute(Qt::WA_DeleteOnClose);
-               if (session_) addWriteTarget(*dialog, *session_, path);
-               connect(dialog, &QDialog::accepted, this, accepted);
-               dialog->open();
-           });
+    BackgroundTask::run(
+        (before ? before->size() : 0) + (after ? after->size() : 0), this,
+        [before, after, wording = edit_->wording()] { return std::pair(wording(before), wording(after)); },
+        [this, title, act, path = path(), accepted = std::move(accepted)](const auto& texts) {
+            auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            if (session_) addWriteTarget(*dialog, *session_, path);
+            connect(dialog, &QDialog::accepted, this, accepted);
+            dialog->open();
+        });
 }
 
 void NodePage::collect() {

@@ -1,5 +1,7 @@
 #include "ui/znode/views/page_layout.h"
 
+#include "ui/common/views/style.h"
+
 #include <QScrollArea>
 #include <QVBoxLayout>
 
@@ -59,9 +61,7 @@ QVBoxLayout* makeScrollingColumn(QWidget& page) {
     auto* scroll = new QScrollArea(&page);
     auto* content = new QWidget(scroll);
     auto* column = new QVBoxLayout(content);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidgetResizable(true);
+    makeSeamless(*scroll);
     scroll->setWidget(content);
     scroll->viewport()->setAutoFillBackground(false);
     content->setAutoFillBackground(false);

@@ -37,8 +37,7 @@ QuotaPage::QuotaPage(QWidget* parent)
     what_->setObjectName(QStringLiteral("quotaHelp"));
     count_->setObjectName(QStringLiteral("quotaCount"));
     excess_->setObjectName(QStringLiteral("quotaExcess"));
-    excess_->setWordWrap(true);
-    excess_->setProperty("problem", true);
+    makeProblemText(*excess_);
     QGridLayout* grid = makeGrid();
     poll_.setInterval(std::chrono::seconds(1));
     connect(&poll_, &QTimer::timeout, this, &QuotaPage::pollUsage);

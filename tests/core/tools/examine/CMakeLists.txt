@@ -1,3 +1,3 @@
 zk_test(examine
-  SOURCES examination_test.cpp watched_test.cpp ../../runtime/net/certificates.cpp
+  SOURCES examination_test.cpp ../../runtime/net/certificates.cpp
   DEPENDS examine local)

@@ -297,6 +297,22 @@ TEST_F(MonitorTest, SendsOnlyCheapWordsAndRemembersRefusals) {
     }
 }
 
+TEST_F(MonitorTest, AStatusPollSendsOnlySrvrEvenIfThatIsRefused) {
+    const FakeServer allowing(onlySrvr), refusing([](const std::string&) { return onlySrvr("none"); });
+    options.statusOnly = true;
+    options.survey = false;
+    options.membership.emplace().members.resize(2);
+    options.membership->members[0].address = allowing.address;
+    options.membership->members[1].address = refusing.address;
+    start({allowing.address, refusing.address});
+    ASSERT_TRUE(reports([&] { return report.rounds > 2; }));
+    EXPECT_TRUE(has(1, State::Standalone) && has(1, State::Unknown));
+    for (const FakeServer* server : {&allowing, &refusing}) {
+        EXPECT_EQ(server->requests().size(), 1u);
+        EXPECT_TRUE(server->requests().contains("srvr"));
+    }
+}
+
 TEST_F(MonitorTest, KeeperRefusesByClosingTheConnection) {
     const FakeServer keeper([](const std::string& word) {
         return word == "srvr"

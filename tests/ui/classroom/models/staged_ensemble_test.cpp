@@ -1,4 +1,5 @@
 // Tests how StagedEnsemble follows a live lab.
+#include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/classroom/models/staged_ensemble.h"
@@ -39,6 +40,28 @@ TEST(StagedEnsemble, HearsOfSingleTransactionsOnlyWhileItIsWatched) {
     lab->commit(7);
     staged.setWatched(true);
     EXPECT_EQ(staged.recording().sceneAt(staged.recording().end()).servers.at(1).zxid, zk::Zxid(0, 7));
+}
+
+TEST(StagedEnsemble, PollsARemoteEnsembleOnlyWhileItIsWatched) {
+    FakeMonitorService monitors;
+    zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    remote.connect.servers = {report.members[2].address, report.members[0].address};
+    StagedEnsemble staged(monitors, remote);
+    EXPECT_TRUE(monitors.last().options.statusOnly);
+    const auto server = [&](Sid sid) {
+        return staged.recording().sceneAt(staged.recording().end()).servers.at(sid);
+    };
+    monitors.publish(report);
+    EXPECT_EQ(server(1).state, ServerState::Leading);
+    EXPECT_EQ(server(2).state, ServerState::Following);
+    staged.setWatched(false);
+    EXPECT_FALSE(monitors.last().onReport);
+    staged.setWatched(true);
+    report.members[2].state = zk::health::State::Down;
+    report.members[2].reachable = false;
+    monitors.publish(report);
+    EXPECT_EQ(server(1).state, ServerState::Stopped);
 }
 
 // Otherwise the countdown rings would not move.

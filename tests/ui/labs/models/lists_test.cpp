@@ -133,8 +133,6 @@ TEST(Stat, HasEveryFieldReadableAndRaw) {
     stat.ephemeralOwner = zk::tree::kContainerOwner;
     model.setStat(stat, 0);
     EXPECT_TRUE(model.index(8, StatModel::Readable).data().toString().contains(QStringLiteral("container")));
-    model.clear();
-    EXPECT_EQ(model.rowCount(), 0);
 }
 
 TEST(Stat, KnowsTheKindsOfOwners) {

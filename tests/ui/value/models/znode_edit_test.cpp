@@ -4,6 +4,7 @@
 #include "tests/ui/support/busy_pool.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
+#include "ui/bridge/background_task.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/seen.h"
 
@@ -57,7 +58,7 @@ class Edits : public testing::Test {
         bool answered = false;
         session.stat("/", &session, [&](const auto&) { answered = true; });
         ASSERT_TRUE(wait([&] { return answered; }));
-        QThreadPool::globalInstance()->waitForDone();
+        BackgroundTask::waitForAll();
         QCoreApplication::sendPostedEvents();
     }
     bool save(ZnodeEdit& edit) {
@@ -65,7 +66,7 @@ class Edits : public testing::Test {
         edit.save();
         return wait([&] { return !saved.isEmpty(); });
     }
-    static std::string large(char letter) { return std::string(kWorkedAtOnce + 1, letter); }
+    static std::string large(char letter) { return std::string(BackgroundTask::kInlineBytes + 1, letter); }
 
     FakeDialer dialer;
     Session session;

@@ -1,0 +1,37 @@
+#include "ui/common/views/buttons.h"
+
+#include "ui/common/views/icons.h"
+#include "ui/common/views/style.h"
+
+#include <QDialogButtonBox>
+#include <QLayout>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace viv {
+
+QToolButton* makeIconButton(const QString& iconName, const QString& label, QWidget* parent) {
+    auto* button = new QToolButton(parent);
+    button->setIcon(icon(iconName));
+    button->setToolTip(label);
+    button->setAccessibleName(label);
+    return button;
+}
+
+QPushButton* appendButton(QLayout& layout, const QString& text, const char* name) {
+    auto* button = new QPushButton(text);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setAutoDefault(false);
+    layout.addWidget(button);
+    return button;
+}
+
+QPushButton* addAcceptButton(QDialogButtonBox& box, const QString& text, const char* name) {
+    QPushButton* button = box.addButton(text, QDialogButtonBox::AcceptRole);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setDefault(true);
+    makePrimary(*button);
+    return button;
+}
+
+} // namespace viv

@@ -1,0 +1,123 @@
+// The syntax highlighting, colours and font of CodeEditor.
+#include "ui/value/views/code_editor.h"
+
+#include "ui/common/views/style.h"
+#include "ui/value/views/scintilla.h"
+
+#include <QEvent>
+
+namespace viv {
+namespace {
+
+std::unique_ptr<QsciLexer> lexerOf(Syntax syntax) {
+    switch (syntax) {
+    case Syntax::Plain: return nullptr;
+    case Syntax::Json: return std::make_unique<QsciLexerJSON>();
+    case Syntax::Xml: return std::make_unique<QsciLexerXML>();
+    case Syntax::Yaml: return std::make_unique<QsciLexerYAML>();
+    case Syntax::Properties: return std::make_unique<QsciLexerProperties>();
+    }
+    return nullptr;
+}
+
+// Returns the colours of a lexer's styles. The other styles have the colour of the text.
+std::vector<std::pair<int, QColor>> coloursOf(Syntax syntax, const Theme& theme) {
+    const QColor key = theme.accent, string = theme.leading, number = theme.looking, word = theme.observing,
+                 comment = theme.quiet, fault = theme.crashed;
+    switch (syntax) {
+    case Syntax::Json:
+        return {{QsciLexerJSON::Number, number},        {QsciLexerJSON::String, string},
+                {QsciLexerJSON::UnclosedString, fault}, {QsciLexerJSON::Property, key},
+                {QsciLexerJSON::EscapeSequence, word},  {QsciLexerJSON::CommentLine, comment},
+                {QsciLexerJSON::CommentBlock, comment}, {QsciLexerJSON::IRI, string},
+                {QsciLexerJSON::IRICompact, string},    {QsciLexerJSON::Keyword, word},
+                {QsciLexerJSON::KeywordLD, word},       {QsciLexerJSON::Error, fault}};
+    case Syntax::Xml:
+        return {{QsciLexerXML::Tag, key},
+                {QsciLexerXML::UnknownTag, key},
+                {QsciLexerXML::XMLTagEnd, key},
+                {QsciLexerXML::XMLStart, word},
+                {QsciLexerXML::XMLEnd, word},
+                {QsciLexerXML::Attribute, number},
+                {QsciLexerXML::UnknownAttribute, number},
+                {QsciLexerXML::HTMLDoubleQuotedString, string},
+                {QsciLexerXML::HTMLSingleQuotedString, string},
+                {QsciLexerXML::HTMLComment, comment},
+                {QsciLexerXML::Entity, word},
+                {QsciLexerXML::CDATA, word}};
+    case Syntax::Yaml:
+        return {{QsciLexerYAML::Comment, comment},        {QsciLexerYAML::Identifier, key},
+                {QsciLexerYAML::Keyword, word},           {QsciLexerYAML::Number, number},
+                {QsciLexerYAML::Reference, word},         {QsciLexerYAML::DocumentDelimiter, comment},
+                {QsciLexerYAML::TextBlockMarker, string}, {QsciLexerYAML::SyntaxErrorMarker, fault}};
+    case Syntax::Properties:
+        return {{QsciLexerProperties::Comment, comment},
+                {QsciLexerProperties::Section, word},
+                {QsciLexerProperties::Assignment, comment},
+                {QsciLexerProperties::DefaultValue, string},
+                {QsciLexerProperties::Key, key}};
+    case Syntax::Plain: break;
+    }
+    return {};
+}
+
+} // namespace
+
+void CodeEditor::setSyntax(Syntax syntax) {
+    if (syntax == syntax_ && (lexer_ != nullptr || syntax == Syntax::Plain)) return;
+    syntax_ = syntax;
+    sci_->setLexer(nullptr);
+    lexer_ = plainForSize_ ? nullptr : lexerOf(syntax);
+    colour();
+}
+
+void CodeEditor::setLetters(const QFont& font) {
+    letters_ = font;
+    colour();
+    fitMargin();
+}
+
+void CodeEditor::colour() {
+    const Theme& theme = themeOf(*this);
+    const QFont& font = letters_;
+    if (lexer_) {
+        lexer_->setDefaultColor(theme.text);
+        lexer_->setDefaultPaper(theme.ground);
+        lexer_->setDefaultFont(font);
+        lexer_->setColor(theme.text);
+        lexer_->setPaper(theme.ground);
+        lexer_->setFont(font);
+        for (const auto& [style, tint] : coloursOf(syntax_, theme))
+            lexer_->setColor(tint, style);
+        sci_->setLexer(lexer_.get());
+    }
+    sci_->setFont(font);
+    sci_->setColor(theme.text);
+    sci_->setPaper(theme.ground);
+    sci_->setMarginsFont(font);
+    sci_->setMarginsForegroundColor(theme.quiet);
+    sci_->setMarginsBackgroundColor(theme.raised);
+    sci_->setCaretForegroundColor(theme.text);
+    sci_->setCaretLineBackgroundColor(mixed(theme.ground, theme.raised, 0.7));
+    sci_->setSelectionBackgroundColor(theme.selection);
+    sci_->setSelectionForegroundColor(theme.text);
+    sci_->setMatchedBraceBackgroundColor(theme.selection);
+    sci_->setMatchedBraceForegroundColor(theme.accent);
+    sci_->setUnmatchedBraceForegroundColor(theme.crashed);
+    sci_->setUnmatchedBraceBackgroundColor(theme.ground);
+    sci_->setIndicatorForegroundColor(theme.crashed, kFaultIndicator);
+    QColor match = theme.looking;
+    match.setAlpha(64); // QScintilla fills the box with the colour's own opacity.
+    sci_->setIndicatorForegroundColor(match, kFoundIndicator);
+    sci_->setIndicatorOutlineColor(theme.looking, kFoundIndicator);
+    sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.leading, 0.18), int(Mark::Added));
+    sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.crashed, 0.18), int(Mark::Removed));
+    sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.looking, 0.18), int(Mark::Conflict));
+}
+
+void CodeEditor::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange) colour();
+}
+
+} // namespace viv
