@@ -1,5 +1,6 @@
 #include "vivarium/console.h"
 
+#include "base/address.h"
 #include "vivarium/background_labs.h"
 #include "vivarium/lab_desk.h"
 
@@ -50,9 +51,6 @@ QString titleOf(const OpenLab& lab) {
     const std::string& name = lab.asked().name;
     if (!lab.isKept()) return Console::tr("Lab %1").arg(lab.name());
     return name.empty() || name == "lab" ? Console::tr("Local lab") : fromUtf8(name);
-}
-bool isLocal(const std::string& host) {
-    return host == "localhost" || host == "127.0.0.1" || host == "::1";
 }
 } // namespace
 
@@ -389,7 +387,8 @@ OpenLab* Console::labOf(const Session* session) const {
     for (const auto& lab : open_)
         for (const auto& own : lab->addresses().servers)
             for (const auto& address : session->options().connect.servers)
-                if (address.port == own.port && isLocal(address.host)) return lab.get();
+                if (address.port == own.port && zk::normalisedHost(address.host) == "127.0.0.1")
+                    return lab.get();
     return nullptr;
 }
 

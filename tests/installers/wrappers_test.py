@@ -142,6 +142,8 @@ class Wrappers(unittest.TestCase):
         self.start()
         (self.home / "conf/zoo.cfg").unlink()
         self.assertEqual(self.server("stop"), (0, "Stopping zookeeper ... STOPPED\n"))
+        missing = f"no zookeeper to stop (could not find file {self.home}/conf/ process .cfg)"
+        self.assertEqual(self.server("stop", f"{self.home}/conf/ process .cfg"), (0, f"Stopping zookeeper ... {missing}\n"))
         self.assertIn("no zookeeper to stop", self.server("stop")[1])
 
     def test_the_environment_files_enable_authentication(self):

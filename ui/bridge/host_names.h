@@ -7,14 +7,8 @@
 #include <QStringList>
 
 #include <functional>
-#include <string>
 
 namespace viv {
-
-// Returns true if the host name or address refers to the local machine.
-inline bool isLoopback(const std::string& host) {
-    return host == "localhost" || host == "::1" || host.starts_with("127.");
-}
 
 class HostNames : public QObject {
     Q_OBJECT

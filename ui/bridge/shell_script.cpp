@@ -1,8 +1,8 @@
 #include "ui/bridge/shell_script.h"
 
 #include "base/base64.h"
+#include "base/characters.h"
 #include "shell/print.h"
-#include "shell/text.h"
 #include "shell/words.h"
 #include "ui/bridge/text.h"
 
@@ -36,7 +36,7 @@ QString scriptOf(const All& all, const Line& line) {
 
 // Can stand in a line as it is; a dash at its beginning would make it an option.
 bool isPlain(const std::string& value) {
-    return !value.starts_with('-') && zk::shell::isText(value) &&
+    return !value.starts_with('-') && zk::isUtf8(value) &&
            std::all_of(value.begin(), value.end(),
                        [](char each) { return static_cast<unsigned char>(each) >= ' ' && each != 0x7f; });
 }

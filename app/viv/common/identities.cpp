@@ -1,6 +1,7 @@
 #include "viv/common/identities.h"
 
 #include "base/characters.h"
+#include "base/parse.h"
 
 namespace zk::viv {
 
@@ -25,11 +26,8 @@ parseIdentity(std::string_view text,
 Result<std::vector<client::Identity>> readIdentities(const std::string& text, const std::string& file) {
     std::vector<client::Identity> identities;
     int number = 0;
-    for (std::size_t start = 0; start < text.size();) {
-        const std::size_t end = std::min(text.find('\n', start), text.size());
-        std::string_view line = std::string_view(text).substr(start, end - start);
-        if (line.ends_with('\r')) line.remove_suffix(1);
-        start = end + 1;
+    for (std::string_view rest = text; !rest.empty();) {
+        std::string_view line = takeLine(rest);
         ++number;
         line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
         if (line.empty() || line.starts_with('#')) continue;

@@ -1,11 +1,14 @@
 // viv inspect: the parts that all subcommands share, and viv inspect log.
 #include "viv/inspect/inspect.h"
 
+#include "base/bytes.h"
+#include "base/characters.h"
 #include "viv/common/terminal.h"
 
 #include "inspect/moment.h"
 #include "inspect/operations.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdio>
 
@@ -241,6 +244,13 @@ void addInspectCommand(CLI::App& program, Action& chosen) {
     addInspectLogCommand(*command, chosen);
     addInspectTreeCommands(*command, chosen);
     addInspectCheckCommands(*command, chosen);
+}
+
+std::string asPrintableUtf8(std::string_view text) {
+    std::string printable = withoutControls(text);
+    if (!isUtf8(printable))
+        std::ranges::replace_if(printable, [](unsigned char byte) { return byte >= 0x80; }, '?');
+    return printable;
 }
 
 } // namespace zk::viv

@@ -57,4 +57,11 @@ void warnInspection(const Sentence& text);
 void addInspectTreeCommands(CLI::App& parent, Action& chosen);
 void addInspectCheckCommands(CLI::App& parent, Action& chosen);
 
+// Escapes control characters, and replaces all bytes outside ASCII if the text is not valid UTF-8. File
+// names, the IDs in an ACL and the paths in a damaged file can contain any bytes.
+std::string asPrintableUtf8(std::string_view text);
+inline std::string asPrintableUtf8(const Sentence& text) {
+    return asPrintableUtf8(text.english());
+}
+
 } // namespace zk::viv

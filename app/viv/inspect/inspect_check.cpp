@@ -27,22 +27,11 @@ struct DiffArguments : InspectArguments {
     std::optional<std::string> to;
 };
 
-// File names and the paths in a damaged file can contain any bytes.
-std::string checkedText(std::string_view text) {
-    std::string printable = withoutControls(text);
-    if (!shell::isText(printable))
-        std::ranges::replace_if(printable, [](unsigned char byte) { return byte >= 0x80; }, '?');
-    return printable;
-}
-std::string checkedText(const Sentence& text) {
-    return checkedText(text.english());
-}
-
 template <class Texts>
 boost::json::array checkedTextsJson(const Texts& texts) {
     boost::json::array out;
     for (const auto& text : texts)
-        out.emplace_back(checkedText(text));
+        out.emplace_back(asPrintableUtf8(text));
     return out;
 }
 
@@ -53,12 +42,12 @@ boost::json::value optionalZxidJson(const std::optional<Zxid>& zxid) {
 boost::json::object checkFindingJson(const inspect::Finding& finding) {
     return {{"severity", inspect::name(finding.severity)},
             {"kind", inspect::name(finding.kind)},
-            {"file", checkedText(finding.file)},
+            {"file", asPrintableUtf8(finding.file)},
             {"offset", finding.offset ? boost::json::value(*finding.offset) : boost::json::value()},
             {"zxid", optionalZxidJson(finding.zxid)},
-            {"problem", checkedText(finding.problem)},
-            {"consequence", checkedText(finding.consequence)},
-            {"remedy", checkedText(finding.remedy)},
+            {"problem", asPrintableUtf8(finding.problem)},
+            {"consequence", asPrintableUtf8(finding.consequence)},
+            {"remedy", asPrintableUtf8(finding.remedy)},
             {"apacheError", finding.apacheError}};
 }
 
@@ -68,7 +57,7 @@ boost::json::object checkReportJson(const inspect::CheckReport& report) {
         verdicts.push_back(boost::json::object{{"server", inspect::name(verdict.server)},
                                                {"mode", verdict.member ? "member" : "standalone"},
                                                {"outcome", inspect::name(verdict.outcome)},
-                                               {"problem", checkedText(verdict.reason)}});
+                                               {"problem", asPrintableUtf8(verdict.reason)}});
     for (const inspect::Finding& finding : report.findings)
         findings.push_back(checkFindingJson(finding));
     return {{"sound", report.sound()},
@@ -119,11 +108,11 @@ void printCheckReport(const inspect::CheckReport& report, const inspect::DataDir
     }
     for (const inspect::Finding& finding : report.findings) {
         std::cout << "\n"
-                  << inspect::describe(finding.severity) << ": " << checkedText(finding.problem) << "\n"
-                  << "  File:        " << checkedText(finding.file)
+                  << inspect::describe(finding.severity) << ": " << asPrintableUtf8(finding.problem) << "\n"
+                  << "  File:        " << asPrintableUtf8(finding.file)
                   << (finding.offset ? ", offset " + std::to_string(*finding.offset) : "") << "\n"
-                  << "  Consequence: " << checkedText(finding.consequence) << "\n";
-        if (finding.remedy) std::cout << "  Remedy:      " << checkedText(finding.remedy) << "\n";
+                  << "  Consequence: " << asPrintableUtf8(finding.consequence) << "\n";
+        if (finding.remedy) std::cout << "  Remedy:      " << asPrintableUtf8(finding.remedy) << "\n";
     }
     if (report.omittedFindings > 0)
         std::cout << "\nSimilar findings that are not listed: " << report.omittedFindings << "\n";
@@ -133,13 +122,13 @@ void printRepairPlan(const inspect::RepairPlan& plan) {
     std::cout << "\nRepair plan\n" << plan.contents << "\n";
     std::cout << (plan.losses.empty() ? "The repair loses no transactions.\n" : "The repair loses:\n");
     for (const Sentence& loss : plan.losses)
-        std::cout << "  " << checkedText(loss) << "\n";
+        std::cout << "  " << asPrintableUtf8(loss) << "\n";
     if (!plan.lostPaths.empty()) std::cout << "The discarded transactions change these znodes:\n";
     for (const std::string& path : plan.lostPaths)
-        std::cout << "  " << checkedText(path) << "\n";
+        std::cout << "  " << asPrintableUtf8(path) << "\n";
     if (plan.morePaths) std::cout << "  and others; viv inspect log lists them all.\n";
     for (const Sentence& note : plan.notes)
-        std::cout << checkedText(note) << "\n";
+        std::cout << asPrintableUtf8(note) << "\n";
     std::cout.flush();
 }
 
@@ -153,9 +142,9 @@ Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataD
     if (!arguments.repairInto) return {};
     const auto written = inspect::repairInto(directory, *plan, *arguments.repairInto, terminalProgress());
     if (!written) return written;
-    json["repair"].as_object()["directory"] = checkedText(*arguments.repairInto);
+    json["repair"].as_object()["directory"] = asPrintableUtf8(*arguments.repairInto);
     if (!arguments.json)
-        std::cout << "\nWrote the repaired copy to " << checkedText(*arguments.repairInto)
+        std::cout << "\nWrote the repaired copy to " << asPrintableUtf8(*arguments.repairInto)
                   << ". Use it as the server's dataDir.\n";
     return {};
 }
@@ -165,7 +154,7 @@ int inspectCheck(const CheckArguments& arguments) {
     if (!directory) return failInspection(directory.error());
     if (arguments.repairInto) {
         const auto usable = inspect::checkRepairDestination((*directory)->files(), *arguments.repairInto);
-        if (!usable) return fail("--repair-into: " + checkedText(usable.error().sentence()));
+        if (!usable) return fail("--repair-into: " + asPrintableUtf8(usable.error().sentence()));
     }
     const auto report = inspect::check(**directory, arguments.options, terminalProgress());
     if (!report) return failInspection(report.error());
@@ -194,7 +183,7 @@ using DifferenceNames = std::array<const char*, 3>;
 
 boost::json::object znodeDifferenceJson(const inspect::ZnodeDifference& difference,
                                         const DifferenceNames& names) {
-    return {{"path", checkedText(difference.path)},
+    return {{"path", asPrintableUtf8(difference.path)},
             {"change", names[static_cast<std::size_t>(difference.kind)]},
             {"aspects", checkedTextsJson(differingAspects(difference))}};
 }
@@ -204,7 +193,7 @@ void printZnodeDifference(const inspect::ZnodeDifference& difference, const Diff
     for (const std::string& aspect : differingAspects(difference))
         aspects += (aspects.empty() ? " (" : ", ") + aspect;
     std::cout << fmt::format("{:7} {}{}{}\n", names[static_cast<std::size_t>(difference.kind)],
-                             checkedText(difference.path), aspects, aspects.empty() ? "" : ")");
+                             asPrintableUtf8(difference.path), aspects, aspects.empty() ? "" : ")");
 }
 
 // Resolves --at and --to. If either is a time, it prints the result on standard error.
@@ -237,7 +226,7 @@ int diffMoments(DiffArguments arguments) {
     }
     const std::string path = arguments.others.empty() ? "/" : arguments.others.front();
     if (const Sentence fault = tree::pathFault(path)) {
-        fail(checkedText(fault));
+        fail(asPrintableUtf8(fault));
         return 2;
     }
     if (!arguments.logDirectories.empty()) arguments.logDirectory = arguments.logDirectories.front();
@@ -256,7 +245,7 @@ int diffMoments(DiffArguments arguments) {
         trees.push_back(std::move(*past));
     }
     if (trees[0]->tree().find(path) == nullptr && trees[1]->tree().find(path) == nullptr)
-        return fail(checkedText(path) + " exists at neither " + hex(from) + " nor " + hex(to) + ".");
+        return fail(asPrintableUtf8(path) + " exists at neither " + hex(from) + " nor " + hex(to) + ".");
     const auto print = [&](const inspect::ZnodeDifference& difference) {
         constexpr DifferenceNames kNames{"deleted", "created", "changed"};
         if (!arguments.json) {
@@ -283,10 +272,10 @@ boost::json::object memberComparisonJson(const inspect::MemberComparison& result
                                                      {"time", inspect::isoTime(operation.time)},
                                                      {"session", hex(operation.session)},
                                                      {"op", operation.op},
-                                                     {"path", checkedText(operation.path)},
-                                                     {"details", checkedText(operation.details)},
+                                                     {"path", asPrintableUtf8(operation.path)},
+                                                     {"details", asPrintableUtf8(operation.details)},
                                                      {"rolledBack", operation.rolledBack}});
-        members.push_back(boost::json::object{{"name", checkedText(member.name)},
+        members.push_back(boost::json::object{{"name", asPrintableUtf8(member.name)},
                                               {"firstZxid", optionalZxidJson(member.firstLogged)},
                                               {"lastZxid", hex(member.last)},
                                               {"operations", std::move(operations)}});
@@ -303,7 +292,7 @@ boost::json::object memberComparisonJson(const inspect::MemberComparison& result
                                          {"znodes", std::move(znodes)}};
     }
     return {{"diverged", result.divergence.has_value()},
-            {"message", checkedText(result.summary)},
+            {"message", asPrintableUtf8(result.summary)},
             {"divergence", std::move(divergence)},
             {"members", std::move(members)},
             {"transactionsCompared", result.transactionsCompared},
@@ -312,18 +301,18 @@ boost::json::object memberComparisonJson(const inspect::MemberComparison& result
 }
 
 void printMemberComparison(const inspect::MemberComparison& result) {
-    std::cout << checkedText(result.summary) << "\n";
-    if (result.advice) std::cout << checkedText(result.advice) << "\n";
+    std::cout << asPrintableUtf8(result.summary) << "\n";
+    if (result.advice) std::cout << asPrintableUtf8(result.advice) << "\n";
     for (const Sentence& note : result.notes)
-        std::cout << checkedText(note) << "\n";
+        std::cout << asPrintableUtf8(note) << "\n";
     for (const inspect::MemberComparison::Member& member : result.members) {
-        std::cout << (result.divergence ? "\n" : "") << checkedText(member.name) << ": "
+        std::cout << (result.divergence ? "\n" : "") << asPrintableUtf8(member.name) << ": "
                   << (member.firstLogged ? "logs from " + hex(*member.firstLogged) : "no transactions")
                   << ", last zxid " << hex(member.last) << "\n";
         for (const inspect::Operation& operation : member.operations)
             std::cout << fmt::format("  {}  {}  {}  {} {}  {}\n", hex(operation.zxid),
                                      inspect::isoTime(operation.time), hex(operation.session), operation.op,
-                                     checkedText(operation.path), checkedText(operation.details));
+                                     asPrintableUtf8(operation.path), asPrintableUtf8(operation.details));
     }
     if (!result.divergence || result.divergence->znodes.empty()) return;
     std::cout << "\nZnodes that differ, after the members that have them:\n";
@@ -345,7 +334,7 @@ int diffMembers(const DiffArguments& arguments) {
     const auto result = members ? inspect::compareMembers(*members, terminalProgress())
                                 : Result<inspect::MemberComparison>(members.error());
     if (!result && locations.size() <= 2)
-        return fail(checkedText(result.error().sentence()) +
+        return fail(asPrintableUtf8(result.error().sentence()) +
                     "\nTo compare two moments of one directory, add --at.");
     if (!result) return failInspection(result.error());
     if (arguments.json)

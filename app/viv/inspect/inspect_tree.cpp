@@ -29,14 +29,6 @@ struct PastArguments : InspectArguments {
     std::size_t limit = 100;
 };
 
-// Paths are valid UTF-8, but the IDs in an ACL and the text from a damaged file can be any bytes.
-std::string asPrintableUtf8(std::string_view text) {
-    std::string printable = withoutControls(text);
-    if (!shell::isText(printable))
-        std::ranges::replace_if(printable, [](unsigned char byte) { return byte >= 0x80; }, '?');
-    return printable;
-}
-
 std::vector<jute::Acl> printableAcl(std::vector<jute::Acl> acl) {
     for (jute::Acl& entry : acl)
         entry.id = {asPrintableUtf8(entry.id.scheme), asPrintableUtf8(entry.id.id)};

@@ -196,9 +196,12 @@ int startServer(const ServerArguments& arguments) {
 
 int stopServer(const ServerArguments& arguments) {
     const auto server = findServer(arguments);
-    if (!server) return noConfig(server.error());
-    const std::string file = pidFile(arguments, server->config);
-    const auto process = runningServer(arguments, server->config);
+    std::error_code unknown;
+    const bool isMissing =
+        !arguments.config.empty() && !std::filesystem::exists(pathOf(arguments.config), unknown);
+    if (!server && !(arguments.missingOk && isMissing)) return noConfig(server.error());
+    const std::string file = server ? pidFile(arguments, server->config) : arguments.config;
+    const auto process = server ? runningServer(arguments, server->config) : std::nullopt;
     if (!process) {
         std::cout << "No server to stop: " << file << " does not refer to a running server.\n";
         return 0;
@@ -300,6 +303,9 @@ void addWrapperOptions(CLI::App& server, ServerArguments& arguments) {
             ->add_option("--pid-file", arguments.pidFile,
                          "Use this file for the process ID instead of <dataDir>/zookeeper_server.pid")
             ->type_name("FILE");
+    server.get_subcommand("stop")->add_flag(
+        "--missing-ok", arguments.missingOk,
+        "Succeed if CONFIG does not exist and no server was started with it");
 }
 
 } // namespace

@@ -20,6 +20,7 @@ struct ServerArguments {
     std::string service = "main";         // The Windows service's name, without "vivarium-".
     std::string folder;                   // The Windows service's working directory.
     bool json = false;
+    bool missingOk = false;      // If true, `stop` succeeds if there is neither a zoo.cfg nor a server.
     bool readinessLines = false; // See server_readiness.h.
 };
 

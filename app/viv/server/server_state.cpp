@@ -1,6 +1,7 @@
 #include "viv/server/server_state.h"
 
 #include "admin/status.h"
+#include "base/address.h"
 #include "examine/ask.h"
 #include "host/config_file.h"
 #include "host/running_servers.h"
@@ -31,8 +32,7 @@ struct StatusEndpoint {
 
 // Replaces a wildcard address with localhost.
 client::Address nearby(const config::Endpoint& at) {
-    const bool everywhere = at.host.empty() || at.host == "0.0.0.0" || at.host == "::";
-    return {everywhere ? "localhost" : at.host, at.port};
+    return {isWildcard(at.host) ? "localhost" : at.host, at.port};
 }
 
 // For TLS, uses the server's own key store and trust store, since viv runs on the server's machine. Host name

@@ -9,28 +9,6 @@ namespace {
 
 constexpr char32_t kFullWidthSpace = 0x3000, kFullWidthOffset = 0xFEE0;
 
-struct Character {
-    char32_t code = 0;
-    std::size_t bytes = 1;
-    bool valid = false;
-};
-
-// Decodes the first character of a text that is not empty.
-Character firstCharacter(std::string_view text) {
-    const auto byte = [&](std::size_t index) { return static_cast<unsigned char>(text[index]); };
-    if (byte(0) < 0x80) return {byte(0), 1, true};
-    const std::size_t size = byte(0) >= 0xF0 ? 4 : byte(0) >= 0xE0 ? 3 : 2;
-    if (byte(0) < 0xC2 || byte(0) > 0xF4 || size > text.size()) return {};
-    char32_t code = byte(0) & (0x7FU >> size);
-    for (std::size_t index = 1; index < size; ++index) {
-        if ((byte(index) & 0xC0) != 0x80) return {};
-        code = code << 6 | (byte(index) & 0x3FU);
-    }
-    const bool overlong = (size == 3 && code < 0x800) || (size == 4 && code < 0x10000);
-    if (overlong || code > 0x10FFFF || (code >= 0xD800 && code < 0xE000)) return {};
-    return {code, size, true};
-}
-
 bool isQuote(char32_t code) {
     return code >= 0x2018 && code <= 0x201F;
 }
@@ -79,6 +57,21 @@ std::optional<Sentence> describeFirst(std::string_view text, const Matches& matc
 
 } // namespace
 
+Character firstCharacter(std::string_view text) {
+    const auto byte = [&](std::size_t index) { return static_cast<unsigned char>(text[index]); };
+    if (byte(0) < 0x80) return {byte(0), 1, true};
+    const std::size_t size = byte(0) >= 0xF0 ? 4 : byte(0) >= 0xE0 ? 3 : 2;
+    if (byte(0) < 0xC2 || byte(0) > 0xF4 || size > text.size()) return {};
+    char32_t code = byte(0) & (0x7FU >> size);
+    for (std::size_t index = 1; index < size; ++index) {
+        if ((byte(index) & 0xC0) != 0x80) return {};
+        code = code << 6 | (byte(index) & 0x3FU);
+    }
+    const bool overlong = (size == 3 && code < 0x800) || (size == 4 && code < 0x10000);
+    if (overlong || code > 0x10FFFF || (code >= 0xD800 && code < 0xE000)) return {};
+    return {code, size, true};
+}
+
 void appendUtf8(std::string& out, char32_t code) {
     if (code < 0x80) return out.push_back(static_cast<char>(code));
     const int following = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
@@ -92,6 +85,30 @@ std::string lowered(std::string_view text) {
     for (char& c : lower)
         if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
     return lower;
+}
+
+std::string uppered(std::string_view text) {
+    std::string upper(text);
+    for (char& c : upper)
+        if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+    return upper;
+}
+
+std::string utf8FromLatin1(std::string_view latin1) {
+    std::string text;
+    for (const char byte : latin1)
+        appendUtf8(text, static_cast<unsigned char>(byte));
+    return text;
+}
+
+// 0xE3 is the first byte of U+3000, and most characters from there on are wide.
+std::size_t displayWidth(std::string_view text) {
+    std::size_t width = 0;
+    for (const char each : text) {
+        const auto byte = static_cast<unsigned char>(each);
+        if ((byte & 0xC0) != 0x80) width += byte >= 0xE3 ? 2 : 1;
+    }
+    return width;
 }
 
 bool isUtf8(std::string_view text) {

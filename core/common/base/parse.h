@@ -29,14 +29,21 @@ inline std::optional<SessionId> parseSessionId(std::string_view text) {
     return bits ? std::optional(static_cast<SessionId>(*bits)) : std::nullopt;
 }
 
+// The next five functions return views of `text`, which must outlive them.
+
+// Removes spaces, tabs, form feeds and line breaks from both ends of the text.
+std::string_view trimmed(std::string_view text);
+// Removes the text up to and including the first separator, and returns it without the separator. If there is
+// none, it takes the whole text.
+std::string_view takeUntil(std::string_view& text, char separator);
+// Removes the first line from the text, and returns it without its LF or CR LF.
+std::string_view takeLine(std::string_view& text);
 // Splits the text at each separator. Empty parts are kept, so there is always at least one part.
-inline std::vector<std::string_view> splitAt(std::string_view text, char separator) {
-    std::vector<std::string_view> parts;
-    for (std::size_t end = 0; (end = text.find(separator)) != std::string_view::npos;
-         text.remove_prefix(end + 1))
-        parts.push_back(text.substr(0, end));
-    parts.push_back(text);
-    return parts;
-}
+std::vector<std::string_view> splitAt(std::string_view text, char separator);
+// Splits a list at each separator, trims the items and drops the empty ones.
+std::vector<std::string_view> listItems(std::string_view text, char separator);
+
+// Decodes %XX, and keeps invalid escapes. A plus sign becomes `plus`: a space, except in the path of a URL.
+std::string urlDecoded(std::string_view text, char plus = ' ');
 
 } // namespace zk

@@ -12,4 +12,10 @@ inline std::filesystem::path pathOf(std::string_view text) {
     return std::u8string(text.begin(), text.end());
 }
 
+// Returns the path as UTF-8, with forward slashes.
+inline std::string pathText(const std::filesystem::path& path) {
+    const std::u8string text = path.generic_u8string();
+    return {text.begin(), text.end()};
+}
+
 } // namespace zk

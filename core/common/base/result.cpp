@@ -1,5 +1,7 @@
 #include "base/result.h"
 
+#include "base/error_category.h"
+
 #include <stdexcept>
 
 namespace zk {
@@ -9,18 +11,8 @@ void throw_exception_from_error(const Error& error, const boost::source_location
                              error.message());
 }
 
-namespace {
-
-class BaseCategory : public boost::system::error_category {
-  public:
-    const char* name() const noexcept override { return "zk"; }
-    std::string message(int) const override { return Core::tr("the data is malformed").english(); }
-};
-
-} // namespace
-
 const boost::system::error_category& baseCategory() {
-    static const BaseCategory category;
+    static const ErrorCategory category("zk", [](int) { return Core::tr("the data is malformed"); });
     return category;
 }
 

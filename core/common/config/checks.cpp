@@ -1,4 +1,5 @@
 // Do the lines of a zoo.cfg agree with one another and with myid?
+#include "base/address.h"
 #include "config/parser.h"
 #include "config/server_line.h"
 
@@ -226,15 +227,12 @@ Parser::Done Parser::checkSelf() {
         return {};
     }
     if (!self.client) return {};
-    const auto everywhere = [](const Endpoint& endpoint) {
-        return endpoint.host.empty() || endpoint.host == "0.0.0.0" || endpoint.host == "::";
-    };
-    const bool sameHost = everywhere(config.client) || config.client.host == self.client->host;
+    const bool sameHost = isWildcard(config.client.host) || config.client.host == self.client->host;
     if (!sameHost || config.client.port != self.client->port)
         return contradiction("clientPort", Core::tr("the client address or port differs from the one in the "
                                                     "server.%1 line; remove clientPort and clientPortAddress",
                                                     self.sid));
-    if (!everywhere(*self.client)) config.client = *self.client;
+    if (!isWildcard(self.client->host)) config.client = *self.client;
     return {};
 }
 

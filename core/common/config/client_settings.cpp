@@ -1,6 +1,7 @@
 #include "config/client_settings.h"
 
 #include "base/characters.h"
+#include "base/join.h"
 #include "config/keys.h"
 #include "config/misplaced.h"
 #include "config/protection.h"
@@ -199,7 +200,6 @@ class ClientReader {
             return {};
         }
         settings_.warnings.insert(settings_.warnings.end(), jaas->warnings.begin(), jaas->warnings.end());
-        settings_.saslOrigin = origin;
         SaslOptions& options = settings_.sasl.emplace(std::move(jaas->options));
         options.service = valueOf("sasl.client.username", options.service);
         options.serverPrincipal = valueOf("server.principal");
@@ -312,9 +312,7 @@ Result<ClientJaas> readClientJaas(const std::string& file, const Outside& outsid
     if (!sections) return sections.error();
     const sasl::JaasSection* const found = sasl::findSection(*sections, section);
     if (found == nullptr) {
-        std::string names;
-        for (const sasl::JaasSection& each : *sections)
-            names += (names.empty() ? "" : ", ") + each.name;
+        const std::string names = joinWith(*sections, ", ", &sasl::JaasSection::name);
         return Error{Errc::Missing, names.empty() ? Core::tr("%1 has no section named %2", file, section)
                                                   : Core::tr("%1 has no section named %2 (its sections: %3)",
                                                              file, section, names)};

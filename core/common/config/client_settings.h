@@ -11,7 +11,6 @@ struct ClientSettings {
     std::string tlsOrigin;         // The file and line, or the variable, that turned TLS on.
     std::vector<Sentence> warnings;
     std::optional<SaslOptions> sasl = {}; // Not set if the client is not to log in with SASL.
-    std::string saslOrigin = {}; // The option, the file and line, or the variable that named the JAAS file.
 };
 
 // Parses the client settings from the text of a properties file, which may be empty, and from the -D options

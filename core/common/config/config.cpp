@@ -1,30 +1,21 @@
 #include "config/config.h"
 
+#include "base/error_category.h"
 #include "base/text_file.h"
 #include "config/parser.h"
 
 namespace zk::config {
 
-namespace {
-
-class ConfigCategory : public boost::system::error_category {
-  public:
-    const char* name() const noexcept override { return "zk.config"; }
-    std::string message(int code) const override {
-        switch (static_cast<Errc>(code)) {
-        case Errc::BadValue: return Core::tr("a configuration key has an invalid value").english();
-        case Errc::Missing: return Core::tr("a required configuration key is missing").english();
-        case Errc::Contradiction: return Core::tr("two configuration settings conflict").english();
-        case Errc::Unreadable: return Core::tr("a configuration line cannot be parsed").english();
-        }
-        return Core::tr("unknown configuration error").english();
-    }
-};
-
-} // namespace
-
 const boost::system::error_category& configCategory() {
-    static const ConfigCategory category;
+    static const ErrorCategory category("zk.config", [](int code) {
+        switch (static_cast<Errc>(code)) {
+        case Errc::BadValue: return Core::tr("a configuration key has an invalid value");
+        case Errc::Missing: return Core::tr("a required configuration key is missing");
+        case Errc::Contradiction: return Core::tr("two configuration settings conflict");
+        case Errc::Unreadable: return Core::tr("a configuration line cannot be parsed");
+        }
+        return Core::tr("unknown configuration error");
+    });
     return category;
 }
 

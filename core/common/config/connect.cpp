@@ -1,5 +1,6 @@
 #include "config/connect.h"
 
+#include "base/address.h"
 #include "base/characters.h"
 #include "base/text_file.h"
 #include "config/properties.h"
@@ -8,10 +9,6 @@
 namespace zk::config {
 
 namespace {
-
-bool everywhere(const std::string& host) {
-    return host.empty() || host == "0.0.0.0" || host == "::";
-}
 
 Error bad(const std::string& file, const Property& property, const Sentence& what) {
     return {Errc::BadValue, Core::tr("%1:%2: %3: %4", file, property.line, property.key, what)};
@@ -60,7 +57,7 @@ Result<std::string> connectStringOf(std::string_view text, const std::string& fi
     std::string all;
     for (const Server& server : servers) {
         Endpoint client = server.client.value_or(Endpoint{{}, own.port});
-        if (everywhere(client.host)) client.host = server.quorum.host;
+        if (isWildcard(client.host)) client.host = server.quorum.host;
         if (client.port == 0)
             return Error{
                 Errc::Missing,

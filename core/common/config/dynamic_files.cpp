@@ -1,8 +1,12 @@
 #include "config/dynamic_files.h"
 
+#include "base/address.h"
 #include "base/characters.h"
+#include "base/join.h"
+#include "base/parse.h"
 #include "base/text_file.h"
 #include "config/parser.h"
+#include "config/plain_text.h"
 
 #include <algorithm>
 
@@ -10,35 +14,19 @@ namespace zk::config {
 
 namespace {
 
-std::vector<std::string_view> splitLines(std::string_view text) {
-    std::vector<std::string_view> lines;
-    while (!text.empty()) {
-        lines.push_back(text.substr(0, text.find('\n')));
-        text.remove_prefix(std::min(lines.back().size() + 1, text.size()));
-    }
-    return lines;
-}
-
-bool continuesOnNextLine(std::string_view line) {
-    return (line.size() - (line.find_last_not_of('\\') + 1)) % 2 == 1;
-}
-
 // Apache ZooKeeper reads the file as ISO 8859-1, so other characters must be written as \uXXXX. Characters
 // that need more than 16 bits are left as they are.
 std::string escapePath(const std::string& path) {
     const std::string value = escapeValue(path);
     if (!isUtf8(value)) return value;
     std::string out;
-    for (std::size_t at = 0; at < value.size(); ++at) {
-        const auto first = static_cast<unsigned char>(value[at]);
-        if (first < 0xC0 || first >= 0xF0) {
-            out += value[at];
-            continue;
-        }
-        unsigned code = first & (first < 0xE0 ? 0x1FU : 0x0FU);
-        for (int left = first < 0xE0 ? 1 : 2; left > 0; --left)
-            code = code << 6 | (static_cast<unsigned char>(value[++at]) & 0x3FU);
-        out += "\\u" + versionText(0x10000 + code).substr(1);
+    for (std::string_view rest = value; !rest.empty();) {
+        const Character one = firstCharacter(rest);
+        if (one.code < 0x80 || one.code > 0xFFFF)
+            out += rest.substr(0, one.bytes);
+        else
+            out += "\\u" + versionText(0x10000 + one.code).substr(1);
+        rest.remove_prefix(one.bytes);
     }
     return out;
 }
@@ -55,13 +43,10 @@ std::string pendingFileName(const std::string& staticFile) {
 
 std::string dynamicFileText(const Members& members, bool withVersion) {
     const std::string all = quorumText(members);
-    std::vector<std::string_view> lines = splitLines(all);
+    std::vector<std::string_view> lines = listItems(all, '\n');
     if (!withVersion) lines.pop_back();
     std::ranges::sort(lines);
-    std::string out;
-    for (const std::string_view line : lines)
-        out.append(out.empty() ? "" : "\n").append(line);
-    return out;
+    return joinWith(lines, "\n");
 }
 
 Result<std::string> withDynamicFile(std::string_view staticText, const std::string& dynamicFile,
@@ -85,7 +70,8 @@ Result<std::string> withDynamicFile(std::string_view staticText, const std::stri
     std::string out;
     int number = 0;
     bool skipping = false, unfinished = false;
-    for (const std::string_view line : splitLines(decoded)) {
+    for (std::string_view rest = decoded; !rest.empty();) {
+        const std::string_view line = takeUntil(rest, '\n');
         ++number;
         if (skipping || removed.contains(number)) {
             skipping = continuesOnNextLine(line);

@@ -1,11 +1,32 @@
-// Classifies key names: how Apache ZooKeeper reads each key, and which known key an unknown name resembles.
+// Looks up keys by name, suggests one for an unknown name, and classifies how Apache ZooKeeper reads each.
 #include "config/keys.h"
 #include "config/parser.h"
 #include "config/protection.h"
 
 #include <algorithm>
+#include <unordered_map>
 
 namespace zk::config {
+
+const Key* findKey(std::string_view name) {
+    // Servers parse member lists during elections, so this must not search the whole table.
+    struct Index {
+        std::unordered_map<std::string_view, const Key*> byName;
+        std::vector<const Key*> families;
+    };
+    static const Index kIndex = [] {
+        Index index;
+        for (const Key& key : keys()) {
+            index.byName.emplace(key.name, &key);
+            if (key.name.ends_with('*')) index.families.push_back(&key);
+        }
+        return index;
+    }();
+    if (const auto exact = kIndex.byName.find(name); exact != kIndex.byName.end()) return exact->second;
+    for (const Key* const family : kIndex.families)
+        if (name.starts_with(family->name.substr(0, family->name.size() - 1))) return family;
+    return nullptr;
+}
 
 const Key* findNearest(std::string_view name) {
     static const std::vector<std::string_view> kNames = [] {

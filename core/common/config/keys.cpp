@@ -2,11 +2,11 @@
 // The keys for SASL, TLS between servers and the audit log are in security_keys.cpp.
 #include "config/keys.h"
 
+#include "base/join.h"
 #include "config/fields.h"
 
 #include <algorithm>
 #include <climits>
-#include <unordered_map>
 
 namespace zk::config {
 
@@ -185,10 +185,7 @@ std::vector<Key> sessionKeys() {
         {"maxSessionTimeout", "-1", number(ZK_AT(maxSessionTimeout), {-1, kMost, Core::tr("milliseconds")}),
          Core::tr("Longest session timeout that a client can request. -1 means 20 ticks.")},
         {"4lw.commands.whitelist", "srvr", line<&Parser::readWhitelist>([](const ServerConfig& from) {
-             std::string all;
-             for (const std::string& word : from.whitelist)
-                 all += (all.empty() ? "" : ", ") + word;
-             return Written(all);
+             return Written(joinWith(from.whitelist, ", "));
          }),
          Core::tr("Comma-separated list of the enabled four-letter words. * enables all of them.")},
     };
@@ -468,11 +465,6 @@ std::vector<Key> memberKeys() {
     };
 }
 
-bool matches(const Key& key, std::string_view name) {
-    if (!key.name.ends_with('*')) return key.name == name;
-    return name.starts_with(key.name.substr(0, key.name.size() - 1));
-}
-
 } // namespace
 
 const std::vector<Key>& keys() {
@@ -485,26 +477,6 @@ const std::vector<Key>& keys() {
         return rows;
     }();
     return all;
-}
-
-const Key* findKey(std::string_view name) {
-    // Servers parse member lists during elections, so this must not search the whole table.
-    struct Index {
-        std::unordered_map<std::string_view, const Key*> byName;
-        std::vector<const Key*> families;
-    };
-    static const Index kIndex = [] {
-        Index index;
-        for (const Key& key : keys()) {
-            index.byName.emplace(key.name, &key);
-            if (key.name.ends_with('*')) index.families.push_back(&key);
-        }
-        return index;
-    }();
-    if (const auto exact = kIndex.byName.find(name); exact != kIndex.byName.end()) return exact->second;
-    for (const Key* const family : kIndex.families)
-        if (matches(*family, name)) return family;
-    return nullptr;
 }
 
 } // namespace zk::config

@@ -1,6 +1,7 @@
 // The Parser functions for the files and directories that a zoo.cfg refers to: dynamicConfigFile, myid,
 // dataDir and dataLogDir.
 #include "base/characters.h"
+#include "base/parse.h"
 #include "base/path.h"
 #include "base/text_file.h"
 #include "config/dynamic_files.h"
@@ -104,7 +105,7 @@ Parser::Done Parser::readDirectory(const Property& property, std::string ServerC
 // Apache ZooKeeper reads zoo.cfg as Latin-1, so it stores the data for a path such as "données" under a
 // different name.
 void Parser::findWhatApacheLeft(const Property& property, std::string& directory) {
-    const std::string apaches = readAsLatin1(property.inJava.empty() ? directory : property.inJava);
+    const std::string apaches = utf8FromLatin1(property.inJava.empty() ? directory : property.inJava);
     if (apaches == directory || !disk_.exists(apaches + "/version-2")) return;
     const bool both = disk_.exists(directory + "/version-2");
     parsed_.warnings.push_back(both ? Core::tr("%1: Apache ZooKeeper reads this path as %2. Both directories "
@@ -126,10 +127,9 @@ Parser::Done Parser::findSelf() {
             Core::tr(
                 "%1 is missing; create it with this server's id from the server.N lines in %2, such as %3",
                 path, file_, config.servers.begin()->first)};
-    std::string plain = decodeText(*text);
-    plain.erase(0, plain.find_first_not_of(" \t\n"));
-    plain.resize(std::min(plain.find('\n'), plain.size())); // Apache ZooKeeper reads only one line.
-    plain.resize(plain.find_last_not_of(" \t") + 1);
+    const std::string decoded = decodeText(*text);
+    std::string_view lines = trimmed(decoded);
+    const std::string_view plain = trimmed(takeLine(lines)); // Apache ZooKeeper reads only one line.
     const auto sid = wholeNumber(plain);
     if (!sid || *sid < 0) {
         const auto character = lookAlike(plain);

@@ -195,7 +195,7 @@ Parser::Done Parser::read(Property property, std::string_view name) {
     const Key* const key = findKey(name);
     const bool namesTlsFile = name.starts_with("ssl.") && disk_.exists && !isSecret(name);
     if (key != nullptr && !isUtf8(property.value) && !(namesTlsFile && disk_.exists(property.value))) {
-        property.notUtf8 = std::exchange(property.value, readAsLatin1(property.value));
+        property.notUtf8 = std::exchange(property.value, utf8FromLatin1(property.value));
         warn(property,
              Core::tr("the value of %1 is not valid UTF-8. It is read as ISO 8859-1, as Apache ZooKeeper "
                       "does: %2. Save the file as UTF-8",

@@ -1,7 +1,5 @@
 #include "config/plain_text.h"
 
-#include "base/characters.h"
-
 namespace zk::config {
 
 std::size_t commentStart(std::string_view value) {
@@ -14,11 +12,8 @@ std::size_t commentStart(std::string_view value) {
     return std::string_view::npos;
 }
 
-std::string readAsLatin1(std::string_view name) {
-    std::string out;
-    for (const char c : name)
-        appendUtf8(out, static_cast<unsigned char>(c));
-    return out;
+bool continuesOnNextLine(std::string_view line) {
+    return (line.size() - (line.find_last_not_of('\\') + 1)) % 2 == 1;
 }
 
 } // namespace zk::config

@@ -1,11 +1,11 @@
 #include "config/properties.h"
 
 #include "base/characters.h"
+#include "base/parse.h"
 #include "base/text_file.h"
 #include "config/config.h"
 
 #include <cctype>
-#include <charconv>
 
 namespace zk::config {
 
@@ -13,12 +13,6 @@ namespace {
 
 bool isBlank(char c) {
     return c == ' ' || c == '\t' || c == '\f';
-}
-
-std::string trimmed(const std::string& text) {
-    const auto first = text.find_first_not_of(" \t\f\r\n");
-    if (first == std::string::npos) return {};
-    return text.substr(first, text.find_last_not_of(" \t\f\r\n") - first + 1);
 }
 
 class PropertiesReader {
@@ -93,10 +87,11 @@ class PropertiesReader {
         auto key = unescape(name, at);
         if (!key) return key.error();
         auto plain = unescape(value, at);
+        const auto copy = [](std::string_view text) { return std::string(trimmed(text)); };
         if (namesWindowsPath(line))
-            return Property{trimmed(*key), trimmed(std::string(value)), at, {}, plain ? trimmed(*plain) : ""};
+            return Property{copy(*key), copy(value), at, {}, plain ? copy(*plain) : ""};
         if (!plain) return plain.error();
-        return Property{trimmed(*key), trimmed(*plain), at, {}};
+        return Property{copy(*key), copy(*plain), at, {}};
     }
 
     Result<std::string> unescape(std::string_view text, int at) const {
@@ -115,13 +110,11 @@ class PropertiesReader {
             case 'f': out.push_back('\f'); break;
             case 'u': {
                 const std::string_view digits = text.substr(index + 1, 4);
-                unsigned unit = 0;
-                const auto [end, failure] =
-                    std::from_chars(digits.data(), digits.data() + digits.size(), unit, 16);
-                if (failure != std::errc() || digits.size() != 4 || end != digits.data() + 4)
+                const auto unit = parseInteger<std::uint16_t>(digits, 16);
+                if (!unit || digits.size() != 4)
                     return unreadable(at, Core::tr("\\u must be followed by four hexadecimal digits; for a "
                                                    "literal backslash, use \\\\"));
-                appendUtf8(out, unit);
+                appendUtf8(out, *unit);
                 index += 4;
                 break;
             }

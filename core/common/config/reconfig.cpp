@@ -1,5 +1,7 @@
 #include "config/reconfig.h"
 
+#include "base/address.h"
+#include "base/parse.h"
 #include "config/parser.h"
 
 #include <algorithm>
@@ -13,19 +15,6 @@ constexpr std::size_t kMostMembers = 255, kLongestHostName = 255;
 
 Error invalidChange(const Sentence& why) {
     return {Errc::BadValue, why};
-}
-
-// Splits a list, trims the items and drops the empty ones.
-std::vector<std::string> listItems(std::string_view list, char separator) {
-    constexpr std::string_view kSpace = " \t\r\n";
-    std::vector<std::string> items;
-    while (!list.empty()) {
-        const std::string_view item = list.substr(0, list.find(separator));
-        list.remove_prefix(std::min(item.size() + 1, list.size()));
-        if (const auto first = item.find_first_not_of(kSpace); first != std::string_view::npos)
-            items.emplace_back(item.substr(first, item.find_last_not_of(kSpace) - first + 1));
-    }
-    return items;
 }
 
 std::vector<Endpoint> endpointsOf(const Server& server) {
@@ -49,8 +38,8 @@ Result<void> checkAddressesAreFree(const Server& joiner, const Members& members)
     return {};
 }
 
-Result<Server> parseJoiner(const std::string& line) {
-    const std::vector<std::string> parts = listItems(line, '=');
+Result<Server> parseJoiner(std::string_view line) {
+    const std::vector<std::string_view> parts = listItems(line, '=');
     const auto sid = parts.size() == 2 ? wholeNumber(parts[0].substr(parts[0].rfind('.') + 1)) : std::nullopt;
     if (!sid || *sid < 0)
         return invalidChange(Core::tr("\"%1\" is not a valid server line; the format is "
@@ -69,12 +58,12 @@ Result<Members> changeIncrementally(Members members, const MemberChange& change)
         return invalidChange(Core::tr(
             "servers cannot be added or removed one by one, because the ensemble uses groups; give the full "
             "list of members instead"));
-    for (const std::string& item : listItems(change.leaving, ',')) {
+    for (const std::string_view item : listItems(change.leaving, ',')) {
         const auto sid = wholeNumber(item);
         if (!sid) return Error{Errc::Unreadable, Core::tr("\"%1\" is not a valid server id", item)};
         members.servers.erase(*sid);
     }
-    for (const std::string& line : listItems(change.joining, ',')) {
+    for (const std::string_view line : listItems(change.joining, ',')) {
         const auto server = parseJoiner(line);
         if (!server) return server.error();
         if (const auto free = checkAddressesAreFree(*server, members); !free) return free.error();

@@ -1,8 +1,10 @@
 // Hides passwords and other secrets in configuration text.
+#include "base/characters.h"
 #include "config/config.h"
+#include "config/plain_text.h"
 
 #include <algorithm>
-#include <cctype>
+#include <utility>
 
 namespace zk::config {
 
@@ -10,18 +12,10 @@ namespace {
 
 constexpr std::string_view kHidden = "***", kAroundKeys = " \t\f#!", kKeySeparators = "=: \t\f";
 
-// Returns true if the line ends in an unescaped backslash, and so continues on the next line.
-bool endsInContinuation(std::string_view line) {
-    const std::size_t last = line.find_last_not_of('\\');
-    return (line.size() - (last == std::string_view::npos ? 0 : last + 1)) % 2 == 1;
-}
-
 } // namespace
 
 bool isSecret(std::string_view key) {
-    std::string lower(key);
-    std::transform(lower.begin(), lower.end(), lower.begin(),
-                   [](unsigned char letter) { return static_cast<char>(std::tolower(letter)); });
+    const std::string lower = lowered(key);
     // Kafka's sasl.jaas.config contains a whole JAAS section.
     return lower.ends_with("jaas.config") || lower.ends_with("password") || lower.ends_with("passwd") ||
            lower.ends_with("superdigest");
@@ -39,7 +33,7 @@ std::string withoutSecrets(std::string_view text) {
         line.remove_suffix(carriage.size());
         // Only a secret's line is treated as continued, because a comment or a Windows path may also end in a
         // backslash.
-        const bool inside = std::exchange(continued, endsInContinuation(line)) && hidden;
+        const bool inside = std::exchange(continued, continuesOnNextLine(line)) && hidden;
         if (!inside) {
             const std::size_t key = std::min(line.find_first_not_of(kAroundKeys), line.size());
             const std::size_t keyEnd = std::min(line.find_first_of(kKeySeparators, key), line.size());

@@ -1,8 +1,8 @@
 #include "config/server_line.h"
 
+#include "base/address.h"
+#include "base/parse.h"
 #include "config/values.h"
-
-#include <charconv>
 
 namespace zk::config {
 
@@ -10,13 +10,6 @@ namespace {
 
 Sentence withForm(const Sentence& fault) {
     return Core::tr("%1; the format is host:quorumPort:electionPort[:observer][;clientPort]", fault);
-}
-
-std::optional<std::int64_t> number(std::string_view digits, int base) {
-    std::int64_t value = 0;
-    const auto [end, failure] = std::from_chars(digits.data(), digits.data() + digits.size(), value, base);
-    if (digits.empty() || failure != std::errc() || end != digits.data() + digits.size()) return {};
-    return value;
 }
 
 std::optional<std::uint16_t> portNumber(std::string_view text) {
@@ -44,17 +37,11 @@ std::optional<std::vector<std::string>> splitAtColons(std::string_view text) {
     return parts;
 }
 
-std::string trimmed(std::string_view text) {
-    const auto first = text.find_first_not_of(" \t");
-    if (first == std::string_view::npos) return {};
-    return std::string(text.substr(first, text.find_last_not_of(" \t") - first + 1));
-}
-
 } // namespace
 
 std::optional<std::int64_t> wholeNumber(std::string_view text) {
     if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
-    return number(text, 10);
+    return parseInteger(text, 10);
 }
 
 std::optional<std::int64_t> decodedNumber(std::string_view text) {
@@ -67,7 +54,7 @@ std::optional<std::int64_t> decodedNumber(std::string_view text) {
         text.remove_prefix(prefix.size());
         break;
     }
-    const auto value = text.starts_with('-') ? std::nullopt : number(text, base);
+    const auto value = text.starts_with('-') ? std::nullopt : parseInteger(text, base);
     return value && negative ? -*value : value;
 }
 
@@ -105,18 +92,8 @@ boost::system::result<Server, Sentence> parseServerLine(Sid sid, std::string_vie
     return server;
 }
 
-bool isLoopback(std::string_view host) {
-    return host == "localhost" || host == "::1" || host.starts_with("127.");
-}
-
-bool isWildcard(std::string_view host) {
-    return host.empty() || host == "0.0.0.0" || host == "::" || host == "0:0:0:0:0:0:0:0";
-}
-
 std::string text(const Endpoint& endpoint) {
-    const std::string host =
-        endpoint.host.find(':') == std::string::npos ? endpoint.host : "[" + endpoint.host + "]";
-    return host + ":" + std::to_string(endpoint.port);
+    return hostAndPort(endpoint.host, endpoint.port);
 }
 
 std::string text(const Server& server) {

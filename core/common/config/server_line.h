@@ -14,11 +14,6 @@ std::string text(const Endpoint& endpoint);
 // The value of server.N as Apache writes it, the role always there.
 std::string text(const Server& server);
 
-// Returns true if the host stands for every address of the machine.
-bool isWildcard(std::string_view host);
-// Returns true if the host is a usual name or address of the loopback interface.
-bool isLoopback(std::string_view host);
-
 // A whole decimal number without anything around it.
 std::optional<std::int64_t> wholeNumber(std::string_view text);
 // The same as Java's Integer.decode and Long.decode read it: 0x1F and #1F are hexadecimal, 037 is octal.

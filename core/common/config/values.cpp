@@ -1,5 +1,8 @@
 #include "config/values.h"
 
+#include "base/address.h"
+#include "base/characters.h"
+#include "base/join.h"
 #include "base/parse.h"
 #include "config/server_line.h"
 
@@ -33,12 +36,6 @@ bool isObsoleteSuite(std::string_view name) {
     return std::ranges::any_of(kParts, [&](auto part) { return name.find(part) != std::string_view::npos; });
 }
 
-std::string uppered(std::string text) {
-    for (char& c : text)
-        if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 32);
-    return text;
-}
-
 } // namespace
 
 Wrong readText(const std::string& value, std::string& to) {
@@ -47,23 +44,13 @@ Wrong readText(const std::string& value, std::string& to) {
 }
 
 Wrong readHost(const std::string& value, std::string& to) {
-    to = value;
-    if (to.starts_with('[') && to.ends_with(']')) to = to.substr(1, to.size() - 2);
+    to = withoutBrackets(value);
     return std::nullopt;
 }
 
 Wrong readNames(const std::string& value, std::vector<std::string>& to) {
-    to.clear();
-    for (std::string_view rest = value; !rest.empty();) {
-        const std::size_t comma = rest.find(',');
-        std::string_view name = rest.substr(0, comma);
-        rest.remove_prefix(comma == std::string_view::npos ? rest.size() : comma + 1);
-        while (name.starts_with(' '))
-            name.remove_prefix(1);
-        while (name.ends_with(' '))
-            name.remove_suffix(1);
-        if (!name.empty()) to.emplace_back(name);
-    }
+    const auto names = listItems(value, ',');
+    to.assign(names.begin(), names.end());
     return std::nullopt;
 }
 
@@ -238,10 +225,7 @@ std::string text(const std::string& value) {
 }
 
 std::string text(const std::vector<std::string>& names) {
-    std::string all;
-    for (const std::string& name : names)
-        all += (all.empty() ? "" : ",") + name;
-    return all;
+    return joinWith(names, ",");
 }
 
 // Uses the shortest representation, as Java does.

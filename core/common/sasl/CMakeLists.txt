@@ -8,7 +8,7 @@ else()
 endif()
 zk_module(sasl
   SOURCES canonical_host.cpp digest_md5.cpp exchange.cpp jaas.cpp jaas_login.cpp jaas_syntax.cpp kerberos.cpp names.cpp
-          rule_pattern.cpp ${of_system}
+          mechanism.cpp rule_pattern.cpp ${of_system}
   DEPENDS base
   EXTERNAL ${CMAKE_DL_LIBS})
 # The macros of Boost.Regex and of Windows must not reach the other files.

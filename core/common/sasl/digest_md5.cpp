@@ -112,13 +112,6 @@ std::string latin1IfPossible(const std::string& text) {
     return latin1;
 }
 
-std::string utf8FromLatin1(std::string_view latin1) {
-    std::string text;
-    for (const char c : latin1)
-        appendUtf8(text, static_cast<unsigned char>(c));
-    return text;
-}
-
 // Everything that enters the two proofs (RFC 2831, section 2.1.2.1).
 struct DigestInput {
     std::string user, realm, password, nonce, clientNonce, uri;

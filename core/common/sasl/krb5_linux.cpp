@@ -1,5 +1,6 @@
 #include "sasl/krb5_linux.h"
 
+#include "base/join.h"
 #include "sasl/gssapi_posix.h"
 #include "sasl/mechanism.h"
 
@@ -212,12 +213,9 @@ Result<std::string> findKey(const std::string& keyTab, const std::string& princi
     if (principal.empty()) return names.front();
     std::string wanted = operation.nameOfPrincipal(operation.principal(principal));
     if (std::find(names.begin(), names.end(), wanted) != names.end()) return wanted;
-    std::string list;
-    for (const std::string& name : names)
-        list += (list.empty() ? "" : ", ") + name;
     return Error{Errc::WrongPrincipal,
                  Core::tr("The keytab %1 has no key for %2. Use one of its principals: %3", keyTab,
-                          printable(wanted.empty() ? principal : wanted), printable(list))};
+                          printable(wanted.empty() ? principal : wanted), printable(joinWith(names, ", ")))};
 }
 
 Result<Ticket> findTicket(const std::string& cache, const std::string& principal) {

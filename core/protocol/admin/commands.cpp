@@ -2,9 +2,9 @@
 
 #include "admin/json.h"
 #include "admin/monitor.h"
+#include "base/parse.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace zk::admin {
 
@@ -30,10 +30,8 @@ void configuration(Json& json, const NodeStatus& status) {
     for (const auto& [key, line] : kKeys) {
         const auto at = lines.find(line);
         if (at == lines.end()) continue;
-        std::int64_t number = 0;
-        const char* const end = at->second.data() + at->second.size();
-        if (std::from_chars(at->second.data(), end, number).ptr == end)
-            json.add(key, number);
+        if (const auto number = parseInteger(at->second))
+            json.add(key, *number);
         else
             json.add(key, at->second);
     }
@@ -406,12 +404,7 @@ Parts partsOfCommand(std::string_view name) {
 
 std::optional<std::int64_t> traceMaskOf(const CommandRequest& request) {
     const auto at = request.arguments.find("traceMask");
-    if (at == request.arguments.end()) return {};
-    std::int64_t mask = 0;
-    const char* const end = at->second.data() + at->second.size();
-    const auto [stop, failure] = std::from_chars(at->second.data(), end, mask);
-    if (failure != std::errc() || stop != end) return {};
-    return mask;
+    return at == request.arguments.end() ? std::nullopt : parseInteger(at->second);
 }
 
 CommandResponse failed(std::string_view name, int status, std::string_view error) {

@@ -1,9 +1,9 @@
 #include "admin/monitor.h"
+#include "base/time_format.h"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdio>
 
 namespace zk::admin {
 
@@ -65,21 +65,9 @@ std::string configurationText(const NodeStatus& status) {
     return text;
 }
 
-// "Sat Nov 21 03:32:37 UTC 2026", as Java prints a date.
+// Formats a date as Java does.
 std::string dateText(std::int64_t wallMs) {
-    using namespace std::chrono;
-    constexpr std::array kDays{"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-    constexpr std::array kMonths{"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                                 "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-    const sys_time<milliseconds> time{milliseconds(wallMs)};
-    const auto day = floor<days>(time);
-    const year_month_day date(day);
-    const hh_mm_ss clock(floor<seconds>(time - day));
-    char text[64];
-    std::snprintf(text, sizeof text, "%s %s %02u %02d:%02d:%02d UTC %d", kDays[weekday(day).c_encoding()],
-                  kMonths[unsigned(date.month()) - 1], unsigned(date.day()), int(clock.hours().count()),
-                  int(clock.minutes().count()), int(clock.seconds().count()), int(date.year()));
-    return text;
+    return utcText({wallMs}, "%a %b %d %H:%M:%S UTC %Y");
 }
 
 std::string sessionsText(const NodeStatus& status) {

@@ -55,6 +55,8 @@ struct ConnectString {
 };
 Result<ConnectString> parseConnectString(std::string_view text);
 std::string toString(const Address& address);
+// Returns the addresses with commas between them, as in a connect string.
+std::string toString(const std::vector<Address>& addresses);
 // Where a chroot was written behind each host ("a:1/x,b:2/x", of which the chroot would be "/x,b:2/x"): how
 // it is meant, "a:1,b:2/x". Otherwise empty.
 std::string chrootOnce(const ConnectString& connect);
@@ -200,14 +202,9 @@ class Client {
   public:
     virtual ~Client() = default;
 
-    // Every mode but those with a lifetime; Container makes what createContainer does.
+    // Accepts every mode except those with a TTL. A container is deleted some time after its last child.
     virtual void create(std::string path, Buffer data, std::vector<jute::Acl> acl, jute::CreateMode mode,
                         Callback<Created> done) = 0;
-    // The ensemble deletes it some time after its last child has gone.
-    void createContainer(std::string path, Buffer data, std::vector<jute::Acl> acl, Callback<Created> done) {
-        create(std::move(path), std::move(data), std::move(acl), jute::CreateMode::Container,
-               std::move(done));
-    }
     // The ensemble deletes it once it has had no children and no setData for `ttl`, which is 1 ms to 2^40 - 1
     // ms. The servers must run with extendedTypesEnabled; otherwise they answer Unimplemented. Precondition:
     // mode Ttl or TtlSequential.

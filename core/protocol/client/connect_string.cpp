@@ -1,8 +1,9 @@
+#include "base/address.h"
+#include "base/join.h"
+#include "base/parse.h"
 #include "client/client.h"
 
 #include "base/characters.h"
-
-#include <charconv>
 
 namespace zk::client {
 
@@ -47,8 +48,8 @@ std::optional<Address> parseAddress(std::string_view text, Sentence& why) {
         return std::nullopt;
     }
     if (hasPort) {
-        const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), address.port);
-        if (error != std::errc() || end != port.data() + port.size() || address.port == 0) {
+        address.port = parseInteger<std::uint16_t>(port).value_or(0);
+        if (address.port == 0) {
             why = Core::tr("\"%1\" is not a valid port (1 to 65535)", port);
             return std::nullopt;
         }
@@ -56,22 +57,13 @@ std::optional<Address> parseAddress(std::string_view text, Sentence& why) {
     return address;
 }
 
-std::string_view trimmed(std::string_view text) {
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
-    if (first == std::string_view::npos) return {};
-    return text.substr(first, text.find_last_not_of(" \t\r\n") - first + 1);
-}
-
 // What is wrong with a chroot that begins with a slash and is not the root; empty where nothing is.
 Sentence chrootFault(std::string_view chroot) {
-    for (std::size_t start = 1; start <= chroot.size();) {
-        const std::size_t end = std::min(chroot.find('/', start), chroot.size());
-        const std::string_view part = chroot.substr(start, end - start);
+    for (const std::string_view part : splitAt(chroot.substr(1), '/')) {
         if (part.empty())
             return Core::tr("the chroot must not contain two slashes in a row or end with a slash");
         if (part == "." || part == "..")
             return Core::tr("the chroot must not contain \".\" or \"..\" as a path component");
-        start = end + 1;
     }
     return {};
 }
@@ -86,12 +78,9 @@ Sentence commonMistake(std::string_view text) {
         return Core::tr("URLs are not supported; remove %1// and configure TLS separately if you need it",
                         hosts);
     if (hosts.find_first_of("\"'") != std::string_view::npos) return Core::tr("remove the quotation marks");
-    for (std::size_t start = 0; start < hosts.size();) {
-        const std::size_t end = std::min(hosts.find(',', start), hosts.size());
-        if (trimmed(hosts.substr(start, end - start)).find_first_of("; \t\r\n|") != std::string_view::npos)
+    for (const std::string_view part : listItems(hosts, ','))
+        if (part.find_first_of("; \t\r\n|") != std::string_view::npos)
             return Core::tr("separate servers with commas, and use no spaces within an address");
-        start = end + 1;
-    }
     return {};
 }
 
@@ -109,11 +98,7 @@ Result<ConnectString> parseConnectString(std::string_view text) {
         }
         hosts = hosts.substr(0, slash);
     }
-    for (std::size_t start = 0; start <= hosts.size();) {
-        const std::size_t end = std::min(hosts.find(',', start), hosts.size());
-        const std::string_view part = trimmed(hosts.substr(start, end - start));
-        start = end + 1;
-        if (part.empty()) continue; // scripts that join lists leave commas behind
+    for (const std::string_view part : listItems(hosts, ',')) { // Scripts often leave extra commas.
         Sentence why;
         const auto address = parseAddress(part, why);
         if (!address) return fault(text, why);
@@ -127,9 +112,7 @@ std::string chrootOnce(const ConnectString& connect) {
     const std::size_t comma = connect.chroot.find(',');
     if (comma == std::string::npos) return {};
     const std::string chroot = connect.chroot.substr(0, comma);
-    std::string hosts;
-    for (const Address& server : connect.servers)
-        hosts += (hosts.empty() ? "" : ",") + toString(server);
+    std::string hosts = toString(connect.servers);
     for (std::size_t at = comma; at != std::string::npos;) { // ",b:2/x" each
         const std::size_t next = connect.chroot.find(',', at + 1);
         const std::string part = connect.chroot.substr(at + 1, next - at - 1);
@@ -144,8 +127,11 @@ std::string chrootOnce(const ConnectString& connect) {
 }
 
 std::string toString(const Address& address) {
-    const bool v6 = address.host.find(':') != std::string::npos;
-    return (v6 ? "[" + address.host + "]" : address.host) + ":" + std::to_string(address.port);
+    return hostAndPort(address.host, address.port);
+}
+
+std::string toString(const std::vector<Address>& addresses) {
+    return joinWith(addresses, ",", [](const Address& address) { return toString(address); });
 }
 
 } // namespace zk::client

@@ -1,21 +1,11 @@
+#include "base/error_category.h"
 #include "client/client.h"
 
 namespace zk::client {
 
-namespace {
-
-class ClientCategory : public boost::system::error_category {
-  public:
-    const char* name() const noexcept override { return "zookeeper"; }
-    std::string message(int value) const override {
-        return jute::describe(static_cast<jute::ErrorCode>(value)).english();
-    }
-};
-
-} // namespace
-
 const boost::system::error_category& clientCategory() {
-    static const ClientCategory category;
+    static const ErrorCategory category(
+        "zookeeper", [](int value) { return jute::describe(static_cast<jute::ErrorCode>(value)); });
     return category;
 }
 

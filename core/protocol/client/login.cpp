@@ -1,6 +1,6 @@
 #include "client/login.h"
 
-#include "base/characters.h"
+#include "base/address.h"
 
 #include <algorithm>
 
@@ -12,11 +12,6 @@ namespace {
 
 // Kerberos needs three tokens, and DIGEST-MD5 two.
 constexpr int kLoginTokenLimit = 8;
-
-bool namesThisMachine(const std::string& host) {
-    const bool isAddress = host.find_first_not_of("0123456789.") == std::string::npos;
-    return lowered(host) == "localhost" || host == "::1" || (isAddress && host.starts_with("127."));
-}
 
 AuthProblem problemOfStep(const boost::system::error_code& code) {
     if (sasl::isTemporary(code)) return AuthProblem::None;
@@ -31,7 +26,7 @@ AuthProblem problemOfStep(const boost::system::error_code& code) {
 
 sasl::Target loginTarget(const Options& options, const Address& server) {
     if (!options.tunnel) return sasl::targetOf(*options.sasl, server.host);
-    if (namesThisMachine(server.host)) return sasl::targetOf(*options.sasl, options.tunnel->host);
+    if (isLoopback(server.host)) return sasl::targetOf(*options.sasl, options.tunnel->host);
     sasl::Target target = sasl::targetOf(*options.sasl, server.host);
     target.canonicalizeHost = false; // The name belongs to the remote network, not to this machine's DNS.
     return target;

@@ -1,8 +1,7 @@
-// SessionMachine: the one implementation of SessionClient. session_machine.cpp holds the protocol:
-// connecting, pinging, matching replies with requests, giving up; session_calls.cpp holds the calls of
-// Client, session_reads.cpp those of them that came later: reads beyond one znode, and watches that stay;
-// session_older.cpp what is done about servers that are too old for a call. session_login.cpp has the
-// SASL phase, and session_resume.cpp handles servers that refuse to resume the session.
+// SessionMachine is the only implementation of SessionClient. session_machine.cpp connects, pings and times
+// out, and session_replies.cpp matches replies with requests. session_calls.cpp and session_reads.cpp have
+// the calls of Client, and session_older.cpp handles servers that are too old for a call. session_login.cpp
+// has the SASL phase, and session_resume.cpp handles servers that refuse to resume the session.
 //
 // Always true: pending_ is in the order of the calls, so callbacks come in that order. The first awaited_ of
 // its entries have been given to the driver or are refusals; the rest wait for a connection. A request that

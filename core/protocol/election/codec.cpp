@@ -1,10 +1,9 @@
 // The bytes of the election port: notifications and the handshake. Layouts: Apache's
 // FastLeaderElection.buildMsg and QuorumCnxManager.InitialMessage.
+#include "base/parse.h"
 #include "election/election.h"
 
 #include "jute/archive.h"
-
-#include <charconv>
 
 namespace zk::election {
 
@@ -24,10 +23,7 @@ Error malformed(Sentence detail) {
 bool isAddress(std::string_view text) {
     const auto colon = text.rfind(':');
     if (colon == std::string_view::npos || colon == 0) return false;
-    const std::string_view digits = text.substr(colon + 1);
-    std::uint16_t port = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), port);
-    return error == std::errc() && end == digits.data() + digits.size() && port > 0;
+    return parseInteger<std::uint16_t>(text.substr(colon + 1)).value_or(0) > 0;
 }
 
 } // namespace

@@ -1,7 +1,6 @@
 #include "election/connection.h"
 
-#include <algorithm>
-#include <array>
+#include "base/address.h"
 
 namespace zk::election {
 
@@ -15,13 +14,10 @@ Connection afterAccepting(Sid self, Sid peer) {
 }
 
 std::vector<std::string> dialable(const Handshake& handshake) {
-    constexpr std::array<std::string_view, 6> wildcards{"0.0.0.0",         "[::]", "::", "[0:0:0:0:0:0:0:0]",
-                                                        "0:0:0:0:0:0:0:0", "*"};
     std::vector<std::string> addresses;
     for (const std::string& address : handshake.addresses) {
         const std::string_view host = std::string_view(address).substr(0, address.rfind(':'));
-        if (std::find(wildcards.begin(), wildcards.end(), host) == wildcards.end())
-            addresses.push_back(address);
+        if (host != "*" && !isWildcard(host)) addresses.push_back(address);
     }
     return addresses;
 }

@@ -1,11 +1,11 @@
 #include "server/audit.h"
 
 #include "base/characters.h"
+#include "base/time_format.h"
 #include "tree/acl.h"
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <utility>
 
 namespace zk::server {
@@ -56,15 +56,8 @@ void addAuditField(std::string& fields, std::string_view name, std::string_view 
 
 // The prefix is the one that Apache's sample logging configuration produces, so that log parsers match it.
 void addAuditLine(std::string& out, WallTime time, std::string_view fields, AuditResult result) {
-    const std::chrono::sys_time<std::chrono::milliseconds> instant{std::chrono::milliseconds(time.ms)};
-    const auto midnight = std::chrono::floor<std::chrono::days>(instant);
-    const std::chrono::year_month_day date(midnight);
-    const auto ms = static_cast<int>((instant - midnight).count());
-    char stamp[80];
-    std::snprintf(stamp, sizeof stamp, "%04d-%02u-%02u %02d:%02d:%02d,%03d", static_cast<int>(date.year()),
-                  static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()), ms / 3'600'000,
-                  ms / 60'000 % 60, ms / 1000 % 60, ms % 1000);
-    out.append(stamp).append(result == AuditResult::Failure ? " ERROR" : " INFO");
+    out.append(utcText(time, "%Y-%m-%d %H:%M:%S,%L"))
+        .append(result == AuditResult::Failure ? " ERROR" : " INFO");
     out.append(" audit.Slf4jAuditLogger: ").append(fields);
     switch (result) {
     case AuditResult::Success: out += "result=success\n"; break;

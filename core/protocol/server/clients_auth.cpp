@@ -1,5 +1,6 @@
 // Authenticates clients with auth packets and SASL, and refuses those that must authenticate and have not.
 // The behaviour follows Apache's ZooKeeperServer.processPacket(), processSasl() and AuthenticationHelper.
+#include "base/join.h"
 #include "server/clients.h"
 
 #include "base/bytes.h"
@@ -172,9 +173,7 @@ void Clients::saslFailed(Connection& connection, const Error& error) {
 // As in Apache, only the connection is closed. The session expires unless its client returns and
 // authenticates.
 void Clients::refuseUnauthenticated(Connection& connection, std::int32_t xid) {
-    std::string schemes;
-    for (const std::string& scheme : common_.config.sasl.enforcedSchemes)
-        schemes += (schemes.empty() ? "" : ", ") + scheme;
+    const std::string schemes = joinWith(common_.config.sasl.enforcedSchemes, ", ");
     respondAtOnce(connection, xid, ErrorCode::SessionClosedRequireSaslAuth);
     refuse(connection,
            Core::tr("the client sent a request without authenticating (accepted schemes: %1)", schemes));

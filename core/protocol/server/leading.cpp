@@ -1,5 +1,6 @@
 #include "server/leading.h"
 
+#include "base/address.h"
 #include "config/server_line.h"
 #include "server/reconfiguration.h"
 
@@ -179,7 +180,7 @@ void Leading::announceMembers() {
 // list in which a server calls itself 0.0.0.0 is valid only on that server, and must not replace the others.
 void Leading::assignFirstVersion() {
     config::Members members = common_.members.newest();
-    const auto isLocal = [](const auto& entry) { return config::isWildcard(entry.second.quorum.host); };
+    const auto isLocal = [](const auto& entry) { return isWildcard(entry.second.quorum.host); };
     if (!common_.config.reconfigEnabled || members.version != 0 ||
         std::ranges::any_of(members.servers, isLocal))
         return;

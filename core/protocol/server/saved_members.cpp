@@ -1,5 +1,6 @@
 #include "server/saved_members.h"
 
+#include "base/parse.h"
 #include "config/dynamic_files.h"
 
 #include <algorithm>
@@ -24,8 +25,7 @@ std::string prefixedLines(std::string_view prefix, const config::Members& member
 Result<config::Members> membersWithPrefix(std::string_view prefix, std::string_view text) {
     std::string lines;
     while (!text.empty()) {
-        const std::string_view line = text.substr(0, text.find('\n'));
-        text.remove_prefix(std::min(line.size() + 1, text.size()));
+        const std::string_view line = takeUntil(text, '\n');
         if (line.starts_with(prefix)) lines.append(line.substr(prefix.size())).append("\n");
     }
     return config::parseMembers(lines);

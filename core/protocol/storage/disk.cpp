@@ -1,5 +1,6 @@
 #include "storage/disk.h"
 
+#include "base/error_category.h"
 #include "storage/disk_error.h"
 
 #include "base/text_file.h"
@@ -7,21 +8,6 @@
 namespace zk::storage {
 
 namespace {
-
-class StorageCategory : public boost::system::error_category {
-  public:
-    const char* name() const noexcept override { return "zk.storage"; }
-    std::string message(int code) const override {
-        switch (static_cast<Errc>(code)) {
-        case Errc::Io: return Core::tr("a disk operation failed").english();
-        case Errc::Corrupt: return Core::tr("a data file is corrupt").english();
-        case Errc::Locked: return Core::tr("the directory is in use by another process").english();
-        case Errc::Missing: return Core::tr("a required file is missing").english();
-        case Errc::Exists: return Core::tr("the file already exists").english();
-        }
-        return Core::tr("unknown storage error").english();
-    }
-};
 
 constexpr std::string_view kTemporaryMarker = ".viv-", kTemporarySuffix = ".tmp";
 
@@ -60,7 +46,16 @@ std::string parentOf(const std::string& path) {
 }
 
 const boost::system::error_category& storageCategory() {
-    static const StorageCategory category;
+    static const ErrorCategory category("zk.storage", [](int code) {
+        switch (static_cast<Errc>(code)) {
+        case Errc::Io: return Core::tr("a disk operation failed");
+        case Errc::Corrupt: return Core::tr("a data file is corrupt");
+        case Errc::Locked: return Core::tr("the directory is in use by another process");
+        case Errc::Missing: return Core::tr("a required file is missing");
+        case Errc::Exists: return Core::tr("the file already exists");
+        }
+        return Core::tr("unknown storage error");
+    });
     return category;
 }
 

@@ -1,11 +1,13 @@
 #include "tree/acl.h"
 
+#include "base/address.h"
 #include "base/base64.h"
+#include "base/characters.h"
 #include "base/digest.h"
+#include "base/parse.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 #include <set>
 #include <span>
@@ -14,89 +16,19 @@ namespace zk::tree {
 
 namespace {
 
-using Address = std::vector<unsigned char>; // 4 or 16 bytes
-
-std::vector<std::string_view> split(std::string_view text, char at) {
-    std::vector<std::string_view> parts;
-    for (std::size_t start = 0;;) {
-        const std::size_t end = text.find(at, start);
-        parts.push_back(text.substr(start, end - start));
-        if (end == std::string_view::npos) return parts;
-        start = end + 1;
-    }
-}
-
-std::optional<unsigned> number(std::string_view text, int base, unsigned most) {
-    unsigned value = 0;
-    const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value, base);
-    if (fault != std::errc() || end != text.data() + text.size() || text.empty() || value > most)
-        return std::nullopt;
-    return value;
-}
-
-std::optional<Address> parseV4(std::string_view text) {
-    Address address;
-    for (const std::string_view part : split(text, '.')) {
-        const auto byte = number(part, 10, 255);
-        if (!byte) return std::nullopt;
-        address.push_back(static_cast<unsigned char>(*byte));
-    }
-    if (address.size() != 4) return std::nullopt;
-    return address;
-}
-
-// The groups between colons, none for an empty text; the last may be an IPv4 address.
-std::optional<Address> parseGroups(std::string_view text) {
-    Address bytes;
-    if (text.empty()) return bytes;
-    const auto parts = split(text, ':');
-    for (std::size_t index = 0; index < parts.size(); ++index) {
-        if (index + 1 == parts.size() && parts[index].find('.') != std::string_view::npos) {
-            const auto tail = parseV4(parts[index]);
-            if (!tail) return std::nullopt;
-            bytes.insert(bytes.end(), tail->begin(), tail->end());
-            continue;
-        }
-        const auto group = parts[index].size() > 4 ? std::nullopt : number(parts[index], 16, 0xFFFF);
-        if (!group) return std::nullopt;
-        bytes.push_back(static_cast<unsigned char>(*group >> 8));
-        bytes.push_back(static_cast<unsigned char>(*group & 0xFF));
-    }
-    return bytes;
-}
-
-std::optional<Address> parseV6(std::string_view text) {
-    text = text.substr(0, text.find('%')); // without the zone
-    const std::size_t gap = text.find("::");
-    if (gap == std::string_view::npos) {
-        auto whole = parseGroups(text);
-        return whole && whole->size() == 16 ? whole : std::nullopt;
-    }
-    auto front = parseGroups(text.substr(0, gap));
-    const auto back = parseGroups(text.substr(gap + 2));
-    if (!front || !back || front->size() + back->size() > 14) return std::nullopt;
-    front->resize(16 - back->size());
-    front->insert(front->end(), back->begin(), back->end());
-    return front;
-}
-
-std::optional<Address> parseAddress(std::string_view text) {
-    return text.find(':') == std::string_view::npos ? parseV4(text) : parseV6(text);
-}
-
 struct Network {
-    Address address;
+    IpAddress address;
     unsigned bits = 0;
 };
 
 std::optional<Network> parseNetwork(std::string_view expression) {
     const std::size_t slash = expression.find('/');
-    auto address = parseAddress(expression.substr(0, slash));
+    auto address = parseIpAddress(expression.substr(0, slash));
     if (!address) return std::nullopt;
     const auto most = static_cast<unsigned>(address->size() * 8);
     if (slash == std::string_view::npos) return Network{std::move(*address), most};
-    const auto bits = number(expression.substr(slash + 1), 10, most);
-    if (!bits) return std::nullopt;
+    const auto bits = parseInteger<unsigned>(expression.substr(slash + 1));
+    if (!bits || *bits > most) return std::nullopt;
     return Network{std::move(*address), *bits};
 }
 
@@ -261,16 +193,14 @@ bool isDistinguishedName(std::string_view text) {
         return part;
     };
     const auto isType = [&](std::string_view type) {
-        std::string upper(type);
-        for (char& c : upper)
-            if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 32);
+        std::string upper = uppered(type);
         if (upper.starts_with("OID.")) upper.erase(0, 4);
         if (upper == "SERIALNUMBER" || upper == "EMAIL" ||
             std::find(kTypes.begin(), kTypes.end(), upper) != kTypes.end())
             return true;
-        const auto numbers = split(upper, '.');
+        const auto numbers = splitAt(upper, '.');
         return numbers.size() > 1 && std::all_of(numbers.begin(), numbers.end(), [](std::string_view one) {
-                   return number(one, 10, UINT32_MAX).has_value();
+                   return parseInteger<std::uint32_t>(one).has_value();
                });
     };
     text = trimmed(text);
@@ -297,7 +227,7 @@ bool isDistinguishedName(std::string_view text) {
 }
 
 bool ipMatches(std::string_view address, std::string_view expression) {
-    const auto own = parseAddress(address);
+    const auto own = parseIpAddress(address);
     const auto network = parseNetwork(expression);
     if (!own || !network || own->size() != network->address.size()) return false;
     for (unsigned bit = 0; bit < network->bits; ++bit) {

@@ -1,6 +1,7 @@
 #include "tree/path.h"
 
 #include "base/assert.h"
+#include "base/characters.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -9,26 +10,9 @@ namespace zk::tree {
 
 namespace {
 
-// The code point that starts at `at`, which moves behind it; -1 where the bytes are no UTF-8.
-std::int32_t nextCodePoint(std::string_view text, std::size_t& at) {
-    const auto byte = [&](std::size_t index) { return static_cast<unsigned char>(text[index]); };
-    const unsigned first = byte(at++);
-    if (first < 0x80) return static_cast<std::int32_t>(first);
-    const int more = first >= 0xF0 && first < 0xF8 ? 3 : first >= 0xE0 ? 2 : first >= 0xC0 ? 1 : -1;
-    if (more < 0 || first >= 0xF8 || at + static_cast<std::size_t>(more) > text.size()) return -1;
-    std::int32_t point = static_cast<std::int32_t>(first & (0x3Fu >> more));
-    for (int index = 0; index < more; ++index) {
-        if ((byte(at) & 0xC0) != 0x80) return -1;
-        point = point << 6 | (byte(at++) & 0x3F);
-    }
-    const std::int32_t least[] = {0, 0x80, 0x800, 0x10000};
-    return point < least[more] || point > 0x10FFFF ? -1 : point;
-}
-
-// What lies beyond the first plane is a pair of surrogates to Apache, which a path may not have.
-bool isForbidden(std::int32_t point) {
-    return point < 0x20 || (point >= 0x7F && point <= 0x9F) || (point >= 0xD800 && point <= 0xF8FF) ||
-           point >= 0xFFF0;
+// Apache sees a character beyond the first plane as a pair of surrogates, which a path must not contain.
+bool isForbidden(const Character& one) {
+    return one.isControl() || (one.code >= 0xD800 && one.code <= 0xF8FF) || one.code >= 0xFFF0;
 }
 
 // Nearly every path: printable ASCII, and no name is empty or begins with a dot. So nobody need look further.
@@ -63,13 +47,9 @@ Sentence pathFault(std::string_view path) {
         start = end + 1;
     }
     for (std::size_t at = 1; at < path.size();) {
-        const std::size_t start = at;
-        if (path[at] >= 0x20 && path[at] < 0x7F) {
-            ++at;
-            continue;
-        }
-        if (isForbidden(nextCodePoint(path, at)))
-            return Core::tr("The path contains an invalid character at byte %1.", start);
+        const Character one = firstCharacter(path.substr(at));
+        if (isForbidden(one)) return Core::tr("The path contains an invalid character at byte %1.", at);
+        at += one.bytes;
     }
     return {};
 }

@@ -1,10 +1,9 @@
 #include "tree/quota.h"
 
 #include "base/assert.h"
+#include "base/parse.h"
 #include "tree/path.h"
 #include "tree/tree_state.h"
-
-#include <charconv>
 
 namespace zk::tree {
 
@@ -13,10 +12,7 @@ namespace {
 // As Java's Long.parseLong does, for the digits that anybody writes.
 std::optional<std::int64_t> number(std::string_view text) {
     if (text.starts_with('+')) text.remove_prefix(1);
-    std::int64_t value = 0;
-    const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (failed != std::errc() || end != text.data() + text.size() || text.empty()) return std::nullopt;
-    return value;
+    return parseInteger(text);
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "ensemble/quorum_preview.h"
 
+#include "base/address.h"
 #include "config/server_line.h"
 
 #include <algorithm>
@@ -127,8 +128,8 @@ config::Server suggestedMember(const config::Members& members) {
 
 std::string suggestedClientHost(const config::Members& members, const std::string& host) {
     const auto client = members.servers.empty() ? std::nullopt : members.servers.rbegin()->second.client;
-    if (!client || config::isWildcard(client->host)) return {};
-    return config::isLoopback(client->host) ? client->host : host;
+    if (!client || isWildcard(client->host)) return {};
+    return isLoopback(client->host) ? client->host : host;
 }
 
 } // namespace zk::ensemble

@@ -1,5 +1,6 @@
 #include "ensemble/reconfiguration.h"
 
+#include "base/parse.h"
 #include "config/server_line.h"
 
 #include <algorithm>
@@ -87,11 +88,8 @@ Result<Configuration> parseConfiguration(std::string_view text) {
     auto members = config::parseMembers(text);
     if (!members) return members.error();
     Configuration parsed{{}, std::move(*members)};
-    while (!text.empty()) {
-        const std::string_view line = text.substr(0, text.find('\n'));
+    for (const std::string_view line : splitAt(text, '\n'))
         if (line.starts_with("server.")) parsed.lines.emplace_back(line);
-        text.remove_prefix(std::min(line.size() + 1, text.size()));
-    }
     return parsed;
 }
 

@@ -1,5 +1,6 @@
 #include "host/client_links.h"
 
+#include "base/address.h"
 #include "host/delay_line.h"
 #include "net/clock.h"
 #include "net/sasl_stepper.h"
@@ -103,7 +104,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
         if (!paused && !outputPaused && in.size() > owner.frameLimit_ + sizeof(std::int32_t)) {
             owner.turn_.log(trace::Severity::Warning,
                             Core::tr("disconnected client %1: it sent a packet larger than %2 bytes",
-                                     net::hostAndPort(address, port), owner.frameLimit_));
+                                     hostAndPort(address, port), owner.frameLimit_));
             owner.remove(*this);
         } else if (paused || outputPaused) {
             stream->pause();
@@ -136,7 +137,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     void lost(const Sentence& why) override {
         if (greeting && !closing)
             owner.turn_.log(trace::Severity::Warning, Core::tr("TLS handshake with client %1 failed: %2",
-                                                               net::hostAndPort(address, port), why));
+                                                               hostAndPort(address, port), why));
         owner.remove(*this);
     }
 
@@ -234,7 +235,7 @@ void ClientLinks::written(Connection& connection) {
     } else if (connection.out.size() > kUnreadLimit) {
         turn_.log(trace::Severity::Warning,
                   Core::tr("disconnected client %1: it is not reading its responses",
-                           net::hostAndPort(connection.address, connection.port)));
+                           hostAndPort(connection.address, connection.port)));
         remove(connection);
     } else {
         connection.next.await(net::now());
@@ -279,8 +280,7 @@ ClientLinks::connectionsOf(const std::set<SessionId>& sessions) const {
     std::vector<ensemble::ServerSessions::Connection> found;
     for (const auto& [id, link] : connections_)
         if (link->session != 0 && !link->closing && (sessions.empty() || sessions.contains(link->session)))
-            found.push_back(
-                {link->session, net::hostAndPort(link->address, link->port), link->acceptedAt.ms});
+            found.push_back({link->session, hostAndPort(link->address, link->port), link->acceptedAt.ms});
     return found;
 }
 

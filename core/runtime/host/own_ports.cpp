@@ -1,5 +1,6 @@
 #include "host/own_ports.h"
 
+#include "base/address.h"
 #include "config/server_line.h"
 #include "net/clock.h"
 
@@ -14,7 +15,7 @@ namespace {
 bool needsRebind(const std::optional<config::Endpoint>& bound, const config::Endpoint& wanted,
                  bool isClient) {
     if (!bound || bound->port != wanted.port) return true;
-    if (config::isWildcard(bound->host)) return isClient && !config::isWildcard(wanted.host);
+    if (isWildcard(bound->host)) return isClient && !isWildcard(wanted.host);
     return bound->host != wanted.host;
 }
 

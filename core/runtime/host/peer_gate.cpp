@@ -1,5 +1,6 @@
 #include "host/peer_gate.h"
 
+#include "base/address.h"
 #include "net/clock.h"
 #include "sasl/exchange.h"
 
@@ -143,7 +144,7 @@ void PeerGate::evictOne(Incoming& handshakes) {
 
 void PeerGate::reportRefusal(trace::Severity severity, trace::Port port, const net::Stream& stream,
                              const Sentence& why) {
-    const std::string from = net::hostAndPort(stream.address(), stream.port());
+    const std::string from = hostAndPort(stream.address(), stream.port());
     logOnce(severity, peerPortName(port).english() + stream.address() + why.english(),
             port == trace::Port::Election ? Core::tr("closed the election connection from %1: %2", from, why)
                                           : Core::tr("closed the quorum connection from %1: %2", from, why));
@@ -166,7 +167,7 @@ void PeerGate::reportConnection(trace::Port port, std::optional<Sid> dialled, co
         trace::Severity::Info,
         dialled ? Core::tr("connected to the %1 of server %2 (%3)", peerPortName(port), *dialled, protection)
                 : Core::tr("accepted a connection to the %1 from %2 (%3)", peerPortName(port),
-                           net::hostAndPort(stream.address(), stream.port()), protection));
+                           hostAndPort(stream.address(), stream.port()), protection));
 }
 
 void PeerGate::logOnce(trace::Severity severity, std::string key, Sentence text) {

@@ -1,5 +1,6 @@
 #include "host/peer_handshake.h"
 
+#include "base/address.h"
 #include "election/connection.h"
 #include "host/peer_gate.h"
 #include "host/peer_host_check.h"
@@ -121,7 +122,7 @@ void PeerHandshake::afterTls() {
 std::string PeerHandshake::initialMessage() const {
     if (port_ != trace::Port::Election) return {};
     const config::Server& self = gate_.own();
-    return encode(election::Handshake{self.sid, {net::hostAndPort(self.election.host, self.election.port)}});
+    return encode(election::Handshake{self.sid, {hostAndPort(self.election.host, self.election.port)}});
 }
 
 // --- Input ---

@@ -1,5 +1,6 @@
 #include "host/quorum_links.h"
 
+#include "base/address.h"
 #include "host/delay_line.h"
 
 #include <set>
@@ -102,7 +103,7 @@ void QuorumLinks::accepted(PeerStream opened) {
         return gate_.reportRefusal(trace::Severity::Warning, trace::Port::Quorum, *opened.stream,
                                    Core::tr("too many servers are already connected"));
     const server::LinkId id = lastIncoming_++;
-    std::string address = net::hostAndPort(opened.stream->address(), opened.stream->port());
+    std::string address = hostAndPort(opened.stream->address(), opened.stream->port());
     add(id, std::move(opened.stream));
     turn_.node().quorumAccepted(id, std::move(address));
     if (!opened.received.empty()) turn_.node().quorumReceived(id, opened.received);

@@ -4,6 +4,7 @@
 #include "lab/authority.h"
 #include "lab/pass.h"
 #include "sasl/jaas.h"
+#include "tree/path.h"
 
 #include <algorithm>
 #include <map>
@@ -22,10 +23,6 @@ std::vector<std::string> labUsers() {
 
 std::string pathIn(const std::string& directory, std::string_view name) {
     return directory + "/" + std::string(name);
-}
-
-std::string lastNameOf(const std::string& path) {
-    return path.substr(path.rfind('/') + 1);
 }
 
 Result<void> addCertificateFiles(const std::string& directory, CredentialFiles& files) {
@@ -85,11 +82,11 @@ bool isCredentialsName(std::string_view name) {
 }
 
 bool isCredentialsPath(const std::string& path) {
-    return lastNameOf(storage::parentOf(path)) == kCredentialsName && isCredentialsName(lastNameOf(path));
+    return tree::nameOf(storage::parentOf(path)) == kCredentialsName && isCredentialsName(tree::nameOf(path));
 }
 
 std::string credentialsPathIn(const std::string& lab, const std::string& path) {
-    return isCredentialsPath(path) ? pathIn(credentialsDirectory(lab), lastNameOf(path)) : path;
+    return isCredentialsPath(path) ? pathIn(credentialsDirectory(lab), tree::nameOf(path)) : path;
 }
 
 Result<void> createCredentials(storage::Disk& disk, const std::string& lab, Protection protection) {

@@ -1,10 +1,10 @@
 #include "lab/layout.h"
 
+#include "base/parse.h"
 #include "lab/member_list.h"
 #include "lab/secured.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace zk::lab {
 
@@ -173,11 +173,8 @@ Result<void> saveServer(storage::Disk& disk, const Server& server) {
 
 std::optional<Sid> sidOfDirectory(std::string_view name) {
     if (!name.starts_with(kPrefix)) return std::nullopt;
-    const std::string_view digits = name.substr(kPrefix.size());
-    Sid sid = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), sid);
-    if (error != std::errc() || end != digits.data() + digits.size() || sid < 0) return std::nullopt;
-    return sid;
+    const auto sid = parseInteger<Sid>(name.substr(kPrefix.size()));
+    return sid >= 0 ? sid : std::nullopt;
 }
 
 bool isDynamicConfigName(std::string_view name) {

@@ -1,5 +1,6 @@
 #include "lab/member_list.h"
 
+#include "base/address.h"
 #include "storage/store.h"
 #include "tree/acl.h"
 
@@ -50,7 +51,7 @@ void assignMembers(std::vector<Server>& servers, config::Members members) {
         std::optional<config::Endpoint>& client = line->second.client;
         if (hasOnlySecurePort(server.config)) client.reset(); // It must not open a port without TLS.
         if (!client) continue;
-        if (client->host.empty() || client->host == "0.0.0.0") client->host = kHost;
+        if (isWildcard(client->host)) client->host = kHost;
         server.config.client = *client;
         server.config.plainClients = true;
     }

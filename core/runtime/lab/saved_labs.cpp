@@ -9,6 +9,7 @@
 #include "lab/secured.h"
 #include "lab/user_folder.h"
 #include "server/recovery.h"
+#include "tree/path.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -48,10 +49,6 @@ Sentence nameFault(std::string_view name) {
 bool isLink(const std::string& path) {
     std::error_code none;
     return fs::is_symlink(fs::symlink_status(pathOf(path), none));
-}
-
-std::string fileName(const std::string& path) {
-    return path.substr(path.rfind('/') + 1);
 }
 
 // Who changes or copies a lab's data has to know that it is where a lab keeps it.
@@ -236,7 +233,7 @@ Result<SavedLabs::Held> SavedLabs::hold(const std::string& name, const Sentence&
     const auto found = filesOf(*directory);
     if (!found) return refused(found.error());
     for (const std::string& each : found->directories) {
-        if (each != *directory && fileName(each) != "data") continue;
+        if (each != *directory && tree::nameOf(each) != "data") continue;
         auto lock = disk_->lock(each);
         if (!lock) return refused(lock.error());
         held.locks.push_back(std::move(*lock));
@@ -347,7 +344,8 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
         auto old = filesOf(draft);
         if (!old) return old.error();
         // An interrupted copy may have left the servers and credentials of another lab.
-        std::erase_if(old->rest, [](const std::string& file) { return fileName(file) == "vivarium.lock"; });
+        std::erase_if(old->rest,
+                      [](const std::string& file) { return tree::nameOf(file) == "vivarium.lock"; });
         for (const auto& files : {old->data, old->rest})
             if (auto removed = removeEach(files); !removed) return removed;
         if (const auto room = disk_->freeBytes(draft); room && *room < held->files.dataBytes)
@@ -356,7 +354,7 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
                                                      held->files.dataBytes >> 20, home_, *room >> 20)};
         std::vector<std::string> all = held->files.data;
         for (const std::string& file : held->files.rest)
-            if (fileName(file) == "zoo.cfg" || fileName(file) == "myid") all.push_back(file);
+            if (tree::nameOf(file) == "zoo.cfg" || tree::nameOf(file) == "myid") all.push_back(file);
         for (const std::string& file : all) {
             const std::string target = draft + file.substr(held->directory.size());
             if (auto made = disk_->makeDirectories(target.substr(0, target.rfind('/'))); !made) return made;

@@ -3,6 +3,7 @@
 #include "launch/askpass.h"
 
 #include "base/bytes.h"
+#include "lab/pass.h"
 #include "net/clock.h"
 
 #include <boost/asio/connect.hpp>
@@ -14,7 +15,6 @@
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
-#include <random>
 #include <sstream>
 
 namespace zk::launch {
@@ -24,14 +24,6 @@ namespace {
 constexpr const char* kVariable = "VIVARIUM_ASKPASS"; // "port token"
 constexpr std::chrono::seconds kGoodbye{5};
 constexpr std::size_t kHeadRest = 16; // the newlines and the length, beside the token
-
-std::string newToken() {
-    std::random_device chance;
-    std::ostringstream token;
-    for (int word = 0; word < 8; ++word)
-        token << std::hex << chance();
-    return token.str();
-}
 
 } // namespace
 
@@ -99,7 +91,7 @@ struct AskpassDesk::Visitor : net::StreamUser {
 };
 
 AskpassDesk::AskpassDesk(net::Loop& loop, std::function<void(const std::string&, Answer)> asked)
-    : loop_(loop), asked_(std::move(asked)), token_(newToken()) {}
+    : loop_(loop), asked_(std::move(asked)), token_(lab::newToken()) {}
 AskpassDesk::~AskpassDesk() = default;
 
 Result<std::unique_ptr<AskpassDesk>>

@@ -4,6 +4,7 @@
 // ended, by the end of both its outputs.
 #include "launch/tunnel.h"
 
+#include "base/address.h"
 #include "base/path.h"
 #include "lab/pass.h"
 #include "launch/askpass.h"
@@ -164,7 +165,7 @@ class Tunnel : public net::Route {
             all.insert(all.end(),
                        {"-L", (net::isLocalSocket(ends_[each].host) ? ends_[each].host
                                                                     : client::toString(ends_[each])) +
-                                  ":" + net::hostAndPort(servers_[each].host, servers_[each].port)});
+                                  ":" + hostAndPort(servers_[each].host, servers_[each].port)});
         all.insert(all.end(), {"--", options_.host});
         return all;
     }

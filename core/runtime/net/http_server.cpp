@@ -1,12 +1,14 @@
 #include "net/http_server.h"
 
+#include "base/characters.h"
+#include "base/parse.h"
+#include "base/time_format.h"
 #include "net/clock.h"
+#include "net/http_head.h"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
-
-#include <charconv>
 
 namespace zk::net {
 
@@ -15,57 +17,20 @@ using boost::system::error_code;
 
 namespace {
 
-std::string resolved(std::string_view text, bool plusIsBlank) {
-    std::string out;
-    for (std::size_t index = 0; index < text.size(); ++index) {
-        unsigned value = 0;
-        const std::string_view digits = text.substr(index + 1 <= text.size() ? index + 1 : index, 2);
-        if (text[index] == '%' && digits.size() == 2 &&
-            std::from_chars(digits.data(), digits.data() + 2, value, 16).ptr == digits.data() + 2) {
-            out.push_back(static_cast<char>(value));
-            index += 2;
-        } else {
-            out.push_back(plusIsBlank && text[index] == '+' ? ' ' : text[index]);
-        }
-    }
-    return out;
-}
-
 std::map<std::string, std::string> queryOf(std::string_view text) {
     std::map<std::string, std::string> query;
-    while (!text.empty()) {
-        const std::string_view one = text.substr(0, text.find('&'));
-        text.remove_prefix(std::min(one.size() + 1, text.size()));
-        const auto equals = one.find('=');
-        if (!one.empty())
-            query.emplace(resolved(one.substr(0, equals), true),
-                          equals == std::string_view::npos ? "" : resolved(one.substr(equals + 1), true));
+    for (std::string_view value : listItems(text, '&')) {
+        const std::string_view name = takeUntil(value, '=');
+        query.emplace(urlDecoded(name), urlDecoded(value));
     }
     return query;
-}
-
-// "Sat, 21 Nov 2026 06:33:46 GMT"
-std::string dateHeader() {
-    using namespace std::chrono;
-    constexpr const char* kDays[] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-    constexpr const char* kMonths[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-    const sys_time<milliseconds> time{milliseconds(wallNow().ms)};
-    const auto day = floor<days>(time);
-    const year_month_day date(day);
-    const hh_mm_ss clock(floor<seconds>(time - day));
-    char text[64];
-    std::snprintf(text, sizeof text, "%s, %02u %s %d %02d:%02d:%02d GMT", kDays[weekday(day).c_encoding()],
-                  unsigned(date.day()), kMonths[unsigned(date.month()) - 1], int(date.year()),
-                  int(clock.hours().count()), int(clock.minutes().count()), int(clock.seconds().count()));
-    return text;
 }
 
 std::string head(const HttpResponse& response, std::uint64_t size, bool keepAlive) {
     std::string text =
         "HTTP/1.1 " + std::to_string(response.status) + ' ' +
         std::string(http::obsolete_reason(http::int_to_status(static_cast<unsigned>(response.status)))) +
-        "\r\nDate: " + dateHeader() + "\r\n";
+        "\r\nDate: " + utcText(wallNow(), "%a, %d %b %Y %H:%M:%S GMT") + "\r\n";
     if (!response.contentType.empty()) text += "Content-Type: " + response.contentType + "\r\n";
     for (const auto& [name, value] : response.headers)
         text += name + ": " + value + "\r\n";
@@ -75,6 +40,21 @@ std::string head(const HttpResponse& response, std::uint64_t size, bool keepAliv
 }
 
 } // namespace
+
+std::optional<HttpHead> parseHttpHead(std::string_view response) {
+    http::response_parser<http::string_body> parser;
+    parser.header_limit(kHttpResponseHeadBytes);
+    parser.skip(true);
+    error_code error;
+    HttpHead parsed;
+    parsed.bytes = parser.put(
+        boost::asio::buffer(response.data(), std::min(response.size(), kHttpResponseHeadBytes)), error);
+    if (error || !parser.is_header_done()) return std::nullopt;
+    parsed.status = parser.get().result_int();
+    for (const auto& field : parser.get())
+        parsed.fields.emplace(lowered(std::string(field.name_string())), std::string(field.value()));
+    return parsed;
+}
 
 struct HttpServer::Connection : StreamUser, std::enable_shared_from_this<Connection> {
     using Parser = http::request_parser<http::string_body>;
@@ -142,7 +122,7 @@ struct HttpServer::Connection : StreamUser, std::enable_shared_from_this<Connect
         const std::string_view target(message.target().data(), message.target().size());
         const auto mark = target.find('?');
         request.method = std::string(message.method_string());
-        request.path = resolved(target.substr(0, mark), false);
+        request.path = urlDecoded(target.substr(0, mark), '+');
         if (mark != std::string_view::npos) request.query = queryOf(target.substr(mark + 1));
         if (const auto field = message.find(http::field::authorization); field != message.end())
             request.authorization = std::string(field->value());

@@ -1,5 +1,7 @@
 #include "net/proxy.h"
 
+#include "base/address.h"
+#include "base/characters.h"
 #include "net/clock.h"
 
 #include <boost/asio/error.hpp>
@@ -20,16 +22,10 @@ constexpr std::size_t kSocksNameMax = 255;
 constexpr char kSocksVersion = 5, kNoLogin = 0, kSocksConnect = 1, kGranted = 0, kServerRefuses = 5;
 constexpr char kOfIpv4 = 1, kOfName = 3, kOfIpv6 = 4; // SOCKS address types
 
-std::string inSmallLetters(std::string text) {
-    for (char& letter : text)
-        if (letter >= 'A' && letter <= 'Z') letter += 'a' - 'A';
-    return text;
-}
-
 // Splits a list at semicolons and spaces.
 std::vector<std::string> entriesOf(std::string list) {
     std::ranges::replace(list, ';', ' ');
-    std::istringstream words(inSmallLetters(std::move(list)));
+    std::istringstream words(lowered(list));
     return {std::istream_iterator<std::string>(words), {}};
 }
 
@@ -43,13 +39,6 @@ bool fitsPattern(std::string_view name, std::string_view pattern) {
     return false;
 }
 
-bool isThisMachine(const std::string& host) {
-    boost::system::error_code isName;
-    const auto address = boost::asio::ip::make_address(host, isName);
-    return isName ? host == "localhost" || isLocalSocket(host)
-                  : address.is_loopback() || address.is_unspecified();
-}
-
 // Parses "gate", "gate:1080" or "[::1]:1080", with an optional "socks5://" prefix.
 client::Address proxyAt(std::string_view text) {
     if (const auto scheme = text.find("://"); scheme != std::string_view::npos)
@@ -59,8 +48,7 @@ client::Address proxyAt(std::string_view text) {
         std::from_chars(text.data() + colon + 1, text.data() + text.size(), port);
         text = text.substr(0, colon);
     }
-    if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
-    return {std::string(text), port};
+    return {std::string(withoutBrackets(text)), port};
 }
 
 // Encodes a CONNECT request: version, command, a zero byte, address type, address and port.
@@ -91,8 +79,8 @@ bool isWholeSocksReply(std::string_view reply) {
 } // namespace
 
 std::optional<client::Address> proxyFor(const std::string& host, const ProxySettings& settings) {
-    const std::string name = inSmallLetters(host);
-    if (isThisMachine(name)) return std::nullopt;
+    const std::string name = lowered(host);
+    if (isLoopback(name) || isWildcard(name) || isLocalSocket(name)) return std::nullopt;
     for (const std::string& exception : entriesOf(settings.exceptions))
         if (exception == "<local>" ? name.find_first_of(".:") == std::string::npos
                                    : fitsPattern(name, exception))

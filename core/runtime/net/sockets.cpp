@@ -1,5 +1,6 @@
 #include "net/sockets.h"
 
+#include "base/address.h"
 #include "net/clock.h"
 #include "net/open_files.h"
 #include "net/port_holder.h"
@@ -35,11 +36,6 @@ std::chrono::steady_clock::time_point steady(Instant when) {
 }
 
 } // namespace
-
-std::string hostAndPort(std::string_view host, std::uint16_t port) {
-    const bool bracket = host.find(':') != std::string_view::npos;
-    return (bracket ? "[" + std::string(host) + "]" : std::string(host)) + ":" + std::to_string(port);
-}
 
 // --- Loop ---
 

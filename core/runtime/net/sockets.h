@@ -210,9 +210,6 @@ bool portIsFree(const std::string& host, std::uint16_t port);
 // error when the user has denied the program access to the local network.
 Sentence withNoRouteAdvice(const Sentence& cause);
 
-// "host:port", IPv6 addresses in brackets.
-std::string hostAndPort(std::string_view host, std::uint16_t port);
-
 inline constexpr int kTurnHandlers = 512;            // handlers that a turn runs at most before its end
 inline constexpr std::size_t kReadBytes = 64 * 1024; // one read takes at most this
 // After so much a turn ends: what was made of it still lies in the processor's caches when the end of the

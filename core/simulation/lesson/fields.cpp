@@ -1,6 +1,7 @@
 #include "lesson/fields.h"
 
 #include "base/characters.h"
+#include "base/join.h"
 #include "lesson/spelling.h"
 
 #include <algorithm>
@@ -28,13 +29,6 @@ std::span<const std::string_view> keysOf(Section section) {
     case Section::Text: break;
     }
     return kText;
-}
-
-std::string joinedByCommas(std::span<const std::string_view> words) {
-    std::string all;
-    for (const std::string_view each : words)
-        all.append(all.empty() ? "" : ", ").append(each);
-    return all;
 }
 
 std::optional<Section> sectionOf(std::string_view key) {
@@ -86,7 +80,7 @@ KeyProblem explainUnknownKey(YamlNode mapping, Section section, const std::strin
             "Unknown language “%1”. Use “en” or “zh”. If the colon is part of the text, put the whole "
             "text in quotation marks.",
             key)};
-    return {Core::tr("Unknown key “%1”. Valid keys: %2.", key, joinedByCommas(known))};
+    return {Core::tr("Unknown key “%1”. Valid keys: %2.", key, joinWith(known, ", "))};
 }
 
 } // namespace
@@ -103,7 +97,7 @@ Fields FieldReader::fields(YamlNode node, Section section) {
     const auto known = keysOf(section);
     Fields found{node, {}};
     if (!node.isMapping())
-        failValue(node, Core::tr("Expected “key: value” pairs. Valid keys: %1.", joinedByCommas(known)));
+        failValue(node, Core::tr("Expected “key: value” pairs. Valid keys: %1.", joinWith(known, ", ")));
     std::set<std::string> seen;
     std::size_t unknown = 0;
     for (const auto& [key, value] : node.pairs()) {
@@ -188,7 +182,7 @@ std::optional<std::size_t> FieldReader::choice(const Fields& fields, std::string
         return static_cast<std::size_t>(found - choices.begin());
     const auto meant = lookAlike(value) ? std::nullopt : nearestWord(value, choices);
     failValue(node, meant ? Core::tr("Unknown value “%1” for “%2”. Did you mean “%3”?", value, key, *meant)
-                          : Core::tr("The value of “%1” must be one of: %2.", key, joinedByCommas(choices)));
+                          : Core::tr("The value of “%1” must be one of: %2.", key, joinWith(choices, ", ")));
     return std::nullopt;
 }
 

@@ -1,6 +1,7 @@
 #include "lesson/phrase.h"
 
 #include "base/characters.h"
+#include "base/join.h"
 #include "base/parse.h"
 #include "lesson/spelling.h"
 #include "tree/path.h"
@@ -36,12 +37,7 @@ Words wordsOf(std::string_view line) {
 
 // Returns true if the word is one of the alternatives, such as "is" in "is/are".
 bool isOneOf(std::string_view word, std::string_view choice) {
-    while (true) {
-        const std::size_t end = std::min(choice.find('/'), choice.size());
-        if (word == choice.substr(0, end)) return true;
-        if (end == choice.size()) return false;
-        choice.remove_prefix(end + 1);
-    }
+    return std::ranges::count(splitAt(choice, '/'), word) != 0;
 }
 
 // Matches a line against one form. Holds the remaining words and the placeholder values found so far.
@@ -207,9 +203,7 @@ Result<std::string_view> parseMessageName(std::string_view word) {
     if (nearest == word) return *nearest;
     if (nearest)
         return Error{Errc::Malformed, Core::tr("Unknown message “%1”. Did you mean “%2”?", word, *nearest)};
-    std::string all;
-    for (const std::string_view each : messageNames())
-        all.append(all.empty() ? "" : ", ").append(each);
+    const std::string all = joinWith(messageNames(), ", ");
     return Error{Errc::Malformed, Core::tr("Unknown message “%1”. Valid messages: %2.", word, all)};
 }
 

@@ -1,5 +1,7 @@
 #include "lesson/reader.h"
 
+#include "base/characters.h"
+#include "base/parse.h"
 #include "base/text_file.h"
 #include "lesson/fields.h"
 #include "lesson/views.h"
@@ -24,15 +26,6 @@ constexpr std::size_t kMostFaults = 100; // Explaining an error takes time, so r
 constexpr std::size_t kCaptionWidth = 250, kAskWidth = 96, kWhyWidth = 180, kAnswersWidth = 110;
 constexpr std::string_view kElections[] = {"fast", "older"};
 constexpr std::string_view kViewNames[] = {"votes", "logs", "timeline", "clients"}; // In the order of View.
-
-std::size_t displayWidth(std::string_view text) {
-    std::size_t width = 0;
-    for (const char each : text.substr(0, text.find_last_not_of(" \n") + 1)) {
-        const auto byte = static_cast<unsigned char>(each);
-        if ((byte & 0xC0) != 0x80) width += byte >= 0xE3 ? 2 : 1; // 0xE3 starts U+3000.
-    }
-    return width;
-}
 
 // Returns true if the item of a list in brackets cannot be a line of its own, so that a comma probably cut it
 // from its neighbour: "2 and 3", or a few ordinary words.
@@ -194,7 +187,7 @@ class LessonReader : private FieldReader {
     }
 
     void checkWidth(const Fields& keys, std::string_view key, const Text& shown, std::size_t most) {
-        if (std::max(displayWidth(shown.en), displayWidth(shown.zh)) > most)
+        if (std::max(displayWidth(trimmed(shown.en)), displayWidth(trimmed(shown.zh))) > most)
             warn(keys[key],
                  Core::tr("The value of “%1” is too long for a projector, and will take space from the "
                           "diagram. Shorten it to %2 English or %3 Chinese characters.",

@@ -2,6 +2,7 @@
 #include "lesson/spelling.h"
 
 #include "base/characters.h"
+#include "base/join.h"
 #include "config/protection.h"
 #include "lesson/phrase.h"
 
@@ -44,13 +45,6 @@ std::vector<std::string_view> vocabularyOf(std::span<const Form> forms) {
     for (int each = 0; each <= static_cast<int>(trace::ServerState::Paused); ++each)
         words.push_back(name(static_cast<trace::ServerState>(each)));
     return words;
-}
-
-std::string joinedBySpaces(const std::vector<std::string>& words) {
-    std::string line;
-    for (const std::string& word : words)
-        line += (line.empty() ? "" : " ") + word;
-    return line;
 }
 
 // Returns the line with the spaces that "A:ls /", "1,2 serve" and "3s have passed" lack.
@@ -97,7 +91,7 @@ Sentence explainMismatch(const std::string& line, std::span<const Form> forms,
         if (ofCase) recased[each] = *nearest;
         std::vector<std::string> corrected = recased;
         corrected[each] = *nearest;
-        const std::string candidate = joinedBySpaces(corrected);
+        const std::string candidate = joinWith(corrected, " ");
         if (!isValid(candidate)) continue;
         if (ofCase)
             return Core::tr("Capital and small letters are not interchangeable. Write “%1”.", candidate);

@@ -1,6 +1,7 @@
 #include "lesson/yaml_errors.h"
 
 #include "base/characters.h"
+#include "base/parse.h"
 
 #include <yaml.h>
 
@@ -34,33 +35,15 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 10> kPunctua
 
 using Lines = std::vector<std::string_view>;
 
-Lines linesOf(std::string_view text) {
-    Lines lines;
-    for (std::size_t start = 0; start <= text.size();) {
-        const std::size_t end = std::min(text.find('\n', start), text.size());
-        lines.push_back(text.substr(start, end - start));
-        start = end + 1;
-    }
-    return lines;
-}
-
 std::size_t indentationOf(std::string_view line) {
     return std::min(line.find_first_not_of(' '), line.size());
 }
 
-// Returns the number of bytes of the character at the start of a text that is not empty.
-std::size_t characterSize(std::string_view text) {
-    std::size_t size = 1;
-    while (size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0) == 0x80)
-        ++size;
-    return size;
-}
-
 // Returns the line without its leading spaces, tabs and invisible characters.
 std::string_view withoutAnyIndentation(std::string_view line) {
-    while (!line.empty() &&
-           (line[0] == ' ' || line[0] == '\t' || invisibleCharacter(line.substr(0, characterSize(line)))))
-        line.remove_prefix(characterSize(line));
+    while (!line.empty() && (line[0] == ' ' || line[0] == '\t' ||
+                             invisibleCharacter(line.substr(0, firstCharacter(line).bytes))))
+        line.remove_prefix(firstCharacter(line).bytes);
     return line;
 }
 
@@ -106,7 +89,7 @@ Sentence mistakeInLine(std::string_view line, std::span<const std::string_view> 
     if (rest[0] != ':') return {};
     if (gap.empty()) return Core::tr("Invalid YAML: a space is missing after “%1”.", '-');
     if (rest.size() == 1 || rest[1] == ' ' || rest[1] == '\t') return {};
-    if (const auto odd = invisibleCharacter(rest.substr(1, characterSize(rest.substr(1)))))
+    if (const auto odd = invisibleCharacter(rest.substr(1, firstCharacter(rest.substr(1)).bytes)))
         return Core::tr("Invalid YAML: %1.", *odd);
     return Core::tr("Invalid YAML: a space is missing after “%1”.", std::string(key) + ":");
 }
@@ -246,7 +229,7 @@ class Corrector {
 // Returns the rest of the line from the character in this column.
 std::string_view fromColumn(std::string_view line, std::size_t column) {
     for (; column > 0 && !line.empty(); --column)
-        line.remove_prefix(characterSize(line));
+        line.remove_prefix(firstCharacter(line).bytes);
     return line;
 }
 
@@ -283,7 +266,7 @@ Fault explainFailure(std::string_view text, ParseFailure failure) {
         return {static_cast<int>(std::ranges::count(text.substr(0, failure.offset), '\n')) + 1,
                 Core::tr("Invalid YAML: this line contains a control character. Remove it.")};
     }
-    const Lines lines = linesOf(text);
+    const Lines lines = splitAt(text, '\n');
     failure.line = std::min(failure.line, lines.size() - 1);
     failure.contextLine = std::min(failure.contextLine, failure.line);
     const std::string_view line = lines[failure.line], rest = fromColumn(line, failure.column);
@@ -340,7 +323,7 @@ std::vector<Fault> findMistypedLines(std::string_view text, std::span<const std:
     std::size_t blockIndentation = kNowhere; // Lines that are indented further than this are text.
     int number = 0;
     std::string_view latest;
-    for (const std::string_view line : linesOf(text)) {
+    for (const std::string_view line : splitAt(text, '\n')) {
         ++number;
         const std::string_view previous = std::exchange(latest, line);
         const std::size_t spaces = indentationOf(line);

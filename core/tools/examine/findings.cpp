@@ -1,5 +1,8 @@
 #include "examine/findings.h"
 
+#include "base/join.h"
+#include "base/time_format.h"
+
 #include <cctype>
 
 namespace zk::examine {
@@ -17,10 +20,6 @@ Finding finding(Step step, Outcome outcome, Sentence result, Sentence advice = {
     made.result = std::move(result);
     made.advice = std::move(advice);
     return made;
-}
-
-Sentence inMilliseconds(Duration duration) {
-    return Core::tr("%1 ms", std::chrono::duration_cast<std::chrono::milliseconds>(duration).count());
 }
 
 // The rest of the line that begins so; empty where there is none.
@@ -51,9 +50,7 @@ Finding ofLookup(const Result<std::vector<std::string>>& addresses, const std::s
                        Core::tr("Check the spelling of %1, or use its IP address. If the name is correct, "
                                 "check your VPN connection and DNS search domain.",
                                 host));
-    std::string all;
-    for (const std::string& each : *addresses)
-        all += (all.empty() ? "" : ", ") + each;
+    const std::string all = joinWith(*addresses, ", ");
     return finding(Step::Name, Outcome::Fine,
                    host == all ? Core::tr("the host is an IP address, so no lookup is needed")
                                : Core::tr("%1 resolves to %2", host, all));
@@ -147,7 +144,7 @@ Finding ofWord(const Probe::Outcome& seen, const Probe::Outcome* securely, const
         return finding(
             Step::Word, Outcome::Failed,
             Core::tr("the port accepted the connection but did not respond within %1",
-                     inMilliseconds(patience)),
+                     durationText(patience)),
             Core::tr("Check that this is ZooKeeper's client port, not its quorum or election port. A hung "
                      "server, or a proxy whose backend is down, has the same symptom."));
     if (seen.answer.empty())
@@ -176,7 +173,7 @@ Finding ofSession(const client::Status& status, const client::Options& options, 
     if (status.state == client::SessionState::AuthFailed || status.loginStalled)
         return finding(Step::Session, Outcome::Fine, Core::tr("the server accepted a session"));
     const Sentence why = status.lastError.empty()
-                             ? Core::tr("no server opened a session within %1", inMilliseconds(patience))
+                             ? Core::tr("no server opened a session within %1", durationText(patience))
                              : status.lastError;
     return finding(
         Step::Session, Outcome::Failed, why,
@@ -189,9 +186,7 @@ Finding ofAuthentication(const std::vector<std::string>& accepted, const client:
         return finding(
             Step::Authentication, Outcome::Failed, status.lastError,
             Core::tr("Check the user name and password, or remove this identity from the connection."));
-    std::string all;
-    for (const std::string& each : accepted)
-        all += (all.empty() ? "" : ", ") + each;
+    const std::string all = joinWith(accepted, ", ");
     if (status.state != client::SessionState::Connected)
         return finding(Step::Authentication, Outcome::Failed, status.lastError,
                        Core::tr("The connection was lost during authentication. Run the diagnosis again."));

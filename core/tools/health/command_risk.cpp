@@ -38,8 +38,7 @@ std::vector<RequestRow> polledCommandRows() {
          None,
          kSentAutomatically,
          "Prints one line per connection. Before 3.5.5, the AdminServer command fails if the server has only "
-         "a "
-         "TLS port (ZOOKEEPER-2261)."},
+         "a TLS port (ZOOKEEPER-2261)."},
         {RequestRoute::Command,
          {"conf"},
          {},
@@ -193,8 +192,7 @@ std::vector<RequestRow> sessionRequestRows() {
          None,
          kSentAutomatically,
          "Copies all names while it locks the parent, and sends them in one response. The survey skips "
-         "znodes "
-         "with more than 50,000 children, and summaries those with more than 10,000."},
+         "znodes with more than 50,000 children, and summaries those with more than 10,000."},
         {RequestRoute::Session,
          {"addWatch", "removeWatches", "checkWatches"},
          {},
@@ -238,11 +236,9 @@ RequestRow::Version apacheVersionOf(Product product, std::string_view text) {
     if (product != Product::Apache) return kUnknownVersion;
     RequestRow::Version version{};
     for (int& part : version) {
-        const std::string_view digits = text.substr(0, text.find('.'));
-        const auto number = parseInteger<std::uint16_t>(digits);
+        const auto number = parseInteger<std::uint16_t>(takeUntil(text, '.'));
         if (!number) return kUnknownVersion;
         part = *number;
-        text.remove_prefix(std::min(digits.size() + 1, text.size()));
     }
     return version;
 }

@@ -1,10 +1,10 @@
 #include "health/history.h"
 
 #include "base/characters.h"
+#include "base/time_format.h"
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 
 namespace zk::health {
 
@@ -34,15 +34,7 @@ std::string stateNames(const HistoryPoint& point) {
 }
 
 std::string isoUtcTime(WallTime time) {
-    const std::chrono::sys_time<std::chrono::milliseconds> moment{std::chrono::milliseconds(time.ms)};
-    const auto midnight = std::chrono::floor<std::chrono::days>(moment);
-    const std::chrono::year_month_day date(midnight);
-    const auto second = static_cast<int>((moment - midnight).count() / 1000);
-    char text[80];
-    std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02dZ", static_cast<int>(date.year()),
-                  static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()), second / 3600,
-                  second / 60 % 60, second % 60);
-    return text;
+    return utcText(time, "%Y-%m-%dT%H:%M:%SZ");
 }
 
 std::string plainNumber(double value, int decimals) {
@@ -59,16 +51,13 @@ std::string plainNumber(double value, int decimals) {
 std::string singleLineUtf8(std::string_view text, std::size_t limit) {
     std::string line;
     while (!text.empty()) {
-        const auto first = static_cast<unsigned char>(text.front());
-        const std::size_t length = first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-        const std::string_view character = text.substr(0, length);
-        const bool valid = first < 0x80 || isUtf8(character);
-        const bool control = first < 0x20 || first == 0x7f ||
-                             (valid && first == 0xc2 && static_cast<unsigned char>(character[1]) < 0xa0);
-        const std::string_view written = !valid ? "\ufffd" : control ? " " : character;
+        const Character one = firstCharacter(text);
+        const std::string_view written = !one.valid        ? "\ufffd"
+                                         : one.isControl() ? " "
+                                                           : text.substr(0, one.bytes);
         if (line.size() + written.size() > limit) return line + "\u2026";
         line += written;
-        text.remove_prefix(valid ? length : 1);
+        text.remove_prefix(one.bytes);
     }
     return line;
 }

@@ -86,19 +86,6 @@ std::string_view usualName(std::string_view name, const NameAlias (&aliases)[siz
     return name;
 }
 
-// Removes and returns the text before the first separator, or all of the text if it has none.
-std::string_view takeUntil(std::string_view& text, char separator) {
-    const std::string_view head = text.substr(0, text.find(separator));
-    text.remove_prefix(std::min(head.size() + 1, text.size()));
-    return head;
-}
-
-std::string_view withoutSpaces(std::string_view text) {
-    const std::size_t first = text.find_first_not_of(" \r");
-    if (first == std::string_view::npos) return {};
-    return text.substr(first, text.find_last_not_of(" \r") - first + 1);
-}
-
 // Drops an unfinished last line, whose number might lack digits because the connection broke.
 std::string_view completeLinesOf(std::string_view text) {
     return text.substr(0, text.rfind('\n') + 1);
@@ -171,8 +158,8 @@ bool parseSrvrLines(std::string_view text, Sample& sample) {
     bool hasMode = false;
     while (!text.empty()) {
         std::string_view line = takeUntil(text, '\n');
-        const std::string_view key = withoutSpaces(takeUntil(line, ':'));
-        std::string_view value = withoutSpaces(line);
+        const std::string_view key = trimmed(takeUntil(line, ':'));
+        std::string_view value = trimmed(line);
         if (key == "Zookeeper version" || key == "ClickHouse Keeper version") {
             sampleVersion(value, sample);
             if (key.starts_with("ClickHouse")) sample.product = Product::Keeper;
@@ -197,7 +184,7 @@ bool parseMntrLines(std::string_view text, Sample& sample) {
         if (!line.starts_with("zk_")) continue;
         const std::string_view key = takeUntil(line, '\t').substr(3);
         if (key == "server_state")
-            hasMode = sampleMode(withoutSpaces(line), sample);
+            hasMode = sampleMode(trimmed(line), sample);
         else if (key == "version" && sample.version.empty())
             sampleVersion(line, sample);
         else
@@ -238,7 +225,7 @@ bool onlySendsAWord(const ClientConnection& connection) {
 
 // A line is " /10.0.0.1:5[1](queued=0,recved=4,sent=4,sid=0x1,lop=GETD,...)". Keeper omits "/" and "[1]".
 std::optional<ClientConnection> parseConsLine(std::string_view line) {
-    std::string_view address = withoutSpaces(takeUntil(line, '('));
+    std::string_view address = trimmed(takeUntil(line, '('));
     if (address.ends_with(']')) address = address.substr(0, address.rfind('['));
     ClientConnection connection;
     if (line.empty() || !parseClientAddress(address, connection)) return std::nullopt;
@@ -420,8 +407,8 @@ ServerSettings parseSettings(std::string_view text) {
     while (!text.empty() && settings.size() < kMaxSettings) {
         std::string_view line = takeUntil(text, '\n');
         if (line.size() > kLongestResponseLine || line.find('=') == std::string_view::npos) continue;
-        const std::string_view key = withoutSpaces(takeUntil(line, '='));
-        settings.emplace(usualName(key, kSettingAliases), withoutSpaces(line));
+        const std::string_view key = trimmed(takeUntil(line, '='));
+        settings.emplace(usualName(key, kSettingAliases), trimmed(line));
     }
     return settings;
 }

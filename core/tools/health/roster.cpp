@@ -1,5 +1,6 @@
 #include "health/roster.h"
 
+#include "base/address.h"
 #include "base/parse.h"
 
 #include <algorithm>
@@ -12,11 +13,7 @@ namespace {
 constexpr std::size_t kMaxRememberedAddresses = 1024;
 
 std::string rosterKey(const client::Address& address) {
-    return client::toString({canonicalHost(address.host), address.port});
-}
-
-bool isLoopbackHost(std::string_view host) {
-    return canonicalHost(host).starts_with("127.");
+    return client::toString({normalisedHost(address.host), address.port});
 }
 
 // Returns the host at the start of "host:..." or "[host]:...", or "" if it is a wildcard or invalid. The text
@@ -28,8 +25,7 @@ std::string leadingHost(std::string_view text) {
         return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9') ||
                each == '.' || each == '-' || each == '_' || each == ':';
     });
-    const bool wildcard = host.find_first_not_of("0.:") == std::string_view::npos;
-    return valid && !wildcard ? std::string(host) : std::string();
+    return valid && !isWildcard(host) ? std::string(host) : std::string();
 }
 
 // ZooKeeper writes "host:2888:3888:participant;0.0.0.0:2181", and Keeper "host:9234;participant;1".
@@ -46,7 +42,7 @@ ConfiguredServer parseConfiguredServer(Sid id, std::string_view value) {
     if (const auto port = parseInteger<std::uint16_t>(client.substr(colon + 1)); port && *port != 0)
         server.clientPort = port;
     const std::string host = colon == std::string_view::npos ? std::string() : leadingHost(client);
-    if (!host.empty() && (server.host.empty() || !isLoopbackHost(host))) server.host = host;
+    if (!host.empty() && (server.host.empty() || !isLoopback(host))) server.host = host;
     return server;
 }
 
@@ -75,13 +71,6 @@ std::vector<ConfiguredServer> configuredServers(const ServerSettings& lines) {
     for (auto& [id, server] : byId)
         servers.push_back(std::move(server));
     return servers;
-}
-
-std::string canonicalHost(std::string_view host) {
-    std::string name(host);
-    for (char& each : name)
-        if (each >= 'A' && each <= 'Z') each += 'a' - 'A';
-    return name == "localhost" || name == "::1" || name == "0:0:0:0:0:0:0:1" ? "127.0.0.1" : name;
 }
 
 void Roster::Sightings::takeIdentity(const Sample& sample, std::optional<Sid> reportedId) {
@@ -212,7 +201,7 @@ std::vector<Roster::Candidate> Roster::configuredCandidates(std::vector<client::
     for (const ConfiguredServer& server : servers_) {
         if (server.host.empty()) continue;
         const bool hasPort = server.clientPort && portsApply;
-        const bool remoteLoopback = isLoopbackHost(server.host) && !isLoopbackHost(source_.host);
+        const bool remoteLoopback = isLoopback(server.host) && !isLoopback(source_.host);
         all.push_back(candidate(
             {remoteLoopback ? source_.host : server.host, hasPort ? *server.clientPort : source_.port}));
         all.back().info.id = server.id;

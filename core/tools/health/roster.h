@@ -30,9 +30,6 @@ inline constexpr std::size_t kMaxConfiguredServers = 64;
 // lines, and those beyond kMaxConfiguredServers, are ignored.
 std::vector<ConfiguredServer> configuredServers(const ServerSettings& lines);
 
-// Returns the host in lower case. "localhost" and "::1" become "127.0.0.1".
-std::string canonicalHost(std::string_view host);
-
 class Roster {
   public:
     struct Plan {

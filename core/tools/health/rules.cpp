@@ -11,8 +11,7 @@ using Page = Finding::Page;
 const std::vector<Rule> kRules{
     {"no-quorum", Severity::Critical, 0, Page::Commands, checkQuorum, "`srvr`",
      "So many voters are LOOKING that no majority remains. If a majority is either LOOKING or unreachable, "
-     "the "
-     "finding is limited to the reachable servers.",
+     "the finding is limited to the reachable servers.",
      Core::tr("Start the stopped voters. If a majority is running, check that the servers can resolve each "
               "other's names and reach the quorum and election ports, and that their server lists are "
               "identical.")},
@@ -37,9 +36,8 @@ const std::vector<Rule> kRules{
               "and check the network. If the server does not recover, take a thread dump and restart it.")},
     {"member-down", Severity::Warning, 0, Page::None, checkDown, "`srvr`, `mntr` of the leader to confirm",
      "The connection to a server fails, or the leader misses a voter that is not monitored. A server is "
-     "called "
-     "down only if the leader misses it too. It is information if the server has never responded but the "
-     "leader counts all voters.",
+     "called down only if the leader misses it too. It is information if the server has never responded but "
+     "the leader counts all voters.",
      Core::tr("Read the end of the server's log, fix the cause, and start the server. If it is running, "
               "check its address, the firewall, the TLS settings and maxClientCnxns.")},
     {"member-looking", Severity::Warning, 0, Page::Commands, checkLooking, "`srvr`",

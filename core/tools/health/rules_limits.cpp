@@ -1,4 +1,5 @@
 // The rules about resources and counters that approach a limit.
+#include "base/time_format.h"
 #include "health/rules.h"
 #include "health/rules_wording.h"
 
@@ -6,6 +7,8 @@
 #include <charconv>
 
 namespace zk::health::rules {
+
+using namespace std::chrono_literals;
 
 namespace {
 
@@ -92,9 +95,9 @@ void checkConnections(const Situation& situation, Alarm& alarm) {
                                 "(maxClientCnxns).",
                                 each.mostConnectedHost, grouped(perHost.value), grouped(perHost.limit));
         if (rejected > 0)
-            evidence = followedBy(evidence, Core::tr("Connections rejected in the last %1: %2.",
-                                                     spanText(inSeconds(situation.interval * kPolls)),
-                                                     grouped(rejected)));
+            evidence =
+                followedBy(evidence, Core::tr("Connections rejected in the last %1: %2.",
+                                              durationText(situation.interval * kPolls), grouped(rejected)));
         const std::string server = shortName(each.member);
         Finding& finding =
             alarm.raise(each,
@@ -130,11 +133,11 @@ void checkTree(const Situation& situation, Alarm& alarm) {
     if (const auto growth = largeGrowth(situation.znodeCount, 10'000 * leniency))
         evidence =
             Core::tr("It grew steadily from %1 to %2 znodes in %3, which is %4.", grouped(growth->from),
-                     grouped(growth->to), spanText(growth->seconds), rateText(growth->perSecond()));
+                     grouped(growth->to), durationText(growth->seconds * 1s), rateText(growth->perSecond()));
     if (const auto growth = largeGrowth(situation.dataBytes, 64 * kMegabyte * leniency))
         evidence = followedBy(evidence,
                               Core::tr("Its data grew steadily from %1 to %2 in %3.", sizeText(growth->from),
-                                       sizeText(growth->to), spanText(growth->seconds)));
+                                       sizeText(growth->to), durationText(growth->seconds * 1s)));
     if (evidence) alarm.raise(kEnsemble, Core::tr("The tree keeps growing"), evidence);
 }
 
@@ -154,7 +157,7 @@ void checkDirectory(const Situation& situation, Alarm& alarm) {
         if (growth && growth->to - growth->from >= std::max(kGigabyte, growth->from / 5))
             evidence = followedBy(evidence, Core::tr("The directory grew steadily from %1 to %2 in %3.",
                                                      sizeText(growth->from), sizeText(growth->to),
-                                                     spanText(growth->seconds)));
+                                                     durationText(growth->seconds * 1s)));
         if (evidence)
             alarm.raise(
                 each,
@@ -175,7 +178,7 @@ void checkValues(const Situation& situation, Alarm& alarm) {
                            size.isReached() ? Core::tr("The value of %1 exceeds the packet limit", path)
                            : size.hasForecast()
                                ? Core::tr("The value of %1 will exceed the packet limit in about %2", path,
-                                          spanText(size.secondsLeft()))
+                                          durationText(size.secondsLeft() * 1s))
                                : Core::tr("The value of %1 is near the packet limit", path),
                            Core::tr("It has %1, and the limit is %2 (jute.maxbuffer).", sizeText(size.value),
                                     sizeText(limit)));
@@ -203,7 +206,7 @@ void checkChildLists(const Situation& situation, Alarm& alarm) {
                            size.isReached() ? Core::tr("The child list of %1 exceeds the packet limit", path)
                            : size.hasForecast()
                                ? Core::tr("The child list of %1 will exceed the packet limit in about %2",
-                                          path, spanText(size.secondsLeft()))
+                                          path, durationText(size.secondsLeft() * 1s))
                                : Core::tr("The child list of %1 is near the packet limit", path),
                            evidence);
     };
@@ -227,7 +230,7 @@ void checkZxid(const Situation& situation, Alarm& alarm) {
         evidence = followedBy(evidence, Core::tr("It rises by %1.", rateText(*counter.perSecond)));
     Finding& finding = alarm.raise(kEnsemble,
                                    counter.hasForecast() ? Core::tr("The zxid will overflow in about %1",
-                                                                    spanText(counter.secondsLeft()))
+                                                                    durationText(counter.secondsLeft() * 1s))
                                                          : Core::tr("The zxid is close to overflowing"),
                                    evidence);
     finding.member = member.address;
@@ -252,7 +255,7 @@ void checkSequences(const Situation& situation, Alarm& alarm) {
                            next.isReached() ? Core::tr("The sequence numbers under %1 are used up", path)
                            : next.hasForecast()
                                ? Core::tr("The sequence numbers under %1 will overflow in about %2", path,
-                                          spanText(next.secondsLeft()))
+                                          durationText(next.secondsLeft() * 1s))
                                : Core::tr("The sequence numbers under %1 are close to overflowing", path),
                            evidence);
     };

@@ -1,4 +1,5 @@
 // The rules about slow disks and about what clients do.
+#include "base/time_format.h"
 #include "health/rules.h"
 #include "health/rules_wording.h"
 
@@ -6,6 +7,8 @@
 #include <set>
 
 namespace zk::health::rules {
+
+using namespace std::chrono_literals;
 
 namespace {
 
@@ -142,15 +145,15 @@ void checkDisk(const Situation& situation, Alarm& alarm) {
         const double slowSyncs = each.sumSince(situation.ago(kRecentPolls), &Reading::slowSyncs);
         Sentence evidence;
         if (lowest >= kSlowMs * leniency) {
-            const Sentence typical = millisText(times[times.size() / 2]);
+            const Sentence typical = latencyText(times[times.size() / 2] * 1ms);
             if (const auto best = bestOtherSyncTime(situation, each); best && lowest >= kFactor * *best)
                 evidence = Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
-                                    millisText(*best));
+                                    latencyText(*best * 1ms));
             else if (lowest >= kSlowAloneMs * leniency)
                 evidence = Core::tr("fsync takes %1 there.", typical);
         } else if (times.empty() && slowSyncs >= 2) {
             evidence = Core::tr("fsync exceeded the server's warning threshold %1 times in the last %2.",
-                                grouped(slowSyncs), spanText(inSeconds(situation.interval * kRecentPolls)));
+                                grouped(slowSyncs), durationText(situation.interval * kRecentPolls));
         }
         if (!evidence) continue;
         if (const auto lag = situation.lag(each, each.before(0)); lag > 1)
@@ -186,7 +189,7 @@ void checkExpiries(const Situation& situation, Alarm& alarm) {
             hosts.insert(each.host);
     Sentence evidence =
         Core::tr("%1 sessions expired in the last %2, and their ephemeral znodes were deleted.",
-                 grouped(expired), spanText(inSeconds(window)));
+                 grouped(expired), durationText(window));
     if (!hosts.empty())
         evidence = followedBy(evidence, Core::tr("Clients that disconnected before that: %1.",
                                                  listText({hosts.begin(), hosts.end()})));

@@ -1,4 +1,5 @@
 // The rules about the states of the members and their agreement.
+#include "base/time_format.h"
 #include "health/rules.h"
 #include "health/rules_wording.h"
 
@@ -250,8 +251,7 @@ void checkLag(const Situation& situation, Alarm& alarm) {
         Sentence evidence =
             Core::tr("It is %1 transactions behind, so its clients read stale data.", grouped(lag));
         if (behind >= kDelay)
-            evidence =
-                followedBy(evidence, Core::tr("The delay is at least %1.", spanText(inSeconds(behind))));
+            evidence = followedBy(evidence, Core::tr("The delay is at least %1.", durationText(behind)));
         alarm.raise(each, Core::tr("Server %1 lags behind the leader", shortName(each.member)), evidence)
             .metric = Metric::Lag;
     }
@@ -264,7 +264,7 @@ void checkElections(const Situation& situation, Alarm& alarm) {
     if (count < 3) return;
     alarm.raise(kEnsemble, Core::tr("The ensemble keeps electing leaders"),
                 Core::tr("There were %1 elections in the last %2. Each one disconnects all clients.", count,
-                         spanText(inSeconds(situation.interval * kPolls))));
+                         durationText(situation.interval * kPolls)));
 }
 
 } // namespace zk::health::rules

@@ -30,10 +30,6 @@ std::string grouped(double number) {
     return digits;
 }
 
-Sentence millisText(double milliseconds) {
-    return Core::tr("%1 ms", milliseconds < 9.95 ? withDecimals(milliseconds, 1) : grouped(milliseconds));
-}
-
 std::string sizeText(double bytes) {
     constexpr const char* kUnits[] = {" B", " kB", " MB", " GB", " TB"};
     std::size_t unit = 0;
@@ -41,14 +37,6 @@ std::string sizeText(double bytes) {
         bytes /= 1024;
     return (unit == 0 || bytes >= 100 ? grouped(bytes) : withDecimals(bytes, bytes < 10 ? 2 : 1)) +
            kUnits[unit];
-}
-
-// Every count is at least 2, so no singular is needed.
-Sentence spanText(double seconds) {
-    if (seconds >= 2 * kDay) return Core::tr("%1 days", grouped(seconds / kDay));
-    if (seconds >= 2 * kHour) return Core::tr("%1 hours", grouped(seconds / kHour));
-    if (seconds >= 2 * kMinute) return Core::tr("%1 minutes", grouped(seconds / kMinute));
-    return Core::tr("%1 seconds", grouped(std::max(seconds, 2.0)));
 }
 
 Sentence rateText(double perSecond) {

@@ -1,4 +1,4 @@
-// Formats the numbers, sizes, times and names in findings, events and gaps.
+// Formats the numbers, sizes, rates and names in findings, events and gaps.
 #pragma once
 
 #include "health/sample.h"
@@ -7,12 +7,8 @@ namespace zk::health::rules {
 
 // Returns the nearest integer with grouped digits, such as "1,204".
 std::string grouped(double number);
-// Returns a time such as "840 ms" or "1.2 ms".
-Sentence millisText(double milliseconds);
 // Returns a size such as "512 B", "860 kB" or "1.00 MB". A kB is 1,024 bytes, as elsewhere in the console.
 std::string sizeText(double bytes);
-// Returns a rounded time such as "40 seconds" or "3 days".
-Sentence spanText(double seconds);
 // Returns a rate such as "2,600 per day", in the shortest unit of time that makes it at least 10.
 Sentence rateText(double perSecond);
 // Returns the member's id, or its address if the id is unknown.

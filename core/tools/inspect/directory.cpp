@@ -142,12 +142,10 @@ std::vector<Position> DataDirectory::candidatesFor(std::string_view path) const 
     return found;
 }
 
-std::vector<Position> DataDirectory::candidatesOfSession(SessionId session, jute::OpCode type) const {
-    const std::uint16_t hash = TxnIndex::hashOfSession(session);
-    std::vector<Position> found;
-    for (Position position = 0, end = size(); position < end; ++position)
-        if (index()[position].session == hash && typeAt(position) == type) found.push_back(position);
-    return found;
+std::optional<Position> loggedPosition(const DataDirectory& directory, Zxid zxid) {
+    const Position count = directory.countUpTo(zxid);
+    if (count == 0 || directory.zxidAt(count - 1) != zxid) return std::nullopt;
+    return count - 1;
 }
 
 } // namespace zk::inspect

@@ -101,8 +101,6 @@ class DataDirectory {
     // Returns, in order and without reading the disk, all transactions that name this path, also inside a
     // multi or a closeSession. The result may include a few others.
     std::vector<Position> candidatesFor(std::string_view path) const;
-    // Like candidatesFor(), but returns the transactions of one session and one type.
-    std::vector<Position> candidatesOfSession(SessionId session, jute::OpCode type) const;
 
     // For use within this module.
     const TxnIndex& index() const { return *index_; }
@@ -112,5 +110,8 @@ class DataDirectory {
 
     const std::unique_ptr<const TxnIndex> index_;
 };
+
+// Returns the position of the transaction with exactly this zxid.
+std::optional<Position> loggedPosition(const DataDirectory& directory, Zxid zxid);
 
 } // namespace zk::inspect

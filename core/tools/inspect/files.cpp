@@ -15,14 +15,9 @@ namespace zk::inspect {
 
 namespace {
 
-std::string filePathText(const std::filesystem::path& path) {
-    const std::u8string text = path.generic_u8string();
-    return {text.begin(), text.end()};
-}
-
 // Returns the path with forward slashes, and without one at its end.
 std::string withoutFinalSlash(const std::string& path) {
-    std::string text = filePathText(pathOf(path));
+    std::string text = pathText(pathOf(path));
     while (text.size() > 1 && text.ends_with('/') && !text.ends_with(":/"))
         text.pop_back();
     return text;
@@ -141,7 +136,7 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
     if (pathOf(named).is_relative())
         for (const std::string& candidate : {home + "/" + named, home + "/../" + named})
             if (isExistingDirectory(candidate))
-                return withoutFinalSlash(filePathText(pathOf(candidate).lexically_normal()));
+                return withoutFinalSlash(pathText(pathOf(candidate).lexically_normal()));
     if (isExistingDirectory(named)) return named;
     // The directory may have been moved or copied together with the zoo.cfg.
     if (const std::string moved = home + "/" + fileNameIn(named); isExistingDirectory(moved + "/version-2"))
@@ -237,8 +232,7 @@ std::optional<Sid> parseServerId(std::string_view text) {
 
 std::string absoluteDirectory(const std::string& path) {
     std::error_code ignored;
-    return withoutFinalSlash(
-        filePathText(std::filesystem::absolute(pathOf(path), ignored).lexically_normal()));
+    return withoutFinalSlash(pathText(std::filesystem::absolute(pathOf(path), ignored).lexically_normal()));
 }
 
 // Fills in the name and the ID of the server.

@@ -1,12 +1,12 @@
 #include "inspect/moment.h"
 
 #include "base/parse.h"
+#include "base/time_format.h"
 #include "inspect/time_text.h"
 #include "inspect/txn_index.h"
 #include "shell/local_time.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <ctime>
 #include <utility>
 
@@ -161,7 +161,7 @@ RangeEnd readMomentNumber(Zxid zxid, bool isDecimal, const DataDirectory& direct
     RangeEnd end;
     const bool mayBeTime = isDecimal && directory.size() > 0 && zxid.value >= 1'000'000'000 &&
                            zxid.value == TxnIndex::plausibleTime(zxid.value) &&
-                           directory.countUpTo(zxid) == directory.countUpTo(Zxid(zxid.value - 1));
+                           !loggedPosition(directory, zxid);
     for (const std::int64_t unitMs : {1, 1000}) {
         if (!mayBeTime) break;
         const std::int64_t ms = zxid.value * unitMs;
@@ -347,17 +347,8 @@ Zxid zxidBefore(const DataDirectory& directory, Zxid zxid) {
 
 std::string isoTime(WallTime time) {
     const std::int64_t utcMs = TxnIndex::plausibleTime(time.ms), offsetMs = localOffsetMs(utcMs);
-    const std::chrono::sys_time<std::chrono::milliseconds> local{std::chrono::milliseconds(utcMs + offsetMs)};
-    const auto midnight = std::chrono::floor<std::chrono::days>(local);
-    const std::chrono::year_month_day date(midnight);
-    const auto ms = static_cast<int>((local - midnight).count());
-    const auto zoneMinutes = static_cast<int>(std::abs(offsetMs) / 60'000);
-    std::array<char, 96> text{};
-    std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02d.%03d%c%02d:%02d",
-                  static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                  static_cast<unsigned>(date.day()), ms / 3'600'000, ms / 60'000 % 60, ms / 1000 % 60,
-                  ms % 1000, offsetMs < 0 ? '-' : '+', zoneMinutes / 60, zoneMinutes % 60);
-    return text.data();
+    return utcText({utcMs + offsetMs}, "%Y-%m-%dT%H:%M:%S.%L") +
+           utcText({std::abs(offsetMs)}, offsetMs < 0 ? "-%H:%M" : "+%H:%M");
 }
 
 } // namespace zk::inspect

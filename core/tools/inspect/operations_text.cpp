@@ -31,19 +31,14 @@ bool isOrdinaryPath(std::string_view path) {
 void appendPathAsJson(std::string& out, std::string_view path) {
     out += '"';
     while (!path.empty()) {
-        const auto first = static_cast<unsigned char>(path.front());
-        std::string_view character = path.substr(0, first < 0xC0   ? 1
-                                                    : first < 0xE0 ? 2
-                                                    : first < 0xF0 ? 3
-                                                                   : 4);
-        if (first >= 0x80 && !isUtf8(character)) {
+        const Character one = firstCharacter(path);
+        const std::string_view character = path.substr(0, one.bytes);
+        if (!one.valid) {
             out += "\\ufffd";
-            character = path.substr(0, 1);
-        } else if (first < 0x20 || first == 0x7F ||
-                   (first == 0xC2 && static_cast<unsigned char>(character[1]) < 0xA0)) {
+        } else if (one.isControl()) {
             out += "\\u00" + toHex(character.substr(character.size() - 1));
         } else {
-            if (first == '"' || first == '\\') out += '\\';
+            if (one.code == '"' || one.code == '\\') out += '\\';
             out += character;
         }
         path.remove_prefix(character.size());

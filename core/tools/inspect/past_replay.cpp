@@ -63,12 +63,6 @@ void makeRoomFor(tree::DataTree& tree, const ZnodeChange& change) {
 
 } // namespace
 
-std::optional<Position> loggedPosition(const DataDirectory& directory, Zxid zxid) {
-    const Position count = directory.countUpTo(zxid);
-    if (count == 0 || directory.zxidAt(count - 1) != zxid) return std::nullopt;
-    return count - 1;
-}
-
 LogCoverage logCoverage(const DataDirectory& directory, Zxid from, Zxid to) {
     LogCoverage coverage;
     const Position first = directory.countUpTo(from), end = directory.countUpTo(to);

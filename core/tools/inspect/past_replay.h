@@ -6,9 +6,6 @@
 
 namespace zk::inspect {
 
-// Returns the position of the transaction with exactly this zxid.
-std::optional<Position> loggedPosition(const DataDirectory& directory, Zxid zxid);
-
 // Describes whether the logs contain all transactions in a range of zxids.
 struct LogCoverage {
     std::optional<Gap> gap; // Transactions are certainly missing here.

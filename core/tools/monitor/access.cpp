@@ -1,6 +1,6 @@
 #include "monitor/access.h"
 
-#include "health/roster.h"
+#include "base/address.h"
 
 #include <algorithm>
 #include <mutex>
@@ -89,9 +89,9 @@ TunnelOptions Access::tunnelOptions() const {
 }
 
 bool Access::sharesHost(const client::Address& member) const {
-    const std::string host = health::canonicalHost(member.host);
+    const std::string host = normalisedHost(member.host);
     return std::ranges::any_of(members_, [&](const client::Address& other) {
-        return other.port != member.port && health::canonicalHost(other.host) == host;
+        return other.port != member.port && normalisedHost(other.host) == host;
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include "health/command_risk.h"
 #include "health/responses.h"
+#include "net/http_head.h"
 
 #include <algorithm>
 
@@ -17,17 +18,14 @@ Response failedResponse(Sentence problem) {
 Response httpBodyOf(Response response, const std::string& server) {
     if (response.outcome != Response::Outcome::Received) return response;
     if (response.text.starts_with("\x15\x03")) return failedResponse(Core::tr("%1 requires HTTPS", server));
-    constexpr std::string_view kVersion = "HTTP/1.x ";
-    const std::size_t end = response.text.find("\r\n\r\n");
-    if (!response.text.starts_with("HTTP/1.") || end == std::string::npos || end < kVersion.size() + 3)
-        return failedResponse(Core::tr("%1 is not an HTTP server", server));
-    const std::string status = response.text.substr(kVersion.size(), 3);
-    response.text.erase(0, end + 4);
-    if (status == "200") return response;
+    const auto head = net::parseHttpHead(response.text);
+    if (!head) return failedResponse(Core::tr("%1 is not an HTTP server", server));
+    response.text.erase(0, head->bytes);
+    if (head->status == 200) return response;
     const std::string error = health::adminErrorOf(response.text);
-    return failedResponse(error.empty()
-                              ? Core::tr("%1 responded with HTTP status %2", server, status)
-                              : Core::tr("%1 responded with HTTP status %2: %3", server, status, error));
+    return failedResponse(
+        error.empty() ? Core::tr("%1 responded with HTTP status %2", server, head->status)
+                      : Core::tr("%1 responded with HTTP status %2: %3", server, head->status, error));
 }
 
 } // namespace

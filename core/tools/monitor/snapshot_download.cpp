@@ -1,63 +1,57 @@
 #include "monitor/snapshot_download.h"
 
-#include "base/characters.h"
+#include "base/parse.h"
 #include "base/path.h"
 #include "health/responses.h"
 #include "monitor/channel.h"
 #include "net/clock.h"
+#include "net/http_head.h"
 #include "storage/compression.h"
 #include "storage/disk.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace zk::monitor {
 
 namespace {
 
-constexpr std::size_t kLongestDownloadHead = 64 * 1024; // This also limits the body of a refusal.
 constexpr std::chrono::milliseconds kDownloadProgressEvery{50};
-constexpr std::string_view kPlainMagic = "ZKSN", kGzipMagic = "\x1f\x8b", kSnappyMagic = "\x82SNA";
+constexpr std::string_view kPlainMagic = "ZKSN";
 
 Error downloadError(Sentence text) {
     return {make_error_code(boost::system::errc::io_error), std::move(text)};
 }
 
-// Returns the number in a header. `name` must be in lower case.
-std::optional<std::uint64_t> numericHeader(const std::string& headers, const std::string& name, int base) {
-    const std::string head = lowered(headers);
-    std::size_t at = head.find("\r\n" + name + ":");
-    if (at == std::string::npos) return {};
-    at = std::min(head.find_first_not_of(' ', at + name.size() + 3), head.size());
-    if (base == 16 && head.compare(at, 2, "0x") == 0) at += 2;
-    std::uint64_t number = 0;
-    if (std::from_chars(head.data() + at, head.data() + head.size(), number, base).ec != std::errc())
-        return {};
-    return number;
+// Returns the number in a header field. `name` must be in lower case.
+std::optional<std::uint64_t> numericField(const net::HttpHead& head, const std::string& name, int base) {
+    const auto field = head.fields.find(name);
+    if (field == head.fields.end()) return {};
+    const std::string_view value = field->second;
+    return parseInteger<std::uint64_t>(value.substr(base == 16 && value.starts_with("0x") ? 2 : 0), base);
 }
 
-Sentence snapshotRefusal(const std::string& server, std::string_view status, std::string_view body) {
-    if (status == "401")
+Sentence snapshotRefusal(const std::string& server, unsigned status, std::string_view body) {
+    if (status == 401)
         return Core::tr("%1 did not accept the credentials (HTTP 401). Check the authentication method, the "
                         "user and the password.",
                         server);
-    if (status == "403")
+    if (status == 403)
         return Core::tr(
             "%1 does not allow this user to download a snapshot (HTTP 403). Use the superuser, or "
             "on Apache ZooKeeper a user who has all permissions on the root znode.",
             server);
-    if (status == "429")
+    if (status == 429)
         return Core::tr("%1 has written a snapshot too recently (HTTP 429). By default it allows one every 5 "
                         "minutes (admin.rateLimiterIntervalInMS). Wait, or choose another server.",
                         server);
-    if (status == "503")
+    if (status == 503)
         return Core::tr("The snapshot command is disabled on %1 (HTTP 503). Set admin.snapshot.enabled=true "
                         "and restart the server.",
                         server);
     const std::string error = health::adminErrorOf(body);
     if (!error.empty()) return Core::tr("%1 did not send a snapshot: %2", server, error);
     return Core::tr("%1 did not send a snapshot (HTTP %2). Check the AdminServer port and the server's log.",
-                    server, std::string(status));
+                    server, status);
 }
 
 // Takes an HTTP response in pieces, and writes its body to a file if it is a snapshot.
@@ -84,18 +78,18 @@ class SnapshotReceiver {
     Result<void> take(std::string_view bytes) {
         if (file_) return write(bytes);
         text_ += bytes;
-        const std::size_t end = text_.find("\r\n\r\n");
-        if (end != std::string::npos && status() == "200") {
-            const auto zxid = numericHeader(text_.substr(0, end), "last_zxid", 16);
-            const auto total = numericHeader(text_.substr(0, end), "snapshot_size", 10);
+        if (const auto head = net::parseHttpHead(text_); head && head->status == 200) {
+            const auto zxid = numericField(*head, "last_zxid", 16);
+            const auto total = numericField(*head, "snapshot_size", 10);
             if (zxid && total) {
                 zxid_ = Zxid(static_cast<std::int64_t>(*zxid));
                 size_ = *total;
                 if (auto created = createFile(); !created) return created;
-                return write(std::string_view(text_).substr(end + 4));
+                return write(std::string_view(text_).substr(head->bytes));
             }
         }
-        if (text_.size() > kLongestDownloadHead) return refusal();
+        // The limit of the head also applies to the body of a refusal.
+        if (text_.size() > net::kHttpResponseHeadBytes) return refusal();
         return {};
     }
 
@@ -105,11 +99,8 @@ class SnapshotReceiver {
         if (received_ < size_)
             return downloadError(Core::tr("The connection to %1 was closed after %2 of %3 bytes. Try again.",
                                           server_, received_, size_));
-        using storage::Compression;
-        const Compression method = magic_.starts_with(kGzipMagic) ? Compression::Gz
-                                   : magic_ == kSnappyMagic       ? Compression::Snappy
-                                                                  : Compression::None;
-        if (method == Compression::None && magic_ != kPlainMagic)
+        const storage::Compression method = storage::compressionOfContents(magic_);
+        if (method == storage::Compression::None && magic_ != kPlainMagic)
             return downloadError(Core::tr("The file that %1 sent is not a snapshot.", server_));
         if (auto synced = file_->sync(); !synced) return synced;
         file_.reset();
@@ -117,18 +108,12 @@ class SnapshotReceiver {
     }
 
   private:
-    // Returns the three digits after "HTTP/1.x ", or an empty string.
-    std::string_view status() const {
-        if (!text_.starts_with("HTTP/1.") || text_.size() < 12) return {};
-        const std::string_view digits = std::string_view(text_).substr(9, 3);
-        return digits.find_first_not_of("0123456789") == std::string_view::npos ? digits : std::string_view();
-    }
-
     Error refusal() const {
-        const std::size_t end = text_.find("\r\n\r\n");
-        if (status().empty() || end == std::string::npos)
+        const auto head = net::parseHttpHead(text_);
+        if (!head)
             return downloadError(Core::tr("%1 is not an HTTP server. Check the AdminServer port.", server_));
-        return downloadError(snapshotRefusal(server_, status(), std::string_view(text_).substr(end + 4)));
+        return downloadError(
+            snapshotRefusal(server_, head->status, std::string_view(text_).substr(head->bytes)));
     }
 
     Result<void> createFile() {

@@ -1,11 +1,10 @@
 // config and reconfig: the ensemble's configuration, which is the data of /zookeeper/config whatever the
 // session's chroot.
+#include "base/join.h"
+#include "base/parse.h"
 #include "base/text_file.h"
 #include "shell/print.h"
 #include "shell/task.h"
-
-#include <charconv>
-#include <sstream>
 
 namespace zk::shell {
 
@@ -16,14 +15,11 @@ constexpr const char* kConfigPath = "/zookeeper/config";
 // "version host:port,host:port": what a client has to know of a configuration.
 std::string clientPart(std::string_view text) {
     std::string version, servers;
-    for (std::size_t start = 0; start < text.size();) {
-        const std::size_t end = std::min(text.find('\n', start), text.size());
-        const std::string_view line = text.substr(start, end - start);
+    for (const std::string_view line : splitAt(text, '\n')) {
         if (line.starts_with("version=")) version = line.substr(8);
         const std::size_t client = line.find(';');
         if (line.starts_with("server.") && client != std::string_view::npos)
             servers += (servers.empty() ? "" : ",") + std::string(line.substr(client + 1));
-        start = end + 1;
     }
     return version + " " + servers;
 }
@@ -39,20 +35,16 @@ void printConfig(const Task& task, const Buffer& data, const jute::Stat& stat) {
 Result<std::string> membersOf(const std::string& file) {
     const auto text = readTextFile(file, kSmallFileLimit);
     if (!text) return text.error();
-    std::istringstream in(*text);
-    std::string members;
-    for (std::string line; std::getline(in, line);) {
-        while (!line.empty() && (line.back() == '\r' || line.back() == ' '))
-            line.pop_back();
+    std::vector<std::string_view> members;
+    for (const std::string_view line : splitAt(*text, '\n'))
         if (line.starts_with("server.") || line.starts_with("group.") || line.starts_with("weight."))
-            members += (members.empty() ? "" : ",") + line;
-    }
+            members.push_back(trimmed(line));
     if (members.empty())
         return Error{
             Errc::Malformed,
             Core::tr("%1 does not list any servers. Add a line of the form server.N=... for each server.",
                      file)};
-    return members;
+    return joinWith(members, ",");
 }
 
 // The body of a reconfig request; a text that is not given is null.
@@ -91,12 +83,9 @@ void Task::reconfig() const {
         return misuse(Core::tr("-file and -members cannot be used together.\n%1", usage));
     if (whole && part)
         return misuse(Core::tr("-add and -remove cannot be combined with -file or -members.\n%1", usage));
-    std::int64_t version = -1;
-    if (const std::string text = command.text("v"); command.has("v")) {
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), version, 16);
-        if (error != std::errc() || end != text.data() + text.size())
-            return misuse(Core::tr("-v argument must be a configuration version in hexadecimal\n%1", usage));
-    }
+    const auto version = command.has("v") ? parseInteger(command.text("v"), 16) : -1;
+    if (!version)
+        return misuse(Core::tr("-v argument must be a configuration version in hexadecimal\n%1", usage));
     const auto given = [this](const char* option) {
         return command.has(option) ? Buffer(command.text(option)) : Buffer();
     };
@@ -106,7 +95,7 @@ void Task::reconfig() const {
         if (!read) return misuse(read.error().sentence());
         members = *read;
     }
-    client.request(jute::OpCode::Reconfig, reconfigBody(given("add"), given("remove"), members, version),
+    client.request(jute::OpCode::Reconfig, reconfigBody(given("add"), given("remove"), members, *version),
                    answer<std::string>([](const Task& task, const std::string& body) {
                        const auto response = jute::decode<jute::GetDataResponse>(body);
                        if (!response) return task.fail(response.error());

@@ -1,5 +1,6 @@
 // export: writes a subtree to a file or to standard output.
 #include "acts/protection.h"
+#include "base/characters.h"
 #include "base/path.h"
 #include "shell/subtrees.h"
 #include "storage/disk.h"
@@ -7,7 +8,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 
 namespace zk::shell {
 
@@ -33,10 +33,7 @@ Result<void> writeExportFile(const std::string& file, std::string_view text, boo
 bool exportsJson(const Task& task, const std::string& file) {
     if (task.command.has("format")) return task.command.text("format") == "json";
     if (file.empty()) return task.json;
-    constexpr std::string_view kSuffix = ".json";
-    return file.size() >= kSuffix.size() &&
-           std::ranges::equal(std::string_view(file).substr(file.size() - kSuffix.size()), kSuffix, {},
-                              [](unsigned char character) { return std::tolower(character); });
+    return lowered(file).ends_with(".json");
 }
 
 // Formats and writes the export. This function blocks.
@@ -106,7 +103,7 @@ void runExport(const Task& given) {
     offload(
         task,
         [name = command.arguments[1], replaces = command.has("f")] {
-            const std::string file = fileName(fileArgument(name));
+            const std::string file = pathText(fileArgument(name));
             return std::pair(file, file.empty() ? Core::tr("The file name is empty.")
                                                 : exportObstacle(file, replaces));
         },

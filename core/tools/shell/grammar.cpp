@@ -1,7 +1,9 @@
 #include "shell/grammar.h"
 
+#include "base/error_category.h"
+#include "base/parse.h"
+
 #include <algorithm>
-#include <charconv>
 #include <limits>
 #include <optional>
 
@@ -141,16 +143,6 @@ constexpr std::string_view kWordShortcuts[] = {"conf", "cons", "crst", "dirs", "
 constexpr std::pair<std::string_view, std::string_view> kOptionAliases[] = {
     {"dry-run", "n"}, {"force", "f"}, {"recursive", "r"}, {"R", "r"}, {"max-depth", "d"}, {"port", "p"}};
 
-class GrammarCategory : public boost::system::error_category {
-  public:
-    const char* name() const noexcept override { return "shell"; }
-    std::string message(int value) const override {
-        return value == static_cast<int>(GrammarErrc::UnknownCommand)
-                   ? Core::tr("unknown command").english()
-                   : Core::tr("invalid command arguments").english();
-    }
-};
-
 Error misused(const Spec& spec, const Sentence& why) {
     const Sentence usage = Sentence::data(usageLine(spec));
     return {GrammarErrc::Usage, why ? Core::tr("%1\n%2", why, usage) : usage};
@@ -163,11 +155,7 @@ bool isOption(std::string_view word) {
 // Whether the value is one of that kind.
 bool fits(const std::string& value, std::string_view kind) {
     if (kind == "text") return true;
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
-    if (error != std::errc() || end != value.data() + value.size()) return false;
-    using Int = std::numeric_limits<std::int32_t>;
-    return kind == "long" || (number >= Int::min() && number <= Int::max());
+    return kind == "long" ? parseInteger(value).has_value() : parseInteger<std::int32_t>(value).has_value();
 }
 
 // Reads a command's words one after the other.
@@ -258,7 +246,10 @@ Sentence newForm(const Command& command, const std::vector<Option>& known) {
 } // namespace
 
 const boost::system::error_category& grammarCategory() {
-    static const GrammarCategory category;
+    static const ErrorCategory category("shell", [](int value) {
+        return value == static_cast<int>(GrammarErrc::UnknownCommand) ? Core::tr("unknown command")
+                                                                      : Core::tr("invalid command arguments");
+    });
     return category;
 }
 
@@ -283,13 +274,9 @@ std::string usageLine(const Spec& spec) {
 
 std::vector<Option> optionsOf(const Spec& spec) {
     std::vector<Option> options;
-    for (std::size_t start = 0; start < spec.options.size();) {
-        const std::size_t end = std::min(spec.options.find(' ', start), spec.options.size());
-        const std::string_view one = spec.options.substr(start, end - start);
-        const std::size_t equals = std::min(one.find('='), one.size());
-        options.push_back(
-            {std::string(one.substr(0, equals)), std::string(one.substr(std::min(equals + 1, one.size())))});
-        start = end + 1;
+    for (std::string_view one : listItems(spec.options, ' ')) {
+        const std::string_view name = takeUntil(one, '=');
+        options.push_back({std::string(name), std::string(one)});
     }
     return options;
 }

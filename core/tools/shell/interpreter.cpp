@@ -1,12 +1,11 @@
 #include "shell/interpreter.h"
 
+#include "base/parse.h"
 #include "shell/print.h"
 #include "shell/task.h"
 #include "shell/words.h"
 
 #include <boost/json/array.hpp>
-
-#include <charconv>
 
 namespace zk::shell {
 
@@ -70,12 +69,10 @@ Outcome Interpreter::printWatches(const Command& command) {
 }
 
 Interpreter::Step Interpreter::redo(const Command& command) {
-    const std::string& text = command.arguments[0];
-    std::size_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc() || end != text.data() + text.size() || number >= history_.size())
+    const auto number = parseInteger<std::size_t>(command.arguments[0]);
+    if (!number || *number >= history_.size())
         return misunderstood({GrammarErrc::Usage, Core::tr("Command index out of range")}, json_);
-    return read(std::string(history_[number]));
+    return read(std::string(history_[*number]));
 }
 
 client::Watcher Interpreter::watcher(std::function<void(const std::string&)> print) const {

@@ -1,5 +1,7 @@
 #include "shell/pattern.h"
 
+#include "base/characters.h"
+
 // std::regex recurses for each character, so a large value would overflow the stack.
 #include <boost/regex.hpp>
 
@@ -8,11 +10,7 @@ namespace zk::shell {
 namespace {
 
 std::string folded(std::string_view text, bool ignoreCase) {
-    std::string result(text);
-    if (ignoreCase)
-        for (char& character : result)
-            if (character >= 'A' && character <= 'Z') character = static_cast<char>(character - 'A' + 'a');
-    return result;
+    return ignoreCase ? lowered(text) : std::string(text);
 }
 
 // Returns one element for each UTF-8 character. The elements sort in the order of the code points.

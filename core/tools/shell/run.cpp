@@ -270,9 +270,7 @@ Outcome notConnected(const Sentence& sentence, bool json) {
 }
 
 Outcome notConnected(const client::ConnectString& connect, const Sentence& why, bool json) {
-    std::string servers;
-    for (const client::Address& server : connect.servers)
-        servers += (servers.empty() ? "" : ",") + toString(server);
+    const std::string servers = toString(connect.servers);
     if (!why) return notConnected(Core::tr("Not connected to %1", servers), json);
     // The client prefixes each cause with the server's address. Do not name a single server twice.
     const bool repeats = !why.values().empty() && why == Core::tr("%1: %2", servers, why.values().back());

@@ -1,5 +1,6 @@
 // Formats the members' replies to a four-letter word or an AdminServer command.
 #include "base/characters.h"
+#include "base/parse.h"
 #include "shell/print.h"
 #include "shell/servers.h"
 #include "shell/task.h"
@@ -21,11 +22,6 @@ constexpr std::size_t kMaxKeyWidth = 48;
 
 using ReplyFields = std::vector<std::pair<std::string_view, std::string_view>>;
 
-std::string_view withoutOuterSpace(std::string_view text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
-    return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-}
-
 // Splits a reply into keys and values. The result is empty if the reply is not a list of values.
 ReplyFields fieldsOfReply(const health::Command& command, std::string_view text) {
     const std::string& word = command.name;
@@ -41,10 +37,9 @@ ReplyFields fieldsOfReply(const health::Command& command, std::string_view text)
         const std::string_view row = text.substr(start, text.find('\n', start) - start);
         start += row.size() + 1;
         const std::size_t split = row.find(separator);
-        const std::string_view key = withoutOuterSpace(row.substr(0, split));
+        const std::string_view key = trimmed(row.substr(0, split));
         if (!key.empty())
-            fields.emplace_back(
-                key, split == std::string_view::npos ? "" : withoutOuterSpace(row.substr(split + 1)));
+            fields.emplace_back(key, split == std::string_view::npos ? "" : trimmed(row.substr(split + 1)));
     }
     return fields;
 }

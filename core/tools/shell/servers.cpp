@@ -1,5 +1,6 @@
 #include "shell/servers.h"
 
+#include "base/join.h"
 #include "base/parse.h"
 #include "health/command_risk.h"
 #include "shell/task.h"
@@ -98,9 +99,7 @@ void askServers(health::Monitor& monitor, ServerRequest request, acts::Stopped s
         [request, finish, lookup] {
             if (lookup->found) return;
             std::ranges::sort(lookup->others);
-            std::string members;
-            for (const std::string& label : lookup->others)
-                members += (members.empty() ? "" : ", ") + label;
+            const std::string members = joinWith(lookup->others, ", ");
             finish(serverFailure(
                 "NoMember",
                 Core::tr("No member is known to have the ID %1. Use the address of a member: %2", *request.id,

@@ -70,11 +70,6 @@ std::filesystem::path fileArgument(const std::string& argument) {
     return error ? file : absolute;
 }
 
-std::string fileName(const std::filesystem::path& file) {
-    const std::u8string text = file.generic_u8string();
-    return {text.begin(), text.end()};
-}
-
 void failAt(const Task& task, const std::string& path, const Error& error) {
     if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
     Task located = task;
@@ -148,8 +143,8 @@ void readExportFile(const Task& task, const std::string& name,
             const std::filesystem::path file = fileArgument(name);
             std::error_code ignored;
             if (console && std::filesystem::is_other(file, ignored))
-                return {{}, Core::tr("%1 is not a regular file. Choose another file.", fileName(file))};
-            return formats::openBranchFile(fileName(file));
+                return {{}, Core::tr("%1 is not a regular file. Choose another file.", pathText(file))};
+            return formats::openBranchFile(pathText(file));
         },
         [task, then = std::move(then)](formats::BranchFile file) {
             if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));

@@ -26,8 +26,6 @@ inline constexpr std::int64_t kMaxCopiedBytes = std::int64_t{256} << 20;
 std::optional<std::string> znodeArgument(const Task& task, std::string argument);
 // Returns the absolute path of a file that the user has named. "~/" is the home directory.
 std::filesystem::path fileArgument(const std::string& argument);
-// Returns the path as UTF-8, with forward slashes.
-std::string fileName(const std::filesystem::path& file);
 
 // Ends the task with an error about this znode. If the task has been stopped, it reports that instead.
 void failAt(const Task& task, const std::string& path, const Error& error);

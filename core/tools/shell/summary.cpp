@@ -1,4 +1,6 @@
 // summary: explains a lock, a queue or an application's cluster.
+#include "base/characters.h"
+#include "base/time_format.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "summary/secrets.h"
@@ -18,10 +20,7 @@ using CellType = summary::Cell::Type;
 // The server's clock may be ahead of ours, so a time in the future has the age zero.
 std::string summaryAge(std::int64_t thenMs, WallTime now) {
     const std::int64_t seconds = (now.ms - std::clamp<std::int64_t>(thenMs, 0, now.ms)) / 1000;
-    if (seconds < 120) return fmt::format("{} s ago", seconds);
-    if (seconds < 7200) return fmt::format("{} min ago", seconds / 60);
-    if (seconds < 172800) return fmt::format("{} h ago", seconds / 3600);
-    return fmt::format("{} days ago", seconds / 86400);
+    return durationText(std::chrono::seconds(seconds)).english() + " ago";
 }
 
 std::string summaryCellText(const summary::Cell& cell, const Environment& environment) {
@@ -41,27 +40,17 @@ std::string summaryCellText(const summary::Cell& cell, const Environment& enviro
     return std::to_string(cell.number);
 }
 
-// Returns the number of terminal columns of UTF-8 text. Most characters of three or four bytes are wide.
-std::size_t summaryTextWidth(std::string_view text) {
-    std::size_t width = 0;
-    for (const char each : text) {
-        const auto byte = static_cast<unsigned char>(each);
-        width += byte >= 0xE3 ? 2 : (byte & 0xC0) == 0x80 ? 0 : 1;
-    }
-    return width;
-}
-
 std::string summaryTableText(const summary::Table& table, const Environment& environment) {
     std::vector<std::string> lines(table.rows.size() + 1);
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         std::vector<std::string> cells{table.columns[column].title.english()};
         for (const summary::Row& row : table.rows)
             cells.push_back(summaryCellText(row.cells[column], environment));
-        const std::size_t width = summaryTextWidth(std::ranges::max(cells, {}, summaryTextWidth));
+        const std::size_t width = displayWidth(std::ranges::max(cells, {}, displayWidth));
         const bool last = column + 1 == table.columns.size();
         for (std::size_t line = 0; line < lines.size(); ++line)
             lines[line] +=
-                cells[line] + (last ? "\n" : std::string(width - summaryTextWidth(cells[line]) + 2, ' '));
+                cells[line] + (last ? "\n" : std::string(width - displayWidth(cells[line]) + 2, ' '));
     }
     std::string text;
     for (const std::string& line : lines)

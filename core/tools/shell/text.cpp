@@ -1,16 +1,10 @@
 #include "shell/text.h"
 
-#include "base/characters.h"
-
 #include <fmt/format.h>
 
 #include <cstdint>
 
 namespace zk::shell {
-
-bool isText(std::string_view bytes) {
-    return isUtf8(bytes);
-}
 
 std::string hexDump(std::string_view bytes) {
     std::string out = "         +-------------------------------------------------+\n"

@@ -10,8 +10,6 @@ namespace zk::shell {
 
 using formats::isPlainText;
 
-// Valid UTF-8: no overlong forms, no surrogates, nothing above U+10FFFF.
-bool isText(std::string_view bytes);
 // Sixteen bytes a line: their place, their values, and the letters among them.
 std::string hexDump(std::string_view bytes);
 

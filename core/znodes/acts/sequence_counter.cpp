@@ -1,10 +1,10 @@
 #include "acts/sequence_counter.h"
 
 #include "acts/overwrite.h"
+#include "base/parse.h"
 #include "tree/path.h"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 
 namespace zk::acts {
@@ -46,12 +46,8 @@ void advanceFrom(client::Client& client, const std::string& parent, std::int64_t
 std::int64_t sequenceOf(std::string_view path) {
     constexpr std::size_t kDigits = 10;
     if (path.size() < kDigits) return -1;
-    const std::string_view digits = path.substr(path.size() - kDigits);
-    std::uint32_t number = 0;
-    const auto [end, fault] = std::from_chars(digits.data(), digits.data() + kDigits, number);
-    const bool valid = fault == std::errc() && end == digits.data() + kDigits &&
-                       number < static_cast<std::uint32_t>(std::numeric_limits<std::int32_t>::max());
-    return valid ? std::int64_t{number} : -1;
+    const auto number = parseInteger<std::uint32_t>(path.substr(path.size() - kDigits));
+    return number && *number < INT32_MAX ? std::int64_t{*number} : -1;
 }
 
 std::int64_t counterOf(const jute::Stat& stat) {

@@ -1,5 +1,7 @@
 #include "codecs/path_pattern.h"
 
+#include "base/parse.h"
+
 #include <algorithm>
 #include <optional>
 #include <vector>
@@ -9,11 +11,8 @@ namespace {
 
 std::vector<std::string_view> namesInPath(std::string_view path) {
     std::vector<std::string_view> names;
-    for (std::size_t start = 1; start < path.size();) {
-        const std::size_t end = std::min(path.find('/', start), path.size());
-        names.push_back(path.substr(start, end - start));
-        start = end + 1;
-    }
+    for (takeUntil(path, '/'); !path.empty();)
+        names.push_back(takeUntil(path, '/'));
     return names;
 }
 

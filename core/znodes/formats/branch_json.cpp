@@ -1,6 +1,7 @@
 // Parses the JSON form of an exported subtree.
 #include "base/base64.h"
 #include "base/bytes.h"
+#include "base/join.h"
 #include "formats/branch_entry.h"
 #include "formats/json_stream.h"
 
@@ -112,11 +113,8 @@ class JsonExportParser : public ExportParser {
 Sentence unknownKey(const json::object& object, std::initializer_list<std::string_view> known) {
     for (const auto& member : object) {
         if (std::ranges::find(known, std::string_view(member.key())) != known.end()) continue;
-        std::string names;
-        for (const std::string_view name : known)
-            names += (names.empty() ? "" : ", ") + std::string(name);
         return Core::tr("unknown key \"%1\". The keys are case-sensitive: %2.",
-                        std::string_view(member.key()), names);
+                        std::string_view(member.key()), joinWith(known, ", "));
     }
     return {};
 }

@@ -17,11 +17,6 @@ struct LineReader {
     bool isOpen = false; // True while the current znode has no ACL line.
     bool begun = false;  // The line with the version has been read.
 
-    static std::string_view trimmed(std::string_view text) {
-        text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-        return text.substr(0, text.find_last_not_of(" \t") + 1);
-    }
-
     void fail(const Sentence& why) {
         if (read.problem.empty()) read.problem = Core::tr("Line %1: %2", line, why);
     }

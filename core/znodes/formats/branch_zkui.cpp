@@ -2,6 +2,7 @@
 // line is "/parent=name=value". zkui exports only znodes without children, and no ACLs. It writes a line
 // break as \n, drops carriage returns, and has no other escape.
 #include "base/characters.h"
+#include "base/parse.h"
 #include "formats/branch_entry.h"
 #include "formats/znode_text.h"
 #include "tree/path.h"
@@ -17,14 +18,6 @@ constexpr std::string_view kZkuiHeader = "#App Config Dashboard (ACD) dump";
 constexpr std::string_view kZkuiHiddenValue = "SOPA/PIPA BLACKLISTED VALUE";
 // Java replaces bytes that it cannot decode with U+FFFD.
 constexpr std::string_view kZkuiUndecodable = "\xEF\xBF\xBD";
-
-// Removes the first line from `text`, and returns it without its line ending.
-std::string_view takeZkuiLine(std::string_view& text) {
-    std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-    if (line.ends_with('\r')) line.remove_suffix(1);
-    return line;
-}
 
 std::string_view withoutIndent(std::string_view line) {
     return line.substr(std::min(line.find_first_not_of(" \t"), line.size()));
@@ -102,7 +95,7 @@ Sentence findZkuiGap(const EntriesRead& read) {
 bool isZkuiExport(std::string_view text) {
     bool hasHeader = false;
     while (!text.empty()) {
-        const std::string_view line = withoutIndent(takeZkuiLine(text));
+        const std::string_view line = withoutIndent(takeLine(text));
         hasHeader = hasHeader || line.starts_with(kZkuiHeader);
         if (isCommentOrEmpty(line)) continue;
         if (line.starts_with(kLinesBegin)) return false;
@@ -115,7 +108,7 @@ bool isZkuiExport(std::string_view text) {
 EntriesRead entriesOfZkui(std::string_view text) {
     EntriesRead read;
     for (int number = 1; !text.empty(); ++number) {
-        const std::string_view line = takeZkuiLine(text);
+        const std::string_view line = takeLine(text);
         if (isCommentOrEmpty(line)) continue;
         acts::Image znode;
         Sentence why = readZkuiLine(line, znode);

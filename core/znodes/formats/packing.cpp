@@ -246,12 +246,6 @@ std::vector<Packing> packings() {
     return all;
 }
 
-Packing packingOf(std::string_view bytes) {
-    for (const PackingRow& row : kPackingRows)
-        if (row.recognises(bytes)) return row.packing;
-    return Packing::None;
-}
-
 bool isPackedAs(std::string_view bytes, Packing packing) {
     for (const PackingRow& row : kPackingRows)
         if (row.packing == packing) return row.recognises(bytes);

@@ -22,9 +22,7 @@ inline constexpr std::size_t kUnpackedAtMost = 64 * 1024 * 1024;
 Sentence nameOf(Packing packing);
 // Those that this build can do, None first.
 std::vector<Packing> packings();
-// What the bytes are packed with, by their first bytes and by trying: None where that is not certain.
-Packing packingOf(std::string_view bytes);
-// Returns true if the bytes pass the test that packingOf() applies for this compression. No other is tried.
+// Returns true if the bytes have this compression, judging by their first bytes and by decompressing them.
 bool isPackedAs(std::string_view bytes, Packing packing);
 
 // Returns the decompressed bytes. Fails with Errc::Malformed if they are damaged or larger than `atMost`

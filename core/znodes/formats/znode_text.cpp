@@ -2,6 +2,7 @@
 
 #include "base/base64.h"
 #include "base/characters.h"
+#include "base/parse.h"
 
 #include <boost/json/value.hpp>
 
@@ -48,9 +49,7 @@ std::string permsText(std::int32_t perms) {
 
 Result<std::vector<jute::Acl>> parseAcl(std::string_view text) {
     std::vector<jute::Acl> acl;
-    for (std::size_t start = 0; start <= text.size();) {
-        const std::size_t end = std::min(text.find(',', start), text.size());
-        const std::string_view entry = text.substr(start, end - start);
+    for (const std::string_view entry : splitAt(text, ',')) {
         const std::size_t first = entry.find(':'), last = entry.rfind(':');
         if (first == std::string_view::npos || first == last || first == 0)
             return Error{Errc::Malformed, Core::tr("%1 does not have the form scheme:id:perm", entry)};
@@ -67,7 +66,6 @@ Result<std::vector<jute::Acl>> parseAcl(std::string_view text) {
             parsed.perms |= perm->bit;
         }
         acl.push_back(std::move(parsed));
-        start = end + 1;
     }
     return acl;
 }

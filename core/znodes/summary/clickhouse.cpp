@@ -1,5 +1,6 @@
 // A ClickHouse ReplicatedMergeTree table. Each replica copies the entries of the shared log to its own queue
 // and then executes them. Its log_pointer is the number of the next entry to copy.
+#include "base/join.h"
 #include "base/parse.h"
 #include "summary/sequence.h"
 #include "summary/structures.h"
@@ -95,7 +96,7 @@ std::optional<Summary> summariseClickHouse(Reader& reader, const std::string& pa
         {table}};
     if (!failed.empty())
         summary.warnings = {
-            Core::tr("Replicas that are inactive or lost: %1", textCell(commaSeparated(failed)).text)};
+            Core::tr("Replicas that are inactive or lost: %1", textCell(joinWith(failed, ", ")).text)};
     return summary;
 }
 

@@ -1,5 +1,6 @@
 // Curator's service discovery, which Spring Cloud and Dubbo 3 also use: BASE/SERVICE/ID holds an instance as
 // JSON. Source: Curator's ServiceInstance and ServiceDiscoveryImpl.
+#include "base/join.h"
 #include "summary/structures.h"
 
 #include <algorithm>
@@ -95,7 +96,7 @@ std::optional<Summary> summariseDiscovery(Reader& reader, const std::string& pat
                      {table.label, countCell(instances.size(), complete)}};
     summary.tables = {table};
     if (!idle.empty())
-        summary.warnings = {Core::tr("Services without instances: %1", textCell(commaSeparated(idle)).text)};
+        summary.warnings = {Core::tr("Services without instances: %1", textCell(joinWith(idle, ", ")).text)};
     return summary;
 }
 

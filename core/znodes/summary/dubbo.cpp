@@ -3,6 +3,7 @@
 // children of /services/APPLICATION, or of ROOT/APPLICATION if the registry has a group.
 // Sources: Dubbo's ZookeeperRegistry, RegistryDirectory, ZookeeperMetadataReport and CuratorFrameworkUtils.
 #include "acts/natural_order.h"
+#include "base/join.h"
 #include "base/parse.h"
 #include "summary/secrets.h"
 #include "summary/structures.h"
@@ -130,7 +131,7 @@ Summary dubboService(Reader& reader, const std::string& service, bool consumersF
         return isDubboUrl(name) && isDubboEnabled(urlDecoded(name));
     };
     const DubboApplications applications = dubboApplications(reader, service);
-    const Cell names = textCell(commaSeparated(applications.names));
+    const Cell names = textCell(joinWith(applications.names, ", "));
     if (!applications.names.empty()) {
         summary.facts.push_back({{"applications", Core::tr("Applications")}, names});
         summary.facts.push_back({{"instances", Core::tr("Instances")}, applications.instances});

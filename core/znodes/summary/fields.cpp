@@ -14,13 +14,6 @@ const boost::json::value* fieldAt(const JsonObject* object, std::string_view key
 
 } // namespace
 
-std::string commaSeparated(const std::vector<std::string>& parts) {
-    std::string text;
-    for (const std::string& part : parts)
-        text += (text.empty() ? "" : ", ") + part;
-    return text;
-}
-
 std::string jsonText(const boost::json::value& value) {
     if (const auto* text = value.if_string()) return {text->data(), text->size()};
     return value.is_null() ? std::string() : boost::json::serialize(value);

@@ -13,9 +13,6 @@ namespace zk::summary {
 
 using JsonObject = boost::json::object;
 
-// Returns the parts, separated by commas.
-std::string commaSeparated(const std::vector<std::string>& parts);
-
 // Returns a string as it is, null as an empty text, and any other value as JSON.
 std::string jsonText(const boost::json::value& value);
 // Returns jsonText() of the field, or an empty text if it is missing.

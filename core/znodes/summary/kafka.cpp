@@ -1,5 +1,6 @@
 // A Kafka cluster that keeps its metadata in ZooKeeper. Sources: Kafka 3.9's ZkData.scala, Partition.scala
 // and ControllerContext.scala.
+#include "base/join.h"
 #include "base/parse.h"
 #include "summary/structures.h"
 
@@ -35,7 +36,7 @@ Table kafkaBrokers(Reader& reader, const std::string& root) {
                 .value_or(Names{textAt(broker.item, "host") + ":" + textAt(broker.item, "port")});
         table.rows.push_back({path,
                               {numberCell(Cell::Type::Id, parseInteger(id)),
-                               broker ? textCell(commaSeparated(endpoints)) : unknownCell(),
+                               broker ? textCell(joinWith(endpoints, ", ")) : unknownCell(),
                                textCell(textAt(broker.item, "rack")), createdCell(reader.stat(path)),
                                sessionCell(reader.stat(path)),
                                kafkaOverrides(reader, tree::join(root, "config/brokers/" + id))}});
@@ -114,7 +115,7 @@ PartitionCounts checkKafkaTopic(Reader& reader, const std::string& topic, const 
               offline ? statusCell(Core::tr("offline"), Tone::Bad)
                       : statusCell(Core::tr("under-replicated"), Tone::Warning),
               leader && *leader >= 0 ? numberCell(Cell::Type::Id, leader) : Cell(),
-              textCell(commaSeparated(*replicas)), textCell(commaSeparated(inSync.value_or(Names())))},
+              textCell(joinWith(*replicas, ", ")), textCell(joinWith(inSync.value_or(Names()), ", "))},
              std::to_string(*number)});
     }
     return counts;

@@ -3,6 +3,7 @@
 // utils.py.
 #include "acts/natural_order.h"
 #include "base/characters.h"
+#include "base/join.h"
 #include "base/parse.h"
 #include "summary/structures.h"
 
@@ -121,13 +122,13 @@ void addPatroniFindings(Reader& reader, const std::string& root, Summary& summar
     }
     if (!failed.empty())
         summary.warnings.push_back(
-            Core::tr("Members that are not running: %1", textCell(commaSeparated(failed)).text));
+            Core::tr("Members that are not running: %1", textCell(joinWith(failed, ", ")).text));
     if (!notStreaming.empty())
         summary.warnings.push_back(
-            Core::tr("Replicas that are not streaming: %1", textCell(commaSeparated(notStreaming)).text));
+            Core::tr("Replicas that are not streaming: %1", textCell(joinWith(notStreaming, ", ")).text));
     if (!pendingRestart.empty())
         summary.facts.push_back(
-            {{"pendingRestart", Core::tr("Pending restart")}, textCell(commaSeparated(pendingRestart))});
+            {{"pendingRestart", Core::tr("Pending restart")}, textCell(joinWith(pendingRestart, ", "))});
     // Patroni empties the value when the switchover has finished.
     const std::string failover = tree::join(root, "failover");
     if (const auto value = reader.value(failover); value && value->starts_with('{'))

@@ -183,15 +183,4 @@ std::string withoutSecrets(std::string_view text) {
     return result;
 }
 
-std::string urlDecoded(std::string_view text) {
-    std::string decoded;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        const auto byte =
-            text[at] == '%' && at + 2 < text.size() ? fromHex(lowered(text.substr(at + 1, 2))) : std::nullopt;
-        decoded += byte ? byte->front() : text[at] == '+' ? ' ' : text[at];
-        if (byte) at += 2;
-    }
-    return decoded;
-}
-
 } // namespace zk::summary

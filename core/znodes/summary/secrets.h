@@ -13,7 +13,5 @@ inline constexpr std::string_view kMask = "***";
 // lines keep their numbers. If a secret is in URL-encoded text, its line is decoded. Text without a secret is
 // returned unchanged. The result is only for display, and must never be written to a znode.
 std::string withoutSecrets(std::string_view text);
-// Decodes %XX and +, as Java's URLDecoder does. Invalid escapes are kept.
-std::string urlDecoded(std::string_view text);
 
 } // namespace zk::summary

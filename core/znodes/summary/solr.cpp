@@ -1,5 +1,6 @@
 // A SolrCloud collection: ROOT/collections/NAME/state.json, checked against ROOT/live_nodes.
 // Sources: Solr's DocCollection, Replica and PerReplicaStates.
+#include "base/join.h"
 #include "base/parse.h"
 #include "summary/structures.h"
 
@@ -125,7 +126,7 @@ std::optional<Summary> summariseSolr(Reader& reader, const std::string& path) {
                       {shown.begin(), shown.end()}}}};
     if (!check.leaderless.empty())
         summary.warnings = {
-            Core::tr("Shards without an active leader: %1", textCell(commaSeparated(check.leaderless)).text)};
+            Core::tr("Shards without an active leader: %1", textCell(joinWith(check.leaderless, ", ")).text)};
     if (check.liveNodes.missing())
         summary.gaps = {
             Core::tr("%1 does not exist, so the live nodes are unknown.", textCell(livePath).text)};

@@ -2,6 +2,7 @@
 
 #include "base/characters.h"
 #include "base/digest.h"
+#include "base/join.h"
 #include "base/path.h"
 #include "undo/record_file.h"
 
@@ -105,14 +106,13 @@ void prune(const std::string& folder, std::int64_t oldestMs) {
 std::string historyKey(const client::ConnectString& connect, const std::string& tunnelHost) {
     std::set<std::string> addresses;
     for (client::Address address : connect.servers) {
+        // The key names a stored directory, so it must not change when normalisedHost() does.
         address.host = lowered(address.host);
         if (address.host == "localhost" || address.host == "::1") address.host = "127.0.0.1";
         addresses.insert(client::toString(address));
     }
-    std::string key;
-    for (const std::string& address : addresses)
-        key += (key.empty() ? "" : ",") + address;
-    return key + connect.chroot + (tunnelHost.empty() ? "" : " via " + lowered(tunnelHost));
+    return joinWith(addresses, ",") + connect.chroot +
+           (tunnelHost.empty() ? "" : " via " + lowered(tunnelHost));
 }
 
 ChangeHistory::ChangeHistory(const std::string& home, const std::string& key)

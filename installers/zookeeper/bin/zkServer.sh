@@ -40,12 +40,9 @@ start() {
 
 stop() {
   printf 'Stopping zookeeper ... '
-  if ! output=$("$viv" server stop ${ZOOPIDFILE:+--pid-file "$ZOOPIDFILE"} "$config" 2>&1); then
-    # If viv has found a server without the file, its error names the process.
-    if [ -e "$config" ] || [ -e "$ZOOPIDFILE" ] || [[ $output == *" process "* ]]; then fail "FAILED TO STOP" "$output"; fi
-    echo "no zookeeper to stop (could not find file $config)"
-    return
-  fi
+  set -- ${ZOOPIDFILE:+--pid-file "$ZOOPIDFILE"}
+  [ -e "$ZOOPIDFILE" ] || set -- "$@" --missing-ok
+  output=$("$viv" server stop "$@" "$config" 2>&1) || fail "FAILED TO STOP" "$output"
   file=${output#No server to stop: }
   file=${file% does not refer to a running server.}
   if [ "$file" = "$output" ]; then

@@ -1,5 +1,6 @@
 #include "ui/connections/models/connections.h"
 
+#include "base/address.h"
 #include "client/client.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings_file.h"
@@ -161,7 +162,7 @@ Place placeOf(const Connection& connection, const HostNames& names) {
     if (!parsed) return {};
     Place place{{}, parsed->chroot};
     for (zk::client::Address server : parsed->servers) {
-        const bool loopback = isLoopback(server.host);
+        const bool loopback = zk::isLoopback(server.host);
         if (loopback) server.host = "localhost";
         QString written = fromUtf8(zk::client::toString(server)).toLower();
         // At the other end of a tunnel it is another machine.

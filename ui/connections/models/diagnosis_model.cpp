@@ -1,5 +1,6 @@
 #include "ui/connections/models/diagnosis_model.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 
 #include <QLocale>
@@ -12,8 +13,7 @@ namespace {
 
 QString timeOf(const Finding& finding) {
     if (finding.outcome == Finding::Outcome::Skipped) return {};
-    const double ms = double(finding.took.count()) / 1e6;
-    return DiagnosisModel::tr("%1 ms").arg(QLocale().toString(ms, 'f', ms < 10 ? 1 : 0));
+    return fromCore(zk::latencyText(finding.took));
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "ui/connections/views/connect_dialog.h"
 
+#include "base/address.h"
 #include "base/text_file.h"
 #include "config/connect.h"
 #include "tree/path.h"
@@ -40,7 +41,7 @@ namespace {
 bool isHere(const QString& hosts) {
     const auto parsed = zk::client::parseConnectString(hosts.toStdString());
     return parsed && std::all_of(parsed->servers.begin(), parsed->servers.end(),
-                                 [](const auto& server) { return isLoopback(server.host); });
+                                 [](const auto& server) { return zk::isLoopback(server.host); });
 }
 
 bool hasChroot(const QString& hosts) {

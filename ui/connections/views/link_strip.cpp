@@ -1,5 +1,6 @@
 #include "ui/connections/views/link_strip.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
 #include "ui/connections/models/login_text.h"
@@ -31,10 +32,7 @@ QString untilTheNext(const Status& status) {
 } // namespace
 
 QString spanText(zk::Duration span) {
-    const auto seconds = std::chrono::ceil<std::chrono::seconds>(span).count();
-    if (seconds < 120) return LinkStrip::tr("%1 s").arg(seconds);
-    if (seconds < 7200) return LinkStrip::tr("%1 min").arg(seconds / 60);
-    return LinkStrip::tr("%1 h").arg(seconds / 3600);
+    return fromCore(zk::durationText(std::chrono::ceil<std::chrono::seconds>(span)));
 }
 
 LinkStrip::LinkStrip(Session* session, QWidget* parent)

@@ -43,7 +43,7 @@ class LinkStrip : public QFrame {
     QString expiry_; // The message about an expired session, until the user closes it.
 };
 
-// "12 s", "3 min", in the user's language.
+// Returns the translated zk::durationText() in whole seconds, rounded up, as a running counter needs it.
 QString spanText(zk::Duration span);
 
 } // namespace viv

@@ -41,12 +41,6 @@ QString shortTimeText(const zk::inspect::DataDirectory& directory, zk::WallTime 
     return historyTimeText(time, QStringLiteral("ddd"), milliseconds);
 }
 
-QString elapsedText(std::int64_t ms) {
-    if (ms < 1000) return HistoryMoments::tr("%1 ms").arg(std::max<std::int64_t>(ms, 1));
-    if (ms < 120'000) return HistoryMoments::tr("%1 s").arg(QLocale().toString(double(ms) / 1000, 'f', 1));
-    return HistoryMoments::tr("%1 min").arg(QLocale().toString(qlonglong(ms / 60'000)));
-}
-
 QString singleLineText(std::string_view text) {
     constexpr std::size_t kLongest = 4096;
     QString line = fromUtf8(text.substr(0, kLongest));

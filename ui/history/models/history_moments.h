@@ -16,8 +16,6 @@ QString fullTimeText(zk::WallTime time, bool milliseconds = false);
 // Returns "Tue 20:14:07" if the weekday identifies the day in this directory, and otherwise fullTimeText().
 QString shortTimeText(const zk::inspect::DataDirectory& directory, zk::WallTime time,
                       bool milliseconds = false);
-// Returns a duration in its largest suitable unit, as "1.3 s".
-QString elapsedText(std::int64_t ms);
 // Returns text from a log for a table cell: limited in length, and with symbols for control characters.
 QString singleLineText(std::string_view text);
 

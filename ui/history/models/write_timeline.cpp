@@ -1,5 +1,6 @@
 #include "ui/history/models/write_timeline.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 #include "ui/history/models/history_moments.h"
 
@@ -91,8 +92,9 @@ WriteTimeline::Marker WriteTimeline::markerOf(const zk::inspect::Burst& burst) c
     const zk::WallTime first = directory_->timeAt(burst.first);
     Marker marker;
     marker.ms = plausibleMs(first);
+    const std::chrono::milliseconds took(plausibleMs(directory_->timeAt(burst.last)) - marker.ms);
     marker.label = tr("%Ln deletes in %1", nullptr, int(std::min<std::size_t>(burst.deletes, INT_MAX)))
-                       .arg(elapsedText(plausibleMs(directory_->timeAt(burst.last)) - marker.ms));
+                       .arg(fromCore(zk::durationText(std::max(took, std::chrono::milliseconds(1)))));
     marker.description = tr("%1\nSubtree: %2\nSession: %3\nStart: %4\nClick to see the tree just before.")
                              .arg(marker.label, fromUtf8(burst.path).left(200),
                                   fromUtf8(zk::hex(burst.session)), fullTimeText(first));

@@ -1,5 +1,6 @@
 #include "ui/operate/models/members_model.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 
 #include <QLocale>
@@ -16,14 +17,6 @@ std::optional<zk::health::Metric> metricOfMemberColumn(int column) {
 
 QVariant memberColumnAlignment(int column) {
     return int(Qt::AlignVCenter | (column <= MembersModel::State ? Qt::AlignLeft : Qt::AlignRight));
-}
-
-QString memberUptimeText(zk::Duration uptime) {
-    const qint64 seconds = std::chrono::duration_cast<std::chrono::seconds>(uptime).count();
-    if (seconds < 120) return MembersModel::tr("%1 s").arg(seconds);
-    if (seconds < 2 * 3600) return MembersModel::tr("%1 min").arg(seconds / 60);
-    if (seconds < 48 * 3600) return MembersModel::tr("%1 h").arg(seconds / 3600);
-    return MembersModel::tr("%1 d").arg(seconds / (24 * 3600));
 }
 
 } // namespace
@@ -58,13 +51,13 @@ QString MembersModel::text(const zk::health::Member& member, int column) {
     case State: return memberStateText(member.state);
     case Zxid: return member.zxid ? zxidText(*member.zxid) : QString();
     case Version: return fromUtf8(member.version);
-    case Uptime: return member.uptime ? memberUptimeText(*member.uptime) : QString();
+    case Uptime: return member.uptime ? fromCore(zk::durationText(*member.uptime)) : QString();
     default: break;
     }
     const std::optional<double> value = member.value(*metricOfMemberColumn(column));
     if (!value) return {};
     if (column != Latency && column != Fsync) return QLocale().toString(*value, 'f', 0);
-    return tr("%1 ms").arg(QLocale().toString(*value, 'f', *value < 10 ? 1 : 0));
+    return fromCore(zk::latencyText(std::chrono::duration<double, std::milli>(*value)));
 }
 
 const zk::health::Finding* MembersModel::findingAbout(const QModelIndex& cell) const {

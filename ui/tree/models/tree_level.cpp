@@ -1,7 +1,7 @@
 #include "ui/tree/models/tree_level.h"
 
 #include "acts/natural_order.h"
-#include "shell/text.h"
+#include "base/characters.h"
 
 #include <algorithm>
 #include <cctype>
@@ -99,7 +99,7 @@ std::string decodedName(std::string_view name) {
         decoded += coded ? char(hexDigit(name[at + 1]) * 16 + hexDigit(name[at + 2])) : name[at];
         if (coded) at += 2;
     }
-    return zk::shell::isText(decoded) ? decoded : std::string(name);
+    return zk::isUtf8(decoded) ? decoded : std::string(name);
 }
 
 bool matches(std::string_view name, std::string_view filter) {

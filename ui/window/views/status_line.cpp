@@ -1,5 +1,6 @@
 #include "ui/window/views/status_line.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
@@ -132,8 +133,7 @@ void StatusLine::refresh() {
         }
         const QString user = session_->connected() ? saslNameOf(session_->options()) : QString();
         if (!user.isEmpty()) state_->setToolTip(tr("Logged in with SASL as %1").arg(user));
-        const double ms = status.roundTrip ? double(status.roundTrip->count()) / 1e6 : 0;
-        roundTrip_->setText(tr("%1 ms").arg(ms, 0, 'f', ms < 10 ? 1 : 0));
+        roundTrip_->setText(fromCore(zk::latencyText(status.roundTrip.value_or(zk::Duration()))));
         timeout_->setText(tr("timeout %1").arg(spanText(status.timeout)));
         timeout_->setToolTip(tr("The session timeout granted by the server (requested: %1)")
                                  .arg(spanText(session_->options().sessionTimeout)));

@@ -1,5 +1,6 @@
 #include "ui/znode/models/stat_model.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 
 #include <QDateTime>
@@ -17,10 +18,7 @@ QString sizeText(qint64 bytes) {
 QString ageText(qint64 milliseconds) {
     const qint64 seconds = milliseconds / 1000;
     if (seconds < 2) return StatModel::tr("just now");
-    if (seconds < 120) return StatModel::tr("%Ln seconds ago", nullptr, int(seconds));
-    if (seconds < 7200) return StatModel::tr("%Ln minutes ago", nullptr, int(seconds / 60));
-    if (seconds < 172800) return StatModel::tr("%Ln hours ago", nullptr, int(seconds / 3600));
-    return StatModel::tr("%Ln days ago", nullptr, int(seconds / 86400));
+    return StatModel::tr("%1 ago").arg(fromCore(zk::durationText(std::chrono::seconds(seconds))));
 }
 
 void StatModel::setStat(const Stat& stat, qint64 nowMs) {

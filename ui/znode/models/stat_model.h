@@ -35,7 +35,7 @@ class StatModel : public QAbstractTableModel {
 
 // "348 B", "1.2 MB"
 QString sizeText(qint64 bytes);
-// Returns an age in words, as "3 minutes ago".
+// Returns an age such as "3 min ago".
 QString ageText(qint64 milliseconds);
 
 } // namespace viv

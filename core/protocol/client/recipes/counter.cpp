@@ -1,6 +1,7 @@
 #include "client/recipes/counter.h"
 
-#include <charconv>
+#include "base/parse.h"
+
 #include <limits>
 
 namespace zk::client::recipes {
@@ -11,10 +12,8 @@ namespace {
 
 Result<Counter::Value> parse(const std::string& path, const Data& data) {
     const std::string text = data.bytes.value_or("");
-    Counter::Value value{0, data.stat.version};
-    if (text.empty()) return value; // kazoo's Counter begins so
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value.number);
-    if (error == std::errc() && end == text.data() + text.size()) return value;
+    const auto number = parseInteger(text.empty() ? "0" : text); // kazoo's Counter starts without a value.
+    if (number) return Counter::Value{*number, data.stat.version};
     return Error{Errc::Malformed,
                  Core::tr("%1 contains \"%2\", which is not a number", path, text.substr(0, 40))};
 }

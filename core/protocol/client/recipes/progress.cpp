@@ -1,6 +1,6 @@
 #include "client/recipes/progress.h"
 
-#include <charconv>
+#include "base/parse.h"
 
 namespace zk::client::recipes {
 
@@ -10,16 +10,10 @@ std::string toString(const Progress& progress) {
 }
 
 std::optional<Progress> parseProgress(std::string_view text) {
-    Progress progress;
-    const char* const end = text.data() + text.size();
-    const auto done = std::from_chars(text.data(), end, progress.done);
-    if (done.ec != std::errc() || done.ptr == end || *done.ptr != '/') return std::nullopt;
-    const auto total = std::from_chars(done.ptr + 1, end, progress.total);
-    if (total.ec != std::errc()) return std::nullopt;
-    if (total.ptr == end) return progress;
-    if (*total.ptr != ' ') return std::nullopt;
-    progress.text.assign(total.ptr + 1, end);
-    return progress;
+    const auto done = parseInteger(takeUntil(text, '/'));
+    const auto total = parseInteger(takeUntil(text, ' '));
+    if (!done || !total) return std::nullopt;
+    return Progress{*done, *total, std::string(text)};
 }
 
 void ProgressBoard::start(Callback<Tasks> changed) {

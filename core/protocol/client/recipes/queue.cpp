@@ -72,10 +72,6 @@ void Queue::reportEmpty() {
         each.done(withdrawn(Core::tr("the consumer has stopped")));
 }
 
-void Queue::stopTaking() {
-    fail(withdrawn(Core::tr("the consumer has stopped")));
-}
-
 void Queue::list() {
     busy_ = !takes_.empty();
     if (!busy_) return;

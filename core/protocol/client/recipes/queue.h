@@ -38,8 +38,6 @@ class Queue {
     void stopWaiting(TakeNumber number);
     // Drops the take without calling it back. If an entry is being deleted for it, the next take receives it.
     void cancel(TakeNumber number);
-    // Gives the waiting takes up: each ends with errc::operation_canceled.
-    void stopTaking();
     // How many entries there are.
     void size(Callback<std::size_t> done);
 

@@ -1,8 +1,7 @@
 #include "client/recipes/seat.h"
 
 #include "base/assert.h"
-
-#include <charconv>
+#include "base/parse.h"
 
 namespace zk::client::recipes {
 
@@ -113,10 +112,7 @@ std::optional<std::int32_t> numberOf(std::string_view name, std::string_view kin
     const std::string_view digits = name.substr(at + kind.size());
     constexpr std::size_t kDigits = 10;
     if (digits.size() != kDigits + (digits.starts_with('-') ? 1 : 0)) return std::nullopt;
-    std::int32_t number = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    if (error != std::errc() || end != digits.data() + digits.size()) return std::nullopt;
-    return number;
+    return parseInteger<std::int32_t>(digits);
 }
 
 } // namespace zk::client::recipes

@@ -9,6 +9,16 @@ std::string descriptionOf(const std::optional<Sentence>& found) {
     return found ? found->english() : "";
 }
 
+TEST(Characters, Utf8HasNoOverlongFormsOrSurrogates) {
+    for (const char* text :
+         {"", "abc", "\xc3\xa9", "\xe4\xb8\xad", "\xf0\x9f\x90\x98", "\xed\x9f\xbf", "\xf4\x8f\xbf\xbf"})
+        EXPECT_TRUE(isUtf8(text)) << text;
+    for (const char* bytes :
+         {"\x80", "\xc0\x80", "\xc1\xbf", "\xc3", "\xc3(", "\xe0\x80\x80", "\xe4\xb8", "\xed\xa0\x80",
+          "\xf0\x80\x80\x80", "\xf4\x90\x80\x80", "\xf5\x80\x80\x80", "\xff"})
+        EXPECT_FALSE(isUtf8(bytes));
+}
+
 TEST(Characters, Utf8IsValidatedStrictly) {
     for (const char32_t code : {0x7FU, 0x80U, 0x7FFU, 0x800U, 0xFFFFU, 0x10000U, 0x10FFFFU}) {
         std::string text;

@@ -34,5 +34,22 @@ TEST(Parse, SplittingKeepsEmptyParts) {
     EXPECT_EQ(splitAt(",a,,b,", ','), (Parts{"", "a", "", "b", ""}));
 }
 
+TEST(Parse, ListItemsAreTrimmedAndNotEmpty) {
+    EXPECT_EQ(listItems(", a b\t,\r\n,c", ','), (std::vector<std::string_view>{"a b", "c"}));
+}
+
+TEST(Parse, LinesEndInLfOrCrLfOrWithTheText) {
+    std::string_view text = "a\r\n\nb\nc";
+    for (const char* const line : {"a", "", "b", "c"})
+        EXPECT_EQ(takeLine(text), line);
+    EXPECT_EQ(text, "");
+}
+
+TEST(Parse, UrlDecodingKeepsInvalidEscapes) {
+    EXPECT_EQ(urlDecoded("a+b%2f%2F"), "a b//");
+    EXPECT_EQ(urlDecoded("a+b%20", '+'), "a+b ");
+    EXPECT_EQ(urlDecoded("%zz%-1%2x%2"), "%zz%-1%2x%2");
+}
+
 } // namespace
 } // namespace zk

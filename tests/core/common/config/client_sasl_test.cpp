@@ -57,7 +57,6 @@ TEST_F(ClientSaslTest, TheJaasFileIsTakenFromTheOptionTheFileAndEveryVariable) {
     for (const char* name : {"CLIENT_JVMFLAGS", "JVMFLAGS", "JAVA_TOOL_OPTIONS", "KAFKA_OPTS"}) {
         const ClientSettings settings = read("", {{name, option(both)}}).value();
         EXPECT_EQ(settings.sasl, alice) << name;
-        EXPECT_EQ(settings.saslOrigin, name);
         EXPECT_TRUE(settings.warnings.empty()) << name;
     }
     EXPECT_FALSE(read("").value().sasl);

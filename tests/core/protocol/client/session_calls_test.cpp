@@ -75,7 +75,7 @@ TEST(SessionCalls, AContainerHasItsOwnRequest) {
     std::vector<std::string> created;
     const auto note = [&](Result<Created> result) { created.push_back(result->path); };
     script.use([&](Client& client) {
-        client.createContainer("/c", "data", jute::openAcl(), note);
+        client.create("/c", "data", jute::openAcl(), CreateMode::Container, note);
         client.create("/d", {}, jute::openAcl(), CreateMode::Container, note);
     });
     const auto requests = script.requests();

@@ -1,3 +1,4 @@
+#include "base/address.h"
 #include "tests/core/runtime/host/fixture.h"
 
 #include "jute/quorum_records.h"

@@ -207,7 +207,6 @@ TEST(Tracker, GapsNameTheServersAndTheSetting) {
 TEST(Tracker, NumbersAreReadable) {
     EXPECT_EQ(rules::grouped(1'234'567.6), "1,234,568");
     EXPECT_EQ(rules::grouped(-5), "0");
-    EXPECT_EQ(rules::millisText(0.04), "0.0 ms");
     EXPECT_EQ(rules::sizeText(512), "512 B");
     EXPECT_EQ(rules::rateText(0.002), "173 per day");
     EXPECT_EQ(rules::listText({"a", "b", "c", "d", "e", "f", "g"}), "a, b, c, d, e and 2 more");

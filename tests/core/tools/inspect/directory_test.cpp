@@ -180,7 +180,6 @@ TEST(LogIndex, DescribesEachTransactionAcrossLogsAndEpochs) {
     EXPECT_EQ(directory->countUpTo(Zxid(1, 1025)), 1025u);
     EXPECT_EQ(directory->countUpTo(Zxid(2, 0)), 2501u);
     EXPECT_EQ(directory->candidatesFor("/e"), (std::vector<Position>{2501, 2502, 2503}));
-    EXPECT_EQ(directory->candidatesOfSession(0x77, jute::OpCode::CloseSession), std::vector<Position>{2502});
     for (const Position position : {0u, 1023u, 1024u, 2500u, 2503u})
         EXPECT_EQ(directory->placeOf(position).bytes, jute::encode(directory->read(position).value()).size());
 }

@@ -102,14 +102,4 @@ TEST(ShellPrint, DataInJson) {
     EXPECT_EQ(json("\xff\x01"), R"({"dataBase64":"/wE="})");
 }
 
-TEST(Text, Utf8) {
-    for (const char* text :
-         {"", "abc", "\xc3\xa9", "\xe4\xb8\xad", "\xf0\x9f\x90\x98", "\xed\x9f\xbf", "\xf4\x8f\xbf\xbf"})
-        EXPECT_TRUE(isText(text)) << text;
-    for (const char* bytes :
-         {"\x80", "\xc0\x80", "\xc1\xbf", "\xc3", "\xc3(", "\xe0\x80\x80", "\xe4\xb8", "\xed\xa0\x80",
-          "\xf0\x80\x80\x80", "\xf4\x90\x80\x80", "\xf5\x80\x80\x80", "\xff"})
-        EXPECT_FALSE(isText(bytes));
-}
-
 } // namespace zk::shell

@@ -79,7 +79,7 @@ TEST(Packing, KeepsEveryGzipHeaderFieldAndTheLevel) {
 
 TEST(Packing, RecomputesTheSolrTrailer) {
     const std::string stored = compressedBySolr(R"({"state":"active"})");
-    EXPECT_EQ(packingOf(stored), Packing::Zlib);
+    EXPECT_TRUE(isPackedAs(stored, Packing::Zlib));
     EXPECT_EQ(*unpacked(stored, Packing::Zlib), R"({"state":"active"})");
     EXPECT_EQ(unknownTrailerBytes(stored, Packing::Zlib), 0U);
     EXPECT_EQ(packed(R"({"state":"down"})", Packing::Zlib, stored), compressedBySolr(R"({"state":"down"})"));

@@ -39,7 +39,7 @@ TEST_F(HistoryModels, TimelineMarksEventsAndZoomsWithinTheLogs) {
     const WriteTimeline::Marker burst = timeline.markers()[0];
     EXPECT_EQ(burst.zxid, intact);
     EXPECT_EQ(burst.path, "/app/config");
-    EXPECT_TRUE(burst.label.startsWith(QLatin1String("8 deletes in 1.")));
+    EXPECT_EQ(burst.label.toStdString(), "8 deletes in 1 s");
     EXPECT_EQ(std::ranges::count(timeline.markers(), MarkerKind::Snapshot, &WriteTimeline::Marker::kind), 2);
     EXPECT_FALSE(timeline.adjacentBurst(intact, true));
     EXPECT_TRUE(timeline.adjacentBurst(files.last(), false));

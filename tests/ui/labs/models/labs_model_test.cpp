@@ -34,7 +34,7 @@ TEST(Labs, AreRowsThatSayWhatTheyHoldAndWhoHasThem) {
     EXPECT_EQ(cell(0, LabsModel::Ports), QStringLiteral("2181\u20132183"));
     EXPECT_TRUE(cell(0, LabsModel::Data).startsWith(QStringLiteral("3")))
         << cell(0, LabsModel::Data).toStdString();
-    EXPECT_EQ(cell(0, LabsModel::Written), QStringLiteral("3 hours ago"));
+    EXPECT_EQ(cell(0, LabsModel::Written), QStringLiteral("3 h ago"));
     EXPECT_EQ(cell(0, LabsModel::State), QStringLiteral("open in this window"));
     EXPECT_EQ(cell(1, LabsModel::Servers), QStringLiteral("1 + 1 observer"));
     EXPECT_EQ(cell(1, LabsModel::Ports), QStringLiteral("2281, 2300"));

@@ -84,7 +84,7 @@ TEST(Sizes, AreReadable) {
     EXPECT_EQ(sizeText(1023).toStdString(), "1023 B");
     EXPECT_TRUE(sizeText(1024).startsWith(QStringLiteral("1")));
     EXPECT_EQ(ageText(0).toStdString(), "just now");
-    EXPECT_EQ(ageText(180000).toStdString(), "3 minutes ago");
+    EXPECT_EQ(ageText(180000).toStdString(), "3 min ago");
 }
 
 } // namespace

@@ -130,7 +130,7 @@ TEST(ValueDocument, CompressionIsPutBackOn) {
     EXPECT_EQ(document.text(), "one");
     const BytesOrWhy written = document.ofText("two");
     ASSERT_TRUE(written);
-    EXPECT_EQ(zk::formats::packingOf(*written.bytes), Packing::Gzip);
+    EXPECT_TRUE(zk::formats::isPackedAs(*written.bytes, Packing::Gzip));
     EXPECT_EQ(*unpacked(*written.bytes, Packing::Gzip), "two");
 }
 

@@ -54,11 +54,9 @@ TEST(Queue, AConsumerWaitsForWhatComes) {
     const auto consumer = room.session(), producer = room.session();
     Queue taking(consumer->client(), "/q"), putting(producer->client(), "/q");
     std::vector<std::string> got;
-    std::size_t stopped = 0;
     consumer->use([&](Client&) {
-        for (int turn = 0; turn < 4; ++turn)
-            taking.take(
-                [&](const Result<Taken>& taken) { taken ? got.push_back(taken->data) : void(++stopped); });
+        for (int turn = 0; turn < 3; ++turn)
+            taking.take([&](const Result<Taken>& taken) { got.push_back(taken.value().data); });
     });
     room.pass(500ms);
     EXPECT_TRUE(got.empty());
@@ -66,8 +64,6 @@ TEST(Queue, AConsumerWaitsForWhatComes) {
         put(room, *producer, putting, data);
         ASSERT_TRUE(room.until([&] { return !got.empty() && got.back() == data; }));
     }
-    consumer->use([&](Client&) { taking.stopTaking(); });
-    EXPECT_EQ(stopped, 1u);
     put(room, *producer, putting, "d");
     EXPECT_EQ(take(room, *consumer, taking), "d") << "it may begin again";
 }
