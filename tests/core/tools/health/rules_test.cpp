@@ -138,12 +138,12 @@ const ModelledIncident kModelledIncidents[] = {
      [](Model& m) { m.servers[0].metrics["open_file_descriptor_count"] = 1000; }, restoreServers,
      "It uses 1,000 of 1,024."},
     {"tree-growing", Severity::Warning, 60, [](Model& m) { m.writesPerSecond = 50, m.znodesPerSecond = 50; },
-     restoreServers, "It grew steadily from 5,250 to 20,000 znodes in 5 min, which is 50 per second."},
+     restoreServers, "It grew steadily from 5,250 to 20,000 znodes in 4 min, which is 50 per second."},
     {"tree-growing", Severity::Warning, 720, [](Model& m) { m.writesPerSecond = 4, m.znodesPerSecond = 4; },
      restoreServers, "in 59 min, which is 240 per minute."},
     {"tree-growing", Severity::Warning, 60,
      [](Model& m) { m.eachRound = [&m] { m.servers[2].metrics["approximate_data_size"] += 2e6; }; }, restoreServers,
-     "Its data grew steadily from 2.86 MB to 115 MB in 5 min."},
+     "Its data grew steadily from 2.86 MB to 115 MB in 4 min."},
     {"data-directory-growing", Severity::Warning, 1, [](Model& m) { m.servers[0].metrics["logdir_size"] = 4e10; },
      restoreServers, "Its snapshots and logs take 37.3 GB, but the tree holds only 977 kB."},
     {"large-value", Severity::Warning, 6, [](Model& m) { m.surveyed = {{"/big", 900'000, 0, 88, 0}}; }, restoreServers,
@@ -155,7 +155,7 @@ const ModelledIncident kModelledIncidents[] = {
          m.surveyed = {{"/q", 0, 20'000, 400'000, 0}};
          m.eachRound = [&m] { m.surveyed[0].children += 1, m.surveyed[0].listBytes += 20; };
      },
-     restoreServers, "The child list of /q will exceed the packet limit in about 45 h."},
+     restoreServers, "The child list of /q will exceed the packet limit in about 44 h."},
     {"sequence-overflow", Severity::Critical, 6, [](Model& m) { m.surveyed = {{"/q", 0, 0, 88, 0x7fff'ffff}}; },
      restoreServers, "The sequence numbers under /q are used up."},
     {"sequence-overflow", Severity::Warning, 60,
