@@ -29,6 +29,24 @@ elseif(LIBRARY STREQUAL "zlib")
   install(TARGETS z)
   install(FILES ${SOURCE}/zlib.h ${SOURCE}/zconf.h DESTINATION include)
 
+elseif(LIBRARY STREQUAL "libdeflate") # Vivarium uses only its checksums.
+  add_library(deflate ${SOURCE}/lib/adler32.c ${SOURCE}/lib/crc32.c ${SOURCE}/lib/x86/cpu_features.c)
+  target_include_directories(deflate PRIVATE ${SOURCE})
+  install(TARGETS deflate)
+  install(FILES ${SOURCE}/libdeflate.h DESTINATION include)
+
+elseif(LIBRARY STREQUAL "libzstd")
+  file(GLOB sources ${SOURCE}/lib/common/*.c ${SOURCE}/lib/compress/*.c ${SOURCE}/lib/decompress/*.c)
+  add_library(zstd ${sources})
+  install(TARGETS zstd)
+  install(FILES ${SOURCE}/lib/zstd.h ${SOURCE}/lib/zstd_errors.h DESTINATION include)
+
+elseif(LIBRARY STREQUAL "lz4")
+  file(GLOB sources ${SOURCE}/lib/*.c)
+  add_library(lz4 ${sources})
+  install(TARGETS lz4)
+  install(FILES ${SOURCE}/lib/lz4.h ${SOURCE}/lib/lz4frame.h ${SOURCE}/lib/lz4hc.h DESTINATION include)
+
 elseif(LIBRARY STREQUAL "sqlite3")
   add_library(sqlite3 ${SOURCE}/sqlite3.c)
   target_compile_definitions(sqlite3 PRIVATE SQLITE_OMIT_LOAD_EXTENSION)
