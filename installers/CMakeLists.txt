@@ -42,6 +42,7 @@ zkCli-compatible shell and a benchmark. The systemd template unit viv@NAME runs
 a server as a service.")
 set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSES/GPL-3.0-or-later.txt)
 set(CPACK_STRIP_FILES ON)
+set(CPACK_MONOLITHIC_INSTALL ON) # Otherwise the installer and the disk image would include the C++ library as a component.
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
     OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 if(WIN32)

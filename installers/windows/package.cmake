@@ -1,4 +1,4 @@
-# Windows packaging: adds an icon, version information and a manifest to each program, and configures the installer and the zip.
+# Windows packaging: adds an icon, version information and a manifest to each program, and installs the licences.
 set(icon ${CMAKE_CURRENT_BINARY_DIR}/vivarium.ico)
 foreach(size 16 24 32 48 256)
   set(image ${CMAKE_CURRENT_BINARY_DIR}/${size}.png)
@@ -24,21 +24,6 @@ install(DIRECTORY ${VIV_WINDOWS_PREFIX}/licences/ /usr/share/common-licenses DES
 install(FILES /usr/share/doc/mingw-w64-common/copyright DESTINATION licences RENAME mingw-w64)
 install(FILES /usr/share/doc/gcc-mingw-w64-base/copyright DESTINATION licences RENAME gcc)
 
-set(CPACK_GENERATOR "NSIS;ZIP")
-set(CPACK_MONOLITHIC_INSTALL ON) # Otherwise the installer would offer the C++ library as a component.
-set(CPACK_SYSTEM_NAME win64)
-set(CPACK_PACKAGE_INSTALL_DIRECTORY Vivarium)
-if(TARGET vivarium)
-  set(CPACK_PACKAGE_EXECUTABLES vivarium Vivarium) # The Start menu entry.
-  set(CPACK_NSIS_EXECUTABLES_DIRECTORY .)
-endif()
-set(CPACK_NSIS_INSTALLED_ICON_NAME viv.exe)
 set(CPACK_NSIS_MUI_ICON ${icon})
 set(CPACK_NSIS_MUI_UNIICON ${icon})
-set(CPACK_NSIS_INSTALL_ROOT "$PROGRAMFILES64")
-set(CPACK_VERBATIM_VARIABLES ON)
-set(CPACK_NSIS_EXECUTABLE_PRE_ARGUMENTS "XTarget\\ amd64-unicode") # A 64-bit installer. CPack adds the leading "-".
-set(CPACK_NSIS_COMPRESSOR "/SOLID lzma")
-set(CPACK_NSIS_MANIFEST_DPI_AWARE ON)
-set(CPACK_NSIS_MODIFY_PATH ON)
-set(CPACK_NSIS_ENABLE_UNINSTALL_BEFORE_INSTALL ON)
+include(${CMAKE_CURRENT_LIST_DIR}/installer.cmake)

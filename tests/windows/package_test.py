@@ -1,16 +1,18 @@
 """Checks the size and licences of the Windows installer and zip, and that the programs install, start and uninstall cleanly."""
 import pathlib
+import subprocess
 import unittest
 import zipfile
 
 import peers
 import windows
-from windows import BUILD
+from windows import BUILD, xdotool
 
 DRIVE = BUILD / "wine/drive_c"
 PROGRAMS = [program for program in (windows.VIV, windows.VIVARIUM) if program.exists()]
 MEGABYTE = 1 << 20
 SYSTEM = pathlib.Path("/usr/lib/x86_64-linux-gnu/wine/x86_64-windows")
+CONSOLE_LIBRARIES = ("qt6-base", "qt6-svg", "qt6-charts", "qtkeychain", "qscintilla2", "libzstd", "lz4", "protobuf")
 
 
 def package(ending):
@@ -27,7 +29,7 @@ class Package(windows.Test):
         names = zipfile.ZipFile(package("zip")).namelist()
         made = {path.name for path in PROGRAMS}
         self.assertEqual(made, {pathlib.Path(name).name for name in names if name.endswith(".exe")})
-        of_window = ("qt6-base", "qt6-svg", "qt6-charts", "qtkeychain", "qscintilla2") if windows.VIVARIUM in PROGRAMS else ()
+        of_window = CONSOLE_LIBRARIES if windows.VIVARIUM in PROGRAMS else ()
         for part in (*of_window, "licences/openssl", "licences/boost", "licences/gcc", "licences/common-licenses/LGPL-3",
                      "documents/LICENSES/Apache-2.0.txt", "documents/LICENSES/GPL-3.0-or-later.txt"):
             self.assertTrue(any(name.endswith(part) for name in names), part)
@@ -60,6 +62,27 @@ class Package(windows.Test):
         self.assertEqual(windows.VIVARIUM in PROGRAMS, (menu / "Vivarium.lnk").exists())
         self.says(folder / "Uninstall.exe", "/S")  # Returns at once; a temporary copy of the uninstaller does the work.
         peers.wait_for("its folder and its menu to go", lambda: not folder.exists() and not menu.exists(), 60)
+
+    def test_the_path_option_adds_the_folder_of_viv_until_it_is_uninstalled(self):
+        folder = DRIVE / "Program Files/Vivarium"
+        installer = subprocess.Popen([windows.WINE, package("exe")])
+        self.addCleanup(installer.kill)
+        window = xdotool("search", "--sync", "--onlyvisible", "--name", "Setup").split()[0]
+        # Passes the welcome and licence pages, and selects the second option, which adds the folder for all users.
+        xdotool("windowfocus", "--sync", window, "key", "Return", "Return", "Down")
+
+        def finished():
+            subprocess.run(["xdotool", "key", "Return"], check=True)
+            return installer.poll() is not None
+        peers.wait_for("the installer to finish", finished, 120)
+        self.assertIn(r"C:\Program Files\Vivarium", self.system_path())
+        self.assertTrue((folder / "viv.exe").exists())
+        self.says(folder / "Uninstall.exe", "/S")
+        peers.wait_for("the PATH to be restored", lambda: "Vivarium" not in ";".join(self.system_path()), 60)
+
+    def system_path(self):
+        key = r"HKLM\System\CurrentControlSet\Control\Session Manager\Environment"
+        return self.says("reg", "query", key, "/v", "PATH").partition("REG_EXPAND_SZ")[2].strip().split(";")
 
 
 if __name__ == "__main__":

@@ -8,11 +8,7 @@ from PIL import Image, ImageStat
 
 import peers
 import windows
-from windows import VIVARIUM, name_of
-
-
-def xdotool(*words):
-    return subprocess.run(["xdotool", *words], capture_output=True, text=True, check=True, timeout=120).stdout
+from windows import VIVARIUM, name_of, xdotool
 
 
 def lightness(picture):

@@ -32,6 +32,10 @@ def wineserver(*options):
         subprocess.run(["wineserver", option], env={"WINEPREFIX": str(BUILD / "wine"), **os.environ}, timeout=300)
 
 
+def xdotool(*words):
+    return subprocess.run(["xdotool", *words], capture_output=True, text=True, check=True, timeout=120).stdout
+
+
 def headers_of(program):
     return subprocess.run(["x86_64-w64-mingw32-objdump", "-p", program], capture_output=True, text=True, check=True).stdout
 
