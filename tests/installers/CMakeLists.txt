@@ -1,4 +1,4 @@
-# Tests the Apache-style scripts, the container image and CPack's output.
+# Tests the Apache-style scripts, the release scripts, the container image and CPack's output.
 if(NOT TARGET viv)
   return()
 endif()
@@ -10,6 +10,9 @@ function(test_with_viv label name)
 endfunction()
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   test_with_viv(scripts entrypoint)
+  if(EXISTS /etc/debian_version)
+    test_with_viv(scripts release)
+  endif()
 endif()
 # The other two tests import tests/interop/peers.py, which reads this file.
 set(apache /usr/share/java/zookeeper.jar)
