@@ -1,8 +1,11 @@
+#include "base/assert.h"
 #include "config/config.h"
 #include "local/ask_and_wait.h"
 #include "local/lab.h"
 #include "vivarium/ensemble_impl.h"
 #include "vivarium/pending.h"
+
+#include <algorithm>
 
 namespace vivarium {
 
@@ -97,15 +100,6 @@ void Ensemble::Impl::changed() {
     haveChanged.notify_all();
 }
 
-void Ensemble::Impl::perform(Verb verb, int server) {
-    const zk::Sentence problem =
-        zk::local::askAndWait([&](const auto& done) { lab->act(verb, server, done); });
-    if (problem.empty()) return;
-    const std::string action = verb == Verb::Crash ? "kill" : std::string(zk::ensemble::name(verb));
-    throw Error(ErrorCode::SystemError,
-                "Could not " + action + " server " + std::to_string(server) + ": " + problem.english());
-}
-
 void Ensemble::Impl::waitUntilServing(std::chrono::milliseconds timeout) {
     const auto until = internal::deadlineAfter(timeout);
     std::unique_lock lock(mutex);
@@ -174,23 +168,15 @@ int Ensemble::leader() const {
     return leader == nullptr ? 0 : static_cast<int>(leader->sid);
 }
 
-void Ensemble::kill(int server) {
-    impl_->perform(Verb::Crash, server);
-}
-void Ensemble::stop(int server) {
-    impl_->perform(Verb::Stop, server);
-}
-void Ensemble::start(int server) {
-    impl_->perform(Verb::Start, server);
-}
-void Ensemble::restart(int server) {
-    impl_->perform(Verb::Restart, server);
-}
-void Ensemble::pause(int server) {
-    impl_->perform(Verb::Pause, server);
-}
-void Ensemble::resume(int server) {
-    impl_->perform(Verb::Resume, server);
+void Ensemble::perform(const std::string& name, int server) {
+    const auto& commands = zk::ensemble::labCommands();
+    const auto command = std::ranges::find_if(commands, [&](const auto& each) { return name == each.name; });
+    ZK_ASSERT(command != commands.end());
+    const zk::Sentence problem =
+        zk::local::askAndWait([&](const auto& done) { impl_->lab->act(command->verb, server, done); });
+    if (problem.empty()) return;
+    throw Error(ErrorCode::SystemError,
+                "Could not " + name + " server " + std::to_string(server) + ": " + problem.english());
 }
 
 void Ensemble::waitUntilServing(std::chrono::milliseconds patience) const {

@@ -14,7 +14,6 @@ struct Ensemble::Impl : zk::ensemble::Observer {
     explicit Impl(const EnsembleOptions& options);
 
     void open(const EnsembleOptions& options);
-    void perform(zk::ensemble::Verb verb, int server);
     void waitUntilServing(std::chrono::milliseconds timeout);
 
     // These two are called on the servers' threads.

@@ -13,6 +13,7 @@ using namespace internal;
 namespace {
 
 using zk::ensemble::FaultInjector;
+using zk::ensemble::FaultKind;
 
 FaultInjector& injectorOf(zk::ensemble::Ensemble& lab) {
     if (FaultInjector* const injector = lab.faultInjector()) return *injector;
@@ -28,7 +29,8 @@ zk::Result<std::vector<zk::ensemble::LabSession>> sessionsOf(zk::ensemble::Ensem
 
 // Calls `request` with the injector and a callback, and throws the error that the callback receives.
 template <class Request>
-void inject(zk::ensemble::Ensemble& lab, const Request& request, std::optional<std::int64_t> session = {}) {
+void askInjector(zk::ensemble::Ensemble& lab, const Request& request,
+                 std::optional<std::int64_t> session = {}) {
     const zk::Sentence problem =
         zk::local::askAndWait([&](const auto& done) { request(injectorOf(lab), done); });
     if (problem.empty()) return;
@@ -55,6 +57,17 @@ zk::ensemble::Link checkedLink(const Ensemble& ensemble, int from, int to) {
     return {checkedServer(ensemble, from), checkedServer(ensemble, to)};
 }
 
+void inject(zk::ensemble::Ensemble& lab, const zk::ensemble::Fault& fault) {
+    const bool ofSession = fault.type().target == zk::ensemble::FaultTarget::Session;
+    askInjector(
+        lab, [&](FaultInjector& injector, auto done) { injector.inject(fault, done); },
+        ofSession ? std::optional(fault.subject) : std::nullopt);
+}
+
+void changeLink(zk::ensemble::Ensemble& lab, zk::ensemble::LinkVerb verb, zk::ensemble::Link link) {
+    askInjector(lab, [&](FaultInjector&, auto done) { lab.actOnLink(verb, link.from, link.to, done); });
+}
+
 ActiveFaults::Link toPublicLink(zk::ensemble::Link link) {
     return {static_cast<int>(link.from), static_cast<int>(link.to)};
 }
@@ -76,76 +89,69 @@ std::vector<SessionInfo> Ensemble::sessions() const {
 }
 
 void Ensemble::expire(std::int64_t session) {
-    inject(*impl_->lab, [&](FaultInjector& lab, auto done) { lab.expire(session, done); }, session);
+    inject(*impl_->lab, {FaultKind::Expire, session});
 }
 
 void Ensemble::disconnect(std::int64_t session) {
-    inject(*impl_->lab, [&](FaultInjector& lab, auto done) { lab.disconnect(session, done); }, session);
+    inject(*impl_->lab, {FaultKind::Disconnect, session});
 }
 
 void Ensemble::stall(std::int64_t session) {
-    inject(*impl_->lab, [&](FaultInjector& lab, auto done) { lab.stall(session, true, done); }, session);
+    inject(*impl_->lab, {FaultKind::Stall, session});
 }
 
 void Ensemble::unstall(std::int64_t session) {
-    inject(*impl_->lab, [&](FaultInjector& lab, auto done) { lab.stall(session, false, done); }, session);
+    inject(*impl_->lab, {.kind = FaultKind::Stall, .subject = session, .on = false});
 }
 
 void Ensemble::delay(std::int64_t session, std::chrono::milliseconds latency,
                      std::chrono::milliseconds jitter) {
-    const zk::Duration fixed = checkedFaultDelay(latency), random = checkedFaultDelay(jitter);
-    inject(
-        *impl_->lab, [&](FaultInjector& lab, auto done) { lab.delay(session, fixed, random, done); },
-        session);
+    inject(*impl_->lab, {FaultKind::Delay, session, checkedFaultDelay(latency), checkedFaultDelay(jitter)});
 }
 
 void Ensemble::loseReply(std::int64_t session) {
-    inject(*impl_->lab, [&](FaultInjector& lab, auto done) { lab.loseReply(session, true, done); }, session);
+    inject(*impl_->lab, {FaultKind::LoseReply, session});
 }
 
 void Ensemble::slowDisk(int server, std::chrono::milliseconds extra) {
-    inject(*impl_->lab, [&](FaultInjector& lab, auto done) {
-        lab.slowDisk(checkedServer(*this, server), checkedFaultDelay(extra), done);
-    });
+    inject(*impl_->lab, {FaultKind::SlowDisk, checkedServer(*this, server), checkedFaultDelay(extra)});
 }
 
 void Ensemble::cutLink(int from, int to) {
-    const auto link = checkedLink(*this, from, to);
-    inject(*impl_->lab, [&](FaultInjector&, auto done) {
-        impl_->lab->actOnLink(zk::ensemble::LinkVerb::Cut, link.from, link.to, done);
-    });
+    changeLink(*impl_->lab, zk::ensemble::LinkVerb::Cut, checkedLink(*this, from, to));
 }
 
 void Ensemble::restoreLink(int from, int to) {
-    const auto link = checkedLink(*this, from, to);
-    inject(*impl_->lab, [&](FaultInjector&, auto done) {
-        impl_->lab->actOnLink(zk::ensemble::LinkVerb::Heal, link.from, link.to, done);
-    });
+    changeLink(*impl_->lab, zk::ensemble::LinkVerb::Heal, checkedLink(*this, from, to));
 }
 
 void Ensemble::delayLink(int from, int to, std::chrono::milliseconds latency) {
-    inject(*impl_->lab, [&](FaultInjector& lab, auto done) {
-        lab.delayLink(checkedLink(*this, from, to), checkedFaultDelay(latency), done);
-    });
+    const auto link = checkedLink(*this, from, to);
+    inject(*impl_->lab, {FaultKind::DelayLink, link.from, checkedFaultDelay(latency), {}, link.to});
 }
 
 ActiveFaults Ensemble::faults() const {
     const zk::ensemble::EnsembleView view = impl_->lab->view();
     ActiveFaults active;
-    for (const auto& [id, each] : view.faults.sessions)
-        active.sessions[id] = {wholeMilliseconds(each.latency), wholeMilliseconds(each.jitter), each.stalled,
-                               each.loseNextReply};
-    for (const auto& [server, extra] : view.faults.slowDisks)
-        active.slowDisks[static_cast<int>(server)] = wholeMilliseconds(extra);
-    for (const auto& [link, latency] : view.faults.delayedLinks)
-        active.delayedLinks[toPublicLink(link)] = wholeMilliseconds(latency);
+    for (const auto& [id, faults] : view.faults.bySession()) {
+        const zk::ensemble::Fault latency = faults.find(FaultKind::Delay, id);
+        active.sessions[id] = {wholeMilliseconds(latency.delay), wholeMilliseconds(latency.jitter),
+                               faults.find(FaultKind::Stall, id).isActive(),
+                               faults.find(FaultKind::LoseReply, id).isActive()};
+    }
+    for (const zk::ensemble::Fault& fault : view.faults) {
+        const Milliseconds extra = wholeMilliseconds(fault.delay);
+        if (fault.kind == FaultKind::SlowDisk) active.slowDisks[static_cast<int>(fault.subject)] = extra;
+        if (fault.kind == FaultKind::DelayLink)
+            active.delayedLinks[toPublicLink({fault.subject, fault.receiver})] = extra;
+    }
     for (const zk::ensemble::Link link : view.cuts)
         active.cutLinks.insert(toPublicLink(link));
     return active;
 }
 
 void Ensemble::clearFaults() {
-    inject(*impl_->lab, [](FaultInjector& lab, auto done) { lab.clear(done); });
+    askInjector(*impl_->lab, [](FaultInjector& lab, auto done) { lab.clear(done); });
 }
 
 struct RequestTrace::Impl {
@@ -180,7 +186,7 @@ RequestTrace Ensemble::trace(std::int64_t session) {
     auto state = std::make_shared<RequestTrace::Impl>();
     const auto record = std::bind_front(&RequestTrace::Impl::Unread::add, state->unread);
     zk::ensemble::Subscription subscription;
-    inject(
+    askInjector(
         *impl_->lab, [&](FaultInjector& lab, auto done) { subscription = lab.trace(session, record, done); },
         session);
     state->unsubscribe = [traces = impl_->traces, weak = std::weak_ptr(subscription)] {

@@ -86,24 +86,12 @@ std::function<void(zk::Sentence)> LiveEnsemble::reporter(Done done) {
     });
 }
 
-void LiveEnsemble::act(Verb verb, zk::Sid sid, Done done) {
-    if (ensemble_) ensemble_->act(verb, sid, reporter(std::move(done)));
+void LiveEnsemble::act(Verb verb, std::int64_t operand, Done done) {
+    if (ensemble_) ensemble_->act(verb, operand, reporter(std::move(done)));
 }
 
 void LiveEnsemble::actOnAll(Verb verb, Done done) {
     if (ensemble_) ensemble_->actOnAll(verb, reporter(std::move(done)));
-}
-
-void LiveEnsemble::addServer(bool observer, Done done) {
-    if (ensemble_) ensemble_->addServer(observer, reporter(std::move(done)));
-}
-
-void LiveEnsemble::removeServer(zk::Sid sid, Done done) {
-    if (ensemble_) ensemble_->removeServer(sid, reporter(std::move(done)));
-}
-
-void LiveEnsemble::moveClientPorts(std::uint16_t first, Done done) {
-    if (ensemble_) ensemble_->moveClientPorts(first, reporter(std::move(done)));
 }
 
 void LiveEnsemble::actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to, Done done) {

@@ -36,11 +36,8 @@ class LiveEnsemble : public QObject {
 
     // Each of these is done, or refused() tells why not; `done` follows either way.
     using Done = std::function<void(bool worked)>;
-    void act(zk::ensemble::Verb verb, zk::Sid sid, Done done = {});
+    void act(zk::ensemble::Verb verb, std::int64_t operand, Done done = {});
     void actOnAll(zk::ensemble::Verb verb, Done done = {});
-    void addServer(bool observer, Done done = {});
-    void removeServer(zk::Sid sid, Done done = {});
-    void moveClientPorts(std::uint16_t first, Done done = {});
     void actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to, Done done = {});
     // Returns null unless this is a lab with real servers that has not been shut down.
     zk::ensemble::FaultInjector* faultInjector() const {

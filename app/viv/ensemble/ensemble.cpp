@@ -30,7 +30,6 @@
 namespace zk::viv {
 
 using namespace std::chrono_literals;
-using ensemble::Verb;
 
 namespace {
 
@@ -46,10 +45,7 @@ struct EnsembleArguments {
     bool processes = false;         // one for each server
     bool shaped = false;            // how many servers it is to have was said
     bool expectsUsualPorts = false; // The lab is new, and no client port was given.
-    Sid sid = 0;
-    bool observer = false;       // of a server that is added
-    std::uint16_t firstPort = 0; // to which the client ports move
-    ensemble::Link link;
+    std::int64_t operand = 0;       // See ensemble::Operand.
     std::string file;                             // of a recording
     int seconds = 0;                              // that it is to last
     std::string user{ensemble::kLabUser}, client; // These select the client settings to print.
@@ -261,24 +257,21 @@ int down(const EnsembleArguments& arguments) {
     return 0;
 }
 
-using Done = std::function<void(Sentence)>;
-using Request = std::function<void(ensemble::Ensemble&, Done)>;
-
-// Asks a lab that somebody hosts.
-int act(const EnsembleArguments& arguments, const Request& ask) {
+// Runs a command on one server of a running lab.
+int act(const EnsembleArguments& arguments, ensemble::Verb verb) {
     const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
-    const std::string problem = askAndWait([&](const auto& done) { ask(**attached, done); });
-    return problem.empty() ? 0 : fail(problem);
+    return waitFor([&](const auto& done) { (*attached)->act(verb, arguments.operand, done); });
 }
 
-// Changes the members or the ports of a lab, whether somebody hosts it or not, and prints what it is then.
-int reshape(const EnsembleArguments& arguments, const Request& ask) {
+// Changes the members or the ports of a lab, which need not be running, and prints its new status.
+int reshape(const EnsembleArguments& arguments, ensemble::Verb verb) {
     ensemble::LabOptions lab = arguments.lab;
     lab.mustExist = true;
     const auto opened = local::openLab(lab);
     if (!opened) return fail(opened.error().message());
-    const std::string problem = askAndWait([&](const auto& done) { ask(*opened->ensemble, done); });
+    const std::string problem =
+        askAndWait([&](const auto& done) { opened->ensemble->act(verb, arguments.operand, done); });
     if (!problem.empty()) return fail(problem);
     const ensemble::EnsembleView view = opened->ensemble->view();
     std::cout << viewText(view) << "Connect to " << view.connectString << "\n";
@@ -333,36 +326,27 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments) {
 // Adds a command that works on one lab, and says how to choose that.
 using Add = AddLabCommand;
 
-void addActs(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
-    const auto addVerb = [&](const char* name, const char* what, Verb verb) {
-        add(name, what,
-            [arguments, verb] {
-                return act(*arguments, [&](ensemble::Ensemble& lab, Done done) {
-                    lab.act(verb, arguments->sid, std::move(done));
-                });
-            })
-            ->add_option("SID", arguments->sid, "Server ID")
-            ->required();
-    };
-    addVerb("kill", "Crash a server; data that it has not synced to disk is lost", Verb::Crash);
-    addVerb("start", "Start a server that was stopped or killed", Verb::Start);
-    addVerb("restart", "Shut down a server cleanly and start it again", Verb::Restart);
-    addVerb("wipe", "Delete the data of a stopped server, so that it restarts with no data", Verb::Wipe);
-    addVerb("advance",
-            "Append a transaction to a stopped server's log, so that it is ahead of the other servers",
-            Verb::Advance);
-    const auto addLinkVerb = [&](const char* name, const char* what, ensemble::LinkVerb verb) {
-        CLI::App* const command = add(name, what, [arguments, verb] {
-            return act(*arguments, [&](ensemble::Ensemble& lab, Done done) {
-                lab.actOnLink(verb, arguments->link.from, arguments->link.to, std::move(done));
-            });
-        });
-        command->add_option("FROM", arguments->link.from, "ID of the sending server")->required();
-        command->add_option("TO", arguments->link.to, "ID of the receiving server")->required();
-    };
-    addLinkVerb("cut", "Block messages from one server to another (one direction only)",
-                ensemble::LinkVerb::Cut);
-    addLinkVerb("heal", "Restore a link that was blocked with viv ensemble cut", ensemble::LinkVerb::Heal);
+void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
+                   const ensemble::LabCommand& command) {
+    CLI::App* const added = add(command.name, command.help, [arguments, &command] {
+        return command.changesLab ? reshape(*arguments, command.verb) : act(*arguments, command.verb);
+    });
+    switch (command.operand) {
+    case ensemble::Operand::Server:
+        added->add_option("SID", arguments->operand, "Server ID")->required();
+        break;
+    case ensemble::Operand::Port:
+        added
+            ->add_option("PORT", arguments->operand,
+                         "New client port of the first server; the others use consecutive ports")
+            ->type_name("UINT")
+            ->required()
+            ->check(CLI::Range(1, 65535));
+        break;
+    case ensemble::Operand::IsObserver:
+        added->add_flag("--observer", arguments->operand,
+                        "Add the server as an observer, which does not vote");
+    }
 }
 
 void addClientSettings(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
@@ -393,32 +377,6 @@ void addRecording(const Add& add, const std::shared_ptr<EnsembleArguments>& argu
         ->add_option("--seconds", arguments->seconds,
                      "Duration of the recording, in seconds (default: until Ctrl+C)")
         ->check(CLI::Range(1, 86400));
-}
-
-void addReshaping(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments) {
-    add("add-server", "Add a server while the ensemble keeps serving clients", [arguments] {
-        return reshape(*arguments, [&](ensemble::Ensemble& lab, Done done) {
-            lab.addServer(arguments->observer, std::move(done));
-        });
-    })->add_flag("--observer", arguments->observer, "Add the server as an observer, which does not vote");
-    add("remove-server", "Remove a server and delete its data while the ensemble keeps serving clients",
-        [arguments] {
-            return reshape(*arguments, [&](ensemble::Ensemble& lab, Done done) {
-                lab.removeServer(arguments->sid, std::move(done));
-            });
-        })
-        ->add_option("SID", arguments->sid, "Server ID")
-        ->required();
-    add("move-ports", "Change the client ports; running servers are restarted one at a time",
-        [arguments] {
-            return reshape(*arguments, [&](ensemble::Ensemble& lab, Done done) {
-                lab.moveClientPorts(arguments->firstPort, std::move(done));
-            });
-        })
-        ->add_option("PORT", arguments->firstPort,
-                     "New client port of the first server; the others use consecutive ports")
-        ->required()
-        ->check(CLI::Range(1, 65535));
 }
 
 } // namespace
@@ -463,9 +421,9 @@ void addEnsembleCommand(CLI::App& program, Action& chosen) {
     addClientSettings(add, arguments);
     add("down", "Shut down all servers cleanly and stop the process that runs them",
         [arguments] { return down(*arguments); });
-    addActs(add, arguments);
+    for (const zk::ensemble::LabCommand& command : zk::ensemble::labCommands())
+        if (command.help != nullptr) addLabCommand(add, arguments, command);
     addFaultCommands(add, arguments->lab.directory);
-    addReshaping(add, arguments);
     addRecording(add, arguments);
 }
 

@@ -1,7 +1,6 @@
 #include "viv/ensemble/ensemble_faults.h"
 
 #include "base/parse.h"
-#include "viv/commands.h"
 #include "viv/ensemble/fault_text.h"
 
 #include "control/request_reports.h"
@@ -17,17 +16,13 @@ namespace zk::viv {
 
 namespace {
 
-using FaultDone = ensemble::FaultInjector::Done;
-
 struct FaultArguments {
     explicit FaultArguments(const std::string& chosen) : directory(chosen) {}
     SessionId sessionId() const { return parseSessionId(session).value_or(0); }
-    Duration delay() const { return std::chrono::milliseconds(delayMs); }
 
     const std::string& directory;
     std::string session;
-    Sid sid = 0;
-    ensemble::Link link;
+    Sid sid = 0, receiver = 0;
     std::int64_t delayMs = 0, jitterMs = 0;
     std::int64_t count = std::numeric_limits<std::int64_t>::max();
     bool off = false, json = false;
@@ -109,36 +104,34 @@ int traceSession(const FaultArguments& arguments, ensemble::Ensemble& lab) {
     return 0;
 }
 
-// Adds the commands to the program, and keeps their arguments alive.
-class FaultCommands {
-  public:
-    FaultCommands(const AddLabCommand& add, const std::string& directory)
-        : add_(add), arguments_(std::make_shared<FaultArguments>(directory)) {}
+int injectFault(const ensemble::FaultType& type, const FaultArguments& arguments, ensemble::Ensemble& lab) {
+    const ensemble::Fault fault{type.kind,
+                                type.target == ensemble::FaultTarget::Session ? arguments.sessionId()
+                                                                              : arguments.sid,
+                                std::chrono::milliseconds(arguments.delayMs),
+                                std::chrono::milliseconds(arguments.jitterMs),
+                                arguments.receiver,
+                                !arguments.off};
+    return waitFor([&](const auto& done) { lab.faultInjector()->inject(fault, done); });
+}
 
-    void addReports();
-    void addSessionFaults();
-    void addServerFaults();
+int changeLink(ensemble::LinkVerb verb, const FaultArguments& arguments, ensemble::Ensemble& lab) {
+    return waitFor([&](const auto& done) { lab.actOnLink(verb, arguments.sid, arguments.receiver, done); });
+}
 
-  private:
-    using Run = std::function<int(const FaultArguments&, ensemble::Ensemble&)>;
-    using Inject = void (*)(const FaultArguments&, ensemble::FaultInjector&, const FaultDone&);
+int clearFaults(const FaultArguments&, ensemble::Ensemble& lab) {
+    return waitFor([&](const auto& done) { lab.faultInjector()->clear(done); });
+}
 
-    CLI::App* command(const char* name, const char* what, const Run& run) {
-        return add_(name, what, [arguments = arguments_, run] {
-            const auto lab = local::attachLab(arguments->directory);
-            return lab ? run(*arguments, **lab) : fail(lab.error().message());
-        });
-    }
-    CLI::App* fault(const char* name, const char* what, Inject inject) {
-        return command(name, what, [inject](const FaultArguments& arguments, ensemble::Ensemble& lab) {
-            const std::string problem =
-                askAndWait([&](const FaultDone& done) { inject(arguments, *lab.faultInjector(), done); });
-            return problem.empty() ? 0 : fail(problem);
-        });
-    }
-    CLI::App* withSession(CLI::App* to) {
-        to->add_option("SESSION", arguments_->session,
-                       "Session ID in hexadecimal, as viv ensemble sessions prints it")
+using FaultWork = std::function<int(const FaultArguments&, ensemble::Ensemble&)>;
+
+// Adds the argument that names the fault's session, server or link.
+void addTarget(CLI::App* command, ensemble::FaultTarget target, FaultArguments& arguments) {
+    switch (target) {
+    case ensemble::FaultTarget::Session:
+        command
+            ->add_option("SESSION", arguments.session,
+                         "Session ID in hexadecimal, as viv ensemble sessions prints it")
             ->required()
             ->check([](const std::string& text) -> std::string {
                 if (parseSessionId(text)) return {};
@@ -146,85 +139,64 @@ class FaultCommands {
                        "\" is not a valid session ID. Specify up to 16 hexadecimal digits, such as "
                        "0x1000a3f4c2b0001.";
             });
-        return to;
+        break;
+    case ensemble::FaultTarget::Server:
+        command->add_option("SID", arguments.sid, "Server ID")->required();
+        break;
+    case ensemble::FaultTarget::Link:
+        command->add_option("FROM", arguments.sid, "ID of the sending server")->required();
+        command->add_option("TO", arguments.receiver, "ID of the receiving server")->required();
     }
-    CLI::App* withDelay(CLI::App* to) {
-        to->add_option("MS", arguments_->delayMs, "Delay in milliseconds; 0 removes it")
+}
+
+void addSetting(CLI::App& command, const ensemble::FaultType& type, FaultArguments& arguments) {
+    const CLI::Range range(0, static_cast<int>(ensemble::kLongestFaultDelay.count()));
+    if (type.hasDelay())
+        command.add_option("MS", arguments.delayMs, "Delay in milliseconds; 0 removes it")
             ->required()
-            ->check(delayRange());
-        return to;
-    }
-    static CLI::Range delayRange() { return {0, static_cast<int>(ensemble::kLongestFaultDelay.count())}; }
-
-    const AddLabCommand& add_;
-    const std::shared_ptr<FaultArguments> arguments_;
-};
-
-void FaultCommands::addReports() {
-    for (CLI::App* const report :
-         {command("sessions", "List the client sessions and their faults", printSessions),
-          command("faults", "List the active faults and cut links", printActiveFaults)})
-        report->add_flag("--json", arguments_->json, "Print the result as one line of JSON");
-    CLI::App* const tracing = withSession(
-        command("trace", "Print each request of a session until the session ends or Ctrl+C", traceSession));
-    tracing->add_flag("--json", arguments_->json, "Print each request as one line of JSON");
-    tracing->add_option("--count", arguments_->count, "Exit after this many requests")
-        ->check(CLI::Range(1, std::numeric_limits<int>::max()));
-}
-
-void FaultCommands::addSessionFaults() {
-    withSession(
-        fault("expire", "Expire a session, which deletes its ephemeral znodes",
-              [](const auto& given, auto& lab, const auto& done) { lab.expire(given.sessionId(), done); }));
-    withSession(fault(
-        "disconnect", "Close a session's connection; the client can reconnect and keep its session",
-        [](const auto& given, auto& lab, const auto& done) { lab.disconnect(given.sessionId(), done); }));
-    withSession(fault("stall", "Hold back a session's traffic without closing its connection",
-                      [](const auto& given, auto& lab, const auto& done) {
-                          lab.stall(given.sessionId(), !given.off, done);
-                      }))
-        ->add_flag("--off", arguments_->off, "End the stall and deliver the held traffic");
-    withDelay(withSession(fault("delay", "Delay the responses and watch events of a session",
-                                [](const auto& given, auto& lab, const auto& done) {
-                                    lab.delay(given.sessionId(), given.delay(),
-                                              std::chrono::milliseconds(given.jitterMs), done);
-                                })))
-        ->add_option("--jitter", arguments_->jitterMs, "Add a random delay of up to this many milliseconds")
-        ->check(delayRange());
-    withSession(
-        fault("lose-reply",
-              "Commit a session's next successful write, then close the connection without responding",
-              [](const auto& given, auto& lab, const auto& done) {
-                  lab.loseReply(given.sessionId(), !given.off, done);
-              }))
-        ->add_flag("--off", arguments_->off, "Cancel a loss that has not happened yet");
-}
-
-void FaultCommands::addServerFaults() {
-    CLI::App* const disk = fault(
-        "slow-disk", "Delay each sync of a server's transaction log",
-        [](const auto& given, auto& lab, const auto& done) { lab.slowDisk(given.sid, given.delay(), done); });
-    disk->add_option("SID", arguments_->sid, "Server ID")->required();
-    withDelay(disk);
-    CLI::App* const link =
-        fault("delay-link", "Delay messages from one server to another (one direction only)",
-              [](const auto& given, auto& lab, const auto& done) {
-                  lab.delayLink(given.link, given.delay(), done);
-              });
-    link->add_option("FROM", arguments_->link.from, "ID of the sending server")->required();
-    link->add_option("TO", arguments_->link.to, "ID of the receiving server")->required();
-    withDelay(link);
-    fault("clear-faults", "End all faults and restore all cut links",
-          [](const auto&, auto& lab, const auto& done) { lab.clear(done); });
+            ->check(range);
+    if (type.hasJitter())
+        command
+            .add_option("--jitter", arguments.jitterMs, "Add a random delay of up to this many milliseconds")
+            ->check(range);
+    if (type.setting == ensemble::FaultSetting::Switch)
+        command.add_flag("--off", arguments.off, type.offHelp);
 }
 
 } // namespace
 
 void addFaultCommands(const AddLabCommand& add, const std::string& directory) {
-    FaultCommands commands(add, directory);
-    commands.addReports();
-    commands.addSessionFaults();
-    commands.addServerFaults();
+    using ensemble::FaultTarget;
+    const auto arguments = std::make_shared<FaultArguments>(directory);
+    const auto command = [&](const char* name, const char* what, const FaultWork& work) {
+        return add(name, what, [arguments, work] {
+            const auto lab = local::attachLab(arguments->directory);
+            return lab ? work(*arguments, **lab) : fail(lab.error().message());
+        });
+    };
+    for (CLI::App* const change :
+         {command("cut", "Block messages from one server to another (one direction only)",
+                  std::bind_front(changeLink, ensemble::LinkVerb::Cut)),
+          command("heal", "Restore a link that was blocked with viv ensemble cut",
+                  std::bind_front(changeLink, ensemble::LinkVerb::Heal))})
+        addTarget(change, FaultTarget::Link, *arguments);
+    for (CLI::App* const report :
+         {command("sessions", "List the client sessions and their faults", printSessions),
+          command("faults", "List the active faults and cut links", printActiveFaults)})
+        report->add_flag("--json", arguments->json, "Print the result as one line of JSON");
+    CLI::App* const tracing =
+        command("trace", "Print each request of a session until the session ends or Ctrl+C", traceSession);
+    addTarget(tracing, FaultTarget::Session, *arguments);
+    tracing->add_flag("--json", arguments->json, "Print each request as one line of JSON");
+    tracing->add_option("--count", arguments->count, "Exit after this many requests")
+        ->check(CLI::Range(1, std::numeric_limits<int>::max()));
+    for (const ensemble::FaultType& type : ensemble::faultTypes()) {
+        CLI::App* const fault =
+            command(type.command, type.help, std::bind_front(injectFault, std::cref(type)));
+        addTarget(fault, type.target, *arguments);
+        addSetting(*fault, type, *arguments);
+    }
+    command("clear-faults", "End all faults and restore all cut links", clearFaults);
 }
 
 } // namespace zk::viv

@@ -1,6 +1,8 @@
 // The commands of viv ensemble that list a running lab's sessions, inject faults, and trace requests.
 #pragma once
 
+#include "viv/commands.h"
+
 #include <CLI/CLI.hpp>
 
 #include <functional>
@@ -10,6 +12,12 @@ namespace zk::viv {
 
 // Adds a subcommand that has the options --dir and --name. `work` returns its exit status.
 using AddLabCommand = std::function<CLI::App*(const char* name, const char* what, std::function<int()> work)>;
+
+// Runs a request as askAndWait() does, prints its error if it fails, and returns the exit status.
+int waitFor(const auto& request) {
+    const std::string problem = askAndWait(request);
+    return problem.empty() ? 0 : fail(problem);
+}
 
 // Adds the commands. When one of them runs, `directory` must be that of the chosen lab.
 void addFaultCommands(const AddLabCommand& add, const std::string& directory);

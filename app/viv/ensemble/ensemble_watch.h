@@ -1,35 +1,32 @@
-// EnsembleWatch: what the servers of an ensemble do, handed from their threads to one of its own, which
-// prints or logs it.
+// EnsembleWatch passes the events of an ensemble from the servers' threads to its own thread, on which they
+// can be printed or logged without blocking a server.
 #pragma once
 
 #include "ensemble/ensemble.h"
 #include "ensemble/mailbox.h"
-
-#include <condition_variable>
-#include <thread>
+#include "net/loop_thread.h"
 
 namespace zk::viv {
 
 class EnsembleWatch : public ensemble::Observer {
   public:
-    // `tell` is called on the watch's own thread.
-    explicit EnsembleWatch(std::function<void(const trace::Event&)> tell);
-    // What has happened until here is still told.
-    ~EnsembleWatch() override;
+    // `report` is called on the watch's thread. The destructor waits until all events have been reported.
+    explicit EnsembleWatch(std::function<void(const trace::Event&)> report) : report_(std::move(report)) {}
 
-    void event(const trace::Event& event) override;
+    void event(const trace::Event& event) override {
+        if (!events_.put(event)) return;
+        thread_.post([this] {
+            for (const trace::Event& waiting : events_.take().values)
+                report_(waiting);
+        });
+    }
     void changed() override {}
 
   private:
-    void work();
-
     static constexpr std::size_t kEventsMax = 10'000;
-    const std::function<void(const trace::Event&)> tell_;
+    const std::function<void(const trace::Event&)> report_;
     ensemble::Mailbox<trace::Event> events_{kEventsMax};
-    std::mutex mutex_;
-    std::condition_variable woken_;
-    bool due_ = false, ending_ = false;
-    std::thread thread_;
+    net::LoopThread thread_; // Declared last, because its work uses the fields above.
 };
 
 } // namespace zk::viv

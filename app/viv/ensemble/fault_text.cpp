@@ -11,6 +11,8 @@
 
 namespace zk::viv {
 
+using ensemble::FaultTarget;
+
 namespace {
 
 std::int64_t wholeMs(Duration duration) {
@@ -21,22 +23,38 @@ double fractionalMs(Duration duration) {
     return std::chrono::duration<double, std::milli>(duration).count();
 }
 
-std::string sessionFaultsText(const ensemble::SessionFaults& faults) {
+// Describes the faults of one session, server or link.
+std::string statusText(const ensemble::Faults& faults, const std::string& subject = {}) {
     std::vector<std::string> parts;
-    if (faults.stalled) parts.emplace_back("stalled");
-    if (faults.latency > Duration::zero())
-        parts.push_back(fmt::format("latency {} ms", wholeMs(faults.latency)));
-    if (faults.jitter > Duration::zero())
-        parts.push_back(fmt::format("jitter {} ms", wholeMs(faults.jitter)));
-    if (faults.loseNextReply) parts.emplace_back("the response to the next write will be lost");
+    for (const ensemble::Fault& fault : faults) {
+        if (!fault.type().hasDelay() || fault.delay > Duration::zero())
+            parts.push_back(fmt::format(fmt::runtime(fault.type().status), fmt::arg("subject", subject),
+                                        fmt::arg("ms", wholeMs(fault.delay))));
+        if (fault.jitter > Duration::zero())
+            parts.push_back(fmt::format("jitter {} ms", wholeMs(fault.jitter)));
+    }
     return parts.empty() ? "none" : fmt::format("{}", fmt::join(parts, ", "));
 }
 
-boost::json::object sessionFaultsJson(const ensemble::SessionFaults& faults) {
-    return {{"latencyMs", wholeMs(faults.latency)},
-            {"jitterMs", wholeMs(faults.jitter)},
-            {"stalled", faults.stalled},
-            {"loseNextReply", faults.loseNextReply}};
+// Has the fields of all kinds of session faults, whether or not they are active. The delays come first.
+boost::json::object sessionFaultsJson(const ensemble::Faults& faults, SessionId session) {
+    boost::json::object fields, switches;
+    for (const ensemble::FaultType& type : ensemble::faultTypes()) {
+        if (type.target != FaultTarget::Session) continue;
+        const ensemble::Fault fault = faults.find(type.kind, session);
+        if (type.hasDelay()) fields[type.jsonKey] = wholeMs(fault.delay);
+        if (type.hasJitter()) fields["jitterMs"] = wholeMs(fault.jitter);
+        if (type.setting == ensemble::FaultSetting::Switch) switches[type.jsonKey] = fault.isActive();
+    }
+    fields.insert(switches.begin(), switches.end());
+    return fields;
+}
+
+boost::json::object serverFaultJson(const ensemble::Fault& fault) {
+    boost::json::object fields{{"server", fault.subject}};
+    if (fault.type().target == FaultTarget::Link) fields = {{"from", fault.subject}, {"to", fault.receiver}};
+    if (fault.type().hasDelay()) fields["delayMs"] = wholeMs(fault.delay);
+    return fields;
 }
 
 // A client can send any bytes as a path, but JSON must be valid UTF-8.
@@ -57,7 +75,7 @@ std::string sessionsText(const std::vector<ensemble::LabSession>& sessions, cons
         text += row(hex(session.id), session.server ? std::to_string(*session.server) : "-",
                     session.server ? session.address : "disconnected",
                     fmt::format("{} ms", wholeMs(session.timeout)), session.ephemerals,
-                    sessionFaultsText(faults.ofSession(session.id)));
+                    statusText(faults.ofSession(session.id)));
     return text;
 }
 
@@ -71,7 +89,7 @@ boost::json::object sessionsJson(const std::vector<ensemble::LabSession>& sessio
             {"address", session.address},
             {"timeoutMs", wholeMs(session.timeout)},
             {"ephemerals", session.ephemerals},
-            {"faults", sessionFaultsJson(faults.ofSession(session.id))}});
+            {"faults", sessionFaultsJson(faults, session.id)}});
     boost::json::object result;
     result["sessions"] = std::move(all);
     return result;
@@ -79,33 +97,39 @@ boost::json::object sessionsJson(const std::vector<ensemble::LabSession>& sessio
 
 std::string faultsText(const ensemble::Faults& faults, const ensemble::Links& cuts) {
     std::string text;
-    for (const auto& [session, active] : faults.sessions)
-        text += fmt::format("  session {}: {}\n", hex(session), sessionFaultsText(active));
-    for (const auto& [sid, delay] : faults.slowDisks)
-        text += fmt::format("  disk of server {}: each sync takes {} ms longer\n", sid, wholeMs(delay));
-    for (const auto& [link, delay] : faults.delayedLinks)
-        text += fmt::format("  link from server {} to server {}: delayed by {} ms\n", link.from, link.to,
-                            wholeMs(delay));
+    for (const auto& [session, active] : faults.bySession())
+        text += fmt::format("  session {}: {}\n", hex(session), statusText(active));
+    for (const ensemble::Fault& fault : faults) {
+        const FaultTarget target = fault.type().target;
+        if (target == FaultTarget::Session) continue;
+        const std::string subject =
+            target == FaultTarget::Server
+                ? fmt::format("server {}", fault.subject)
+                : fmt::format("link from server {} to server {}", fault.subject, fault.receiver);
+        text += "  " + statusText({fault}, subject) + "\n";
+    }
     for (const ensemble::Link& link : cuts)
         text += fmt::format("  link from server {} to server {}: cut\n", link.from, link.to);
     return text.empty() ? text : "Active faults (to end them, run viv ensemble clear-faults):\n" + text;
 }
 
 boost::json::object activeFaultsJson(const ensemble::Faults& faults, const ensemble::Links& cuts) {
-    boost::json::array sessions, disks, delayed, cut;
-    for (const auto& [session, active] : faults.sessions)
-        sessions.push_back(boost::json::object{{"id", hex(session)}, {"faults", sessionFaultsJson(active)}});
-    for (const auto& [sid, delay] : faults.slowDisks)
-        disks.push_back(boost::json::object{{"server", sid}, {"delayMs", wholeMs(delay)}});
-    for (const auto& [link, delay] : faults.delayedLinks)
-        delayed.push_back(
-            boost::json::object{{"from", link.from}, {"to", link.to}, {"delayMs", wholeMs(delay)}});
+    boost::json::object lists;
+    boost::json::array sessions, cut;
+    for (const auto& [session, active] : faults.bySession())
+        sessions.push_back(
+            boost::json::object{{"id", hex(session)}, {"faults", sessionFaultsJson(active, session)}});
+    lists["sessions"] = std::move(sessions);
+    for (const ensemble::FaultType& type : ensemble::faultTypes()) {
+        if (type.target == FaultTarget::Session) continue;
+        boost::json::array& affected = lists[type.jsonKey].emplace_array();
+        for (const ensemble::Fault& fault : faults)
+            if (fault.kind == type.kind) affected.push_back(serverFaultJson(fault));
+    }
     for (const ensemble::Link& link : cuts)
         cut.push_back(boost::json::object{{"from", link.from}, {"to", link.to}});
-    return {{"sessions", std::move(sessions)},
-            {"slowDisks", std::move(disks)},
-            {"delayedLinks", std::move(delayed)},
-            {"cutLinks", std::move(cut)}};
+    lists["cutLinks"] = std::move(cut);
+    return lists;
 }
 
 std::string requestLine(const ensemble::TracedRequest& request) {

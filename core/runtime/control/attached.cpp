@@ -24,6 +24,10 @@ Sentence gone() {
 constexpr Duration kRelinkPause = std::chrono::milliseconds(200);
 constexpr int kRelinkRefusals = 10; // in a row, by who takes the connection: it is another process by now
 
+ControlRequest requestOf(ControlOp op, std::int64_t operand = 0, bool flag = false, std::int32_t verb = 0) {
+    return {0, static_cast<std::int32_t>(op), verb, operand, flag};
+}
+
 class Attached : public AttachedEnsemble, private net::StreamUser {
   public:
     Attached() = default;
@@ -54,48 +58,32 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
         return view_;
     }
 
-    std::vector<ensemble::Verb> verbs() const override {
-        using ensemble::Verb;
-        return {Verb::Start, Verb::Stop,   Verb::Crash, Verb::Restart,
-                Verb::Pause, Verb::Resume, Verb::Wipe,  Verb::Advance};
-    }
-
-    void act(ensemble::Verb verb, Sid sid, std::function<void(Sentence)> done) override {
-        ask({0, static_cast<std::int32_t>(ControlOp::Act), static_cast<std::int32_t>(verb), sid, false},
-            std::move(done));
+    void act(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override {
+        switch (verb) {
+        case ensemble::Verb::AddServer: return ask(requestOf(ControlOp::AddServer, 0, operand != 0), done);
+        case ensemble::Verb::RemoveServer: return ask(requestOf(ControlOp::RemoveServer, operand), done);
+        case ensemble::Verb::MovePorts: return ask(requestOf(ControlOp::MoveClientPorts, operand), done);
+        default: return ask(requestOf(ControlOp::Act, operand, false, static_cast<std::int32_t>(verb)), done);
+        }
     }
     void actOnAll(ensemble::Verb verb, std::function<void(Sentence)> done) override {
-        ask({0, static_cast<std::int32_t>(ControlOp::ActOnAll), static_cast<std::int32_t>(verb), 0, false},
-            std::move(done));
+        ask(requestOf(ControlOp::ActOnAll, 0, false, static_cast<std::int32_t>(verb)), done);
     }
     void actOnLink(ensemble::LinkVerb verb, Sid from, Sid to, std::function<void(Sentence)> done) override {
-        ask({0, static_cast<std::int32_t>(ControlOp::ActOnLink), static_cast<std::int32_t>(verb),
-             packLink({from, to}), false},
-            std::move(done));
+        ask(requestOf(ControlOp::ActOnLink, packLink({from, to}), false, static_cast<std::int32_t>(verb)),
+            done);
     }
-    void addServer(bool observer, std::function<void(Sentence)> done) override {
-        ask({0, static_cast<std::int32_t>(ControlOp::AddServer), 0, 0, observer}, std::move(done));
-    }
-    void removeServer(Sid sid, std::function<void(Sentence)> done) override {
-        ask({0, static_cast<std::int32_t>(ControlOp::RemoveServer), 0, sid, false}, std::move(done));
-    }
-    void moveClientPorts(std::uint16_t first, std::function<void(Sentence)> done) override {
-        ask({0, static_cast<std::int32_t>(ControlOp::MoveClientPorts), 0, first, false}, std::move(done));
-    }
-    void shutDown(std::function<void(Sentence)> done) override {
-        ask({0, static_cast<std::int32_t>(ControlOp::ShutDown), 0, 0, false}, std::move(done));
-    }
+    void shutDown(std::function<void(Sentence)> done) override { ask(requestOf(ControlOp::ShutDown), done); }
 
     void status(Sid sid, std::function<void(std::optional<admin::NodeStatus>)> done) override {
-        send({0, static_cast<std::int32_t>(ControlOp::Status), 0, sid, false},
-             [done = std::move(done)](const ControlMessage& answer) {
-                 auto status = answer.body.empty() ? Result<admin::NodeStatus>(Error{Errc::Malformed, {}})
-                                                   : decodeStatus(answer.body);
-                 if (status)
-                     done(std::move(*status));
-                 else
-                     done(std::nullopt);
-             });
+        send(requestOf(ControlOp::Status, sid), [done = std::move(done)](const ControlMessage& answer) {
+            auto status = answer.body.empty() ? Result<admin::NodeStatus>(Error{Errc::Malformed, {}})
+                                              : decodeStatus(answer.body);
+            if (status)
+                done(std::move(*status));
+            else
+                done(std::nullopt);
+        });
     }
 
     ensemble::Subscription subscribe(ensemble::Observer& observer) override {
@@ -115,7 +103,7 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
 
     void sendFault(const FaultRequest& request, RemoteFaults::Response response) {
         send(
-            {0, static_cast<std::int32_t>(ControlOp::Fault), 0, 0, false},
+            requestOf(ControlOp::Fault),
             [response = std::move(response)](const ControlMessage& answer) {
                 response(problemOf(answer), answer.body);
             },
@@ -194,8 +182,7 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
     void askForTransactions() {
         const bool wanted = observers_.wantTransactions();
         if (!linked_ || std::exchange(transactions_, wanted) == wanted) return;
-        appendFrame(out_,
-                    ControlRequest{0, static_cast<std::int32_t>(ControlOp::Transactions), 0, 0, wanted});
+        appendFrame(out_, requestOf(ControlOp::Transactions, 0, wanted));
         stream_->flush();
     }
 

@@ -181,7 +181,7 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
         thread->post([this, connection, id, problem] { answer(connection, id, problem, {}); });
     };
     const auto verb = static_cast<ensemble::Verb>(request.verb);
-    if (const auto known = ensemble_.verbs(); std::find(known.begin(), known.end(), verb) == known.end())
+    if (ensemble::findLabCommand(verb) == nullptr)
         return done(Core::tr("The process that runs this ensemble does not support this operation, because "
                              "it is a different version of Vivarium."));
     switch (static_cast<ControlOp>(request.op)) {
@@ -192,10 +192,9 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
         const auto [from, to] = unpackLink(request.sid);
         return ensemble_.actOnLink(static_cast<ensemble::LinkVerb>(request.verb), from, to, done);
     }
-    case ControlOp::AddServer: return ensemble_.addServer(request.flag, done);
-    case ControlOp::RemoveServer: return ensemble_.removeServer(request.sid, done);
-    case ControlOp::MoveClientPorts:
-        return ensemble_.moveClientPorts(static_cast<std::uint16_t>(request.sid), done);
+    case ControlOp::AddServer: return ensemble_.act(ensemble::Verb::AddServer, request.flag, done);
+    case ControlOp::RemoveServer: return ensemble_.act(ensemble::Verb::RemoveServer, request.sid, done);
+    case ControlOp::MoveClientPorts: return ensemble_.act(ensemble::Verb::MovePorts, request.sid, done);
     case ControlOp::Status:
         return ensemble_.status(request.sid, [this, thread = thread_, connection, id = request.id](
                                                  const std::optional<admin::NodeStatus>& status) {

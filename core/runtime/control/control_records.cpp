@@ -1,55 +1,17 @@
 #include "control/control_records.h"
 
 #include "control/fault_records.h"
+#include "control/field_codec.h"
 
 #include <algorithm>
-#include <bit>
-#include <iterator>
 
 namespace zk::control {
 
 namespace {
 
-struct ServerRecord {
-    Sid sid = 0;
-    std::int32_t state = 0;
-    bool observer = false, inferred = false, serving = false;
-    std::string host;
-    std::vector<std::int32_t> ports; // client, quorum, election
-    std::string directory;
-    std::int64_t epoch = 0;
-    Zxid zxid;
-    std::string problem;
-    ZK_FIELDS(ServerRecord, sid, state, observer, inferred, serving, host, ports, directory, epoch, zxid,
-              problem);
-};
+using ensemble::ServerView;
 
-// The servers' problems stand in it in English, for programs of every version, and once more behind it, in a
-// vector, with their data apart. Then come the links that are cut, the servers' seats, an AccessRecord, the
-// servers' MembershipRecords and the faults. Older programs ignore the parts that they do not know.
-struct ViewRecord {
-    std::string name, directory, connectString;
-    std::vector<ServerRecord> servers;
-    ZK_FIELDS(ViewRecord, name, directory, connectString, servers);
-};
-
-struct LinkRecord {
-    Sid from = 0, to = 0;
-    ZK_FIELDS(LinkRecord, from, to);
-};
-
-struct SeatRecord {
-    std::int64_t weight = 1, group = 0;
-    bool inGroup = false;
-    std::int64_t silenceMs = 0;
-    ZK_FIELDS(SeatRecord, weight, group, inGroup, silenceMs);
-};
-
-struct MembershipRecord {
-    std::int64_t configVersion = 0;
-    bool isMember = true;
-    ZK_FIELDS(MembershipRecord, configVersion, isMember);
-};
+constexpr std::int32_t kPortsOfServer = 3;
 
 // What a client needs for a secured lab. It is sent only to a program that has shown the token, and the
 // token's file is as private as the password's.
@@ -83,28 +45,9 @@ void takeAccess(ensemble::EnsembleView& view, const AccessRecord& record) {
     if (record.sasl) view.clientSasl.emplace().login = {.user = record.user, .password = record.password};
 }
 
-SeatRecord recordOf(const ensemble::Seat& seat) {
-    using namespace std::chrono;
-    return {seat.weight, seat.group.value_or(0), seat.group.has_value(),
-            duration_cast<milliseconds>(seat.silence).count()};
-}
-
-void take(ensemble::Seat& seat, const SeatRecord& record) {
-    seat.weight = record.weight;
-    if (record.inGroup) seat.group = record.group;
-    seat.silence = std::chrono::milliseconds(record.silenceMs);
-}
-
-// The fields of a status in wire order, for the encoder and the decoder alike. `archive` is called with each.
-template <class Archive, class Connection>
-void visitConnection(Archive& archive, Connection& one) {
-    archive(one.address, one.session, one.timeoutMs, one.queued, one.received, one.sent, one.lastOperation,
-            one.establishedMs, one.lastCxid, one.lastResponseMs, one.lastZxid, one.lastLatencyMs,
-            one.minLatencyMs, one.maxLatencyMs, one.avgLatencyMs);
-}
-
-template <class Archive, class Status>
-void visitStatus(Archive& archive, Status& status) {
+// Lists the fields of a status in wire order, for a FieldWriter or a FieldReader. The counters are sent with
+// their names, so that any version can read them.
+void visitStatus(auto& archive, auto& status, std::map<std::string, std::int64_t>& counters) {
     archive(status.version, status.state, status.serving, status.readOnly, status.sid, status.zxid,
             status.epoch, status.leader, status.uptimeMs, status.avgLatencyMs, status.minLatencyMs,
             status.maxLatencyMs, status.received, status.sent, status.outstanding, status.znodes,
@@ -112,120 +55,15 @@ void visitStatus(Archive& archive, Status& status) {
             status.dataSize, status.sessions, status.followers, status.syncedFollowers,
             status.syncedObservers, status.learners, status.lastProposalSize, status.minProposalSize,
             status.maxProposalSize, status.lastResponseSize, status.minResponseSize, status.maxResponseSize,
-            status.counters, status.connections, status.sessionExpiries, status.ephemeralsBySession,
-            status.configuration, status.ensembleText, status.environment);
+            counters);
+    archive.each(status.connections, [&](auto& one) {
+        archive(one.address, one.session, one.timeoutMs, one.queued, one.received, one.sent,
+                one.lastOperation, one.establishedMs, one.lastCxid, one.lastResponseMs, one.lastZxid,
+                one.lastLatencyMs, one.minLatencyMs, one.maxLatencyMs, one.avgLatencyMs);
+    });
+    archive(status.sessionExpiries, status.ephemeralsBySession, status.configuration, status.ensembleText,
+            status.environment);
 }
-
-class Encoder {
-  public:
-    explicit Encoder(std::string& out) : out_(out) {}
-    template <class... Values>
-    void operator()(const Values&... values) {
-        (put(values), ...);
-    }
-
-  private:
-    void put(bool value) { out_.boolean(value); }
-    void put(std::int32_t value) { out_.i32(value); }
-    void put(std::int64_t value) { out_.i64(value); }
-    void put(std::size_t value) { out_.i64(static_cast<std::int64_t>(value)); }
-    void put(double value) { out_.i64(std::bit_cast<std::int64_t>(value)); }
-    void put(Zxid value) { out_.i64(value.value); }
-    void put(trace::ServerState value) { out_.i32(static_cast<std::int32_t>(value)); }
-    void put(const std::string& value) { out_.bytes(value); }
-    void put(const std::optional<Sid>& value) {
-        out_.boolean(value.has_value());
-        out_.i64(value.value_or(0));
-    }
-    void put(const admin::ConnectionStatus& value) { visitConnection(*this, value); }
-    void put(const admin::Counters& values) { // by their names, whatever version reads them
-        std::map<std::string, std::int64_t> byName;
-        for (const admin::CounterRow& row : admin::counterRows())
-            if (row.absent.empty()) byName.emplace(row.name, values[row.counter]);
-        put(byName);
-    }
-    template <class First, class Second>
-    void put(const std::pair<First, Second>& value) {
-        put(value.first);
-        put(value.second);
-    }
-    template <class Container>
-        requires requires(const Container& one) {
-            typename Container::value_type;
-            one.begin();
-        }
-    void put(const Container& values) {
-        out_.i32(static_cast<std::int32_t>(values.size()));
-        for (const auto& value : values)
-            put(value);
-    }
-
-    jute::Writer out_;
-};
-
-class Decoder {
-  public:
-    explicit Decoder(std::string_view bytes) : in_(bytes) {}
-    template <class... Values>
-    void operator()(Values&... values) {
-        (get(values), ...);
-    }
-    bool ok() const { return in_.ok(); }
-    std::size_t offset() const { return in_.offset(); }
-
-  private:
-    void get(bool& value) { value = in_.boolean(); }
-    void get(std::int32_t& value) { value = in_.i32(); }
-    void get(std::int64_t& value) { value = in_.i64(); }
-    void get(std::size_t& value) { value = static_cast<std::size_t>(in_.i64()); }
-    void get(double& value) { value = std::bit_cast<double>(in_.i64()); }
-    void get(Zxid& value) { value = Zxid(in_.i64()); }
-    void get(trace::ServerState& value) { value = static_cast<trace::ServerState>(in_.i32()); }
-    void get(std::string& value) { value = in_.ustring(); }
-    void get(std::optional<Sid>& value) {
-        const bool there = in_.boolean();
-        const Sid sid = in_.i64();
-        if (there) value = sid;
-    }
-    void get(admin::ConnectionStatus& value) { visitConnection(*this, value); }
-    void get(admin::Counters& values) {
-        std::map<std::string, std::int64_t> byName;
-        get(byName);
-        for (const admin::CounterRow& row : admin::counterRows())
-            if (const auto found = byName.find(std::string(row.name));
-                row.absent.empty() && found != byName.end())
-                values[row.counter] = found->second;
-    }
-    template <class First, class Second>
-    void get(std::pair<First, Second>& value) {
-        get(const_cast<std::remove_const_t<First>&>(value.first));
-        get(value.second);
-    }
-    template <class Container>
-        requires requires(const Container& one) {
-            typename Container::value_type;
-            one.begin();
-        }
-    void get(Container& values) {
-        const std::int32_t count = in_.count();
-        for (std::int32_t index = 0; index < count && in_.ok(); ++index) {
-            typename Plain<typename Container::value_type>::type value{};
-            get(value);
-            values.insert(values.end(), std::move(value));
-        }
-    }
-    // A map's element without the const of its key.
-    template <class Value>
-    struct Plain {
-        using type = Value;
-    };
-    template <class Key, class Value>
-    struct Plain<std::pair<const Key, Value>> {
-        using type = std::pair<Key, Value>;
-    };
-
-    jute::Reader in_;
-};
 
 } // namespace
 
@@ -237,112 +75,91 @@ ensemble::Link unpackLink(std::int64_t packed) {
     return {packed >> 32, packed & 0xFFFFFFFF};
 }
 
+// Every version reads the first part, which has the servers' problems in English. Older programs ignore the
+// later parts that they do not know, and do not send them.
 std::string encodeView(const ensemble::EnsembleView& view) {
-    ViewRecord record{view.name, view.directory, view.connectString, {}};
-    std::vector<Sentence> problems;
-    for (const ensemble::ServerView& one : view.servers) {
-        problems.push_back(one.problem);
-        record.servers.push_back({one.sid,
-                                  static_cast<std::int32_t>(one.state),
-                                  one.observer,
-                                  one.inferred,
-                                  one.serving,
-                                  one.host,
-                                  {one.clientPort, one.quorumPort, one.electionPort},
-                                  one.directory,
-                                  one.epoch,
-                                  one.zxid,
-                                  one.problem.english()});
-    }
-    std::string bytes = jute::encode(record);
+    std::string bytes;
+    FieldWriter out(bytes);
+    out(view.name, view.directory, view.connectString);
+    out.each(view.servers, [&](const ServerView& one) {
+        const std::vector<std::int32_t> ports{one.clientPort, one.quorumPort, one.electionPort};
+        out(one.sid, one.state, one.observer, one.inferred, one.serving, one.host, ports, one.directory,
+            one.epoch, one.zxid, one.problem.english());
+    });
     const bool isPlain = std::ranges::all_of(view.servers, [](const ensemble::ServerView& server) {
         return server.problem.empty() && server.weight == 1 && !server.group &&
                server.silence == Duration(0) && server.configVersion == 0 && server.isMember;
     });
     const bool isSecured = view.clientTls || view.clientSasl;
     if (view.cuts.empty() && view.faults.empty() && isPlain && !isSecured) return bytes;
-    jute::Writer out(bytes);
-    jute::write(out, problems);
-    std::vector<LinkRecord> cuts;
-    for (const auto [from, to] : view.cuts)
-        cuts.push_back({from, to});
-    jute::write(out, cuts);
-    std::vector<SeatRecord> seats;
-    std::ranges::transform(view.servers, std::back_inserter(seats), recordOf);
-    jute::write(out, seats);
-    jute::write(out, accessOf(view));
-    std::vector<MembershipRecord> memberships;
-    for (const ensemble::ServerView& one : view.servers)
-        memberships.push_back({static_cast<std::int64_t>(one.configVersion), one.isMember});
-    jute::write(out, memberships);
-    if (!view.faults.empty()) out.bytes(encodeFaults(view.faults));
+    out.each(view.servers, [&](const ServerView& one) { out(one.problem); });
+    out.each(view.cuts, [&](const ensemble::Link& cut) { out(cut.from, cut.to); });
+    out.each(view.servers, [&](const ServerView& one) {
+        out(one.weight, one.group.value_or(0), one.group.has_value(),
+            one.silence / std::chrono::milliseconds(1));
+    });
+    out(accessOf(view));
+    out.each(view.servers,
+             [&](const ServerView& one) { out(static_cast<std::int64_t>(one.configVersion), one.isMember); });
+    if (!view.faults.empty()) out(encodeFaults(view.faults));
     return bytes;
 }
 
 Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
-    jute::Reader in(bytes);
-    ViewRecord record;
-    std::vector<Sentence> problems;
-    jute::read(in, record);
-    std::vector<LinkRecord> cuts;
-    if (in.left() > 0) jute::read(in, problems);
-    std::vector<SeatRecord> seats;
-    if (in.left() > 0) jute::read(in, cuts);
-    if (in.left() > 0) jute::read(in, seats);
-    AccessRecord access;
-    if (in.left() > 0) jute::read(in, access);
-    std::vector<MembershipRecord> memberships;
-    if (in.left() > 0) jute::read(in, memberships);
-    auto faults = in.left() > 0 ? decodeFaults(in.ustring()) : Result<ensemble::Faults>(ensemble::Faults());
-    if (!in.ok() || !faults) return jute::malformed(ViewRecord::kName, in.offset());
-    problems.resize(record.servers.size());
-    seats.resize(record.servers.size());
-    memberships.resize(record.servers.size());
+    FieldReader in(bytes);
     ensemble::EnsembleView view;
-    view.name = std::move(record.name);
-    view.directory = std::move(record.directory);
-    view.connectString = std::move(record.connectString);
+    in(view.name, view.directory, view.connectString);
+    in.each(view.servers, [&](ServerView& one) {
+        in(one.sid, one.state, one.observer, one.inferred, one.serving, one.host);
+        if (in.count() != kPortsOfServer) in.fail();
+        for (std::uint16_t* const port : {&one.clientPort, &one.quorumPort, &one.electionPort})
+            *port = static_cast<std::uint16_t>(in.i32());
+        in(one.directory, one.epoch, one.zxid);
+        one.problem = Sentence::data(std::string(in.ustring()));
+    });
+    if (in.left() > 0) in.each(view.servers, [&](ServerView& one) { in(one.problem); });
+    std::vector<std::pair<Sid, Sid>> cuts;
+    if (in.left() > 0) in(cuts);
+    for (const auto& [from, to] : cuts)
+        view.cuts.insert({from, to});
+    if (in.left() > 0)
+        in.each(view.servers, [&](ServerView& one) {
+            in(one.weight, one.group.emplace());
+            if (!in.boolean()) one.group.reset();
+            one.silence = std::chrono::milliseconds(in.i64());
+        });
+    AccessRecord access;
+    if (in.left() > 0) in(access);
     takeAccess(view, access);
+    if (in.left() > 0)
+        in.each(view.servers, [&](ServerView& one) {
+            one.configVersion = static_cast<std::uint64_t>(in.i64());
+            in(one.isMember);
+        });
+    auto faults = in.left() > 0 ? decodeFaults(in.ustring()) : Result<ensemble::Faults>(ensemble::Faults());
+    if (!in.ok() || !faults) return jute::malformed("EnsembleView", in.offset());
     view.faults = std::move(*faults);
-    for (const LinkRecord& cut : cuts)
-        view.cuts.insert({cut.from, cut.to});
-    for (ServerRecord& one : record.servers) {
-        if (one.ports.size() != 3) return jute::malformed(Core::tr("the ports of a server"), 0);
-        ensemble::ServerView server;
-        server.sid = one.sid;
-        server.state = static_cast<trace::ServerState>(one.state);
-        server.observer = one.observer;
-        take(server, seats[view.servers.size()]);
-        server.inferred = one.inferred;
-        server.serving = one.serving;
-        server.host = std::move(one.host);
-        server.clientPort = static_cast<std::uint16_t>(one.ports[0]);
-        server.quorumPort = static_cast<std::uint16_t>(one.ports[1]);
-        server.electionPort = static_cast<std::uint16_t>(one.ports[2]);
-        server.directory = std::move(one.directory);
-        server.epoch = one.epoch;
-        server.zxid = one.zxid;
-        server.configVersion = static_cast<std::uint64_t>(memberships[view.servers.size()].configVersion);
-        server.isMember = memberships[view.servers.size()].isMember;
-        const Sentence& problem = problems[view.servers.size()];
-        server.problem = problem ? problem : Sentence::data(std::move(one.problem));
-        view.servers.push_back(std::move(server));
-    }
     return view;
 }
 
 std::string encodeStatus(const admin::NodeStatus& status) {
+    std::map<std::string, std::int64_t> counters;
+    for (const admin::CounterRow& row : admin::counterRows())
+        if (row.absent.empty()) counters.emplace(row.name, status.counters[row.counter]);
     std::string bytes;
-    Encoder encoder(bytes);
-    visitStatus(encoder, status);
+    FieldWriter out(bytes);
+    visitStatus(out, status, counters);
     return bytes;
 }
 
 Result<admin::NodeStatus> decodeStatus(std::string_view bytes) {
-    Decoder decoder(bytes);
+    FieldReader in(bytes);
     admin::NodeStatus status;
-    visitStatus(decoder, status);
-    if (!decoder.ok()) return jute::malformed(Core::tr("the status of a server"), decoder.offset());
+    std::map<std::string, std::int64_t> counters;
+    visitStatus(in, status, counters);
+    if (!in.ok()) return jute::malformed(Core::tr("the status of a server"), in.offset());
+    for (const admin::CounterRow& row : admin::counterRows())
+        if (row.absent.empty()) status.counters[row.counter] = counters[std::string(row.name)];
     status.openConnections = status.connections.size();
     return status;
 }

@@ -16,6 +16,8 @@ struct ControlHello {
     ZK_FIELDS(ControlHello, version, token);
 };
 
+// Act runs any command. AddServer, RemoveServer and MoveClientPorts run the commands that older hosts do not
+// accept in an Act.
 enum class ControlOp : std::int32_t {
     Act = 1,
     ActOnAll = 2,
@@ -32,7 +34,7 @@ enum class ControlOp : std::int32_t {
 struct ControlRequest {
     std::int64_t id = 0; // chosen by who asks; comes back in the answer
     std::int32_t op = 0, verb = 0;
-    Sid sid = 0;       // of MoveClientPorts: the first port; of ActOnLink: packLink()
+    Sid sid = 0;       // The operand of a command, or packLink() for ActOnLink.
     bool flag = false; // of AddServer: an observer; of Transactions: on
     ZK_FIELDS(ControlRequest, id, op, verb, sid, flag);
 };

@@ -34,24 +34,16 @@ void FaultEndpoint::perform(std::string_view bytes, const Respond& respond) {
 
 bool FaultEndpoint::performOnLab(const FaultRequest& request, const Respond& respond) {
     const auto done = [respond](const Sentence& problem) { respond(problem, {}); };
-    const Duration delay(request.delayNs);
+    if (const auto fault = faultIn(request)) {
+        injector_->inject(*fault, done);
+        return true;
+    }
     switch (static_cast<FaultOp>(request.op)) {
     case FaultOp::Sessions:
         injector_->sessions([respond](const Result<std::vector<ensemble::LabSession>>& sessions) {
             if (!sessions) return respond(sessions.error().sentence(), {});
             respondWithList(respond, encodeSessions(*sessions));
         });
-        return true;
-    case FaultOp::Expire: injector_->expire(request.subject, done); return true;
-    case FaultOp::Disconnect: injector_->disconnect(request.subject, done); return true;
-    case FaultOp::Stall: injector_->stall(request.subject, request.on, done); return true;
-    case FaultOp::Delay:
-        injector_->delay(request.subject, delay, Duration(request.jitterNs), done);
-        return true;
-    case FaultOp::LoseReply: injector_->loseReply(request.subject, request.on, done); return true;
-    case FaultOp::SlowDisk: injector_->slowDisk(request.subject, delay, done); return true;
-    case FaultOp::DelayLink:
-        injector_->delayLink({request.subject, request.receiver}, delay, done);
         return true;
     case FaultOp::Clear: injector_->clear(done); return true;
     case FaultOp::Trace: trace(request.subject, request.on, done); return true;

@@ -1,203 +1,182 @@
 #include "control/fault_records.h"
 
+#include "control/field_codec.h"
+
 namespace zk::control {
+
+using ensemble::FaultKind;
+using ensemble::kThisServer;
 
 namespace {
 
-struct SessionPlanRecord {
-    SessionId session = 0;
-    std::int64_t latencyNs = 0, jitterNs = 0;
+// The action of a query is a FaultKind, 0 for none, or this value for FaultKind::Disconnect.
+constexpr FaultKind kDisconnectAction{1};
+
+struct SessionRecord {
+    Duration latency{}, jitter{};
     bool stalled = false, loseNextReply = false;
     std::int64_t lossTicket = 0;
     bool traced = false;
-    ZK_FIELDS(SessionPlanRecord, session, latencyNs, jitterNs, stalled, loseNextReply, lossTicket, traced);
+    ZK_FIELDS(SessionRecord, latency, jitter, stalled, loseNextReply, lossTicket, traced);
 };
 
-struct ServerDelayRecord {
-    Sid sid = 0;
-    std::int64_t delayNs = 0;
-    ZK_FIELDS(ServerDelayRecord, sid, delayNs);
+// The faults as they are transmitted. A new kind of fault needs no field, because it is sent in `others`.
+struct FaultRecords {
+    std::map<SessionId, SessionRecord> sessions;
+    std::map<Sid, Duration> slowDisks;
+    std::map<std::pair<Sid, Sid>, Duration> delayedLinks;
+    std::vector<FaultRequest> others;
 };
 
-struct LinkDelayRecord {
-    Sid from = 0, to = 0;
-    std::int64_t delayNs = 0;
-    ZK_FIELDS(LinkDelayRecord, from, to, delayNs);
-};
-
-struct FaultsRecord {
-    std::vector<SessionPlanRecord> sessions;
-    std::vector<ServerDelayRecord> slowDisks;
-    std::vector<LinkDelayRecord> delayedLinks;
-    ZK_FIELDS(FaultsRecord, sessions, slowDisks, delayedLinks);
-};
-
-struct FaultPlanRecord {
-    std::vector<SessionPlanRecord> sessions;
-    std::int64_t syncDelayNs = 0;
-    std::vector<ServerDelayRecord> delayTo, delayFrom;
-    ZK_FIELDS(FaultPlanRecord, sessions, syncDelayNs, delayTo, delayFrom);
-};
-
-struct SessionQueryRecord {
-    std::vector<SessionId> sessions;
-    std::int32_t action = 0;
-    ZK_FIELDS(SessionQueryRecord, sessions, action);
-};
-
-struct LabSessionRecord {
-    SessionId id = 0;
-    bool connected = false;
-    Sid server = 0;
-    std::string address;
-    std::int64_t timeoutNs = 0, ephemerals = 0;
-    ZK_FIELDS(LabSessionRecord, id, connected, server, address, timeoutNs, ephemerals);
-};
-
-struct LabSessionsRecord {
-    std::vector<LabSessionRecord> sessions;
-    ZK_FIELDS(LabSessionsRecord, sessions);
-};
-
-struct RequestReportRecord {
-    SessionId session = 0;
-    Sid server = 0;
-    std::int64_t receivedMs = 0, tookNs = 0;
-    std::string operation, path, result;
-    Zxid zxid;
-    bool replyLost = false;
-    std::int64_t skipped = 0, lossTicket = 0;
-    ZK_FIELDS(RequestReportRecord, session, server, receivedMs, tookNs, operation, path, result, zxid,
-              replyLost, skipped, lossTicket);
-};
-
-SessionPlanRecord sessionPlanRecord(SessionId session, const ensemble::SessionPlan& plan) {
-    const auto& [latency, jitter, stalled, loseNextReply] = plan.faults;
-    return {session, latency.count(), jitter.count(), stalled, loseNextReply, plan.lossTicket, plan.traced};
-}
-
-ensemble::SessionFaults sessionFaultsIn(const SessionPlanRecord& record) {
-    return {Duration(record.latencyNs), Duration(record.jitterNs), record.stalled, record.loseNextReply};
-}
-
-std::vector<ServerDelayRecord> serverDelayRecords(const std::map<Sid, Duration>& delays) {
-    std::vector<ServerDelayRecord> records;
-    records.reserve(delays.size());
-    for (const auto& [sid, delay] : delays)
-        records.push_back({sid, delay.count()});
+FaultRecords recordsOf(const ensemble::Faults& faults) {
+    FaultRecords records;
+    for (const ensemble::Fault& fault : faults) {
+        switch (fault.kind) {
+        case FaultKind::Stall: records.sessions[fault.subject].stalled = true; break;
+        case FaultKind::LoseReply: records.sessions[fault.subject].loseNextReply = true; break;
+        case FaultKind::Delay:
+            records.sessions[fault.subject].latency = fault.delay;
+            records.sessions[fault.subject].jitter = fault.jitter;
+            break;
+        case FaultKind::SlowDisk: records.slowDisks[fault.subject] = fault.delay; break;
+        case FaultKind::DelayLink: records.delayedLinks[{fault.subject, fault.receiver}] = fault.delay; break;
+        default: records.others.push_back(requestFor(fault));
+        }
+    }
     return records;
 }
 
-std::map<Sid, Duration> serverDelaysIn(const std::vector<ServerDelayRecord>& records) {
-    std::map<Sid, Duration> delays;
-    for (const ServerDelayRecord& record : records)
-        delays[record.sid] = Duration(record.delayNs);
-    return delays;
+ensemble::Faults faultsIn(const FaultRecords& records) {
+    ensemble::Faults faults;
+    for (const auto& [session, record] : records.sessions) {
+        faults.set({.kind = FaultKind::Stall, .subject = session, .on = record.stalled});
+        faults.set({FaultKind::Delay, session, record.latency, record.jitter});
+        faults.set({.kind = FaultKind::LoseReply, .subject = session, .on = record.loseNextReply});
+    }
+    for (const auto& [sid, delay] : records.slowDisks)
+        faults.set({FaultKind::SlowDisk, sid, delay});
+    for (const auto& [link, delay] : records.delayedLinks)
+        faults.set({FaultKind::DelayLink, link.first, delay, {}, link.second});
+    for (const FaultRequest& request : records.others)
+        if (const auto fault = faultIn(request)) faults.set(*fault);
+    return faults;
 }
 
-bool hasValidDelays(const FaultPlanRecord& plan) {
-    const auto isValid = [](std::int64_t delayNs) {
-        return delayNs >= 0 && Duration(delayNs) <= ensemble::kLongestFaultDelay;
-    };
-    for (const SessionPlanRecord& session : plan.sessions)
-        if (!isValid(session.latencyNs) || !isValid(session.jitterNs)) return false;
-    for (const auto* const links : {&plan.delayTo, &plan.delayFrom})
-        for (const ServerDelayRecord& link : *links)
-            if (!isValid(link.delayNs)) return false;
-    return isValid(plan.syncDelayNs);
+void visitReport(auto& archive, auto& report) {
+    auto& request = report.request;
+    archive(request.session, request.server, request.received.ms, request.took, request.operation,
+            request.path, request.result, request.zxid, request.replyLost, report.skipped, report.lossTicket);
 }
 
 } // namespace
 
+FaultRequest requestFor(const ensemble::Fault& fault) {
+    return {static_cast<std::int32_t>(fault.kind),
+            fault.subject,
+            fault.receiver,
+            fault.on,
+            fault.delay.count(),
+            fault.jitter.count(),
+            {}};
+}
+
+std::optional<ensemble::Fault> faultIn(const FaultRequest& request) {
+    const ensemble::FaultType* const type = ensemble::findFaultType(static_cast<FaultKind>(request.op));
+    if (type == nullptr) return std::nullopt;
+    return ensemble::Fault{type->kind,
+                           request.subject,
+                           Duration(type->hasDelay() ? request.delayNs : 0),
+                           Duration(type->hasJitter() ? request.jitterNs : 0),
+                           type->target == ensemble::FaultTarget::Link ? request.receiver : 0,
+                           request.on};
+}
+
 std::string encodeFaults(const ensemble::Faults& faults) {
-    FaultsRecord record;
-    for (const auto& [session, active] : faults.sessions)
-        record.sessions.push_back(sessionPlanRecord(session, {active}));
-    record.slowDisks = serverDelayRecords(faults.slowDisks);
-    for (const auto& [link, delay] : faults.delayedLinks)
-        record.delayedLinks.push_back({link.from, link.to, delay.count()});
-    return jute::encode(record);
+    const FaultRecords records = recordsOf(faults);
+    return encodeFields(records.sessions, records.slowDisks, records.delayedLinks, records.others);
 }
 
 Result<ensemble::Faults> decodeFaults(std::string_view bytes) {
-    const auto record = jute::decode<FaultsRecord>(bytes);
-    if (!record) return record.error();
-    ensemble::Faults faults;
-    for (const SessionPlanRecord& session : record->sessions)
-        faults.sessions[session.session] = sessionFaultsIn(session);
-    faults.slowDisks = serverDelaysIn(record->slowDisks);
-    for (const LinkDelayRecord& link : record->delayedLinks)
-        faults.delayedLinks[{link.from, link.to}] = Duration(link.delayNs);
-    return faults;
+    FieldReader in(bytes);
+    FaultRecords records;
+    in(records.sessions, records.slowDisks, records.delayedLinks);
+    if (in.left() > 0) in(records.others);
+    if (!in.ok()) return jute::malformed("Faults", in.offset());
+    return faultsIn(records);
 }
 
 std::string encodePlan(const ensemble::FaultPlan& plan) {
-    FaultPlanRecord record{
-        {}, plan.syncDelay.count(), serverDelayRecords(plan.delayTo), serverDelayRecords(plan.delayFrom)};
-    for (const auto& [session, sessionPlan] : plan.sessions)
-        record.sessions.push_back(sessionPlanRecord(session, sessionPlan));
-    return jute::encode(record);
+    FaultRecords records = recordsOf(plan.faults);
+    for (const auto& [session, probe] : plan.sessions) {
+        records.sessions[session].lossTicket = probe.lossTicket;
+        records.sessions[session].traced = probe.traced;
+    }
+    std::map<Sid, Duration> delayTo, delayFrom;
+    for (const auto& [link, delay] : records.delayedLinks)
+        (link.first == kThisServer ? delayTo[link.second] : delayFrom[link.first]) = delay;
+    return encodeFields(records.sessions, records.slowDisks[kThisServer], delayTo, delayFrom, records.others);
 }
 
 Result<ensemble::FaultPlan> decodePlan(std::string_view bytes) {
-    const auto record = jute::decode<FaultPlanRecord>(bytes);
-    if (!record) return record.error();
-    if (!hasValidDelays(*record)) return jute::malformed(FaultPlanRecord::kName, 0);
-    ensemble::FaultPlan plan{{},
-                             Duration(record->syncDelayNs),
-                             serverDelaysIn(record->delayTo),
-                             serverDelaysIn(record->delayFrom)};
-    for (const SessionPlanRecord& session : record->sessions)
-        plan.sessions[session.session] = {sessionFaultsIn(session), session.lossTicket, session.traced};
+    FieldReader in(bytes);
+    FaultRecords records;
+    std::map<Sid, Duration> delayTo, delayFrom;
+    in(records.sessions, records.slowDisks[kThisServer], delayTo, delayFrom);
+    if (in.left() > 0) in(records.others);
+    for (const auto& [peer, delay] : delayTo)
+        records.delayedLinks[{kThisServer, peer}] = delay;
+    for (const auto& [peer, delay] : delayFrom)
+        records.delayedLinks[{peer, kThisServer}] = delay;
+    ensemble::FaultPlan plan{faultsIn(records)};
+    for (const auto& [session, record] : records.sessions)
+        if (record.lossTicket != 0 || record.traced)
+            plan.sessions[session] = {record.lossTicket, record.traced};
+    for (const ensemble::Fault& fault : plan.faults)
+        if (ensemble::delayProblem(fault)) in.fail();
+    if (!in.ok()) return jute::malformed("FaultPlan", in.offset());
     return plan;
 }
 
 std::string encodeQuery(const ensemble::SessionQuery& query) {
-    return jute::encode(SessionQueryRecord{std::vector(query.sessions.begin(), query.sessions.end()),
-                                           static_cast<std::int32_t>(query.action)});
+    const FaultKind action = query.action.value_or(FaultKind());
+    return encodeFields(query.sessions, action == FaultKind::Disconnect ? kDisconnectAction : action);
 }
 
 Result<ensemble::SessionQuery> decodeQuery(std::string_view bytes) {
-    const auto record = jute::decode<SessionQueryRecord>(bytes);
-    if (!record) return record.error();
-    return ensemble::SessionQuery{std::set(record->sessions.begin(), record->sessions.end()),
-                                  static_cast<ensemble::SessionQuery::Action>(record->action)};
+    FieldReader in(bytes);
+    ensemble::SessionQuery query;
+    FaultKind action{};
+    in(query.sessions, action);
+    if (!in.ok()) return jute::malformed("SessionQuery", in.offset());
+    if (action != FaultKind()) query.action = action == kDisconnectAction ? FaultKind::Disconnect : action;
+    return query;
 }
 
 std::string encodeSessions(const std::vector<ensemble::LabSession>& sessions) {
-    LabSessionsRecord record;
-    for (const ensemble::LabSession& session : sessions)
-        record.sessions.push_back({session.id, session.server.has_value(), session.server.value_or(0),
-                                   session.address, session.timeout.count(), session.ephemerals});
-    return jute::encode(record);
+    return encodeFields(sessions);
 }
 
 Result<std::vector<ensemble::LabSession>> decodeSessions(std::string_view bytes) {
-    const auto record = jute::decode<LabSessionsRecord>(bytes);
-    if (!record) return record.error();
+    FieldReader in(bytes);
     std::vector<ensemble::LabSession> sessions;
-    for (const LabSessionRecord& session : record->sessions)
-        sessions.push_back({session.id, session.connected ? std::optional(session.server) : std::nullopt,
-                            session.address, Duration(session.timeoutNs), session.ephemerals});
+    in(sessions);
+    if (!in.ok()) return jute::malformed(ensemble::LabSession::kName, in.offset());
     return sessions;
 }
 
 std::string encodeReport(const ensemble::RequestReport& report) {
-    const ensemble::TracedRequest& request = report.request;
-    return jute::encode(RequestReportRecord{request.session, request.server, request.received.ms,
-                                            request.took.count(), request.operation, request.path,
-                                            request.result, request.zxid, request.replyLost,
-                                            static_cast<std::int64_t>(report.skipped), report.lossTicket});
+    std::string bytes;
+    FieldWriter out(bytes);
+    visitReport(out, report);
+    return bytes;
 }
 
 Result<ensemble::RequestReport> decodeReport(std::string_view bytes) {
-    const auto record = jute::decode<RequestReportRecord>(bytes);
-    if (!record) return record.error();
-    return ensemble::RequestReport{{record->session, record->server, WallTime{record->receivedMs},
-                                    Duration(record->tookNs), record->operation, record->path, record->result,
-                                    record->zxid, record->replyLost},
-                                   static_cast<std::uint64_t>(record->skipped),
-                                   record->lossTicket};
+    FieldReader in(bytes);
+    ensemble::RequestReport report;
+    visitReport(in, report);
+    if (!in.ok()) return jute::malformed("RequestReport", in.offset());
+    return report;
 }
 
 } // namespace zk::control

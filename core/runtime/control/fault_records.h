@@ -7,31 +7,22 @@
 namespace zk::control {
 
 // The values up to Trace call the FaultInjector function of the same name. SetPlan and QuerySessions call
-// ServerFaults, which only a server's child process offers.
-enum class FaultOp : std::int32_t {
-    Sessions = 1,
-    Expire = 2,
-    Disconnect = 3,
-    Stall = 4,
-    Delay = 5,
-    LoseReply = 6,
-    SlowDisk = 7,
-    DelayLink = 8,
-    Clear = 9,
-    Trace = 10,
-    SetPlan = 11,
-    QuerySessions = 12
-};
+// ServerFaults, which only a server's child process offers. Any other value is an ensemble::FaultKind.
+enum class FaultOp : std::int32_t { Sessions = 1, Clear = 9, Trace = 10, SetPlan = 11, QuerySessions = 12 };
 
 struct FaultRequest {
     std::int32_t op = 0;
     std::int64_t subject = 0; // The session, the server, or the sender of a link.
     Sid receiver = 0;         // The other end of a link.
-    bool on = false;          // For Stall, LoseReply and Trace.
+    bool on = false;          // For Trace and for faults with FaultSetting::Switch.
     std::int64_t delayNs = 0, jitterNs = 0;
     std::string body; // An encoded FaultPlan or SessionQuery.
     ZK_FIELDS(FaultRequest, op, subject, receiver, on, delayNs, jitterNs, body);
 };
+
+FaultRequest requestFor(const ensemble::Fault& fault);
+// Returns nothing if the request is not a fault that this version knows.
+std::optional<ensemble::Fault> faultIn(const FaultRequest& request);
 
 std::string encodeFaults(const ensemble::Faults& faults);
 Result<ensemble::Faults> decodeFaults(std::string_view bytes);

@@ -4,8 +4,8 @@ namespace zk::control {
 
 namespace {
 
-FaultRequest faultRequest(FaultOp op, std::int64_t subject = 0, bool on = false, Duration delay = {}) {
-    return {static_cast<std::int32_t>(op), subject, 0, on, delay.count(), 0, {}};
+FaultRequest faultRequest(FaultOp op, std::int64_t subject = 0, bool on = false) {
+    return {static_cast<std::int32_t>(op), subject, 0, on, 0, 0, {}};
 }
 
 void ignoreFaultResponse(const Sentence&, const std::string&) {}
@@ -40,36 +40,8 @@ void RemoteFaults::sessions(std::function<void(Result<std::vector<ensemble::LabS
           });
 }
 
-void RemoteFaults::expire(SessionId session, Done done) {
-    ask(faultRequest(FaultOp::Expire, session), std::move(done));
-}
-
-void RemoteFaults::disconnect(SessionId session, Done done) {
-    ask(faultRequest(FaultOp::Disconnect, session), std::move(done));
-}
-
-void RemoteFaults::stall(SessionId session, bool stalled, Done done) {
-    ask(faultRequest(FaultOp::Stall, session, stalled), std::move(done));
-}
-
-void RemoteFaults::delay(SessionId session, Duration latency, Duration jitter, Done done) {
-    FaultRequest request = faultRequest(FaultOp::Delay, session, false, latency);
-    request.jitterNs = jitter.count();
-    ask(request, std::move(done));
-}
-
-void RemoteFaults::loseReply(SessionId session, bool armed, Done done) {
-    ask(faultRequest(FaultOp::LoseReply, session, armed), std::move(done));
-}
-
-void RemoteFaults::slowDisk(Sid sid, Duration delay, Done done) {
-    ask(faultRequest(FaultOp::SlowDisk, sid, false, delay), std::move(done));
-}
-
-void RemoteFaults::delayLink(ensemble::Link link, Duration delay, Done done) {
-    FaultRequest request = faultRequest(FaultOp::DelayLink, link.from, false, delay);
-    request.receiver = link.to;
-    ask(request, std::move(done));
+void RemoteFaults::inject(ensemble::Fault fault, Done done) {
+    ask(requestFor(fault), std::move(done));
 }
 
 void RemoteFaults::clear(Done done) {

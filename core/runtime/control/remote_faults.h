@@ -22,13 +22,7 @@ class RemoteFaults final : public ensemble::FaultInjector, public ensemble::Serv
     void received(std::string_view bytes);
 
     void sessions(std::function<void(Result<std::vector<ensemble::LabSession>>)> done) override;
-    void expire(SessionId session, Done done) override;
-    void disconnect(SessionId session, Done done) override;
-    void stall(SessionId session, bool stalled, Done done) override;
-    void delay(SessionId session, Duration latency, Duration jitter, Done done) override;
-    void loseReply(SessionId session, bool armed, Done done) override;
-    void slowDisk(Sid sid, Duration delay, Done done) override;
-    void delayLink(ensemble::Link link, Duration delay, Done done) override;
+    void inject(ensemble::Fault fault, Done done) override;
     void clear(Done done) override;
     ensemble::Subscription trace(SessionId session, TraceSink request, Done started) override;
 

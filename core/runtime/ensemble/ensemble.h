@@ -8,6 +8,8 @@
 
 #include "admin/status.h"
 #include "client/client.h"
+#include "ensemble/commands.h"
+#include "ensemble/faults.h"
 #include "ensemble/timeline.h"
 #include "trace/trace.h"
 
@@ -68,30 +70,6 @@ struct Link {
 };
 using Links = std::set<Link>;
 
-// The faults that affect one session. They follow the session from server to server, and end with it.
-struct SessionFaults {
-    Duration latency{},
-        jitter{};               // Each round trip takes `latency` longer, plus a random time up to `jitter`.
-    bool stalled = false;       // No data passes in either direction, but the connection stays open.
-    bool loseNextReply = false; // The response to the next committed write will be dropped.
-
-    bool operator==(const SessionFaults&) const = default;
-};
-
-// The active faults of a lab, apart from its cut links. An entry exists only while it has an effect.
-struct Faults {
-    std::map<SessionId, SessionFaults> sessions;
-    std::map<Sid, Duration> slowDisks;     // The extra time that each sync of the transaction log takes.
-    std::map<Link, Duration> delayedLinks; // The extra time that each message takes in that direction.
-
-    bool empty() const { return sessions.empty() && slowDisks.empty() && delayedLinks.empty(); }
-    // Returns the faults of one session. They are all inactive if the session has none or is unknown.
-    SessionFaults ofSession(SessionId session) const {
-        const auto found = sessions.find(session);
-        return found != sessions.end() ? found->second : SessionFaults();
-    }
-    bool operator==(const Faults&) const = default;
-};
 class FaultInjector; // See ensemble/fault_injector.h.
 
 struct EnsembleView {
@@ -104,31 +82,16 @@ struct EnsembleView {
     std::optional<TlsOptions> clientTls = {};
     std::optional<SaslOptions> clientSasl = {};
     std::string credentialsDirectory = {}; // Holds the files of a secured lab. See ensemble/lab_clients.h.
-    Faults faults = {};
+    Faults faults = {};                    // The active faults, apart from the cut links.
 
     bool operator==(const EnsembleView&) const = default;
 };
 // Is everything the same but how far the servers have got?
 bool sameButZxids(EnsembleView one, const EnsembleView& other);
 
-// What may be asked of a server. An implementation offers some of them: see Ensemble::verbs(). A new one goes
-// to the end: their order is known to the control port.
-enum class Verb {
-    Start,
-    Stop,
-    Crash,
-    Restart,
-    Pause,
-    Resume,
-    // Of one that does not run:
-    Wipe,    // what is on its disk goes, but for its id
-    Advance, // its log gets a transaction that nobody else has, the znode /only-on-N
-};
-std::string_view name(Verb verb);
 // What may be asked of the link between two servers, in one direction: while it is cut, the one hears nothing
 // of the other.
 enum class LinkVerb { Cut, Heal };
-std::string_view name(LinkVerb verb);
 
 class Observer {
   public:
@@ -142,22 +105,14 @@ class Ensemble {
   public:
     virtual ~Ensemble() = default;
     virtual EnsembleView view() const = 0;
-    virtual std::vector<Verb> verbs() const = 0;
-    // Asks for it and returns; the outcome comes to the callback (an empty string, or a sentence that says
-    // what is wrong) on a thread of the implementation's own.
-    virtual void act(Verb verb, Sid sid, std::function<void(Sentence)> done) = 0;
+    // Returns the commands that may be passed to act().
+    virtual std::vector<Verb> verbs() const { return allVerbs(); }
+    // Starts a command and returns. LabCommand::operand defines `operand`, which is usually a server's ID.
+    // `done` is called on one of the ensemble's threads, with an error message or an empty one on success.
+    virtual void act(Verb verb, std::int64_t operand, std::function<void(Sentence)> done) = 0;
     virtual void actOnAll(Verb verb, std::function<void(Sentence)> done) = 0;
     // From now on `to` hears nothing of `from`, or again what it says. Answered as act() is.
     virtual void actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Sentence)> done) = 0;
-    // Adds a server. In a running ensemble, the new server starts and joins by reconfiguration, and no other
-    // server restarts unless it is standalone. In a stopped ensemble, only the files change.
-    virtual void addServer(bool observer, std::function<void(Sentence)> done) = 0;
-    // Takes a server out of the ensemble, and removes its data, which the others have, too. Refused where
-    // those that stay would have no quorum, and for the last one. Nothing acknowledged is lost.
-    virtual void removeServer(Sid sid, std::function<void(Sentence)> done) = 0;
-    // Gives the client ports anew, counting up from `first`; servers that run are restarted one after
-    // another, the others stay stopped.
-    virtual void moveClientPorts(std::uint16_t first, std::function<void(Sentence)> done) = 0;
     // Everything that a server tells of itself; null where it does not run.
     virtual void status(Sid sid, std::function<void(std::optional<admin::NodeStatus>)> done) = 0;
     // Tells the observer what happens until the last copy of the subscription is gone; once that is done it

@@ -10,9 +10,6 @@
 
 namespace zk::ensemble {
 
-// The longest latency, jitter or delay that can be injected.
-inline constexpr std::chrono::milliseconds kLongestFaultDelay = std::chrono::minutes(10);
-
 // A session that a lab has not expired or closed yet.
 struct LabSession {
     SessionId id = 0;
@@ -20,8 +17,7 @@ struct LabSession {
     std::string address;       // The client's address and port. Empty if it is disconnected.
     Duration timeout{};        // The negotiated session timeout.
     std::int64_t ephemerals = 0;
-
-    bool operator==(const LabSession&) const = default;
+    ZK_FIELDS(LabSession, id, server, address, timeout, ephemerals);
 };
 
 // One completed request of a traced session. Pings are not traced.
@@ -34,7 +30,7 @@ struct TracedRequest {
     std::string path;       // Empty if the operation has none. For a multi, the path of its first operation.
     std::string result;     // "OK", or ZooKeeper's name for the error, such as "NoNode".
     Zxid zxid;              // The zxid in the response.
-    bool replyLost = false; // True if loseReply() dropped the response.
+    bool replyLost = false; // True if FaultKind::LoseReply dropped the response.
 };
 
 class FaultInjector {
@@ -45,30 +41,10 @@ class FaultInjector {
     // Lists the sessions in the order of their IDs. Fails if no server is serving.
     virtual void sessions(std::function<void(Result<std::vector<LabSession>>)> done) = 0;
 
-    // The following functions fail if the session does not exist.
-
-    // Expires the session as if it had timed out. When `done` is called, its ephemeral znodes are deleted.
-    virtual void expire(SessionId session, Done done) = 0;
-    // Closes the session's connection. The session survives, and the client may reconnect at once.
-    virtual void disconnect(SessionId session, Done done) = 0;
-    // Holds back all of the session's traffic without closing its connection, also after it reconnects. The
-    // session expires unless the stall ends in time. If `stalled` is false, the held traffic is delivered.
-    virtual void stall(SessionId session, bool stalled, Done done) = 0;
-    // Adds `latency` and a random time of up to `jitter` to each round trip. Messages keep their order. If
-    // both are zero, the delay ends. Fails if either is negative or longer than kLongestFaultDelay.
-    virtual void delay(SessionId session, Duration latency, Duration jitter, Done done) = 0;
-    // Drops the response to the session's next successful write after it is committed, and closes the
-    // connection. This happens once. If `armed` is false, a pending loss is cancelled.
-    virtual void loseReply(SessionId session, bool armed, Done done) = 0;
-
-    // The following two faults also apply after a server restarts. A delay of zero ends them. They fail if a
-    // server does not exist, or if the delay is negative or longer than kLongestFaultDelay.
-
-    // Makes each sync of the server's transaction log take `delay` longer.
-    virtual void slowDisk(Sid sid, Duration delay, Done done) = 0;
-    // Delays all messages from `link.from` to `link.to`. Ensemble::actOnLink() cuts a link.
-    virtual void delayLink(Link link, Duration delay, Done done) = 0;
-
+    // Injects a fault, changes its setting, or ends it if it is not active. Fails if its session, server or
+    // link does not exist, or if delayProblem() reports an error. After FaultKind::Expire, `done` is called
+    // only when the session's ephemeral znodes are deleted. Ensemble::actOnLink() cuts a link.
+    virtual void inject(Fault fault, Done done) = 0;
     // Ends all faults and restores all cut links. Stopped and paused servers stay as they are.
     virtual void clear(Done done) = 0;
 

@@ -37,30 +37,19 @@ Member::Done oneOf(std::size_t count, std::function<void(Sentence)> done) {
 
 void ask(Member& member, Verb verb, Member::Done done) {
     switch (verb) {
-    case Verb::Start: return member.start(std::move(done));
-    case Verb::Stop: return member.stop(std::move(done));
-    case Verb::Crash: return member.kill(std::move(done));
-    case Verb::Restart: member.stop([](const Sentence&) {}); return member.start(std::move(done));
-    case Verb::Pause: return member.pause(std::move(done));
-    case Verb::Resume: return member.resume(std::move(done));
+    case Verb::Restart:
+        member.act(Verb::Stop, [](const Sentence&) {});
+        return member.act(Verb::Start, std::move(done));
     case Verb::Wipe: return member.workAtRest(AtRest::Wipe, std::move(done));
     case Verb::Advance: return member.workAtRest(AtRest::Advance, std::move(done));
+    default: return member.act(verb, std::move(done));
     }
 }
 
 // Returns true if actOnAll() applies the verb to a server in this state.
 bool applies(Verb verb, ServerState state) {
-    switch (verb) {
-    case Verb::Start:
-    case Verb::Wipe: return !isRunning(state);
-    case Verb::Stop:
-    case Verb::Crash: return isRunning(state);
-    case Verb::Restart: return true;
-    case Verb::Pause: return isAwake(state);
-    case Verb::Resume: return state == ServerState::Paused;
-    case Verb::Advance: return false; // Only one server can be ahead of the others.
-    }
-    return false;
+    const auto appliesTo = findLabCommand(verb)->appliesTo;
+    return verb == Verb::Restart || (appliesTo != nullptr && appliesTo(state));
 }
 
 } // namespace
@@ -102,18 +91,15 @@ EnsembleView Group::view() const {
     return view;
 }
 
-std::vector<Verb> Group::verbs() const {
-    return {Verb::Start, Verb::Stop,   Verb::Crash, Verb::Restart,
-            Verb::Pause, Verb::Resume, Verb::Wipe,  Verb::Advance};
-}
-
 std::shared_ptr<Member> Group::find(Sid sid) const {
     const std::lock_guard lock(mutex_);
     const auto found = std::ranges::find(members_, sid, [](const auto& member) { return member->sid(); });
     return found == members_.end() ? nullptr : *found;
 }
 
-void Group::act(Verb verb, Sid sid, std::function<void(Sentence)> done) {
+void Group::act(Verb verb, std::int64_t operand, std::function<void(Sentence)> done) {
+    if (findLabCommand(verb)->changesLab) return changeLab(verb, operand, std::move(done));
+    const Sid sid = operand;
     const auto member = find(sid);
     if (!member)
         return post([sid, done = std::move(done)] {
@@ -209,7 +195,7 @@ void Group::end() {
         members.swap(members_);
     }
     for (const auto& member : members)
-        member->stop([](const Sentence&) {});
+        member->act(Verb::Stop, [](const Sentence&) {});
     members.clear(); // Each destructor waits until its server has stopped.
 }
 

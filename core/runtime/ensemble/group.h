@@ -21,11 +21,9 @@ class Member {
     virtual ~Member() = default;
     Sid sid() const { return sid_; }
 
-    virtual void start(Done done) = 0;
-    virtual void stop(Done done) = 0; // Stops cleanly: all accepted writes are durable.
-    virtual void kill(Done done) = 0; // Data that was not synced is lost.
-    virtual void pause(Done done) = 0;
-    virtual void resume(Done done) = 0;
+    // Runs a command on the server. Group itself handles Restart, Wipe, Advance and those that change the
+    // lab. After Stop, all accepted writes are durable. After Crash, data that was not synced is lost.
+    virtual void act(Verb verb, Done done) = 0;
     // Inspects or changes the data of a stopped server. Afterwards, the view shows what is on its disk.
     virtual void workAtRest(server::AtRest what, Done done) = 0;
     // Replaces the set of cut links, even if the server is stopped. Must be called on both ends of a link.
@@ -50,9 +48,9 @@ Sentence takenZxid(const std::vector<ServerView>& servers, Sid sid);
 class Group : public Ensemble {
   public:
     EnsembleView view() const override;
-    std::vector<Verb> verbs() const override;
-    void act(Verb verb, Sid sid, std::function<void(Sentence)> done) override;
-    // Skips servers to which the verb does not apply. For example, Start skips running servers.
+    void act(Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override;
+    // Skips servers to which the verb does not apply. For example, Start skips running servers. Restart
+    // also starts the stopped ones.
     void actOnAll(Verb verb, std::function<void(Sentence)> done) override;
     void actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Sentence)> done) override;
     void status(Sid sid, std::function<void(std::optional<admin::NodeStatus>)> done) override;
@@ -69,6 +67,8 @@ class Group : public Ensemble {
         : name_(std::move(name)), directory_(std::move(directory)) {}
     // Runs `work` on the subclass's thread. Used for results that do not come from a member.
     virtual void post(std::function<void()> work) = 0;
+    // Runs a command that has LabCommand::changesLab set.
+    virtual void changeLab(Verb verb, std::int64_t operand, std::function<void(Sentence)> done) = 0;
 
     // Replaces the members, keeping this order. Members that are not in the new list are destroyed.
     void setMembers(Members members);

@@ -5,7 +5,7 @@
 // A response is lost in three steps, so that a client that reconnects at once cannot lose a second one:
 //
 //  1. The server drops the response and reports the plan's `lossTicket`. It keeps the connection open.
-//  2. The injector clears `loseNextReply` on all servers.
+//  2. The injector ends FaultKind::LoseReply on all servers.
 //  3. The injector clears the ticket, and the server closes the connection.
 #pragma once
 
@@ -13,20 +13,21 @@
 
 namespace zk::ensemble {
 
-// What a server does to one session.
+// What a server reports about one session.
 struct SessionPlan {
-    SessionFaults faults;
-    std::int64_t lossTicket = 0; // Identifies one call of loseReply() until its last step. Otherwise 0.
+    std::int64_t lossTicket = 0; // Identifies one FaultKind::LoseReply until its last step. Otherwise 0.
     bool traced = false;
 
     bool operator==(const SessionPlan&) const = default;
 };
 
+// In a FaultPlan, this value replaces the ID of the server that receives the plan.
+inline constexpr Sid kThisServer = -1;
+
 // All faults that one server applies.
 struct FaultPlan {
-    std::map<SessionId, SessionPlan> sessions;
-    Duration syncDelay{};
-    std::map<Sid, Duration> delayTo, delayFrom; // The delays of the links to and from other servers.
+    Faults faults; // Those of all sessions, of kThisServer, and of its links.
+    std::map<SessionId, SessionPlan> sessions = {};
 
     bool operator==(const FaultPlan&) const = default;
 };
@@ -40,12 +41,10 @@ struct RequestReport {
 using ReportSink = std::function<void(RequestReport report)>;
 
 struct SessionQuery {
-    // The control port transmits these values, so add new ones at the end.
-    enum class Action { None, Disconnect, Expire };
-
     std::set<SessionId> sessions; // If it is empty, all sessions are listed.
-    Action action =
-        Action::None; // It applies to `sessions` after they are listed, unless the server is paused.
+    // A fault with FaultSetting::Once. It applies to `sessions` after they are listed, unless the server is
+    // paused.
+    std::optional<FaultKind> action = {};
 
     bool operator==(const SessionQuery&) const = default;
 };

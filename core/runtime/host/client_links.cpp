@@ -62,10 +62,9 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     bool isStalled() const { return faulty && faulty->stalled; }
 
     void applyFaults(SessionId of) {
-        const ensemble::SessionPlan* const plan = owner.probe_.planOf(of);
-        const ensemble::SessionFaults faults = plan != nullptr ? plan->faults : ensemble::SessionFaults();
+        const ensemble::Faults faults = owner.probe_.faults().ofSession(of);
         if (!faulty) {
-            if (faults == ensemble::SessionFaults()) return;
+            if (faults.empty()) return;
             faulty = std::make_unique<FaultyPath>(of, owner.loop_, [this](const std::string& bytes) {
                 faulty->wire += bytes;
                 stream->flush();
@@ -73,8 +72,9 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
             faulty->wire.swap(out); // The stream may be in the middle of writing it.
             stream->start(*this, faulty->wire);
         }
-        faulty->stalled = faults.stalled;
-        faulty->line.setDelay(faults.latency, faults.jitter, faults.stalled);
+        const ensemble::Fault latency = faults.find(ensemble::FaultKind::Delay, of);
+        faulty->stalled = faults.find(ensemble::FaultKind::Stall, of).isActive();
+        faulty->line.setDelay(latency.delay, latency.jitter, faulty->stalled);
     }
 
     // Moves the node's output into the delay line, and closes the connection after the last of it.
@@ -261,9 +261,10 @@ std::vector<ClientLinks::Connection*> ClientLinks::allConnections() const {
     return all;
 }
 
-void ClientLinks::setFaults(Sid sid, SessionProbe::Plans plans, ensemble::ReportSink sink) {
-    if (!std::exchange(hasFaults_, !plans.empty()) && plans.empty()) return;
-    probe_.setPlans(sid, std::move(plans), std::move(sink));
+void ClientLinks::setFaults(Sid sid, const ensemble::FaultPlan& plan, ensemble::ReportSink sink) {
+    const bool affectsSessions = !plan.sessions.empty() || !plan.faults.bySession().empty();
+    if (!std::exchange(hasFaults_, affectsSessions) && !affectsSessions) return;
+    probe_.setPlan(sid, plan, std::move(sink));
     turn_.node().setProbe(probe_.isNeeded() ? &probe_ : nullptr);
     for (Connection* const connection : allConnections()) {
         const bool wasStalled = connection->isStalled();

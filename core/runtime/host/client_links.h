@@ -40,8 +40,8 @@ class ClientLinks {
     // Until when the next request of a client that has been answered is worth to be looked for awake.
     Instant awakeUntil() const { return awakeUntil_; }
 
-    // Replaces the faults of sessions, for current and future connections. See SessionProbe::setPlans().
-    void setFaults(Sid sid, SessionProbe::Plans plans, ensemble::ReportSink sink);
+    // Replaces the faults of sessions, for current and future connections. See SessionProbe::setPlan().
+    void setFaults(Sid sid, const ensemble::FaultPlan& plan, ensemble::ReportSink sink);
     // Returns the connections of these sessions, or of all sessions if the set is empty.
     std::vector<ensemble::ServerSessions::Connection>
     connectionsOf(const std::set<SessionId>& sessions) const;

@@ -3,11 +3,19 @@
 
 namespace zk::host {
 
+using ensemble::FaultKind;
+
 void Run::setFaults(const ensemble::FaultPlan& plan, const ensemble::ReportSink& sink) {
-    disk_.setSyncDelay(plan.syncDelay);
-    if (elections_) elections_->setDelays(plan.delayFrom);
-    if (quorums_) quorums_->setDelays(plan.delayTo, plan.delayFrom);
-    clients_->setFaults(config_.self.value_or(1), plan.sessions, sink);
+    PeerDelays delayTo, delayFrom;
+    for (const ensemble::Fault& fault : plan.faults) {
+        if (fault.kind != FaultKind::DelayLink) continue;
+        const bool sends = fault.subject == ensemble::kThisServer;
+        (sends ? delayTo[fault.receiver] : delayFrom[fault.subject]) = fault.delay;
+    }
+    disk_.setSyncDelay(plan.faults.find(FaultKind::SlowDisk, ensemble::kThisServer).delay);
+    if (elections_) elections_->setDelays(delayFrom);
+    if (quorums_) quorums_->setDelays(delayTo, delayFrom);
+    clients_->setFaults(config_.self.value_or(1), plan, sink);
 }
 
 ensemble::ServerSessions Run::listSessions(const std::set<SessionId>& wanted) const {
@@ -27,10 +35,9 @@ ensemble::ServerSessions Run::listSessions(const std::set<SessionId>& wanted) co
 }
 
 void Run::actOnSessions(const ensemble::SessionQuery& query) {
-    using Action = ensemble::SessionQuery::Action;
     for (const SessionId session : query.sessions) {
-        if (query.action == Action::Disconnect) clients_->disconnect(session);
-        if (query.action == Action::Expire) node().expireSession(session);
+        if (query.action == FaultKind::Disconnect) clients_->disconnect(session);
+        if (query.action == FaultKind::Expire) node().expireSession(session);
     }
 }
 

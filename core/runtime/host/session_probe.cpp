@@ -9,10 +9,6 @@ namespace zk::host {
 
 namespace {
 
-bool isProbed(const ensemble::SessionPlan* plan) {
-    return plan != nullptr && (plan->traced || plan->lossTicket != 0);
-}
-
 // Other requests are left out on purpose: the first field of a SASL request, for example, is a secret.
 std::string_view requestedPath(jute::OpCode op, std::string_view body) {
     using enum jute::OpCode;
@@ -50,27 +46,18 @@ std::string_view requestedPath(jute::OpCode op, std::string_view body) {
 
 } // namespace
 
-void SessionProbe::setPlans(Sid sid, Plans plans, ensemble::ReportSink sink) {
+void SessionProbe::setPlan(Sid sid, ensemble::FaultPlan plan, ensemble::ReportSink sink) {
     sid_ = sid;
-    plans_ = std::move(plans);
+    plan_ = std::move(plan);
     sink_ = std::move(sink);
     std::erase_if(connections_,
-                  [this](const auto& entry) { return !isProbed(planOf(entry.first->session)); });
-}
-
-const ensemble::SessionPlan* SessionProbe::planOf(SessionId session) const {
-    const auto found = plans_.find(session);
-    return found == plans_.end() ? nullptr : &found->second;
-}
-
-bool SessionProbe::isNeeded() const {
-    return std::ranges::any_of(plans_, [](const auto& entry) { return isProbed(&entry.second); });
+                  [this](const auto& entry) { return !plan_.sessions.contains(entry.first->session); });
 }
 
 bool SessionProbe::postponesClose(const server::ClientLink& link) const {
     const auto found = connections_.find(&link);
     return found != connections_.end() && found->second.lossTicket != 0 &&
-           found->second.lossTicket == plans_.at(link.session).lossTicket;
+           found->second.lossTicket == plan_.sessions.at(link.session).lossTicket;
 }
 
 void SessionProbe::closed(const server::ClientLink& link) {
@@ -83,7 +70,7 @@ void SessionProbe::closed(const server::ClientLink& link) {
 
 void SessionProbe::requested(const server::ClientLink& link, std::int32_t xid, jute::OpCode op,
                              std::string_view body) {
-    if (op == jute::OpCode::Ping || !isProbed(planOf(link.session))) return;
+    if (op == jute::OpCode::Ping || !plan_.sessions.contains(link.session)) return;
     Connection& connection = connections_[&link];
     if (connection.requests.size() >= kProbedRequestLimit) {
         connection.requests.pop_front();
@@ -99,13 +86,15 @@ void SessionProbe::answered(const server::ClientLink& link, std::int32_t xid, Zx
 }
 
 bool SessionProbe::losesReply(const server::ClientLink& link, const jute::TxnHeader& write) {
-    const ensemble::SessionPlan* const plan = planOf(link.session);
-    if (!isProbed(plan) || !plan->faults.loseNextReply) return false;
-    connections_[&link].lossTicket = plan->lossTicket;
+    const auto found = plan_.sessions.find(link.session);
+    if (found == plan_.sessions.end() ||
+        !faults().find(ensemble::FaultKind::LoseReply, link.session).isActive())
+        return false;
+    connections_[&link].lossTicket = found->second.lossTicket;
     // The request is unknown if it arrived before the plan.
     const Request unknown{write.cxid, static_cast<jute::OpCode>(write.type), {}, net::wallNow(), net::now()};
     report(link, takeRequest(link, write.cxid).value_or(unknown), write.zxid, jute::ErrorCode::Ok,
-           plan->lossTicket);
+           found->second.lossTicket);
     return true;
 }
 
@@ -123,7 +112,7 @@ std::optional<SessionProbe::Request> SessionProbe::takeRequest(const server::Cli
 
 void SessionProbe::report(const server::ClientLink& link, Request request, Zxid zxid, jute::ErrorCode err,
                           std::int64_t lossTicket) {
-    if (lossTicket == 0 && !plans_.at(link.session).traced) return;
+    if (lossTicket == 0 && !plan_.sessions.at(link.session).traced) return;
     sink_({.request = {.session = link.session,
                        .server = sid_,
                        .received = request.wall,

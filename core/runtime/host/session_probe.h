@@ -16,14 +16,11 @@ inline constexpr std::size_t kProbedRequestLimit = 2048;
 
 class SessionProbe final : public server::RequestProbe {
   public:
-    using Plans = std::map<SessionId, ensemble::SessionPlan>;
-
-    // Replaces the plans. `sink` receives the reports, which name `sid` as their server.
-    void setPlans(Sid sid, Plans plans, ensemble::ReportSink sink);
-    // Returns null if the session has no plan.
-    const ensemble::SessionPlan* planOf(SessionId session) const;
+    // Replaces the plan. `sink` receives the reports, which name `sid` as their server.
+    void setPlan(Sid sid, ensemble::FaultPlan plan, ensemble::ReportSink sink);
+    const ensemble::Faults& faults() const { return plan_.faults; }
     // Returns true if the node must call the probe for any session.
-    bool isNeeded() const;
+    bool isNeeded() const { return !plan_.sessions.empty(); }
     // Returns true if the connection has lost a response, and must stay open until the next plan allows it.
     bool postponesClose(const server::ClientLink& link) const;
     // Forgets a connection, and reports its unanswered requests with the result ConnectionLoss.
@@ -52,7 +49,7 @@ class SessionProbe final : public server::RequestProbe {
                 std::int64_t lossTicket = 0);
 
     Sid sid_ = 0;
-    Plans plans_;
+    ensemble::FaultPlan plan_;
     ensemble::ReportSink sink_;
     std::map<const server::ClientLink*, Connection> connections_; // Only those of probed sessions.
 };

@@ -42,7 +42,7 @@ ProcessServer::ProcessServer(std::string program, lab::Server server, local::Hel
       wanting_(observers_.onWantTransactions([this] { thread_.post([this] { followTransactions(); }); })) {}
 
 ProcessServer::~ProcessServer() {
-    stop([](const Sentence&) {});
+    act(Verb::Stop, [](const Sentence&) {});
     thread_.finish();
 }
 
@@ -70,42 +70,35 @@ std::string ProcessServer::ownerPassword() const {
     return process_ ? process_->token : std::string();
 }
 
-void ProcessServer::start(Done done) {
-    thread_.post([this, done = std::move(done)] {
-        if (ensemble::isRunning(view().state)) return done(Core::tr("Server %1 is already running.", sid()));
-        if (process_) rest(view().state, {}); // The server crashed inside its process.
-        Sentence problem = launch();
-        if (problem) makeTracer().log(trace::Severity::Error, problem);
-        if (!problem) problem = act(LinkVerb::Cut, cuts_);
-        if (!problem) process_->server->serverFaults().setFaults(faults_, reportSink_, [] {});
-        if (!problem) problem = act(Verb::Start);
-        if (problem) rest(ServerState::Stopped, problem);
-        done(problem);
-    });
+void ProcessServer::act(Verb verb, Done done) {
+    thread_.post([this, verb, done = std::move(done)] { done(perform(verb)); });
 }
 
-// After the server has stopped, the process has nothing to clean up and can be killed.
-void ProcessServer::stop(Done done) {
-    thread_.post([this, done = std::move(done)] {
-        const Sentence problem = process_ ? act(Verb::Stop) : Sentence();
-        if (process_ && !problem) rest(ServerState::Stopped, {});
-        done(problem);
-    });
-}
-
-void ProcessServer::kill(Done done) {
-    thread_.post([this, done = std::move(done)] {
+Sentence ProcessServer::perform(Verb verb) {
+    switch (verb) {
+    case Verb::Start: return start();
+    case Verb::Stop: // After the server has stopped, the process has nothing to clean up and can be killed.
+        if (!process_) return {};
+        if (Sentence problem = forward(verb)) return problem;
+        rest(ServerState::Stopped, {});
+        return {};
+    case Verb::Crash:
         if (process_) crashed({});
-        done({});
-    });
+        return {};
+    default: return forward(verb);
+    }
 }
 
-void ProcessServer::pause(Done done) {
-    thread_.post([this, done = std::move(done)] { done(act(Verb::Pause)); });
-}
-
-void ProcessServer::resume(Done done) {
-    thread_.post([this, done = std::move(done)] { done(act(Verb::Resume)); });
+Sentence ProcessServer::start() {
+    if (ensemble::isRunning(view().state)) return Core::tr("Server %1 is already running.", sid());
+    if (process_) rest(view().state, {}); // The server crashed inside its process.
+    Sentence problem = launch();
+    if (problem) makeTracer().log(trace::Severity::Error, problem);
+    if (!problem) problem = forward(LinkVerb::Cut, cuts_);
+    if (!problem) process_->server->serverFaults().setFaults(faults_, reportSink_, [] {});
+    if (!problem) problem = forward(Verb::Start);
+    if (problem) rest(ServerState::Stopped, problem);
+    return problem;
 }
 
 void ProcessServer::workAtRest(server::AtRest what, Done done) {
@@ -138,8 +131,8 @@ void ProcessServer::cut(const ensemble::Links& links, Done done) {
         std::ranges::set_difference(cuts, cuts_, std::inserter(added, added.end()));
         cuts_ = std::move(cuts);
         if (!process_) return done({});
-        const Sentence problem = act(LinkVerb::Heal, healed);
-        done(problem ? problem : act(LinkVerb::Cut, added));
+        const Sentence problem = forward(LinkVerb::Heal, healed);
+        done(problem ? problem : forward(LinkVerb::Cut, added));
     });
 }
 
@@ -232,11 +225,11 @@ Sentence ProcessServer::ask(const Request& request) {
                     sid());
 }
 
-Sentence ProcessServer::act(Verb verb) {
+Sentence ProcessServer::forward(Verb verb) {
     return ask([&](ensemble::Ensemble& server, Done done) { server.act(verb, sid(), std::move(done)); });
 }
 
-Sentence ProcessServer::act(LinkVerb verb, const ensemble::Links& links) {
+Sentence ProcessServer::forward(LinkVerb verb, const ensemble::Links& links) {
     Sentence problem;
     for (const ensemble::Link& link : links)
         if (!problem)

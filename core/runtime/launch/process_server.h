@@ -1,7 +1,7 @@
 // ProcessServer is a lab member whose server runs in a separate process. A crash is a real kill -9, and a
 // faulty server cannot bring down the others.
 //
-// Every operation except kill() uses the control port that the child process opens (see
+// Every operation except Verb::Crash uses the control port that the child process opens (see
 // launch/serve_for_parent.h).
 //
 // Invariant: the child process exits when its parent exits, for whatever reason.
@@ -25,11 +25,7 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
                   ensemble::Observers& observers, std::function<void()> changed);
     ~ProcessServer() override;
 
-    void start(Done done) override;
-    void stop(Done done) override;
-    void kill(Done done) override;
-    void pause(Done done) override;
-    void resume(Done done) override;
+    void act(ensemble::Verb verb, Done done) override;
     void workAtRest(server::AtRest what, Done done) override;
     void cut(const ensemble::Links& links, Done done) override;
     void status(std::function<void(std::optional<admin::NodeStatus>)> done) override;
@@ -55,12 +51,14 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     bool wantsTransactions() const override { return observers_.wantTransactions(); }
 
     // --- These run on thread_, which performs one request at a time ---
+    Sentence perform(ensemble::Verb verb);
+    Sentence start();
     Sentence launch();
     void followTransactions();
     using Request = std::function<void(ensemble::Ensemble& server, Done done)>;
     Sentence ask(const Request& request);
-    Sentence act(ensemble::Verb verb);
-    Sentence act(ensemble::LinkVerb verb, const ensemble::Links& links);
+    Sentence forward(ensemble::Verb verb);
+    Sentence forward(ensemble::LinkVerb verb, const ensemble::Links& links);
     void rest(trace::ServerState state, Sentence problem);
     void crashed(const Sentence& problem);
     trace::Tracer makeTracer();

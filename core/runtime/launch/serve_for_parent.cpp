@@ -42,15 +42,10 @@ class OnlyServer : public ensemble::Group {
             cuts_.erase({from, to});
         find(sid_)->cut(cuts_, std::move(done));
     }
-    void addServer(bool, std::function<void(Sentence)> done) override { refuse(std::move(done)); }
-    void removeServer(Sid, std::function<void(Sentence)> done) override { refuse(std::move(done)); }
-    void moveClientPorts(std::uint16_t, std::function<void(Sentence)> done) override {
-        refuse(std::move(done));
-    }
 
   private:
     void post(std::function<void()> work) override { thread_.post(std::move(work)); }
-    void refuse(std::function<void(Sentence)> done) {
+    void changeLab(ensemble::Verb, std::int64_t, std::function<void(Sentence)> done) override {
         post([done = std::move(done)] {
             done(Core::tr(
                 "This process runs only one server. Change the ensemble from the program that started it."));

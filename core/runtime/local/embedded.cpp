@@ -1,5 +1,6 @@
 #include "local/embedded.h"
 
+#include "base/assert.h"
 #include "base/path.h"
 #include "config/server_line.h"
 #include "lab/member_list.h"
@@ -68,22 +69,17 @@ ensemble::EnsembleView EmbeddedEnsemble::view() const {
     return whole;
 }
 
-void EmbeddedEnsemble::change(std::function<Sentence()> work, std::function<void(Sentence)> done) {
-    changes_.post([this, work = std::move(work), done = std::move(done)] {
-        done(rollout_.closed() ? Core::tr("The ensemble is shutting down.") : work());
+void EmbeddedEnsemble::changeLab(ensemble::Verb verb, std::int64_t operand,
+                                 std::function<void(Sentence)> done) {
+    changes_.post([this, verb, operand, done = std::move(done)] {
+        if (rollout_.closed()) return done(Core::tr("The ensemble is shutting down."));
+        switch (verb) {
+        case ensemble::Verb::AddServer: return done(add(operand != 0));
+        case ensemble::Verb::RemoveServer: return done(remove(operand));
+        case ensemble::Verb::MovePorts: return done(move(static_cast<std::uint16_t>(operand)));
+        default: ZK_ASSERT(false);
+        }
     });
-}
-
-void EmbeddedEnsemble::addServer(bool observer, std::function<void(Sentence)> done) {
-    change([this, observer] { return add(observer); }, std::move(done));
-}
-
-void EmbeddedEnsemble::removeServer(Sid sid, std::function<void(Sentence)> done) {
-    change([this, sid] { return remove(sid); }, std::move(done));
-}
-
-void EmbeddedEnsemble::moveClientPorts(std::uint16_t first, std::function<void(Sentence)> done) {
-    change([this, first] { return move(first); }, std::move(done));
 }
 
 // One that is paused would wake up as it was configured before.

@@ -26,18 +26,15 @@ class EmbeddedEnsemble : public ensemble::Group {
     ~EmbeddedEnsemble() override;
 
     ensemble::EnsembleView view() const override;
-    void addServer(bool observer, std::function<void(Sentence)> done) override;
-    void removeServer(Sid sid, std::function<void(Sentence)> done) override;
-    void moveClientPorts(std::uint16_t first, std::function<void(Sentence)> done) override;
     ensemble::FaultInjector* faultInjector() override { return &faults_; }
 
   private:
     void post(std::function<void()> work) override { worker_.post(std::move(work)); }
+    void changeLab(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override;
     void scheduleFollow();
 
     // --- On the thread of changes_, which alone changes the members ---
     using Servers = std::vector<lab::Server>;
-    void change(std::function<Sentence()> work, std::function<void(Sentence)> done);
     Sentence move(std::uint16_t first);
     Sentence sleeper() const;
     void take(const Servers& servers);

@@ -1,5 +1,6 @@
 #include "local/hosted_server.h"
 
+#include "base/assert.h"
 #include "host/config_file.h"
 #include "lab/member_list.h"
 
@@ -15,6 +16,17 @@ HostedServer::HostedServer(lab::Server server, HeldPorts& ports, std::optional<h
     : LabMember(std::move(server), ports, observers), memory_(std::move(memory)), election_(election),
       password_(std::move(password)),
       host_(sid(), *this, std::move(changed), [this] { return openDisk(memory_); }) {}
+
+void HostedServer::act(ensemble::Verb verb, Done done) {
+    switch (verb) {
+    case ensemble::Verb::Start: return start(std::move(done));
+    case ensemble::Verb::Stop: return host_.stop(std::move(done));
+    case ensemble::Verb::Crash: return host_.kill(std::move(done));
+    case ensemble::Verb::Pause: return host_.pause(std::move(done));
+    case ensemble::Verb::Resume: return host_.resume(std::move(done));
+    default: ZK_ASSERT(false);
+    }
+}
 
 void HostedServer::start(Done done) {
     const auto load = [this, file = configured().configFile] {

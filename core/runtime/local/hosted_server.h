@@ -16,11 +16,7 @@ class HostedServer : public LabMember, private trace::Sink {
                  config::ElectionWay election = config::ElectionWay::Prompt,
                  std::string password = lab::newToken());
 
-    void start(Done done) override;
-    void stop(Done done) override { host_.stop(std::move(done)); }
-    void kill(Done done) override { host_.kill(std::move(done)); }
-    void pause(Done done) override { host_.pause(std::move(done)); }
-    void resume(Done done) override { host_.resume(std::move(done)); }
+    void act(ensemble::Verb verb, Done done) override;
     void workAtRest(server::AtRest what, Done done) override;
     void cut(const ensemble::Links& links, Done done) override;
     void status(std::function<void(std::optional<admin::NodeStatus>)> done) override {
@@ -37,6 +33,7 @@ class HostedServer : public LabMember, private trace::Sink {
     std::string ownerPassword() const override { return password_; }
 
   private:
+    void start(Done done);
     void event(const trace::Event& event) override { observers_.event(event); }
     bool wantsTransactions() const override { return observers_.wantTransactions(); }
 

@@ -4,20 +4,14 @@
 
 namespace zk::local {
 
-using ensemble::SessionPlan;
+using ensemble::FaultKind;
+using ensemble::FaultTarget;
 using ensemble::SessionQuery;
 
 namespace {
 
 constexpr Duration kSessionPollInterval = std::chrono::milliseconds(100);
 constexpr Duration kExpiryPollInterval = std::chrono::milliseconds(10);
-
-Sentence faultDelayProblem(Duration delay) {
-    if (delay >= Duration::zero() && delay <= ensemble::kLongestFaultDelay) return {};
-    return Core::tr("A delay of %1 ms is out of range. Specify a value from 0 to %2 ms.",
-                    std::chrono::floor<std::chrono::milliseconds>(delay).count(),
-                    ensemble::kLongestFaultDelay.count());
-}
 
 } // namespace
 
@@ -30,10 +24,7 @@ void LabFaults::setServers(Servers servers) {
     thread_.post([this, servers = std::move(servers)] {
         servers_ = servers;
         if (active().empty() && subscribers_.sessions().empty()) return;
-        std::erase_if(slowDisks_, [this](const auto& entry) { return !servers_.contains(entry.first); });
-        std::erase_if(delayedLinks_, [this](const auto& entry) {
-            return !servers_.contains(entry.first.from) || !servers_.contains(entry.first.to);
-        });
+        faults_.removeIf([this](const ensemble::Fault& fault) { return bool(missingTarget(fault)); });
         apply();
     });
 }
@@ -51,25 +42,73 @@ void LabFaults::sessions(std::function<void(Result<std::vector<ensemble::LabSess
     });
 }
 
-void LabFaults::expire(SessionId session, Done done) {
-    thread_.post([this, session, done = std::move(done)] {
-        survey({{session}}, [this, session, done](const SessionSurvey& found) {
-            if (const auto known = found.find(session); !known) return done(known.error().sentence());
-            if (!found.hasActiveLeader())
-                return done(Core::tr("Cannot expire session %1, because the lab has no leader or its leader "
-                                     "is paused. Resume the leader or wait for the election, and try again.",
-                                     hex(session)));
-            awaitExpiry(session, net::now() + timeout_, done);
-        });
+void LabFaults::inject(ensemble::Fault fault, Done done) {
+    thread_.post([this, fault, done = std::move(done)] {
+        if (const Sentence problem = ensemble::delayProblem(fault)) return done(problem);
+        if (fault.kind == FaultKind::Expire) return expire(fault.subject, done);
+        if (fault.type().setting == ensemble::FaultSetting::Once) return injectOnce(fault, done);
+        if (fault.type().target == FaultTarget::Session)
+            return changeSession(fault.subject, [this, fault] { set(fault); }, done);
+        if (const Sentence problem = missingTarget(fault)) return done(problem);
+        set(fault);
+        apply(done);
+    });
+}
+
+void LabFaults::set(const ensemble::Fault& fault) {
+    if (fault.kind == FaultKind::LoseReply && fault.on != faults_.find(fault.kind, fault.subject).isActive())
+        lossTickets_[fault.subject] = fault.on ? ++lastTicket_ : 0;
+    faults_.set(fault);
+}
+
+// Ends the faults of a session. Returns true if the plans have changed.
+bool LabFaults::forget(SessionId session) {
+    const ensemble::Faults ended = faults_.ofSession(session);
+    for (const ensemble::Fault& fault : ended)
+        faults_.set(fault.ended());
+    return lossTickets_.erase(session) > 0 || !ended.empty();
+}
+
+// Returns an error message if the fault's server or link does not exist.
+Sentence LabFaults::missingTarget(const ensemble::Fault& fault) const {
+    if (fault.type().target == FaultTarget::Session) return {};
+    const bool exists = servers_.contains(fault.subject);
+    if (fault.type().target == FaultTarget::Server)
+        return exists ? Sentence() : Core::tr("There is no server %1 in this ensemble.", fault.subject);
+    if (exists && fault.subject != fault.receiver && servers_.contains(fault.receiver)) return {};
+    return Core::tr("There is no link from server %1 to server %2. Specify two different servers of this "
+                    "ensemble.",
+                    fault.subject, fault.receiver);
+}
+
+void LabFaults::injectOnce(const ensemble::Fault& fault, const Done& done) {
+    survey({{fault.subject}, fault.kind}, [session = fault.subject, done](const SessionSurvey& found) {
+        const auto known = found.find(session);
+        if (!known) return done(known.error().sentence());
+        if (const std::optional<Sid> server = known->server; server && found.isPaused(*server))
+            return done(Core::tr("Server %1 is paused. Resume or stop it first.", *server));
+        done({});
+    });
+}
+
+// Unlike the other faults that happen once, an expiry must be committed by the leader.
+void LabFaults::expire(SessionId session, const Done& done) {
+    survey({{session}}, [this, session, done](const SessionSurvey& found) {
+        if (const auto known = found.find(session); !known) return done(known.error().sentence());
+        if (!found.hasActiveLeader())
+            return done(Core::tr("Cannot expire session %1, because the lab has no leader or its leader "
+                                 "is paused. Resume the leader or wait for the election, and try again.",
+                                 hex(session)));
+        awaitExpiry(session, net::now() + timeout_, done);
     });
 }
 
 // Each attempt repeats the request, because the leader may have changed.
 void LabFaults::awaitExpiry(SessionId session, Instant deadline, const Done& done) {
-    survey({{session}, SessionQuery::Action::Expire}, [=, this](const SessionSurvey& found) {
+    survey({{session}, FaultKind::Expire}, [=, this](const SessionSurvey& found) {
         const bool isLate = net::now() >= deadline;
         if (found.hasEnded(session) && (isLate || !found.isVisible(session)))
-            return sessions_.erase(session) > 0 ? apply(done) : done({});
+            return forget(session) ? apply(done) : done({});
         if (isLate)
             return done(
                 Core::tr("The expiry of session %1 has not been committed yet. Check that the lab has "
@@ -79,84 +118,28 @@ void LabFaults::awaitExpiry(SessionId session, Instant deadline, const Done& don
     });
 }
 
-void LabFaults::disconnect(SessionId session, Done done) {
-    thread_.post([this, session, done = std::move(done)] {
-        survey({{session}, SessionQuery::Action::Disconnect}, [session, done](const SessionSurvey& found) {
-            const auto known = found.find(session);
-            if (!known) return done(known.error().sentence());
-            if (const std::optional<Sid> server = known->server; server && found.isPaused(*server))
-                return done(Core::tr("Server %1 is paused. Resume or stop it first.", *server));
-            done({});
-        });
-    });
-}
-
-void LabFaults::stall(SessionId session, bool stalled, Done done) {
-    changeSession(session, [stalled](SessionPlan& plan) { plan.faults.stalled = stalled; }, std::move(done));
-}
-
-void LabFaults::delay(SessionId session, Duration latency, Duration jitter, Done done) {
-    for (const Duration value : {latency, jitter})
-        if (const Sentence problem = faultDelayProblem(value))
-            return thread_.post([problem, done] { done(problem); });
-    const auto change = [latency, jitter](SessionPlan& plan) {
-        plan.faults.latency = latency;
-        plan.faults.jitter = jitter;
-    };
-    changeSession(session, change, std::move(done));
-}
-
-void LabFaults::loseReply(SessionId session, bool armed, Done done) {
-    const auto change = [this, armed](SessionPlan& plan) {
-        if (plan.faults.loseNextReply == armed) return;
-        plan.faults.loseNextReply = armed;
-        plan.lossTicket = armed ? ++lastTicket_ : 0;
-    };
-    changeSession(session, change, std::move(done));
-}
-
 // Every change takes the same path, so that changes take effect in the order of the calls. The faults of a
 // session can be changed even while no server is serving.
-void LabFaults::changeSession(SessionId session, std::function<void(SessionPlan&)> change, Done done) {
-    thread_.post([this, session, change = std::move(change), done = std::move(done)] {
-        survey({{session}}, [this, session, change, done](const SessionSurvey& found) {
-            const auto known = found.find(session);
-            if (!known && (!sessions_.contains(session) || found.hasEnded(session)))
-                return done(known.error().sentence());
-            change(sessions_[session]);
-            apply(done);
-        });
-    });
-}
-
-void LabFaults::slowDisk(Sid sid, Duration delay, Done done) {
-    thread_.post([this, sid, delay, done = std::move(done)] {
-        if (const Sentence problem = faultDelayProblem(delay)) return done(problem);
-        if (!servers_.contains(sid)) return done(Core::tr("There is no server %1 in this ensemble.", sid));
-        slowDisks_[sid] = delay;
-        apply(done);
-    });
-}
-
-void LabFaults::delayLink(ensemble::Link link, Duration delay, Done done) {
-    thread_.post([this, link, delay, done = std::move(done)] {
-        if (const Sentence problem = faultDelayProblem(delay)) return done(problem);
-        if (link.from == link.to || !servers_.contains(link.from) || !servers_.contains(link.to))
-            return done(Core::tr("There is no link from server %1 to server %2. Specify two different "
-                                 "servers of this ensemble.",
-                                 link.from, link.to));
-        delayedLinks_[link] = delay;
-        apply(done);
-    });
+void LabFaults::changeSession(SessionId session, std::function<void()> change, Done done) {
+    survey({{session}},
+           [this, session, change = std::move(change), done = std::move(done)](const SessionSurvey& found) {
+               const auto known = found.find(session);
+               if (!known && (faults_.ofSession(session).empty() || found.hasEnded(session)))
+                   return done(known.error().sentence());
+               change();
+               apply(done);
+           });
 }
 
 void LabFaults::clear(Done done) {
     thread_.post([this, done = std::move(done)] {
-        slowDisks_.clear();
-        delayedLinks_.clear();
+        faults_.removeIf(
+            [](const ensemble::Fault& fault) { return fault.type().target != FaultTarget::Session; });
         // This round ends after those of earlier calls to changeSession(), so it also clears their faults.
         survey({{SessionId{0}}}, [this, done](const SessionSurvey&) {
-            sessions_.clear();
+            faults_.removeIf(
+                [](const ensemble::Fault& fault) { return fault.type().target == FaultTarget::Session; });
+            lossTickets_.clear();
             apply([this, done](const Sentence& problem) {
                 restoreLinks([problem, done](const Sentence& cut) { done(problem ? problem : cut); });
             });
@@ -175,16 +158,14 @@ void LabFaults::restoreLinks(const Done& done) {
 
 ensemble::Subscription LabFaults::trace(SessionId session, TraceSink request, Done started) {
     auto subscription = subscribers_.add(session, std::move(request));
-    changeSession(session, [](SessionPlan&) {}, std::move(started));
+    thread_.post([this, session, started] { changeSession(session, [] {}, started); });
     return subscription;
 }
 
 // --- Plans ---
 
 void LabFaults::apply(Done done) {
-    std::erase_if(sessions_, [](const auto& entry) { return entry.second == SessionPlan(); });
-    std::erase_if(slowDisks_, [](const auto& entry) { return entry.second == Duration::zero(); });
-    std::erase_if(delayedLinks_, [](const auto& entry) { return entry.second == Duration::zero(); });
+    std::erase_if(lossTickets_, [](const auto& entry) { return entry.second == 0; });
     publish();
     pollSessions();
     const ensemble::ReportSink sink = [this](ensemble::RequestReport report) {
@@ -203,44 +184,45 @@ void LabFaults::apply(Done done) {
 }
 
 void LabFaults::publish() {
-    ensemble::Faults faults{{}, slowDisks_, delayedLinks_};
-    for (const auto& [session, plan] : sessions_)
-        if (plan.faults != ensemble::SessionFaults()) faults.sessions[session] = plan.faults;
     {
         const std::lock_guard lock(mutex_);
-        if (faults == active_) return;
-        active_ = std::move(faults);
+        if (faults_ == active_) return;
+        active_ = faults_;
     }
     changed_();
 }
 
 ensemble::FaultPlan LabFaults::planFor(Sid sid) const {
     ensemble::FaultPlan plan;
-    plan.sessions = sessions_;
+    for (const auto& [session, ticket] : lossTickets_)
+        plan.sessions[session].lossTicket = ticket;
     for (const SessionId session : subscribers_.sessions())
         plan.sessions[session].traced = true;
-    if (const auto slow = slowDisks_.find(sid); slow != slowDisks_.end()) plan.syncDelay = slow->second;
-    for (const auto& [link, delay] : delayedLinks_) {
-        if (link.from == sid) plan.delayTo[link.to] = delay;
-        if (link.to == sid) plan.delayFrom[link.from] = delay;
+    for (ensemble::Fault fault : faults_) {
+        if (const FaultTarget target = fault.type().target; target != FaultTarget::Session) {
+            Sid& self = target == FaultTarget::Link && fault.receiver == sid ? fault.receiver : fault.subject;
+            if (self != sid) continue;
+            self = ensemble::kThisServer;
+        }
+        plan.faults.set(fault);
     }
     return plan;
 }
 
 // Events would not be enough: a wiped lab reports no closed sessions, and a child process may drop events.
 void LabFaults::pollSessions() {
-    if (polling_ || sessions_.empty()) return;
-    polling_ = true;
     SessionQuery query;
-    for (const auto& [session, plan] : sessions_)
+    for (const auto& [session, faults] : faults_.bySession())
         query.sessions.insert(session);
+    if (polling_ || query.sessions.empty()) return;
+    polling_ = true;
     beginRound(kSessionPollInterval, [this, query](Round&) {
         survey(query, [this, query](const SessionSurvey& found) {
             polling_ = false;
-            const auto ended = std::erase_if(sessions_, [&](const auto& entry) {
-                return query.sessions.contains(entry.first) && found.hasEnded(entry.first);
-            });
-            ended > 0 ? apply() : pollSessions();
+            bool changed = false;
+            for (const SessionId session : query.sessions)
+                if (found.hasEnded(session) && forget(session)) changed = true;
+            changed ? apply() : pollSessions();
         });
     });
 }
@@ -257,13 +239,13 @@ void LabFaults::deliverReports() {
 // Performs steps 2 and 3 of the sequence in ensemble/server_faults.h.
 void LabFaults::completeLoss(SessionId session, std::int64_t ticket) {
     const auto isCurrent = [this, session, ticket] {
-        return sessions_.contains(session) && sessions_.at(session).lossTicket == ticket;
+        return lossTickets_.contains(session) && lossTickets_.at(session) == ticket;
     };
     if (!isCurrent()) return;
-    sessions_.at(session).faults.loseNextReply = false;
+    faults_.set({.kind = FaultKind::LoseReply, .subject = session, .on = false});
     apply([this, session, isCurrent](const Sentence&) {
         if (!isCurrent()) return;
-        sessions_.at(session).lossTicket = 0;
+        lossTickets_.erase(session);
         apply();
     });
 }

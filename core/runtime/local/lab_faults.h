@@ -28,13 +28,7 @@ class LabFaults final : public ensemble::FaultInjector {
     ensemble::Faults active() const;
 
     void sessions(std::function<void(Result<std::vector<ensemble::LabSession>>)> done) override;
-    void expire(SessionId session, Done done) override;
-    void disconnect(SessionId session, Done done) override;
-    void stall(SessionId session, bool stalled, Done done) override;
-    void delay(SessionId session, Duration latency, Duration jitter, Done done) override;
-    void loseReply(SessionId session, bool armed, Done done) override;
-    void slowDisk(Sid sid, Duration delay, Done done) override;
-    void delayLink(ensemble::Link link, Duration delay, Done done) override;
+    void inject(ensemble::Fault fault, Done done) override;
     void clear(Done done) override;
     ensemble::Subscription trace(SessionId session, TraceSink request, Done started) override;
 
@@ -54,7 +48,12 @@ class LabFaults final : public ensemble::FaultInjector {
                 std::function<void(Round&)> then);
     void survey(const ensemble::SessionQuery& query, std::function<void(const SessionSurvey&)> then);
 
-    void changeSession(SessionId session, std::function<void(ensemble::SessionPlan&)> change, Done done);
+    Sentence missingTarget(const ensemble::Fault& fault) const;
+    void injectOnce(const ensemble::Fault& fault, const Done& done);
+    void expire(SessionId session, const Done& done);
+    void changeSession(SessionId session, std::function<void()> change, Done done);
+    void set(const ensemble::Fault& fault);
+    bool forget(SessionId session);
     void awaitExpiry(SessionId session, Instant deadline, const Done& done);
     void restoreLinks(const Done& done);
     void pollSessions();
@@ -70,9 +69,8 @@ class LabFaults final : public ensemble::FaultInjector {
     const std::function<void()> changed_;
     const Duration timeout_;
     Servers servers_;
-    std::map<SessionId, ensemble::SessionPlan> sessions_; // planFor() adds the traces.
-    std::map<Sid, Duration> slowDisks_;
-    std::map<ensemble::Link, Duration> delayedLinks_;
+    ensemble::Faults faults_;
+    std::map<SessionId, std::int64_t> lossTickets_; // See SessionPlan::lossTicket.
     std::int64_t lastTicket_ = 0;
     std::uint64_t lastRound_ = 0;
     std::map<std::uint64_t, Round> rounds_;

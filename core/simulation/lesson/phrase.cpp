@@ -14,7 +14,6 @@
 
 namespace zk::lesson {
 
-using ensemble::Verb;
 using trace::ServerState;
 
 namespace {
@@ -121,8 +120,8 @@ class Reading {
         return true;
     }
     bool takeVerb(std::string_view word) {
-        for (int each = 0; name(static_cast<Verb>(each)) != "unknown"; ++each)
-            if (given.verb = static_cast<Verb>(each); name(given.verb) == word) return true;
+        for (const ensemble::LabCommand& command : ensemble::labCommands())
+            if (given.verb = command.verb; !word.empty() && command.keyword == word) return true;
         return false;
     }
     bool takeClient(std::string_view word) { // Accepts "A" and "A@2".

@@ -39,8 +39,8 @@ std::vector<std::string_view> vocabularyOf(std::span<const Form> forms) {
             if (isSmallLetter(word.front()) && std::ranges::find(words, word) == words.end())
                 words.push_back(word);
         }
-    for (int each = 0; name(static_cast<ensemble::Verb>(each)) != "unknown"; ++each)
-        words.push_back(name(static_cast<ensemble::Verb>(each)));
+    for (const ensemble::LabCommand& command : ensemble::labCommands())
+        if (!command.keyword.empty()) words.push_back(command.keyword);
     for (int each = 0; each <= static_cast<int>(trace::ServerState::Paused); ++each)
         words.push_back(name(static_cast<trace::ServerState>(each)));
     return words;

@@ -106,7 +106,7 @@ Sentence RewindableWorld::act(Verb verb, Sid sid) {
     if (verb == Verb::Advance)
         if (Sentence taken = ensemble::takenZxid(servers_, sid)) return taken;
     perform([this, verb, sid] { carryOut(verb, sid); });
-    return verb == Verb::Start || verb == Verb::Restart || isAtRest ? server(sid).problem : Sentence();
+    return verb == Verb::Start || isAtRest ? server(sid).problem : Sentence();
 }
 
 void RewindableWorld::carryOut(Verb verb, Sid sid) {
@@ -132,9 +132,9 @@ void RewindableWorld::carryOut(Verb verb, Sid sid) {
     case Verb::Resume:
         reportState(sid, world_->node(sid)->state(), Core::tr("resumed"));
         return world_->resume(sid);
-    case Verb::Restart: carryOut(Verb::Stop, sid); return carryOut(Verb::Start, sid);
     case Verb::Wipe: return workAtRest(server::AtRest::Wipe, sid);
     case Verb::Advance: return workAtRest(server::AtRest::Advance, sid);
+    default: ZK_ASSERT(false); // Group handles the other commands.
     }
 }
 

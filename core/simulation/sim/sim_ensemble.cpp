@@ -32,11 +32,6 @@ class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private e
         end();
     }
 
-    void addServer(bool, std::function<void(Sentence)> done) override { refuse(std::move(done)); }
-    void removeServer(Sid, std::function<void(Sentence)> done) override { refuse(std::move(done)); }
-    void moveClientPorts(std::uint16_t, std::function<void(Sentence)> done) override {
-        refuse(std::move(done));
-    }
     Timeline* timeline() override { return this; }
     std::unique_ptr<ensemble::Dialer> dialer() { return makeSimDialer(worker_, clients_); }
 
@@ -44,11 +39,6 @@ class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private e
     // A simulated server. Requests run on the ensemble's thread at the current virtual time.
     struct Machine : ensemble::Member {
         Machine(SimEnsemble& of, Sid sid) : Member(sid), owner(of) {}
-        void start(Done done) override { act(Verb::Start, std::move(done)); }
-        void stop(Done done) override { act(Verb::Stop, std::move(done)); }
-        void kill(Done done) override { act(Verb::Crash, std::move(done)); }
-        void pause(Done done) override { act(Verb::Pause, std::move(done)); }
-        void resume(Done done) override { act(Verb::Resume, std::move(done)); }
         void workAtRest(server::AtRest what, Done done) override {
             if (what == server::AtRest::Look) return owner.post([done = std::move(done)] { done({}); });
             act(what == server::AtRest::Wipe ? Verb::Wipe : Verb::Advance, std::move(done));
@@ -66,7 +56,7 @@ class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private e
             const std::lock_guard lock(owner.viewMutex_);
             return owner.servers_[static_cast<std::size_t>(sid() - 1)];
         }
-        void act(Verb verb, Done done) {
+        void act(Verb verb, Done done) override {
             owner.post([this, verb, done = std::move(done)] {
                 const Sentence problem = owner.world_.act(verb, sid());
                 owner.publish();
@@ -83,7 +73,7 @@ class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private e
     void advance(Sid sid, std::function<void(Sentence)> done) override {
         find(sid)->workAtRest(server::AtRest::Advance, std::move(done));
     }
-    void refuse(std::function<void(Sentence)> done) {
+    void changeLab(Verb, std::int64_t, std::function<void(Sentence)> done) override {
         post([done = std::move(done)] {
             done(Core::tr("The servers and ports of a simulated ensemble cannot be changed. Create a new "
                           "simulation instead."));

@@ -54,11 +54,6 @@ class Watched : public ensemble::Ensemble {
     void actOnLink(ensemble::LinkVerb, Sid, Sid, std::function<void(Sentence)> done) override {
         refuse(std::move(done));
     }
-    void addServer(bool, std::function<void(Sentence)> done) override { refuse(std::move(done)); }
-    void removeServer(Sid, std::function<void(Sentence)> done) override { refuse(std::move(done)); }
-    void moveClientPorts(std::uint16_t, std::function<void(Sentence)> done) override {
-        refuse(std::move(done));
-    }
     void status(Sid, std::function<void(std::optional<admin::NodeStatus>)> done) override {
         thread_.post([done = std::move(done)] { done(std::nullopt); });
     }

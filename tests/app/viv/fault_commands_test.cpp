@@ -21,7 +21,12 @@ TEST(FaultCommands, InvalidArgumentsAreUsageErrors) {
 
 TEST(FaultCommands, OutputIsDocumentedAndEscapesPaths) {
     const std::chrono::milliseconds delay(5);
-    const ensemble::Faults faults{{{1, {delay, delay, true, true}}}, {{1, delay}}, {{{1, 2}, delay}}};
+    using ensemble::FaultKind;
+    const ensemble::Faults faults{{FaultKind::Stall, 1},
+                                  {FaultKind::Delay, 1, delay, delay},
+                                  {FaultKind::LoseReply, 1},
+                                  {FaultKind::SlowDisk, 1, delay},
+                                  {FaultKind::DelayLink, 1, delay, {}, 2}};
     const std::vector<ensemble::LabSession> sessions{{1, 2, "127.0.0.1:9", delay, 3}, {2, {}, {}, delay, 0}};
     const ensemble::TracedRequest request{1, 2, {}, delay, "getData", "/\x1b[2J\xff", "OK", {}, false};
     for (const auto& object :
@@ -29,6 +34,17 @@ TEST(FaultCommands, OutputIsDocumentedAndEscapesPaths) {
         expectDocumentedFields(boost::json::serialize(object));
     EXPECT_NE(sessionsText(sessions, faults).find("stalled, latency 5 ms, jitter 5 ms"), std::string::npos);
     EXPECT_NE(sessionsText(sessions, faults).find("disconnected"), std::string::npos);
+    EXPECT_EQ(
+        faultsText(faults, {{2, 1}}),
+        "Active faults (to end them, run viv ensemble clear-faults):\n"
+        "  session 0x1: stalled, latency 5 ms, jitter 5 ms, the response to the next write will be lost\n"
+        "  disk of server 1: each sync takes 5 ms longer\n"
+        "  link from server 1 to server 2: delayed by 5 ms\n"
+        "  link from server 2 to server 1: cut\n");
+    EXPECT_EQ(boost::json::serialize(activeFaultsJson(faults, {{2, 1}})),
+              R"({"sessions":[{"id":"0x1","faults":{"latencyMs":5,"jitterMs":5,"stalled":true,)"
+              R"("loseNextReply":true}}],"slowDisks":[{"server":1,"delayMs":5}],)"
+              R"("delayedLinks":[{"from":1,"to":2,"delayMs":5}],"cutLinks":[{"from":2,"to":1}]})");
     EXPECT_EQ(requestLine(request).find('\x1b'), std::string::npos);
 }
 

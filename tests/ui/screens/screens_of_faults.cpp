@@ -4,13 +4,14 @@
 
 #include "ui/faults/views/link_fault_dialog.h"
 #include "ui/faults/views/request_trace_dialog.h"
+#include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
-#include "ui/faults/views/slow_disk_dialog.h"
 
 namespace viv::test {
 
 void faultScreens(Tour& tour) {
-    using Action = SessionFaultDialog::Action;
+    using zk::ensemble::FaultKind;
+    using zk::ensemble::findFaultType;
     ASSERT_NE(tour.console->lab(), nullptr);
     LabFaults& faults = tour.console->lab()->faults();
     const zk::SessionId own = tour.session().status().session;
@@ -22,9 +23,12 @@ void faultScreens(Tour& tour) {
         tour.look(name, *dialog);
         tour.closeDialogs();
     };
-    lookAt("fault-expire", new SessionFaultDialog(faults, Action::Expire, own, &tour.window()));
-    lookAt("fault-latency", new SessionFaultDialog(faults, Action::Delay, 0, &tour.window()));
-    lookAt("fault-disk", new SlowDiskDialog(faults, 0, &tour.window()));
+    lookAt("fault-expire",
+           new SessionFaultDialog(faults, findFaultType(FaultKind::Expire), own, &tour.window()));
+    lookAt("fault-latency",
+           new SessionFaultDialog(faults, findFaultType(FaultKind::Delay), 0, &tour.window()));
+    lookAt("fault-disk",
+           new ServerFaultDialog(faults, *findFaultType(FaultKind::SlowDisk), 0, &tour.window()));
     lookAt("fault-links", new LinkFaultDialog(faults, 0, &tour.window()));
 
     auto* trace = new RequestTraceDialog(faults, own, &tour.window());
@@ -32,8 +36,8 @@ void faultScreens(Tour& tour) {
     tour.create("/queue/item-", "", zk::jute::CreateMode::PersistentSequential);
     lookAt("fault-trace", trace);
 
-    faults.delay(own, std::chrono::milliseconds(2), std::chrono::milliseconds(1));
-    faults.slowDisk(2, std::chrono::milliseconds(5));
+    faults.inject({FaultKind::Delay, own, std::chrono::milliseconds(2), std::chrono::milliseconds(1)});
+    faults.inject({FaultKind::SlowDisk, 2, std::chrono::milliseconds(5)});
     ASSERT_TRUE(tour.wait([&] { return listFaults(faults.view()).size() == 2; }));
     tour.look("faults", tour.window());
     tour.look("menu-faults", *shownChild<QPushButton>(tour.window(), "endFault")->menu());

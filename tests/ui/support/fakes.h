@@ -105,9 +105,6 @@ class FakeEnsemble : public zk::ensemble::Ensemble {
     void actOnAll(zk::ensemble::Verb verb, std::function<void(zk::Sentence)> done) override;
     void actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to,
                    std::function<void(zk::Sentence)> done) override;
-    void addServer(bool observer, std::function<void(zk::Sentence)> done) override;
-    void removeServer(zk::Sid sid, std::function<void(zk::Sentence)> done) override;
-    void moveClientPorts(std::uint16_t first, std::function<void(zk::Sentence)> done) override;
     void status(zk::Sid sid, std::function<void(std::optional<zk::admin::NodeStatus>)> done) override;
     zk::ensemble::Subscription subscribe(zk::ensemble::Observer& observer) override {
         return observers_.subscribe(observer);
@@ -127,6 +124,7 @@ class FakeEnsemble : public zk::ensemble::Ensemble {
 
   private:
     void addLocked(bool observer);
+    void changeLocked(zk::ensemble::Verb verb, std::int64_t operand);
     void nameServersLocked();
     void reshape(std::function<void()> change, std::function<void(zk::Sentence)> done);
     void electLocked(std::map<zk::Sid, zk::trace::What>& changed);

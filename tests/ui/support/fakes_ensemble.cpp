@@ -105,6 +105,8 @@ void FakeEnsemble::hinder(zk::Sid sid, const std::string& problem) {
 }
 
 void FakeEnsemble::act(Verb verb, zk::Sid sid, std::function<void(zk::Sentence)> done) {
+    if (zk::ensemble::findLabCommand(verb)->changesLab)
+        return reshape([this, verb, sid] { changeLocked(verb, sid); }, std::move(done));
     worker_.post([this, verb, sid, done = std::move(done)] {
         zk::Sentence problem;
         if (verb == Verb::Start) {
@@ -160,23 +162,13 @@ void FakeEnsemble::reshape(std::function<void()> change, std::function<void(zk::
     });
 }
 
-void FakeEnsemble::addServer(bool observer, std::function<void(zk::Sentence)> done) {
-    reshape([this, observer] { addLocked(observer); }, std::move(done));
-}
-
-void FakeEnsemble::removeServer(zk::Sid sid, std::function<void(zk::Sentence)> done) {
-    reshape([this, sid] { std::erase_if(view_.servers, [&](const auto& one) { return one.sid == sid; }); },
-            std::move(done));
-}
-
-void FakeEnsemble::moveClientPorts(std::uint16_t first, std::function<void(zk::Sentence)> done) {
-    reshape(
-        [this, first] {
-            std::uint16_t next = first;
-            for (auto& server : view_.servers)
-                server.clientPort = next++;
-        },
-        std::move(done));
+void FakeEnsemble::changeLocked(Verb verb, std::int64_t operand) {
+    if (verb == Verb::AddServer) addLocked(operand != 0);
+    if (verb == Verb::RemoveServer)
+        std::erase_if(view_.servers, [&](const auto& one) { return one.sid == operand; });
+    if (verb == Verb::MovePorts)
+        for (auto& server : view_.servers)
+            server.clientPort = static_cast<std::uint16_t>(operand++);
 }
 
 void FakeEnsemble::status(zk::Sid, std::function<void(std::optional<zk::admin::NodeStatus>)> done) {

@@ -9,81 +9,77 @@
 namespace viv {
 namespace {
 
+using zk::ensemble::FaultTarget;
+
 class FaultList {
     Q_DECLARE_TR_FUNCTIONS(FaultList)
 
   public:
-    void addSession(zk::SessionId id, const zk::ensemble::SessionFaults& faults);
+    void add(const zk::ensemble::Faults& faults, FaultTarget target);
     void addServers(const zk::ensemble::EnsembleView& view);
     QString labels() const;
 
     std::vector<ActiveFault> all;
 
   private:
-    static QString ms(zk::Duration delay) {
-        return countText(std::size_t(std::chrono::ceil<std::chrono::milliseconds>(delay).count()));
-    }
-    void addLinks(const std::map<zk::ensemble::Link, zk::Duration>& links, ActiveFault::Kind kind);
+    void addCuts(const zk::ensemble::EnsembleView& view);
 };
 
-void FaultList::addSession(zk::SessionId id, const zk::ensemble::SessionFaults& faults) {
-    const QString name = fromUtf8(zk::hex(id));
-    if (faults.stalled)
-        all.push_back(
-            {ActiveFault::Kind::Stall, tr("Session %1: traffic stalled").arg(name), tr("Stalled"), id});
-    if (faults.latency != zk::Duration::zero() || faults.jitter != zk::Duration::zero()) {
-        const QString text = faults.jitter == zk::Duration::zero()
-                                 ? tr("Session %1: latency %2 ms").arg(name, ms(faults.latency))
-                                 : tr("Session %1: latency %2 ms, jitter %3 ms")
-                                       .arg(name, ms(faults.latency), ms(faults.jitter));
-        all.push_back({ActiveFault::Kind::Latency, text, tr("Delayed"), id});
+QString describeFault(const zk::ensemble::Fault& fault, const QString& subject) {
+    const auto ms = [](zk::Duration delay) {
+        return countText(std::size_t(std::chrono::ceil<std::chrono::milliseconds>(delay).count()))
+            .toStdString();
+    };
+    return fromCore(fault.type().describe({subject.toStdString(), ms(fault.delay),
+                                           fault.jitter == zk::Duration::zero() ? "" : ms(fault.jitter)}));
+}
+
+QString linkEnds(zk::Sid from, zk::Sid to, bool bothWays) {
+    return (bothWays ? QStringLiteral("%1 \u2194 %2") : QStringLiteral("%1 \u2192 %2")).arg(from).arg(to);
+}
+
+void FaultList::add(const zk::ensemble::Faults& faults, FaultTarget target) {
+    for (const zk::ensemble::Fault& fault : faults) {
+        if (fault.type().target != target) continue;
+        ActiveFault entry{faultText(fault), fromCore(fault.type().label), {}, {fault}};
+        if (target != FaultTarget::Session) entry.servers = {fault.subject};
+        if (target == FaultTarget::Link) {
+            const zk::ensemble::Fault back = faults.find(fault.kind, fault.receiver, fault.subject);
+            const bool bothWays = back.isActive() && back.delay == fault.delay;
+            if (bothWays && fault.subject > fault.receiver) continue;
+            entry.text = describeFault(fault, linkEnds(fault.subject, fault.receiver, bothWays));
+            entry.servers.insert(fault.receiver);
+            if (bothWays) entry.faults.set(back);
+        }
+        all.push_back(std::move(entry));
     }
-    if (faults.loseNextReply)
-        all.push_back({ActiveFault::Kind::LostReply,
-                       tr("Session %1: next write loses its response").arg(name), tr("Loses next response"),
-                       id});
 }
 
 void FaultList::addServers(const zk::ensemble::EnsembleView& view) {
-    for (const auto& [sid, delay] : view.faults.slowDisks)
-        all.push_back({ActiveFault::Kind::SlowDisk,
-                       tr("Server %1: disk slowed by %2 ms").arg(sid).arg(ms(delay)),
-                       tr("Slow disk"),
-                       0,
-                       {sid}});
-    std::map<zk::ensemble::Link, zk::Duration> cuts;
-    for (const zk::ensemble::Link& link : view.cuts)
-        cuts[link] = {};
+    add(view.faults, FaultTarget::Server);
+    addCuts(view);
+    add(view.faults, FaultTarget::Link);
+}
+
+void FaultList::addCuts(const zk::ensemble::EnsembleView& view) {
+    zk::ensemble::Links cuts = view.cuts;
     for (const zk::ensemble::ServerView& server : view.servers) {
         // With two servers, one cut link would be listed twice.
         if (view.servers.size() <= 2 || !isIsolated(view, server.sid)) continue;
-        all.push_back({ActiveFault::Kind::Cut,
-                       tr("Server %1: isolated").arg(server.sid),
+        all.push_back({tr("Server %1: isolated").arg(server.sid),
                        tr("Isolated"),
-                       0,
                        {server.sid},
+                       {},
                        linksOfServer(view, server.sid)});
-        for (const zk::ensemble::Link& link : all.back().links)
+        for (const zk::ensemble::Link& link : all.back().cuts)
             cuts.erase(link);
     }
-    addLinks(cuts, ActiveFault::Kind::Cut);
-    addLinks(view.faults.delayedLinks, ActiveFault::Kind::LinkDelay);
-}
-
-void FaultList::addLinks(const std::map<zk::ensemble::Link, zk::Duration>& links, ActiveFault::Kind kind) {
-    for (const auto& [link, delay] : links) {
-        const auto back = links.find({link.to, link.from});
-        const bool bothWays = back != links.end() && back->second == delay;
-        if (bothWays && link.from > link.to) continue;
-        const QString ends = (bothWays ? QStringLiteral("%1 \u2194 %2") : QStringLiteral("%1 \u2192 %2"))
-                                 .arg(link.from)
-                                 .arg(link.to);
-        const bool isCut = kind == ActiveFault::Kind::Cut;
-        const QString text =
-            isCut ? tr("Link %1: cut").arg(ends) : tr("Link %1: delayed by %2 ms").arg(ends, ms(delay));
-        all.push_back(
-            {kind, text, isCut ? tr("Link cut") : tr("Link delayed"), 0, {link.from, link.to}, {link}});
-        if (bothWays) all.back().links.insert(back->first);
+    for (const auto [from, to] : cuts) {
+        const bool bothWays = cuts.contains({to, from});
+        if (bothWays && from > to) continue;
+        all.push_back({tr("Link %1: cut").arg(linkEnds(from, to, bothWays)), tr("Link cut"), {from, to}});
+        all.back().cuts.insert({from, to});
+        if (bothWays) all.back().cuts.insert({to, from});
     }
 }
 
@@ -97,17 +93,22 @@ QString FaultList::labels() const {
 
 } // namespace
 
+QString faultText(const zk::ensemble::Fault& fault) {
+    const bool ofSession = fault.type().target == FaultTarget::Session;
+    return describeFault(fault,
+                         ofSession ? fromUtf8(zk::hex(fault.subject)) : QString::number(fault.subject));
+}
+
 std::vector<ActiveFault> listFaults(const zk::ensemble::EnsembleView& view) {
     FaultList list;
-    for (const auto& [id, faults] : view.faults.sessions)
-        list.addSession(id, faults);
+    list.add(view.faults, FaultTarget::Session);
     list.addServers(view);
     return std::move(list.all);
 }
 
-QString sessionFaultLabels(const zk::ensemble::SessionFaults& faults) {
+QString sessionFaultLabels(const zk::ensemble::Faults& faults) {
     FaultList list;
-    list.addSession(0, faults);
+    list.add(faults, FaultTarget::Session);
     return list.labels();
 }
 

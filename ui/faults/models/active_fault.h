@@ -9,22 +9,22 @@
 namespace viv {
 
 struct ActiveFault {
-    enum class Kind { Stall, Latency, LostReply, SlowDisk, Cut, LinkDelay };
-
-    Kind kind = Kind::Stall;
     QString text;  // Names what is affected and how, such as "Server 2: disk slowed by 500 ms".
     QString label; // Marks the affected session or server, such as "Slow disk".
-    zk::SessionId session = 0;
-    std::set<zk::Sid> servers = {};
-    zk::ensemble::Links links = {};
+    std::set<zk::Sid> servers = {};   // The servers that it marks.
+    zk::ensemble::Faults faults = {}; // It consists of these faults, or of the links in `cuts`.
+    zk::ensemble::Links cuts = {};
 };
 
-// Returns the active faults: those of sessions, then of disks, then of links. Both directions of a link are
+// Describes an active fault of a session or a server, or confirms a fault that happens once.
+QString faultText(const zk::ensemble::Fault& fault);
+
+// Returns the active faults: those of sessions, then of servers, then of links. Both directions of a link are
 // one fault if they are alike, and so are all links of an isolated server.
 std::vector<ActiveFault> listFaults(const zk::ensemble::EnsembleView& view);
 
 // These return the labels of the faults that affect a session or a server, or an empty string.
-QString sessionFaultLabels(const zk::ensemble::SessionFaults& faults);
+QString sessionFaultLabels(const zk::ensemble::Faults& faults);
 QString serverFaultLabels(const zk::ensemble::EnsembleView& view, zk::Sid server);
 
 // Returns the links between `server` and all other servers, in both directions.

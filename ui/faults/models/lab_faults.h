@@ -1,7 +1,6 @@
 // LabFaults injects faults into one open lab, and reports the active ones, whichever program injected them.
 //
-// GUI thread only. No call blocks. While isAvailable() is false, the functions that inject a fault do
-// nothing.
+// GUI thread only. No call blocks. While isAvailable() is false, inject() does nothing.
 #pragma once
 
 #include <QObject>
@@ -28,21 +27,15 @@ class LabFaults : public QObject {
     bool isAvailable() const { return ensemble_ && ensemble_->faultInjector() != nullptr; }
     // Returns the lab's servers and faults. The view is empty while the lab is not open.
     const zk::ensemble::EnsembleView& view() const;
-    zk::ensemble::SessionFaults ofSession(zk::SessionId session) const;
+    zk::ensemble::Faults ofSession(zk::SessionId session) const { return view().faults.ofSession(session); }
 
     // Sets the function that lists the console's own sessions.
     using SessionIds = std::set<zk::SessionId>;
     void setConsoleSessions(std::function<SessionIds()> list) { consoleSessions_ = std::move(list); }
     SessionIds consoleSessions() const { return consoleSessions_ ? consoleSessions_() : SessionIds(); }
 
-    // These call the FaultInjector, which documents them. Each emits succeeded() or failed() later.
-    void expire(zk::SessionId session);
-    void dropConnection(zk::SessionId session);
-    void stall(zk::SessionId session, bool stalled);
-    void delay(zk::SessionId session, zk::Duration latency, zk::Duration jitter);
-    void loseReply(zk::SessionId session, bool armed);
-    void slowDisk(zk::Sid server, zk::Duration extra);
-    void delayLinks(const zk::ensemble::Links& links, zk::Duration extra);
+    // Injects, changes or ends a fault; see FaultInjector::inject(). Emits succeeded() or failed() later.
+    void inject(const zk::ensemble::Fault& fault);
 
     // The following functions also cut and restore links if there is no fault injector. The ensemble
     // reports such a failure with LiveEnsemble::refused().
@@ -60,8 +53,7 @@ class LabFaults : public QObject {
     void failed(const QString& message);
 
   private:
-    template <class Function, class... Arguments>
-    void inject(const QString& confirmation, Function function, Arguments... arguments);
+    zk::ensemble::FaultInjector::Done reporter(const QString& confirmation);
     void onViewChanged();
 
     QPointer<LiveEnsemble> ensemble_;

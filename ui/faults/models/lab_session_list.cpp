@@ -11,7 +11,7 @@ using zk::ensemble::LabSession;
 
 static constexpr int kLabSessionPollMs = 1000;
 
-QString sessionMarks(bool isConsole, const zk::ensemble::SessionFaults& faults) {
+QString sessionMarks(bool isConsole, const zk::ensemble::Faults& faults) {
     QStringList parts{sessionFaultLabels(faults), isConsole ? LabSessionList::tr("This console") : QString()};
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" \u00b7 "));
@@ -77,7 +77,7 @@ QVariant LabSessionList::data(const QModelIndex& index, int role) const {
     case Ephemerals: return countText(std::size_t(session.ephemerals));
     default:
         return sessionMarks(isConsole(session.id),
-                            faults_ ? faults_->ofSession(session.id) : zk::ensemble::SessionFaults());
+                            faults_ ? faults_->ofSession(session.id) : zk::ensemble::Faults());
     }
 }
 

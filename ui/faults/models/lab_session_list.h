@@ -52,6 +52,6 @@ class LabSessionList : public QAbstractTableModel {
 };
 
 // Returns the text that marks a session's row: whether it is the console's, and its faults. It may be empty.
-QString sessionMarks(bool isConsole, const zk::ensemble::SessionFaults& faults);
+QString sessionMarks(bool isConsole, const zk::ensemble::Faults& faults);
 
 } // namespace viv

@@ -1,5 +1,6 @@
 #include "ui/faults/views/fault_dialog.h"
 
+#include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 
 #include <QComboBox>
@@ -63,10 +64,11 @@ QComboBox* FaultDialog::addServerField(const QString& label, zk::Sid server) {
     return field;
 }
 
-QSpinBox* FaultDialog::addDelayField(const QString& label, const char* name) {
+QSpinBox* FaultDialog::addDelayField(const QString& label, const char* name, zk::Duration initial) {
     auto* field = new QSpinBox(this);
     field->setObjectName(QLatin1String(name));
     field->setRange(0, int(zk::ensemble::kLongestFaultDelay.count()));
+    field->setValue(int(std::chrono::ceil<std::chrono::milliseconds>(initial).count()));
     field->setSingleStep(50);
     field->setSuffix(tr("%1 ms").arg(QString()));
     field->setButtonSymbols(QAbstractSpinBox::NoButtons);
@@ -75,12 +77,27 @@ QSpinBox* FaultDialog::addDelayField(const QString& label, const char* name) {
     return field;
 }
 
-zk::Duration FaultDialog::delayOf(const QSpinBox& field) {
-    return std::chrono::milliseconds(field.value());
+QSpinBox* FaultDialog::addSettingFields(const zk::ensemble::Fault& current, const char* delayName) {
+    const zk::ensemble::FaultType& type = current.type();
+    chosen_ = {type.kind};
+    if (!type.hasDelay()) return nullptr;
+    QSpinBox* const delay = addDelayField(fromCore(type.delayLabel), delayName,
+                                          current.isActive() ? current.delay : type.defaultDelay);
+    QSpinBox* const jitter =
+        type.hasJitter() ? addDelayField(tr("&Jitter"), "jitter", current.jitter) : nullptr;
+    const auto readFields = [this, &type, delay, jitter] {
+        chosen_.delay = std::chrono::milliseconds(delay->value());
+        chosen_.jitter = std::chrono::milliseconds(jitter != nullptr ? jitter->value() : 0);
+        apply_->setText(fromCore(chosen_.isActive() ? type.button : type.endButton));
+    };
+    for (const QSpinBox* field : {delay, jitter})
+        if (field != nullptr) connect(field, &QSpinBox::valueChanged, this, readFields);
+    readFields();
+    return delay;
 }
 
-void FaultDialog::setDelay(QSpinBox& field, zk::Duration delay) {
-    field.setValue(int(std::chrono::ceil<std::chrono::milliseconds>(delay).count()));
+zk::ensemble::Fault FaultDialog::chosenFault(std::int64_t subject) const {
+    return {chosen_.kind, subject, chosen_.delay, chosen_.jitter};
 }
 
 } // namespace viv

@@ -36,15 +36,19 @@ class FaultDialog : public QDialog {
     // can.
     QComboBox* addServerField(const QString& label, zk::Sid server);
     // Adds a field for a time of up to kLongestFaultDelay.
-    QSpinBox* addDelayField(const QString& label, const char* name);
-    static zk::Duration delayOf(const QSpinBox& field);
-    static void setDelay(QSpinBox& field, zk::Duration delay);
+    QSpinBox* addDelayField(const QString& label, const char* name, zk::Duration initial);
+    // Adds the fields for the delay and the jitter, if the kind of `current` has them. They show `current` if
+    // it is active, and otherwise the default. Returns the field for the delay, or null.
+    QSpinBox* addSettingFields(const zk::ensemble::Fault& current, const char* delayName);
+    // Returns the fault that addSettingFields() was called for, with this subject and the fields' values.
+    zk::ensemble::Fault chosenFault(std::int64_t subject) const;
 
   private:
     QPointer<LabFaults> faults_;
     QFormLayout* form_;
     QLabel* explanation_;
     QPushButton* apply_;
+    zk::ensemble::Fault chosen_;
 };
 
 } // namespace viv

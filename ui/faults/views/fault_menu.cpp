@@ -3,8 +3,8 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
 #include "ui/faults/views/link_fault_dialog.h"
+#include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
-#include "ui/faults/views/slow_disk_dialog.h"
 
 #include <QPushButton>
 
@@ -19,29 +19,31 @@ static Command faultCommand(LabFaults& faults, const char* iconName, const QStri
 }
 
 std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId session, QWidget& anchor) {
-    using Action = SessionFaultDialog::Action;
     if (!faults.isAvailable()) return {};
-    const zk::ensemble::SessionFaults active = faults.ofSession(session);
-    const std::pair<Action, const char*> actions[] = {
-        {Action::Expire, "hourglass"},
-        {Action::Disconnect, "isolate"},
-        {active.stalled ? Action::Resume : Action::Stall, active.stalled ? "play" : "pause"},
-        {Action::Delay, "clock"},
-        {active.loseNextReply ? Action::KeepReply : Action::LoseReply, "crash"},
-        {Action::Trace, "search"}};
     std::vector<Command> all;
-    for (const auto& [action, iconName] : actions) {
-        const bool asks = session == 0 || action == Action::Expire || action == Action::Delay;
-        const QString text = SessionFaultDialog::titleOf(action);
-        all.push_back(
-            faultCommand(faults, iconName, asks || action == Action::Trace ? QString(text + u'\u2026') : text,
-                         [what = action, session, asks, &anchor](LabFaults& lab) {
-                             if (asks)
-                                 (new SessionFaultDialog(lab, what, session, anchor.window()))->open();
-                             else
-                                 SessionFaultDialog::perform(lab, what, session, anchor.window());
-                         }));
+    for (const zk::ensemble::FaultType& type : zk::ensemble::faultTypes()) {
+        if (type.target != zk::ensemble::FaultTarget::Session) continue;
+        if (session == 0 || SessionFaultDialog::isNeededFor(type)) {
+            all.push_back(
+                faultCommand(faults, type.icon, fromCore(type.title) + u'\u2026',
+                             [&type, session, &anchor](LabFaults& lab) {
+                                 (new SessionFaultDialog(lab, &type, session, anchor.window()))->open();
+                             }));
+            continue;
+        }
+        const bool on = !faults.view().faults.find(type.kind, session).isActive();
+        const zk::ensemble::Fault fault{.kind = type.kind, .subject = session, .on = on};
+        all.push_back(faultCommand(faults, on ? type.icon : type.endIcon,
+                                   fromCore(on ? type.title : type.endTitle),
+                                   [fault](LabFaults& lab) { lab.inject(fault); }));
     }
+    all.push_back(faultCommand(
+        faults, "search", SessionFaultDialog::traceTitle() + u'\u2026', [session, &anchor](LabFaults& lab) {
+            if (session == 0)
+                (new SessionFaultDialog(lab, nullptr, session, anchor.window()))->open();
+            else
+                SessionFaultDialog::openTrace(lab, session, anchor.window());
+        }));
     return all;
 }
 
@@ -51,8 +53,12 @@ std::vector<Command> serverFaultCommands(LabFaults& faults, zk::Sid server, QWid
     const auto add = [&](const char* iconName, const QString& text, std::function<void(LabFaults&)> run) {
         all.push_back(faultCommand(faults, iconName, text, std::move(run)));
     };
-    add("clock", FaultMenu::tr("Slow a server's disk\u2026"),
-        [server, &anchor](LabFaults& lab) { (new SlowDiskDialog(lab, server, anchor.window()))->open(); });
+    for (const zk::ensemble::FaultType& type : zk::ensemble::faultTypes()) {
+        if (type.target != zk::ensemble::FaultTarget::Server) continue;
+        add(type.icon, fromCore(type.title) + u'\u2026', [&type, server, &anchor](LabFaults& lab) {
+            (new ServerFaultDialog(lab, type, server, anchor.window()))->open();
+        });
+    }
     if (faults.view().servers.size() > 1) {
         add("connect", FaultMenu::tr("Cut, delay or restore network links\u2026"),
             [server, &anchor](LabFaults& lab) {

@@ -1,5 +1,7 @@
 #include "ui/faults/views/link_fault_dialog.h"
 
+#include "ui/bridge/text.h"
+
 #include <QComboBox>
 #include <QFormLayout>
 #include <QPushButton>
@@ -18,12 +20,15 @@ LinkFaultDialog::LinkFaultDialog(LabFaults& faults, zk::Sid server, QWidget* par
     direction_->setObjectName(QStringLiteral("direction"));
     direction_->addItems({tr("Both directions"), QString(), QString()});
     change_->setObjectName(QStringLiteral("change"));
-    change_->addItems({tr("Cut the links"), tr("Delay the links"), tr("Restore the links")});
+    change_->addItem(tr("Cut the links"));
+    for (const zk::ensemble::FaultType& type : zk::ensemble::faultTypes())
+        if (type.target == zk::ensemble::FaultTarget::Link)
+            change_->addItem(fromCore(type.title), int(type.kind));
+    change_->addItem(tr("Restore the links"));
     form().addRow(tr("Di&rection"), direction_);
     form().addRow(tr("A&ction"), change_);
-    delay_ = addDelayField(tr("&Delay"), "delay");
+    delay_ = addDelayField(tr("&Delay"), "delay", std::chrono::milliseconds(200));
     delay_->setMinimum(1);
-    setDelay(*delay_, std::chrono::milliseconds(200));
     for (const QComboBox* field : {server_, peer_, change_})
         connect(field, &QComboBox::currentIndexChanged, this, &LinkFaultDialog::refresh);
     refresh();
@@ -42,23 +47,26 @@ zk::ensemble::Links LinkFaultDialog::chosenLinks() const {
     return links;
 }
 
+const zk::ensemble::FaultType* LinkFaultDialog::chosenType() const {
+    return zk::ensemble::findFaultType(zk::ensemble::FaultKind(change_->currentData().toInt()));
+}
+
 void LinkFaultDialog::refresh() {
     const qint64 server = server_->currentData().toLongLong();
     direction_->setItemText(Outgoing, tr("Only messages from server %1").arg(server));
     direction_->setItemText(Incoming, tr("Only messages to server %1").arg(server));
-    const int change = change_->currentIndex();
-    delay_->setEnabled(change == Delay);
+    const zk::ensemble::FaultType* const type = chosenType();
+    delay_->setEnabled(type != nullptr && type->hasDelay());
     applyButton().setText(change_->currentText());
     applyButton().setEnabled(!chosenLinks().empty());
     if (!applyButton().isEnabled())
         explain(tr("Choose two different servers."));
-    else if (change == Cut)
+    else if (change_->currentIndex() == 0)
         explain(
             tr("No messages pass between these servers. Clients can still reach them, but a server that is "
                "cut off from the quorum soon stops serving."));
-    else if (change == Delay)
-        explain(tr("Each message between these servers arrives this much later. A long delay causes timeouts "
-                   "and elections."));
+    else if (type != nullptr)
+        explain(fromCore(type->effect));
     else
         explain(tr("Messages pass between these servers again, without a delay."));
 }
@@ -66,8 +74,15 @@ void LinkFaultDialog::refresh() {
 // The chosen state replaces the links' previous one, so a link is never both cut and delayed by this dialog.
 void LinkFaultDialog::apply(LabFaults& faults) {
     const zk::ensemble::Links links = chosenLinks();
-    faults.delayLinks(links, change_->currentIndex() == Delay ? delayOf(*delay_) : zk::Duration());
-    faults.cutLinks(links, change_->currentIndex() == Cut);
+    for (const zk::ensemble::FaultType& type : zk::ensemble::faultTypes()) {
+        if (type.target != zk::ensemble::FaultTarget::Link) continue;
+        const std::chrono::milliseconds delay(type.hasDelay() ? delay_->value() : 0);
+        for (const auto [from, to] : links) {
+            const zk::ensemble::Fault fault{type.kind, from, delay, {}, to};
+            faults.inject(&type == chosenType() ? fault : fault.ended());
+        }
+    }
+    faults.cutLinks(links, change_->currentIndex() == 0);
 }
 
 } // namespace viv

@@ -1,4 +1,5 @@
-// LinkFaultDialog cuts, delays or restores the links between a lab server and one or all of the others.
+// LinkFaultDialog cuts or restores the links, or injects a fault into them, between a lab server and one or
+// all of the others.
 #pragma once
 
 #include "ui/faults/views/fault_dialog.h"
@@ -9,9 +10,8 @@ class LinkFaultDialog : public FaultDialog {
     Q_OBJECT
 
   public:
-    // The items of the two lists, in their order.
+    // The items of the list of directions, in their order.
     enum Direction { BothWays, Outgoing, Incoming };
-    enum Change { Cut, Delay, Restore };
 
     // `server` is selected at first, unless it is 0.
     LinkFaultDialog(LabFaults& faults, zk::Sid server, QWidget* parent);
@@ -20,6 +20,8 @@ class LinkFaultDialog : public FaultDialog {
     void apply(LabFaults& faults) override;
     void refresh();
     zk::ensemble::Links chosenLinks() const;
+    // Returns null if the links are to be cut or restored.
+    const zk::ensemble::FaultType* chosenType() const;
 
     QComboBox *server_, *peer_, *direction_, *change_;
     QSpinBox* delay_ = nullptr;

@@ -14,28 +14,21 @@
 
 namespace viv {
 
-SessionFaultDialog::SessionFaultDialog(LabFaults& faults, Action action, zk::SessionId session,
-                                       QWidget* parent)
-    : FaultDialog(faults, titleOf(action), 700, parent), action_(action), choosing_(session == 0),
-      sessions_(new LabSessionList(faults, session, this)), chosen_(session) {
+SessionFaultDialog::SessionFaultDialog(LabFaults& faults, const zk::ensemble::FaultType* type,
+                                       zk::SessionId session, QWidget* parent)
+    : FaultDialog(faults, type != nullptr ? fromCore(type->title) : traceTitle(), 700, parent), type_(type),
+      choosing_(session == 0), sessions_(new LabSessionList(faults, session, this)), chosen_(session) {
     addTable();
-    if (action == Action::Delay) {
-        latency_ = addDelayField(tr("&Latency"), "latency");
-        jitter_ = addDelayField(tr("&Jitter"), "jitter");
-        const zk::ensemble::SessionFaults active = faults.ofSession(session);
-        const bool isDelayed = active.latency + active.jitter > zk::Duration::zero();
-        setDelay(*latency_, isDelayed ? active.latency : std::chrono::milliseconds(200));
-        setDelay(*jitter_, active.jitter);
-        for (const QSpinBox* field : {latency_, jitter_})
-            connect(field, &QSpinBox::valueChanged, this, &SessionFaultDialog::refresh);
-    }
-    applyButton().setProperty("danger", action == Action::Expire);
+    QSpinBox* const latency =
+        type != nullptr ? addSettingFields(faults.view().faults.find(type->kind, session), "latency")
+                        : nullptr;
+    applyButton().setProperty("danger", type != nullptr && type->isDestructive);
     applyButton().style()->polish(&applyButton());
     refresh();
     if (choosing_)
         table_->setFocus();
-    else if (latency_ != nullptr)
-        latency_->setFocus(Qt::TabFocusReason);
+    else if (latency != nullptr)
+        latency->setFocus(Qt::TabFocusReason);
 }
 
 void SessionFaultDialog::addTable() {
@@ -57,7 +50,7 @@ void SessionFaultDialog::addTable() {
         if (selected() != 0) chosen_ = selected();
         refresh();
     });
-    if (choosing_ && action_ != Action::Delay && action_ != Action::Expire)
+    if (choosing_ && (type_ == nullptr || !isNeededFor(*type_)))
         connect(table_, &Table::doubleClicked, this, &FaultDialog::accept);
 }
 
@@ -78,77 +71,25 @@ void SessionFaultDialog::onSessionsRefreshed() {
 
 void SessionFaultDialog::refresh() {
     applyButton().setEnabled(selected() != 0);
-    if (latency_ != nullptr)
-        applyButton().setText(latency_->value() + jitter_->value() > 0 ? tr("Add latency")
-                                                                       : tr("Remove latency"));
+    const QString effect =
+        type_ != nullptr
+            ? fromCore(type_->effect)
+            : tr("A window lists each request of the session, with its path, result and duration.");
     explain(
-        oneAfterTheOther({effect(), sessions_->isConsole(selected())
-                                        ? tr("This session belongs to the console, not to your application.")
-                                        : QString()}));
+        oneAfterTheOther({effect, sessions_->isConsole(selected())
+                                      ? tr("This session belongs to the console, not to your application.")
+                                      : QString()}));
 }
 
-QString SessionFaultDialog::titleOf(Action action) {
-    switch (action) {
-    case Action::Expire: return tr("Expire session");
-    case Action::Disconnect: return tr("Disconnect session");
-    case Action::Stall: return tr("Stall network traffic");
-    case Action::Resume: return tr("Resume network traffic");
-    case Action::Delay: return tr("Add network latency and jitter");
-    case Action::LoseReply: return tr("Lose the response to the next write");
-    case Action::KeepReply: return tr("Deliver the response to the next write");
-    case Action::Trace: return tr("Trace requests");
-    }
-    return {};
-}
-
-QString SessionFaultDialog::effect() const {
-    switch (action_) {
-    case Action::Expire:
-        return tr(
-            "Expiring the session deletes its ephemeral znodes, which releases its locks. This cannot be "
-            "undone. The client must open a new session.");
-    case Action::Disconnect:
-        return tr("The connection closes, but the session remains. The client can reconnect immediately.");
-    case Action::Stall:
-        return tr("No data passes in either direction, but the connection stays open. The session expires "
-                  "unless you end the fault within its timeout.");
-    case Action::Delay:
-        return tr(
-            "Each round trip takes longer by the latency, plus a random time of up to the jitter. Enter 0 "
-            "for both to end the fault.");
-    case Action::LoseReply:
-        return tr("The session's next write is committed, but the connection closes before the response is "
-                  "sent. The client sees ConnectionLoss.");
-    case Action::Trace:
-        return tr("A window lists each request of the session, with its path, result and duration.");
-    case Action::Resume:
-    case Action::KeepReply: break;
-    }
-    return {};
-}
-
-void SessionFaultDialog::perform(LabFaults& faults, Action action, zk::SessionId session, QWidget* window) {
-    switch (action) {
-    case Action::Expire: return faults.expire(session);
-    case Action::Disconnect: return faults.dropConnection(session);
-    case Action::Stall:
-    case Action::Resume: return faults.stall(session, action == Action::Stall);
-    case Action::LoseReply:
-    case Action::KeepReply: return faults.loseReply(session, action == Action::LoseReply);
-    case Action::Trace:
-        // The trace must outlive a server's window, so it belongs to the main window.
-        while (window->parentWidget() != nullptr)
-            window = window->parentWidget();
-        return (new RequestTraceDialog(faults, session, window))->show();
-    case Action::Delay: break;
-    }
+void SessionFaultDialog::openTrace(LabFaults& faults, zk::SessionId session, QWidget* window) {
+    // The trace must outlive a server's window, so it belongs to the main window.
+    while (window->parentWidget() != nullptr)
+        window = window->parentWidget();
+    (new RequestTraceDialog(faults, session, window))->show();
 }
 
 void SessionFaultDialog::apply(LabFaults& faults) {
-    if (action_ == Action::Delay)
-        faults.delay(selected(), delayOf(*latency_), delayOf(*jitter_));
-    else
-        perform(faults, action_, selected(), parentWidget());
+    type_ != nullptr ? faults.inject(chosenFault(selected())) : openTrace(faults, selected(), parentWidget());
 }
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// SessionFaultDialog asks for what an action on a session still needs: the choice of the session, its
-// latency, or the confirmation of its expiry.
+// SessionFaultDialog asks for what a fault or a trace of a session still needs: the choice of the session,
+// the delay, or a confirmation.
 #pragma once
 
 #include "ui/faults/views/fault_dialog.h"
@@ -13,15 +13,19 @@ class SessionFaultDialog : public FaultDialog {
     Q_OBJECT
 
   public:
-    enum class Action { Expire, Disconnect, Stall, Resume, Delay, LoseReply, KeepReply, Trace };
+    // If `type` is null, the dialog opens a trace. If `session` is 0, the user chooses one of the lab's
+    // sessions.
+    SessionFaultDialog(LabFaults& faults, const zk::ensemble::FaultType* type, zk::SessionId session,
+                       QWidget* parent);
 
-    // If `session` is 0, the user chooses one of the lab's sessions.
-    SessionFaultDialog(LabFaults& faults, Action action, zk::SessionId session, QWidget* parent);
-
-    // Returns the action's name, without an ellipsis.
-    static QString titleOf(Action action);
-    // Performs any action but Delay without asking. Trace opens a window whose parent is `window`.
-    static void perform(LabFaults& faults, Action action, zk::SessionId session, QWidget* window);
+    // Returns the name of the trace action, without an ellipsis.
+    static QString traceTitle() { return tr("Trace requests"); }
+    // Returns true if the fault needs this dialog even if the session is known.
+    static bool isNeededFor(const zk::ensemble::FaultType& type) {
+        return type.isDestructive || type.hasDelay();
+    }
+    // Opens a trace that belongs to the main window above `window`.
+    static void openTrace(LabFaults& faults, zk::SessionId session, QWidget* window);
 
   private:
     void apply(LabFaults& faults) override;
@@ -29,13 +33,11 @@ class SessionFaultDialog : public FaultDialog {
     void onSessionsRefreshed();
     void refresh();
     zk::SessionId selected() const;
-    QString effect() const;
 
-    const Action action_;
+    const zk::ensemble::FaultType* const type_;
     const bool choosing_;
     LabSessionList* sessions_;
     Table* table_ = nullptr;
-    QSpinBox *latency_ = nullptr, *jitter_ = nullptr;
     zk::SessionId chosen_; // The session that was selected last. It may have ended.
 };
 

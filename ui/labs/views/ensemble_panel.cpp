@@ -173,10 +173,7 @@ void EnsemblePanel::dropCards() {
 }
 
 ServerCard* EnsemblePanel::makeCard(zk::Sid sid) {
-    std::vector<Verb> verbs;
-    for (const Verb verb : {Verb::Start, Verb::Stop, Verb::Crash, Verb::Restart, Verb::Pause, Verb::Resume})
-        if (lab_->ensemble()->offers(verb)) verbs.push_back(verb);
-    auto* card = new ServerCard(verbs, cards_);
+    auto* card = new ServerCard(cards_);
     const auto after = std::ranges::count_if(bySid_, [&](const auto& each) { return each.first < sid; });
     column_->insertWidget(int(after), card);
     connect(card, &ServerCard::asked, this, [this, sid](Verb verb) {
@@ -291,7 +288,7 @@ void EnsemblePanel::offerPorts(OpenLab* lab, std::uint16_t first) {
         tr("Use %1 instead").arg(portsInRow(first, lab->servers().rowCount())),
         [lab = QPointer<OpenLab>(lab), first] {
             if (!lab) return;
-            lab->ensemble()->moveClientPorts(first, [lab](bool moved) {
+            lab->ensemble()->act(Verb::MovePorts, first, [lab](bool moved) {
                 if (moved && lab) lab->ensemble()->actOnAll(Verb::Start);
             });
         },
@@ -308,7 +305,7 @@ void EnsemblePanel::askToAdd(bool observer) {
                  : tr("%1 %2").arg(quorumText(lab_->standing().voters() + 1), joins),
         observer ? tr("Add observer") : tr("Add server"),
         [this, observer] {
-            if (lab_) lab_->ensemble()->addServer(observer);
+            if (lab_) lab_->ensemble()->act(Verb::AddServer, observer);
         },
         Question::Focus::Takes);
 }
@@ -326,7 +323,7 @@ void EnsemblePanel::askToRemove(zk::Sid sid) {
             .trimmed(),
         tr("Remove server %1").arg(sid),
         [this, sid] {
-            if (lab_) lab_->ensemble()->removeServer(sid);
+            if (lab_) lab_->ensemble()->act(Verb::RemoveServer, sid);
         },
         Question::Focus::Takes);
 }

@@ -14,20 +14,20 @@
 namespace viv {
 
 using zk::ensemble::ServerView;
-using zk::ensemble::Verb;
-using zk::trace::ServerState;
 
 void openFolder(const std::string& directory) {
     QDesktopServices::openUrl(QUrl::fromLocalFile(fromUtf8(directory)));
 }
 
 LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
-    addVerb(QStringLiteral("play"), tr("Start all"), Verb::Start);
-    addVerb(QStringLiteral("stop"), tr("Stop all"), Verb::Stop);
-    addVerb(QStringLiteral("restart"), tr("Restart all"), Verb::Restart);
-    addVerb(QStringLiteral("pause"), tr("Pause all"), Verb::Pause);
-    addVerb(QStringLiteral("play"), tr("Resume all"), Verb::Resume);
-    addVerb(QStringLiteral("crash"), tr("Crash all (like kill -9)"), Verb::Crash);
+    for (const zk::ensemble::LabCommand& command : zk::ensemble::labCommands()) {
+        if (command.icon == nullptr) continue;
+        QAction* const action = addAction(viv::icon(QString::fromLatin1(command.icon)),
+                                          fromCore(command.titleForAll), this, [this, &command] {
+                                              if (lab_) lab_->ensemble()->actOnAll(command.verb);
+                                          });
+        forAll_.push_back({&command, action});
+    }
     faults_ = new FaultMenu(
         [this](QMenu& menu) {
             if (!lab_) return;
@@ -62,12 +62,6 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
     close_ = addAction(viv::icon(QStringLiteral("close")), QString(), this, &LabMenu::closeAsked);
 }
 
-void LabMenu::addVerb(const QString& name, const QString& text, Verb verb) {
-    forAll_.push_back({verb, addAction(viv::icon(name), text, this, [this, verb] {
-                           if (lab_) lab_->ensemble()->actOnAll(verb);
-                       })});
-}
-
 void LabMenu::setLab(OpenLab* lab) {
     lab_ = lab;
     refresh();
@@ -75,19 +69,9 @@ void LabMenu::setLab(OpenLab* lab) {
 
 void LabMenu::refresh() {
     if (!lab_) return;
-    bool anyUp = false, anyDown = false, anyRuns = false, anyPaused = false;
-    for (const ServerView& server : lab_->servers().servers()) {
-        (zk::ensemble::isRunning(server.state) ? anyUp : anyDown) = true;
-        anyPaused = anyPaused || server.state == ServerState::Paused;
-        anyRuns = anyRuns || zk::ensemble::isAwake(server.state);
-    }
-    for (const auto& [verb, action] : forAll_) {
-        action->setVisible(lab_->ensemble()->offers(verb));
-        action->setEnabled(verb == Verb::Start    ? anyDown
-                           : verb == Verb::Pause  ? anyRuns
-                           : verb == Verb::Resume ? anyPaused
-                                                  : anyUp);
-    }
+    for (const auto& [command, action] : forAll_)
+        action->setEnabled(
+            std::ranges::any_of(lab_->servers().servers(), command->appliesTo, &ServerView::state));
     listServers();
     faults_->menuAction()->setVisible(lab_->faults().isAvailable());
     const bool attached = lab_->ensemble()->attached();

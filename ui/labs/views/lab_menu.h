@@ -34,15 +34,10 @@ class LabMenu : public QMenu {
     void closeAsked();
 
   private:
-    struct ForAll {
-        zk::ensemble::Verb verb;
-        QAction* action;
-    };
-    void addVerb(const QString& icon, const QString& text, zk::ensemble::Verb verb);
     void listServers();
 
     QPointer<OpenLab> lab_;
-    std::vector<ForAll> forAll_;
+    std::vector<std::pair<const zk::ensemble::LabCommand*, QAction*>> forAll_;
     QMenu *remove_, *faults_;
     QAction *openFolder_, *history_, *wipe_, *takeBack_, *close_;
 };

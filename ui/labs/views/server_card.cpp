@@ -16,8 +16,6 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
-#include <algorithm>
-
 namespace viv {
 
 using zk::ensemble::ServerView;
@@ -55,7 +53,7 @@ void StateSign::paintEvent(QPaintEvent*) {
                breathing ? breath_.currentValue().toDouble() : 0);
 }
 
-ServerCard::ServerCard(const std::vector<Verb>& verbs, QWidget* parent) : QFrame(parent), verbs_(verbs) {
+ServerCard::ServerCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("card"));
     setFocusPolicy(Qt::StrongFocus);
     auto* column = new QVBoxLayout(this);
@@ -148,7 +146,6 @@ QToolButton* ServerCard::button(Verb verb, const QString& iconName, const QStrin
     made->setToolTip(text);
     made->setProperty("verb", text);
     made->setFixedWidth(kButtonWidth);
-    made->setVisible(std::ranges::find(verbs_, verb) != verbs_.end());
     connect(made, &QToolButton::clicked, this,
             [this, verb] { Q_EMIT asked(verb == Verb::Pause && paused_ ? Verb::Resume : verb); });
     return made;

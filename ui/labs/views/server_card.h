@@ -36,7 +36,7 @@ class ServerCard : public QFrame {
     Q_OBJECT
 
   public:
-    ServerCard(const std::vector<zk::ensemble::Verb>& verbs, QWidget* parent = nullptr);
+    explicit ServerCard(QWidget* parent = nullptr);
     void setServer(const zk::ensemble::ServerView& server);
     // A small card shows only the state, the client port and the zxid. Its tooltip has the rest.
     void setSmall(bool small);
@@ -66,7 +66,6 @@ class ServerCard : public QFrame {
     QWidget* makeFacts();
     void colour();
 
-    const std::vector<zk::ensemble::Verb> verbs_;
     zk::ensemble::ServerView shown_; // but for its zxid
     StateSign* sign_;
     QWidget* facts_;

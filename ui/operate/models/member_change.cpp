@@ -240,9 +240,9 @@ void MemberChange::applyToLab() {
         if (!worked) loadLab();
     });
     if (edit_.kind == Edit::Kind::Add)
-        lab.addServer(edit_.server.role == zk::config::Role::Observer, done);
+        lab.act(zk::ensemble::Verb::AddServer, edit_.server.role == zk::config::Role::Observer, done);
     else
-        lab.removeServer(edit_.server.sid, done);
+        lab.act(zk::ensemble::Verb::RemoveServer, edit_.server.sid, done);
 }
 
 void MemberChange::refused(const zk::Error& error) {

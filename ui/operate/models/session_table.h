@@ -40,7 +40,7 @@ class SessionTable : public QAbstractTableModel {
         QString filter;
         bool withEnded = false;
         zk::SessionId kept = 0; // This session is listed even if it has ended.
-        std::map<zk::SessionId, zk::ensemble::SessionFaults> faults = {}; // The active faults of a lab.
+        std::map<zk::SessionId, zk::ensemble::Faults> faults = {}; // The active faults of a lab.
     };
 
     explicit SessionTable(const SessionOwnership& ownership, QObject* parent = nullptr);

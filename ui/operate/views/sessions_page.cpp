@@ -200,7 +200,7 @@ void SessionsPage::refresh() {
                                     withEnded_->isChecked(), selected_};
     if (const LabFaults* faults = labFaults()) {
         contents.own.merge(faults->consoleSessions());
-        contents.faults = faults->view().faults.sessions;
+        contents.faults = faults->view().faults.bySession();
         connect(faults, &LabFaults::changed, this, &SessionsPage::refresh, Qt::UniqueConnection);
     }
     model_->setContents(std::move(contents));

@@ -1,5 +1,6 @@
 #include "ui/window/views/lab_commands.h"
 
+#include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/icons.h"
 #include "ui/labs/views/ensemble_panel.h"
@@ -24,28 +25,13 @@ class LabCommands {
 
 void LabCommands::addServer(EnsemblePanel& panel, const zk::ensemble::ServerView& server,
                             std::vector<Command>& all) {
-    using zk::ensemble::Verb;
-    struct Entry {
-        Verb verb;
-        const char* icon;
-        QString text;
-        bool possible;
-    };
-    const bool running = zk::ensemble::isRunning(server.state);
-    const bool paused = server.state == zk::trace::ServerState::Paused;
-    const Entry entries[] = {{Verb::Start, "play", tr("Start server %1"), !running},
-                             {Verb::Stop, "stop", tr("Stop server %1"), running},
-                             {Verb::Restart, "restart", tr("Restart server %1"), running},
-                             {Verb::Pause, "pause", tr("Pause server %1"), running && !paused},
-                             {Verb::Resume, "play", tr("Resume server %1"), paused},
-                             {Verb::Crash, "crash", tr("Crash server %1"), running}};
     const QPointer<OpenLab> lab = panel.lab();
     const zk::Sid sid = server.sid;
     const QString state = stateWord(server.state);
-    for (const Entry& entry : entries) {
-        if (!entry.possible || !lab->ensemble()->offers(entry.verb)) continue;
-        all.push_back({icon(QString::fromLatin1(entry.icon)), entry.text.arg(sid), state,
-                       [lab, sid, verb = entry.verb] {
+    for (const zk::ensemble::LabCommand& command : zk::ensemble::labCommands()) {
+        if (command.icon == nullptr || !command.appliesTo(server.state)) continue;
+        all.push_back({icon(QString::fromLatin1(command.icon)), fromCore(command.title(sid)), state,
+                       [lab, sid, verb = command.verb] {
                            if (lab) lab->ensemble()->act(verb, sid);
                        }});
     }

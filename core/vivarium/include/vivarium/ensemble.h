@@ -67,17 +67,17 @@ class Ensemble {
     int leader() const;
 
     // Terminates a server abruptly, like kill -9. Writes that the ensemble has acknowledged are not lost.
-    void kill(int server);
+    void kill(int server) { perform("kill", server); }
     // Shuts a server down cleanly.
-    void stop(int server);
+    void stop(int server) { perform("stop", server); }
     // Starts a killed or stopped server with its previous data. Throws SystemError if it is already running.
-    void start(int server);
+    void start(int server) { perform("start", server); }
     // Stops a server if it is running, and then starts it.
-    void restart(int server);
+    void restart(int server) { perform("restart", server); }
     // Freezes a server, like a machine that hangs. Its connections stay open, but it does not respond.
-    void pause(int server);
+    void pause(int server) { perform("pause", server); }
     // Lets a paused server continue.
-    void resume(int server);
+    void resume(int server) { perform("resume", server); }
 
     // Waits until a quorum is running and all running servers serve clients under the same leader. Paused
     // servers do not count as running. If the timeout `patience` elapses first, throws OperationTimeout with
@@ -125,6 +125,9 @@ class Ensemble {
     [[nodiscard]] RequestTrace trace(std::int64_t session);
 
   private:
+    // Runs the lab command with this name.
+    void perform(const std::string& name, int server);
+
     struct Impl;
     std::unique_ptr<Impl> impl_;
 };

@@ -2,7 +2,9 @@
 // behind while the lab keeps running.
 #include "tests/core/runtime/local/labs.h"
 
+#include "base/bytes.h"
 #include "control/control.h"
+#include "control/fault_records.h"
 #include "lab/pass.h"
 #include "net/loop_thread.h"
 
@@ -94,18 +96,54 @@ TEST(Control, FaultsAreRefusedIfTheHostIsAnOlderVersion) {
     ScriptedHost host; // Like a version without faults, it announces no features.
     const auto attached = attach(host.port(), "token", kPatience);
     ASSERT_TRUE(attached.has_value()) << attached.error().message();
-    const std::string problem = outcome([&](auto done) { (*attached)->faultInjector()->expire(1, done); });
+    const std::string problem = outcome([&](auto done) { (*attached)->faultInjector()->clear(done); });
     EXPECT_NE(problem.find("started by an older version"), std::string::npos) << problem;
+}
+
+using ensemble::FaultKind;
+
+ensemble::Faults oneFaultOfEachKind() {
+    return {{FaultKind::Stall, -5},
+            {FaultKind::Delay, -5, 1ms, 2ms},
+            {FaultKind::LoseReply, -5},
+            {FaultKind::SlowDisk, 1, 3ms},
+            {FaultKind::DelayLink, 2, 4ms, {}, 1}};
 }
 
 TEST(Control, FaultsFollowThePartOfTheViewThatOlderVersionsRead) {
     ensemble::EnsembleView view;
     view.cuts = {{1, 2}};
     const std::string before = encodeView(view);
-    view.faults = {{{-5, {1ms, 2ms, true, true}}}, {{1, 3ms}}, {{{2, 1}, 4ms}}};
+    view.faults = oneFaultOfEachKind();
     EXPECT_TRUE(encodeView(view).starts_with(before));
     EXPECT_EQ(decodeView(encodeView(view))->faults, view.faults);
     EXPECT_TRUE(decodeView(before)->faults.empty());
+}
+
+// A lab that was started before an upgrade sends these layouts, also to the server processes that it starts.
+TEST(Control, FaultsAndPlansOfTheReleasedVersionAreRead) {
+    const std::string session = "00000001fffffffffffffffb00000000000f424000000000001e84800101";
+    const std::string faults = *fromHex(session + "00000000000000000000000001000000000000000100000000002dc6c0"
+                                                  "000000010000000000000002000000000000000100000000003d0900");
+    EXPECT_EQ(*decodeFaults(faults), oneFaultOfEachKind());
+    EXPECT_TRUE(encodeFaults(oneFaultOfEachKind()).starts_with(faults));
+
+    const std::string plan = *fromHex(
+        session + "00000000000000070100000000002dc6c00000000000000001000000000000000200000000003d0900");
+    ensemble::FaultPlan expected{oneFaultOfEachKind().ofSession(-5), {{-5, {7, true}}}};
+    expected.faults.set({FaultKind::SlowDisk, ensemble::kThisServer, 3ms});
+    expected.faults.set({FaultKind::DelayLink, 2, 4ms, {}, ensemble::kThisServer});
+    EXPECT_EQ(*decodePlan(plan), expected);
+    EXPECT_TRUE(encodePlan(expected).starts_with(plan));
+    EXPECT_EQ(decodeQuery(*fromHex("0000000000000001"))->action, FaultKind::Disconnect);
+    EXPECT_EQ(decodeQuery(*fromHex("0000000000000002"))->action, FaultKind::Expire);
+}
+
+TEST(Control, AFaultOfALaterVersionIsIgnored) {
+    const std::vector<FaultRequest> others{{1000, 1, 0, true, 5, 0, {}}, requestFor({FaultKind::Stall, 7})};
+    const std::string noReleasedFaults(3 * sizeof(std::int32_t), '\0');
+    EXPECT_EQ(*decodeFaults(noReleasedFaults + jute::encode(others)),
+              (ensemble::Faults{{FaultKind::Stall, 7}}));
 }
 
 std::string framed(const auto& record) {

@@ -23,11 +23,13 @@ class FakeMember : public Member {
   public:
     FakeMember(Sid sid, ServerState state, Later& later, std::string& told)
         : Member(sid), later_(later), told_(told), state_(state) {}
-    void start(Done done) override { become("start", ServerState::Looking, std::move(done)); }
-    void stop(Done done) override { become("stop", ServerState::Stopped, std::move(done)); }
-    void kill(Done done) override { become("kill", ServerState::Crashed, std::move(done)); }
-    void pause(Done done) override { become("pause", ServerState::Paused, std::move(done)); }
-    void resume(Done done) override { become("resume", ServerState::Looking, std::move(done)); }
+    void act(Verb verb, Done done) override {
+        const ServerState next = verb == Verb::Stop    ? ServerState::Stopped
+                                 : verb == Verb::Crash ? ServerState::Crashed
+                                 : verb == Verb::Pause ? ServerState::Paused
+                                                       : ServerState::Looking;
+        become(findLabCommand(verb)->name, next, std::move(done));
+    }
     void workAtRest(server::AtRest what, Done done) override {
         if (what == server::AtRest::Look) zxid_ = onDisk;
         const auto* const name = what == server::AtRest::Look   ? "look"
@@ -83,12 +85,11 @@ class FakeGroup : public Group {
         setMembers({all.begin(), all.end()});
     }
     ~FakeGroup() override { end(); }
-    void addServer(bool, std::function<void(Sentence)>) override {}
-    void removeServer(Sid sid, std::function<void(Sentence)>) override {
+    void changeLab(Verb verb, Sid sid, std::function<void(Sentence)>) override {
+        ASSERT_EQ(verb, Verb::RemoveServer);
         std::erase_if(all, [sid](const auto& member) { return member->sid() == sid; });
         setMembers({all.begin(), all.end()});
     }
-    void moveClientPorts(std::uint16_t, std::function<void(Sentence)>) override {}
 
     // Returns the result of a request and the calls that the members received.
     std::string outcomeOf(const std::function<void(std::function<void(Sentence)>)>& request) {
@@ -210,7 +211,7 @@ TEST(Group, ForgetsTheCutsOfAServerThatGoes) {
     for (const Sid to : {2, 3})
         EXPECT_EQ(group.outcomeOf([&](auto done) { group.actOnLink(LinkVerb::Cut, 1, to, done); }), "");
     group.told.clear();
-    group.removeServer(3, {});
+    group.act(Verb::RemoveServer, 3, {});
     runAll(group.later);
     EXPECT_EQ(group.view().cuts, (Links{{1, 2}}));
     EXPECT_EQ(group.told, "cut 1-2 at 1; cut 1-2 at 2; ");

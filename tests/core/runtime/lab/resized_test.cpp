@@ -11,10 +11,10 @@ namespace {
 class ResizedLab : public SavedLabsTest {
   protected:
     static std::string grow(ensemble::Ensemble& lab) {
-        return outcome([&](auto done) { lab.addServer(false, done); });
+        return outcome([&](auto done) { lab.act(Verb::AddServer, false, done); });
     }
     static std::string shrink(ensemble::Ensemble& lab, Sid sid) {
-        return outcome([&](auto done) { lab.removeServer(sid, done); });
+        return outcome([&](auto done) { lab.act(Verb::RemoveServer, sid, done); });
     }
     // Returns the members that the running servers use.
     static config::Members membersIn(const ensemble::Ensemble& lab) {
@@ -131,7 +131,7 @@ TEST_F(ResizedLab, AChangeWhileStoppedOverridesTheListInTheData) {
     ASSERT_TRUE(isUp(*lab, 1));
     ASSERT_EQ(grow(*lab), "");
     ASSERT_EQ(all(*lab, Verb::Stop), "");
-    ASSERT_EQ(outcome([&](auto done) { lab->addServer(true, done); }), "");
+    ASSERT_EQ(outcome([&](auto done) { lab->act(Verb::AddServer, true, done); }), "");
     ASSERT_EQ(all(*lab, Verb::Start), "");
     ASSERT_TRUE(isUp(*lab, 2, 1));
     EXPECT_EQ(membersIn(*lab).servers.size(), 4U);
@@ -209,7 +209,7 @@ TEST_F(ResizedLab, ClientPortsThatAClientPutIntoTheListCanStillMove) {
     ASSERT_TRUE(reconfigureAsAdmin(*lab, {.joining = line}).has_value());
     ASSERT_TRUE(eventually([&] { return membersOnDisk("a").servers.at(1).client.has_value(); }));
     const std::uint16_t port = freePort(2);
-    ASSERT_EQ(outcome([&](auto done) { lab->moveClientPorts(port, done); }), "");
+    ASSERT_EQ(outcome([&](auto done) { lab->act(Verb::MovePorts, port, done); }), "");
     EXPECT_EQ(serverOf(*lab, 1).clientPort, port);
     EXPECT_EQ(membersIn(*lab).servers.at(1).client, (config::Endpoint{"127.0.0.1", port}));
 }

@@ -49,7 +49,7 @@ class SecuredLab : public SavedLabsTest {
         return protectionOf(*readLayout(*storage::systemDisk(), *labs.directoryOf(name)));
     }
     static std::string added(ensemble::Ensemble& ensemble) {
-        return outcome([&](auto done) { ensemble.addServer(false, done); });
+        return outcome([&](auto done) { ensemble.act(Verb::AddServer, false, done); });
     }
 };
 
@@ -107,10 +107,10 @@ TEST_F(SecuredLab, GrowsFromOneServerMovesItsPortsAndShrinks) {
     ASSERT_EQ(added(*ensemble), "");
     EXPECT_EQ(protectionOnDisk("a"), (Protection{true, true}));
     const std::uint16_t first = freePort(2);
-    ASSERT_EQ(outcome([&](auto done) { ensemble->moveClientPorts(first, done); }), "");
+    ASSERT_EQ(outcome([&](auto done) { ensemble->act(Verb::MovePorts, first, done); }), "");
     EXPECT_EQ(ensemble->view().servers.at(1).clientPort, first + 1);
     expectProtected(*ensemble);
-    ASSERT_EQ(outcome([&](auto done) { ensemble->removeServer(1, done); }), "");
+    ASSERT_EQ(outcome([&](auto done) { ensemble->act(Verb::RemoveServer, 1, done); }), "");
     expectProtected(*ensemble);
     BlockingSession session(local::clientOf(*ensemble));
     EXPECT_TRUE(get(session, "/one").has_value());

@@ -21,6 +21,13 @@ inline std::vector<ensemble::LabSession> labSessions(ensemble::Ensemble& lab) {
     return *found;
 }
 
+using ensemble::FaultKind;
+
+// Injects a fault, and returns the error message.
+inline std::string injectFault(ensemble::FaultInjector& injector, const ensemble::Fault& fault) {
+    return outcome([&](auto done) { injector.inject(fault, done); });
+}
+
 // A connected client that counts its lost connections.
 struct FaultClient {
     explicit FaultClient(ensemble::Ensemble& of, Sid only = -1, std::chrono::milliseconds timeout = 10s)
@@ -43,10 +50,12 @@ struct FaultClient {
         const auto found = std::ranges::find(sessions, id, &ensemble::LabSession::id);
         return found == sessions.end() ? ensemble::LabSession() : *found;
     }
-    // Calls a FaultInjector function for this session, and returns its error message.
-    template <class Function, class... Arguments>
-    std::string inject(Function function, Arguments... arguments) {
-        return outcome([&](auto done) { (lab.faultInjector()->*function)(id, arguments..., done); });
+    // These inject or end a fault of this session, and return the error message.
+    std::string inject(FaultKind kind, Duration delay = {}, Duration jitter = {}) {
+        return injectFault(*lab.faultInjector(), {kind, id, delay, jitter});
+    }
+    std::string end(FaultKind kind) {
+        return injectFault(*lab.faultInjector(), ensemble::Fault{kind, id}.ended());
     }
 
     ensemble::Ensemble& lab;
@@ -107,16 +116,16 @@ inline void expectExpiryOnEveryServer(ensemble::Ensemble& lab) {
         EXPECT_EQ(listed.timeout, 10s);
         EXPECT_EQ(listed.ephemerals, 1);
         if (sid == 2) { // This client does not reconnect, because it works only while the test waits for it.
-            ASSERT_EQ(owner.inject(&FaultInjector::disconnect), "");
+            ASSERT_EQ(owner.inject(FaultKind::Disconnect), "");
             EXPECT_EQ(owner.listed().server, std::nullopt);
         }
-        ASSERT_EQ(owner.inject(&FaultInjector::loseReply, true), "");
-        ASSERT_EQ(owner.inject(&FaultInjector::expire), "");
+        ASSERT_EQ(owner.inject(FaultKind::LoseReply), "");
+        ASSERT_EQ(owner.inject(FaultKind::Expire), "");
         EXPECT_TRUE(lab.view().faults.empty());
         const auto gone = get(other.session, "/owned");
         EXPECT_TRUE(!gone && client::is(gone.error(), jute::ErrorCode::NoNode));
         EXPECT_TRUE(owner.reaches(client::SessionState::Expired));
-        EXPECT_NE(owner.inject(&FaultInjector::expire).find("does not exist"), std::string::npos);
+        EXPECT_NE(owner.inject(FaultKind::Expire).find("does not exist"), std::string::npos);
     }
 }
 
@@ -125,9 +134,10 @@ inline void expectExactlyOneLostReply(ensemble::Ensemble& lab) {
     const FaultTrace trace(writer);
     for (int round = 1; round <= 3; ++round) {
         const std::string path = "/lost" + std::to_string(round);
-        ASSERT_EQ(writer.inject(&FaultInjector::loseReply, true), "");
+        ASSERT_EQ(writer.inject(FaultKind::LoseReply), "");
         EXPECT_FALSE(create(writer.session, "/no/parent", "").has_value());
-        EXPECT_TRUE(lab.view().faults.sessions.contains(writer.id)) << "a failed write does not count";
+        EXPECT_TRUE(lab.view().faults.find(FaultKind::LoseReply, writer.id).isActive())
+            << "a failed write does not count";
         const auto made = create(writer.session, path, "");
         EXPECT_TRUE(!made && client::is(made.error(), jute::ErrorCode::ConnectionLoss));
         ASSERT_TRUE(writer.reaches(client::SessionState::Connected, round));
@@ -145,8 +155,8 @@ inline void expectDelayToSurviveARestart(ensemble::Ensemble& lab) {
     const Sid follower = leader(lab) == 1 ? 2 : 1;
     {
         FaultClient slow(lab, follower);
-        ASSERT_EQ(slow.inject(&FaultInjector::delay, 100ms, 20ms), "");
-        EXPECT_EQ(lab.view().faults.sessions[slow.id], (ensemble::SessionFaults{100ms, 20ms}));
+        ASSERT_EQ(slow.inject(FaultKind::Delay, 100ms, 20ms), "");
+        EXPECT_EQ(lab.view().faults, (ensemble::Faults{{FaultKind::Delay, slow.id, 100ms, 20ms}}));
         EXPECT_GE(timeToWrite(slow), 100ms);
         ASSERT_EQ(one(lab, Verb::Restart, follower), "");
         ASSERT_TRUE(slow.reaches(client::SessionState::Connected, 1));
@@ -157,7 +167,7 @@ inline void expectDelayToSurviveARestart(ensemble::Ensemble& lab) {
 
 inline void expectStallToExpireTheSession(ensemble::Ensemble& lab) {
     FaultClient stalled(lab, -1, 2s);
-    ASSERT_EQ(stalled.inject(&FaultInjector::stall, true), "");
+    ASSERT_EQ(stalled.inject(FaultKind::Stall), "");
     EXPECT_TRUE(stalled.reaches(client::SessionState::Expired));
     EXPECT_EQ(stalled.losses, 1) << "no reconnect succeeded";
     EXPECT_TRUE(eventually([&] { return lab.view().faults.empty() && stalled.listed().id == 0; }));
@@ -168,14 +178,15 @@ inline void expectSlowDisksAndLinks(ensemble::Ensemble& lab) {
     const Sid first = leader(lab), follower = first == 1 ? 2 : 1;
     FaultClient writer(lab, follower);
     for (const ensemble::Link slow : {ensemble::Link{first, follower}, ensemble::Link{follower, first}}) {
-        ASSERT_EQ(outcome([&](auto done) { faults.delayLink(slow, 100ms, done); }), "");
-        EXPECT_EQ(lab.view().faults.delayedLinks[slow], 100ms);
+        const ensemble::Fault delayed{FaultKind::DelayLink, slow.from, 100ms, {}, slow.to};
+        ASSERT_EQ(injectFault(faults, delayed), "");
+        EXPECT_EQ(lab.view().faults, ensemble::Faults{delayed});
         EXPECT_GE(timeToWrite(writer), 100ms);
-        ASSERT_EQ(outcome([&](auto done) { faults.delayLink(slow, 0ms, done); }), "");
+        ASSERT_EQ(injectFault(faults, delayed.ended()), "");
         EXPECT_TRUE(lab.view().faults.empty());
     }
     for (Sid sid = 1; sid <= 3; ++sid)
-        ASSERT_EQ(outcome([&](auto done) { faults.slowDisk(sid, 100ms, done); }), "");
+        ASSERT_EQ(injectFault(faults, {FaultKind::SlowDisk, sid, 100ms}), "");
     EXPECT_GE(timeToWrite(writer), 100ms);
     ASSERT_EQ(link(lab, LinkVerb::Cut, 1, 2), "");
     ASSERT_EQ(clearFaults(lab), "");

@@ -22,10 +22,10 @@ class LabFaultsTest : public testing::Test {
         ASSERT_TRUE(servers == 1 || isUp(*lab, servers - 1));
     }
     std::string slowDisk(Sid sid, Duration delay) {
-        return outcome([&](auto done) { faults->slowDisk(sid, delay, done); });
+        return injectFault(*faults, {FaultKind::SlowDisk, sid, delay});
     }
     std::string delayLink(ensemble::Link between, Duration delay) {
-        return outcome([&](auto done) { faults->delayLink(between, delay, done); });
+        return injectFault(*faults, {FaultKind::DelayLink, between.from, delay, {}, between.to});
     }
     // Starts a write and returns. `written` counts the successful ones.
     void beginWrite(FaultClient& writer, const std::string& data = {}) {
@@ -59,7 +59,7 @@ TEST_F(LabFaultsTest, NeitherAWatchNorAPipelinedReadRevealsALostWrite) {
     start(1);
     FaultClient writer(*lab);
     const FaultTrace trace(writer);
-    ASSERT_EQ(writer.inject(&FaultInjector::loseReply, true), "");
+    ASSERT_EQ(writer.inject(FaultKind::LoseReply), "");
     int earlyEvents = 0;
     std::vector<bool> succeeded;
     const auto note = [&](const auto& result) { succeeded.push_back(result.has_value()); };
@@ -83,13 +83,13 @@ TEST_F(LabFaultsTest, NeitherAWatchNorAPipelinedReadRevealsALostWrite) {
 TEST_F(LabFaultsTest, AStallThatEndsDeliversMoreInputThanItBuffers) {
     start(1);
     FaultClient stalled(*lab), other(*lab);
-    ASSERT_EQ(stalled.inject(&FaultInjector::stall, true), "");
+    ASSERT_EQ(stalled.inject(FaultKind::Stall), "");
     constexpr int kWrites = 8;
     for (int index = 0; index < kWrites; ++index)
         beginWrite(stalled, std::string(kStalledInputLimit / 2, 'x'));
     EXPECT_FALSE(stalled.session.runUntil([&] { return written > 0; }, 100ms));
     EXPECT_EQ(get(other.session, "/")->stat.version, 0);
-    ASSERT_EQ(stalled.inject(&FaultInjector::stall, false), "");
+    ASSERT_EQ(stalled.end(FaultKind::Stall), "");
     EXPECT_TRUE(stalled.session.runUntil([&] { return written == kWrites; }, kPatience));
     EXPECT_EQ(stalled.losses, 0);
 }
@@ -100,7 +100,7 @@ TEST_F(LabFaultsTest, ADelayBuffersALimitedAmountOfOutputAndKeepsItsOrder) {
     constexpr std::size_t kValueBytes = kDelayedOutputLimit / 8, kReads = 60;
     ASSERT_TRUE(create(reader.session, "/big", std::string(kValueBytes, 'x')).has_value());
     const FaultTrace trace(reader);
-    ASSERT_EQ(reader.inject(&FaultInjector::delay, ensemble::kLongestFaultDelay, 0ms), "");
+    ASSERT_EQ(reader.inject(FaultKind::Delay, ensemble::kLongestFaultDelay, 0ms), "");
     std::size_t responses = 0;
     for (std::size_t index = 0; index < kReads; ++index)
         reader.session.use([&](client::Client& client) {
@@ -108,7 +108,7 @@ TEST_F(LabFaultsTest, ADelayBuffersALimitedAmountOfOutputAndKeepsItsOrder) {
         });
     EXPECT_FALSE(reader.session.runUntil([&] { return responses > 0; }, 100ms));
     EXPECT_LT(std::ranges::count(trace.text(), '\n'), 30) << "the server stops responding at the limit";
-    ASSERT_EQ(reader.inject(&FaultInjector::delay, 1ms, 5ms), "");
+    ASSERT_EQ(reader.inject(FaultKind::Delay, 1ms, 5ms), "");
     EXPECT_TRUE(reader.session.runUntil([&] { return responses == kReads; }, kPatience));
     EXPECT_EQ(reader.losses, 0);
 }
@@ -174,9 +174,9 @@ TEST_F(LabFaultsTest, APausedServerDoesNotBlockOperations) {
     FaultClient client(*lab);
     ASSERT_EQ(one(*lab, Verb::Pause, 1), "");
     EXPECT_EQ(client.listed().server, 1);
-    EXPECT_NE(client.inject(&FaultInjector::expire).find("leader is paused"), std::string::npos);
-    EXPECT_NE(client.inject(&FaultInjector::disconnect).find("Server 1 is paused"), std::string::npos);
-    ASSERT_EQ(client.inject(&FaultInjector::delay, 50ms, 0ms), "");
+    EXPECT_NE(client.inject(FaultKind::Expire).find("leader is paused"), std::string::npos);
+    EXPECT_NE(client.inject(FaultKind::Disconnect).find("Server 1 is paused"), std::string::npos);
+    ASSERT_EQ(client.inject(FaultKind::Delay, 50ms, 0ms), "");
     ASSERT_EQ(one(*lab, Verb::Resume, 1), "");
     EXPECT_GE(timeToWrite(client), 50ms);
 }
@@ -187,13 +187,13 @@ TEST_F(LabFaultsTest, RejectInvalidArguments) {
     const auto mentions = [](const std::string& problem, const char* part) {
         return problem.find(part) != std::string::npos;
     };
-    EXPECT_PRED2(mentions, client.inject(&FaultInjector::delay, -1ms, 0ms), "out of range");
-    EXPECT_PRED2(mentions, client.inject(&FaultInjector::delay, 0ms, ensemble::kLongestFaultDelay + 1ms),
+    EXPECT_PRED2(mentions, client.inject(FaultKind::Delay, -1ms, 0ms), "out of range");
+    EXPECT_PRED2(mentions, client.inject(FaultKind::Delay, 0ms, ensemble::kLongestFaultDelay + 1ms),
                  "out of range");
     EXPECT_PRED2(mentions, slowDisk(9, 1ms), "no server 9");
     EXPECT_PRED2(mentions, delayLink({1, 1}, 1ms), "no link");
     client.id += 100;
-    EXPECT_PRED2(mentions, client.inject(&FaultInjector::stall, true), "does not exist");
+    EXPECT_PRED2(mentions, client.inject(FaultKind::Stall), "does not exist");
     EXPECT_TRUE(lab->view().faults.empty());
 }
 
@@ -239,7 +239,7 @@ TEST_F(LabFaultsTest, AnExpiryThatIsNeverCommittedCausesATimeout) {
     net::LoopThread thread;
     LabFaults impatient(*lab, thread, [] {}, 500ms);
     impatient.setServers({{1, stuck}});
-    EXPECT_NE(outcome([&](auto done) { impatient.expire(5, done); }).find("has not been committed"),
+    EXPECT_NE(injectFault(impatient, {FaultKind::Expire, 5}).find("has not been committed"),
               std::string::npos);
     thread.finish();
 }
@@ -249,7 +249,7 @@ TEST_F(LabFaultsTest, EndWhenTheirServerIsRemoved) {
     ASSERT_EQ(all(*lab, Verb::Stop), "");
     ASSERT_EQ(slowDisk(3, 1ms), "");
     ASSERT_EQ(delayLink({1, 3}, 1ms), "");
-    ASSERT_EQ(outcome([&](auto done) { lab->removeServer(3, done); }), "");
+    ASSERT_EQ(outcome([&](auto done) { lab->act(Verb::RemoveServer, 3, done); }), "");
     EXPECT_TRUE(eventually([&] { return lab->view().faults.empty(); }));
 }
 
@@ -269,7 +269,7 @@ TEST(SessionSurvey, OnlyTheCurrentLeaderDecidesThatASessionHasEnded) {
 TEST(SessionProbe, CountsTheUnansweredRequestsThatItForgets) {
     std::vector<ensemble::RequestReport> reports;
     SessionProbe probe;
-    probe.setPlans(1, {{5, {{}, 0, true}}}, [&](const auto& report) { reports.push_back(report); });
+    probe.setPlan(1, {{}, {{5, {0, true}}}}, [&](const auto& report) { reports.push_back(report); });
     server::ClientLink connection;
     connection.session = 5;
     for (std::size_t xid = 0; xid < kProbedRequestLimit + 3; ++xid)

@@ -117,11 +117,11 @@ inline void expectResizingWithoutRestarts(ensemble::Ensemble& ensemble) {
         for (const auto& session : sessions)
             EXPECT_TRUE(create(*session, "/after", "", jute::CreateMode::PersistentSequential).has_value());
     };
-    change([&](auto done) { ensemble.addServer(false, done); });
-    change([&](auto done) { ensemble.addServer(true, done); });
+    change([&](auto done) { ensemble.act(ensemble::Verb::AddServer, false, done); });
+    change([&](auto done) { ensemble.act(ensemble::Verb::AddServer, true, done); });
     EXPECT_TRUE(isUp(ensemble, 3, 1));
-    change([&](auto done) { ensemble.removeServer(leaving, done); });
-    change([&](auto done) { ensemble.removeServer(5, done); });
+    change([&](auto done) { ensemble.act(ensemble::Verb::RemoveServer, leaving, done); });
+    change([&](auto done) { ensemble.act(ensemble::Verb::RemoveServer, 5, done); });
     EXPECT_TRUE(isUp(ensemble, 2));
     EXPECT_EQ(*interruptions, 0);
     EXPECT_FALSE(watching.record.has([leaving](const trace::Event& event) {

@@ -11,15 +11,15 @@ namespace zk::local {
 namespace {
 
 std::string add(ensemble::Ensemble& ensemble, bool observer = false) {
-    return outcome([&](auto done) { ensemble.addServer(observer, done); });
+    return outcome([&](auto done) { ensemble.act(Verb::AddServer, observer, done); });
 }
 
 std::string remove(ensemble::Ensemble& ensemble, Sid sid) {
-    return outcome([&](auto done) { ensemble.removeServer(sid, done); });
+    return outcome([&](auto done) { ensemble.act(Verb::RemoveServer, sid, done); });
 }
 
 std::string move(ensemble::Ensemble& ensemble, std::uint16_t first) {
-    return outcome([&](auto done) { ensemble.moveClientPorts(first, done); });
+    return outcome([&](auto done) { ensemble.act(Verb::MovePorts, first, done); });
 }
 
 // Creates znodes continuously until it is stopped, and records which were acknowledged.

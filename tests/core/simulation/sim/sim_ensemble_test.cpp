@@ -292,7 +292,7 @@ TEST(SimEnsemble, RefusesWhatMakesNoEnsemble) {
         EXPECT_TRUE(opened.error().message().ends_with(".")) << opened.error().message();
     }
     ClassroomPage classroom;
-    EXPECT_NE(classroom.outcome([&](auto done) { classroom->addServer(false, done); }), "");
+    EXPECT_NE(classroom.outcome([&](auto done) { classroom->act(Verb::AddServer, false, done); }), "");
 }
 
 } // namespace

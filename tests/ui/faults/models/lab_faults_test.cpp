@@ -16,6 +16,7 @@ namespace viv::test {
 namespace {
 
 using std::chrono::milliseconds;
+using zk::ensemble::FaultKind;
 
 class LabFaultsTest : public testing::Test {
   protected:
@@ -57,12 +58,13 @@ class LabFaultsTest : public testing::Test {
 };
 
 TEST_F(LabFaultsTest, EachFaultIsListedAndEndsIndependently) {
-    faults.stall(0xb, true);
-    faults.delay(0xb, milliseconds(200), milliseconds(50));
-    faults.loseReply(0xb, true);
-    faults.slowDisk(2, milliseconds(500));
+    faults.inject({FaultKind::Stall, 0xb});
+    faults.inject({FaultKind::Delay, 0xb, milliseconds(200), milliseconds(50)});
+    faults.inject({FaultKind::LoseReply, 0xb});
+    faults.inject({FaultKind::SlowDisk, 2, milliseconds(500)});
     faults.cutLinks({{2, 1}}, true);
-    faults.delayLinks({{1, 3}, {3, 1}}, milliseconds(70));
+    faults.inject({FaultKind::DelayLink, 1, milliseconds(70), {}, 3});
+    faults.inject({FaultKind::DelayLink, 3, milliseconds(70), {}, 1});
     Texts expected{"Session 0xb: traffic stalled",
                    "Session 0xb: latency 200 ms, jitter 50 ms",
                    "Session 0xb: next write loses its response",
@@ -90,9 +92,9 @@ TEST_F(LabFaultsTest, TheLinksOfAnIsolatedServerAreOneFault) {
 
 TEST_F(LabFaultsTest, ReportsTheResultOfAnOperation) {
     QSignalSpy succeeded(&faults, &LabFaults::succeeded), failed(&faults, &LabFaults::failed);
-    faults.expire(0xb);
+    faults.inject({FaultKind::Expire, 0xb});
     lab->refusal = zk::Sentence::data("No such session.");
-    faults.dropConnection(0xb);
+    faults.inject({FaultKind::Disconnect, 0xb});
     ASSERT_TRUE(wait([&] { return !failed.isEmpty(); }));
     ASSERT_EQ(succeeded.size(), 1);
     EXPECT_EQ(succeeded[0][0].toString().toStdString(), "Session 0xb has expired.");
@@ -174,7 +176,7 @@ TEST_F(LabFaultsTest, ATraceIsBounded) {
 TEST_F(LabFaultsTest, ATraceReportsWhyItEnded) {
     RequestTrace trace(faults, 0xb);
     send(trace, 0, 1);
-    faults.expire(0xb);
+    faults.inject({FaultKind::Expire, 0xb});
     ASSERT_TRUE(wait([&] { return trace.state() == State::SessionEnded; }));
     EXPECT_EQ(trace.rowCount(), 1);
 

@@ -8,8 +8,8 @@
 #include "ui/faults/views/fault_bar.h"
 #include "ui/faults/views/link_fault_dialog.h"
 #include "ui/faults/views/request_trace_dialog.h"
+#include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
-#include "ui/faults/views/slow_disk_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/labs/views/server_page.h"
@@ -34,6 +34,8 @@
 
 namespace viv::test {
 namespace {
+
+using zk::ensemble::FaultKind;
 
 // Opens the palette, types the text, and returns the fault commands that contain it.
 QStringList faultCommandsFor(MainWindow& window, const char* typed) {
@@ -200,7 +202,7 @@ TEST_F(FaultsWindow, TheSessionsPageStallsAndDelaysASession) {
 TEST_F(FaultsWindow, PresentationModeListsAndClearsTheFaults) {
     ClassroomPage& classroom = *window().findChild<ClassroomPage*>();
     window().showWorkspace(&classroom);
-    console->lab()->faults().slowDisk(leader, std::chrono::milliseconds(5));
+    console->lab()->faults().inject({FaultKind::SlowDisk, leader, std::chrono::milliseconds(5)});
     ASSERT_TRUE(wait([&] { return !bar().empty(); }));
     const QString listed = fromUtf8(bar());
     EXPECT_EQ(shownChild<QLabel>(classroom, "faultList"), nullptr) << "the window has the only list";
@@ -256,7 +258,7 @@ TEST_F(FaultsWindow, TheTraceShowsReadsALostResponseAndTheEndOfTheSession) {
     child<QLineEdit>("traceFilter", dialog)->setText(QStringLiteral("LOST"));
     EXPECT_EQ(copied().count(QLatin1Char('\n')), 2);
     EXPECT_TRUE(copied().contains(QLatin1String("\t/lock\tOK, response lost\t")));
-    console->lab()->faults().expire(id);
+    console->lab()->faults().inject({FaultKind::Expire, id});
     const QLabel& status = *child<QLabel>("traceStatus", dialog);
     EXPECT_TRUE(wait([&] { return status.text().startsWith(QLatin1String("The session has ended.")); }));
 }
@@ -276,7 +278,7 @@ TEST_F(FaultsWindow, AFaultFromTheCommandLineIsListedAndCleared) {
 TEST_F(FaultsWindow, ASlowDiskDelaysWritesAndMarksItsServer) {
     auto& card = *window().findChild<ServerCard*>();
     chooseFromContextMenu(card, {4, 4}, "Slow");
-    child<QSpinBox>("delay", shown<SlowDiskDialog>())->setValue(300);
+    child<QSpinBox>("delay", shown<ServerFaultDialog>())->setValue(300);
     press("applyFault");
     ASSERT_TRUE(barShows("Server 1: disk slowed by 300 ms")) << bar();
     EXPECT_EQ(shownChild<QLabel>(card, "serverFaults")->text().toStdString(), "Slow disk");
@@ -292,9 +294,9 @@ TEST_F(FaultsWindow, TheBarCountsMoreFaultsThanItLists) {
         const Session& other = *others.emplace_back(std::make_unique<Session>(*dialer, options()));
         ASSERT_TRUE(wait([&] { return other.connected(); }));
         LabFaults& faults = console->lab()->faults();
-        faults.stall(other.status().session, true);
-        faults.delay(other.status().session, std::chrono::milliseconds(1), {});
-        faults.loseReply(other.status().session, true);
+        faults.inject({FaultKind::Stall, other.status().session});
+        faults.inject({FaultKind::Delay, other.status().session, std::chrono::milliseconds(1)});
+        faults.inject({FaultKind::LoseReply, other.status().session});
     }
     ASSERT_TRUE(wait([this] { return bar().ends_with("and 1 more"); })) << bar();
     EXPECT_EQ(shownChild<QLabel>(window(), "faultCount")->text().toStdString(), "21 active faults");
@@ -319,7 +321,7 @@ TEST_F(FaultsBetweenServers, LinksAreDelayedCutAndRestored) {
     EXPECT_FALSE(child<QPushButton>("applyFault", dialog)->isEnabled()) << "a server has no link to itself";
     child<QComboBox>("peer", dialog)->setCurrentIndex(0);
     child<QComboBox>("direction", dialog)->setCurrentIndex(LinkFaultDialog::Outgoing);
-    child<QComboBox>("change", dialog)->setCurrentIndex(LinkFaultDialog::Delay);
+    child<QComboBox>("change", dialog)->setCurrentText(QStringLiteral("Delay the links"));
     QSignalSpy inEffect(&console->lab()->faults(), &LabFaults::succeeded);
     press("applyFault");
     ASSERT_TRUE(wait([&] { return inEffect.size() == 2; }));

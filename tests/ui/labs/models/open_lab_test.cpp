@@ -62,7 +62,7 @@ TEST_F(OpenLabs, ASessionIsLedToTheServersAndKnowsWhyNoneAnswers) {
     EXPECT_EQ(session.absence(), Session::Absence());
 
     QSignalSpy renewed(&session, &Session::renewed);
-    lab.ensemble()->moveClientPorts(2281);
+    lab.ensemble()->act(Verb::MovePorts, 2281);
     ASSERT_TRUE(wait([&] { return !renewed.isEmpty() && session.connected(); }));
     EXPECT_EQ(session.options().connect.servers[0].port, 2281);
     lab.close([] {});

@@ -162,7 +162,7 @@ TEST_F(OperateWindow, ALabIsMonitoredOnceItIsShownAndItsMembersAreFollowed) {
     ASSERT_TRUE(options.membership);
     EXPECT_EQ(options.membership->members.size(), 3U);
     EXPECT_TRUE(wait([this] { return listed().ends_with(": 3 of 3"); })) << listed();
-    console->ensemble()->addServer(true);
+    console->ensemble()->act(zk::ensemble::Verb::AddServer, true);
     ASSERT_TRUE(wait([&] { return options.membership->members.size() == 4; }));
     EXPECT_TRUE(options.membership->members.back().observer);
     EXPECT_EQ(options.membership->voters, 3U);

@@ -52,7 +52,7 @@ class WindowDetails : public FakeWindow {
     // Gives server 1 this client port, and makes it fail to start with this message.
     void failToStart(std::uint16_t port, const std::string& problem) {
         bool moved = false;
-        console->ensemble()->moveClientPorts(port, [&](bool) { moved = true; });
+        console->ensemble()->act(Verb::MovePorts, port, [&](bool) { moved = true; });
         ASSERT_TRUE(wait([&] { return moved; }));
         act(Verb::Stop, 1);
         stage.last.lock()->hinder(1, problem);

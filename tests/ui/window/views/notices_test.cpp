@@ -110,7 +110,7 @@ TEST_F(Notices, AServerNoticeClearsWhenTheServerStarts) {
     // A port that is really in use on this machine would be reported on the server's card instead.
     QTcpServer finder;
     ASSERT_TRUE(finder.listen(QHostAddress::LocalHost));
-    console->ensemble()->moveClientPorts(std::uint16_t(finder.serverPort() - 1));
+    console->ensemble()->act(Verb::MovePorts, std::uint16_t(finder.serverPort() - 1));
     finder.close();
     ASSERT_TRUE(act(Verb::Stop, 2));
     ensemble->hinder(2, "Port 2182 is taken by another program.");
