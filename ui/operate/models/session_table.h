@@ -39,7 +39,7 @@ class SessionTable : public TableModel {
         QString filter;
         bool withEnded = false;
         zk::SessionId kept = 0; // This session is listed even if it has ended.
-        std::map<zk::SessionId, zk::ensemble::SessionFaults> faults = {}; // The active faults of a lab.
+        std::map<zk::SessionId, zk::ensemble::Faults> faults = {}; // The active faults of a lab.
     };
 
     explicit SessionTable(const SessionOwnership& ownership, QObject* parent = nullptr);
