@@ -2,7 +2,7 @@
 
 #include "storage/epochs.h"
 #include "storage/snapshot_file.h"
-#include "storage/txn_log.h"
+#include "storage/store_files.h"
 
 #include <algorithm>
 #include <atomic>
@@ -13,19 +13,6 @@ namespace {
 
 // How many snapshots are tried, newest first.
 constexpr std::size_t kSnapshotsTried = 100;
-
-std::string withoutTrailingSlash(std::string path) {
-    while (path.size() > 1 && path.ends_with('/'))
-        path.pop_back();
-    return path;
-}
-
-StoreOptions withWholePaths(StoreOptions options) {
-    if (options.dataLogDir.empty()) options.dataLogDir = options.dataDir;
-    options.dataDir = withoutTrailingSlash(options.dataDir);
-    options.dataLogDir = withoutTrailingSlash(options.dataLogDir);
-    return options;
-}
 
 // Keeps the first error that it is given. The log's thread and the snapshot's thread share it.
 class FirstError {
@@ -46,12 +33,10 @@ class FirstError {
 class DiskStore : public Store {
   public:
     DiskStore(Disk& disk, StoreOptions options)
-        : disk_(disk), options_(withWholePaths(std::move(options))),
-          snapDir_(options_.dataDir + "/version-2"), logDir_(options_.dataLogDir + "/version-2"),
-          log_(disk, logDir_, options_.preallocateBytes, options_.forceSync) {}
+        : disk_(disk), options_(std::move(options)), files_(disk, options_),
+          log_(disk, files_.logDir(), options_.preallocateBytes, options_.forceSync) {}
 
     Result<void> prepare();
-    Result<void> wipe();
 
     Result<std::optional<StoredSnapshot>> newestSnapshot(SnapshotTaker& taker) override {
         return newestWhole(
@@ -61,21 +46,23 @@ class DiskStore : public Store {
     Result<void> replay(Zxid after, const std::function<Result<void>(Zxid, std::string_view)>& take) override;
     Result<bool> readOn(LogPlace& place, std::size_t bytes,
                         const std::function<void(Zxid, std::string_view)>& take) override {
-        return storage::readOn(disk_, logDir_, place, bytes, take);
+        return storage::readOn(disk_, files_.logDir(), place, bytes, take);
     }
     Result<Zxid> lastLogged() override;
     Result<std::optional<std::int64_t>> currentEpoch() override;
     Result<std::optional<std::int64_t>> acceptedEpoch() override {
-        return readEpoch(disk_, acceptedEpochPath());
+        return readEpoch(disk_, files_.acceptedEpochPath());
     }
 
     Result<void> append(Zxid zxid, std::string_view txn) override;
     Result<void> sync() override { return broken_ ? Result<void>(*broken_) : fatal(log_.sync()); }
     void rollLog() override { log_.roll(); }
     Result<void> truncate(Zxid last) override;
-    Result<void> setCurrentEpoch(std::int64_t epoch) override { return setEpoch(currentEpochPath(), epoch); }
+    Result<void> setCurrentEpoch(std::int64_t epoch) override {
+        return setEpoch(files_.currentEpochPath(), epoch);
+    }
     Result<void> setAcceptedEpoch(std::int64_t epoch) override {
-        return setEpoch(acceptedEpochPath(), epoch);
+        return setEpoch(files_.acceptedEpochPath(), epoch);
     }
 
     Result<void> beginSnapshot(Zxid zxid) override;
@@ -83,27 +70,23 @@ class DiskStore : public Store {
     Result<void> finishSnapshot(std::optional<std::uint64_t> digest) override;
     void abandonSnapshot() override { snapshot_.reset(); }
 
-    Result<std::size_t> purge(int keep) override;
+    Result<std::size_t> purge(int keep) override {
+        if (broken_) return *broken_;
+        return files_.purge(keep);
+    }
     std::uint64_t logBytes() const override { return log_.bytes(); }
     std::vector<Sentence> takeWarnings() override { return std::exchange(warnings_, {}); }
     Disk& disk() override { return disk_; }
 
   private:
-    std::string currentEpochPath() const { return snapDir_ + "/currentEpoch"; }
-    std::string acceptedEpochPath() const { return snapDir_ + "/acceptedEpoch"; }
     Result<void> setEpoch(const std::string& path, std::int64_t epoch) {
         return broken_ ? Result<void>(*broken_) : fatal(writeEpoch(disk_, path, epoch));
     }
 
     Result<std::optional<StoredSnapshot>>
     newestWhole(const std::function<Result<StoredSnapshot>(const NamedFile&)>& read);
-    Result<void> requireDirectories();
-    Result<void> lockDirectories();
-    Result<void> refuseMisplaced();
-    Result<void> removeUnfinished();
     // Removes a last log that holds nothing, cuts a torn tail, and learns the last record.
     Result<void> mendLastLog();
-    Result<void> syncWhatIsThere();
     Result<void> cutLog(const std::string& path, std::uint64_t end);
     // Where the record `last`, or what stands before it, ends in a log; 0: the log holds nothing up to it.
     struct Cut {
@@ -112,7 +95,6 @@ class DiskStore : public Store {
         bool more = false; // records follow
     };
     Result<Cut> cutAfter(const std::string& path, Zxid last);
-    Result<void> removeAll(const std::vector<NamedFile>& doomed, const std::string& directory);
     // Hands the records of one log that are newer than `last` on, and moves `last` along.
     Result<LogScan> replayLog(const std::string& path, Zxid& last, bool& begun,
                               const std::function<Result<void>(Zxid, std::string_view)>& take);
@@ -128,8 +110,7 @@ class DiskStore : public Store {
 
     Disk& disk_;
     StoreOptions options_;
-    std::string snapDir_, logDir_;
-    std::vector<std::unique_ptr<DirectoryLock>> locks_;
+    StoreFiles files_;
     LogWriter log_;
     std::unique_ptr<SnapshotWriter> snapshot_;
     std::optional<Zxid> lastRecord_;    // in the logs, what is not yet synced included
@@ -146,107 +127,14 @@ Result<void> DiskStore::prepare() {
     if (!isBuilt(options_.compression))
         return Error{Errc::Missing, Core::tr("this build does not support Snappy compression; set "
                                              "snapshot.compression.method to gz, or remove the setting")};
-    if (auto done = requireDirectories(); !done) return done;
-    if (auto done = lockDirectories(); !done) return done;
-    if (auto done = refuseMisplaced(); !done) return done;
-    if (auto done = removeUnfinished(); !done) return done;
+    if (auto done = files_.open(options_.createDirectories); !done) return done;
     if (auto done = mendLastLog(); !done) return done;
-    return syncWhatIsThere();
-}
-
-// The epochs go first, and the newest files before the older ones: what a crash leaves is data that a server
-// can start with.
-Result<void> DiskStore::wipe() {
-    if (auto done = lockDirectories(); !done) return done;
-    if (auto done = removeUnfinished(); !done) return done;
-    for (const std::string& state : {currentEpochPath(), acceptedEpochPath(), snapDir_ + "/membership"})
-        for (const std::string& file : {state + ".tmp", state}) {
-            const auto there = disk_.exists(file);
-            if (!there) return there.error();
-            if (!*there) continue;
-            if (auto done = disk_.remove(file); !done) return done;
-        }
-    // With an epoch that its data is older than, it would win an election.
-    if (auto done = disk_.syncDirectory(snapDir_); !done) return done;
-    for (const auto& [directory, kind] : {std::pair(logDir_, "log"), std::pair(snapDir_, "snapshot")}) {
-        auto found = filesNamed(disk_, directory, kind);
-        if (!found) return found.error();
-        std::ranges::reverse(*found);
-        if (auto done = removeAll(*found, directory); !done) return done;
-    }
-    return {};
-}
-
-Result<void> DiskStore::requireDirectories() {
-    for (const std::string& directory : {options_.dataDir, options_.dataLogDir}) {
-        if (options_.createDirectories) break;
-        const auto there = disk_.exists(directory);
-        if (!there) return there.error();
-        if (!*there)
-            return Error{Errc::Missing, Core::tr("%1 does not exist, and datadir.autocreate is false; create "
-                                                 "the directory or remove the setting",
-                                                 directory)};
-    }
-    return {};
-}
-
-// A server that was killed may have left what the system has not yet made durable. Others will rely on what
-// we read.
-Result<void> DiskStore::syncWhatIsThere() {
-    const auto logs = filesNamed(disk_, logDir_, "log");
-    if (!logs) return logs.error();
-    if (!logs->empty()) {
-        const auto file = disk_.open(logs->back().path);
-        if (!file) return file.error();
-        if (auto done = (*file)->sync(); !done) return done;
-    }
-    if (auto done = disk_.syncDirectory(logDir_); !done || snapDir_ == logDir_) return done;
-    return disk_.syncDirectory(snapDir_);
-}
-
-Result<void> DiskStore::lockDirectories() {
-    if (auto done = disk_.makeDirectories(snapDir_); !done) return done;
-    if (auto done = disk_.makeDirectories(logDir_); !done) return done;
-    for (const std::string& directory : {options_.dataDir, options_.dataLogDir}) {
-        if (!locks_.empty() && options_.dataDir == options_.dataLogDir) break;
-        auto lock = disk_.lock(directory);
-        if (!lock) return lock.error();
-        locks_.push_back(std::move(*lock));
-    }
-    return {};
-}
-
-// Logs beside the snapshots, where another directory is configured, are data that we would otherwise pass
-// over.
-Result<void> DiskStore::refuseMisplaced() {
-    if (snapDir_ == logDir_) return {};
-    const auto refuse = [](const NamedFile& file, const char* key, const std::string& directory) {
-        return Error{
-            Errc::Missing,
-            Core::tr("%1 is not in %2, the directory that %3 specifies; move the file there or correct %3",
-                     file.path, directory, key)};
-    };
-    const auto logs = filesNamed(disk_, snapDir_, "log");
-    if (!logs) return logs.error();
-    if (!logs->empty()) return refuse(logs->front(), "dataLogDir", logDir_);
-    const auto snapshots = filesNamed(disk_, logDir_, "snapshot");
-    if (!snapshots) return snapshots.error();
-    if (!snapshots->empty()) return refuse(snapshots->front(), "dataDir", snapDir_);
-    return {};
-}
-
-Result<void> DiskStore::removeUnfinished() {
-    const auto names = disk_.list(snapDir_);
-    if (!names) return names.error();
-    for (const std::string& name : *names)
-        if (name.starts_with(kUnfinishedPrefix) || isTemporaryName(name))
-            if (auto done = disk_.remove(snapDir_ + "/" + name); !done) return done;
-    return {};
+    return files_.syncExisting();
 }
 
 Result<void> DiskStore::mendLastLog() {
     lastRecord_.reset();
-    auto logs = filesNamed(disk_, logDir_, "log");
+    auto logs = files_.logs();
     if (!logs) return logs.error();
     for (; !logs->empty(); logs->pop_back()) {
         const std::string& path = logs->back().path;
@@ -264,7 +152,7 @@ Result<void> DiskStore::mendLastLog() {
         warnings_.push_back(
             Core::tr("deleted the empty transaction log %1, which was left by a crash", path));
         if (auto done = disk_.remove(path); !done) return done;
-        if (auto done = disk_.syncDirectory(logDir_); !done) return done;
+        if (auto done = disk_.syncDirectory(files_.logDir()); !done) return done;
     }
     return {};
 }
@@ -278,7 +166,7 @@ Result<void> DiskStore::cutLog(const std::string& path, std::uint64_t end) {
 
 Result<std::optional<StoredSnapshot>>
 DiskStore::newestWhole(const std::function<Result<StoredSnapshot>(const NamedFile&)>& read) {
-    auto snapshots = filesNamed(disk_, snapDir_, "snapshot");
+    auto snapshots = files_.snapshots();
     if (!snapshots) return snapshots.error();
     std::optional<StoredSnapshot> whole;
     std::optional<Error> newestDamage;
@@ -310,7 +198,7 @@ DiskStore::newestWhole(const std::function<Result<StoredSnapshot>(const NamedFil
 }
 
 Result<bool> DiskStore::takeInitialize() {
-    const std::string file = options_.dataLogDir + "/initialize";
+    const std::string file = files_.initializePath();
     const auto there = disk_.exists(file);
     if (!there || !*there) return there;
     if (auto done = disk_.remove(file); !done) return done.error();
@@ -318,7 +206,7 @@ Result<bool> DiskStore::takeInitialize() {
 }
 
 Result<void> DiskStore::replay(Zxid after, const std::function<Result<void>(Zxid, std::string_view)>& take) {
-    const auto logs = filesNamed(disk_, logDir_, "log");
+    const auto logs = files_.logs();
     if (!logs) return logs.error();
     std::size_t index = 0;
     while (index + 1 < logs->size() && (*logs)[index + 1].zxid <= after)
@@ -377,14 +265,14 @@ Result<Zxid> DiskStore::lastLogged() {
 }
 
 Result<std::optional<std::int64_t>> DiskStore::currentEpoch() {
-    const auto epoch = readEpoch(disk_, currentEpochPath());
+    const auto epoch = readEpoch(disk_, files_.currentEpochPath());
     if (!epoch || !*epoch || !lastRecord_ || lastRecord_->epoch() <= **epoch) return epoch;
     // A crash between the writing and the renaming of the epoch that the log already has.
-    const auto next = readEpoch(disk_, currentEpochPath() + ".tmp");
+    const auto next = readEpoch(disk_, files_.currentEpochPath() + ".tmp");
     if (!next || *next != lastRecord_->epoch()) return epoch;
     warnings_.push_back(
         Core::tr("recovered the current epoch from %1.tmp, which matches the last logged transaction",
-                 currentEpochPath()));
+                 files_.currentEpochPath()));
     if (auto done = setCurrentEpoch(**next); !done) return done.error();
     return *next;
 }
@@ -414,19 +302,12 @@ Result<DiskStore::Cut> DiskStore::cutAfter(const std::string& path, Zxid last) {
     return cut;
 }
 
-Result<void> DiskStore::removeAll(const std::vector<NamedFile>& doomed, const std::string& directory) {
-    if (doomed.empty()) return {};
-    for (const NamedFile& file : doomed)
-        if (auto done = disk_.remove(file.path); !done) return done;
-    return disk_.syncDirectory(directory);
-}
-
 Result<void> DiskStore::truncate(Zxid last) {
     if (auto done = sync(); !done) return done;
     abandonSnapshot();
-    auto snapshots = filesNamed(disk_, snapDir_, "snapshot");
+    auto snapshots = files_.snapshots();
     if (!snapshots) return snapshots.error();
-    auto logs = filesNamed(disk_, logDir_, "log");
+    auto logs = files_.logs();
     if (!logs) return logs.error();
 
     std::vector<NamedFile> newerSnapshots, newerLogs;
@@ -446,25 +327,25 @@ Result<void> DiskStore::truncate(Zxid last) {
             Errc::Missing,
             Core::tr(
                 "cannot roll back to zxid %1: the transaction is not in %2, or no snapshot is old enough; %3",
-                hex(last), logDir_, remedy())};
+                hex(last), files_.logDir(), remedy())};
     log_.close();
     snapshotsRead_ = false;
     // A crash between any two steps must leave a prefix of the current history. The logs are shortened from
     // their end. The newest snapshot is deleted last, because it may be a leader's snapshot that hides
     // discarded transactions in older files, or bridges a gap in the logs.
     for (const NamedFile& file : newerLogs)
-        if (auto done = fatal(removeAll({file}, logDir_)); !done) return done;
+        if (auto done = fatal(files_.remove({file}, files_.logDir())); !done) return done;
     if (cut.more)
         if (auto done = fatal(cutLog(logs->back().path, cut.end)); !done) return done;
     std::ranges::reverse(newerSnapshots);
     for (const NamedFile& file : newerSnapshots)
-        if (auto done = fatal(removeAll({file}, snapDir_)); !done) return done;
+        if (auto done = fatal(files_.remove({file}, files_.snapDir())); !done) return done;
     return fatal(mendLastLog());
 }
 
 Result<void> DiskStore::beginSnapshot(Zxid zxid) {
     if (broken_) return *broken_;
-    snapshot_ = std::make_unique<SnapshotWriter>(disk_, snapDir_, zxid, options_.compression);
+    snapshot_ = std::make_unique<SnapshotWriter>(disk_, files_.snapDir(), zxid, options_.compression);
     return snapshot_->begin();
 }
 
@@ -483,33 +364,6 @@ Result<void> DiskStore::finishSnapshot(std::optional<std::uint64_t> digest) {
     return done;
 }
 
-Result<std::size_t> DiskStore::purge(int keep) {
-    if (broken_) return *broken_;
-    const auto snapshots = filesNamed(disk_, snapDir_, "snapshot");
-    if (!snapshots) return snapshots.error();
-    std::size_t oldest = snapshots->size();
-    int kept = 0;
-    for (; kept < std::max(keep, 1) && oldest > 0; --oldest) {
-        const auto whole = looksWhole(disk_, (*snapshots)[oldest - 1].path);
-        if (!whole) return whole.error();
-        if (*whole) ++kept;
-    }
-    if (kept < std::max(keep, 1)) return std::size_t(0);
-    auto logs = filesNamed(disk_, logDir_, "log");
-    if (!logs) return logs.error();
-    // The log that begins at or before the oldest kept snapshot holds what follows it.
-    const Zxid needed = (*snapshots)[oldest].zxid;
-    std::size_t firstNeeded = 0;
-    while (firstNeeded + 1 < logs->size() && (*logs)[firstNeeded + 1].zxid <= needed)
-        ++firstNeeded;
-    logs->resize(std::min(firstNeeded, logs->size()));
-    const std::vector<NamedFile> old(snapshots->begin(),
-                                     snapshots->begin() + static_cast<std::ptrdiff_t>(oldest));
-    if (auto done = removeAll(old, snapDir_); !done) return done.error();
-    if (auto done = removeAll(*logs, logDir_); !done) return done.error();
-    return old.size() + logs->size();
-}
-
 } // namespace
 
 Result<std::unique_ptr<Store>> Store::open(Disk& disk, StoreOptions options) {
@@ -519,7 +373,7 @@ Result<std::unique_ptr<Store>> Store::open(Disk& disk, StoreOptions options) {
 }
 
 Result<void> Store::wipe(Disk& disk, StoreOptions options) {
-    return DiskStore(disk, std::move(options)).wipe();
+    return StoreFiles(disk, options).wipe();
 }
 
 } // namespace zk::storage
