@@ -34,6 +34,8 @@ endif()
 find_package(ZLIB QUIET)
 zk_require(ZLIB_FOUND "zlib" zlib-devel zlib)
 find_package(Snappy CONFIG QUIET) # Optional: snapshots and values compressed with Snappy.
+find_path(DEFLATE_INCLUDE libdeflate.h) # Optional: checksums that are several times as fast as those of zlib.
+find_library(DEFLATE_LIBRARY deflate)
 
 if(NOT VIV_LIBRARY_ONLY)
   find_package(fmt QUIET)

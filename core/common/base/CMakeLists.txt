@@ -1,3 +1,8 @@
 zk_module(base
-  SOURCES base64.cpp characters.cpp checksum.cpp checksum_x86.cpp digest.cpp result.cpp rng.cpp sentence.cpp bytes.cpp quorum.cpp text_file.cpp
+  SOURCES base64.cpp characters.cpp checksum.cpp digest.cpp result.cpp rng.cpp sentence.cpp bytes.cpp quorum.cpp text_file.cpp
   EXTERNAL Boost::headers ZLIB::ZLIB OpenSSL::Crypto)
+if(DEFLATE_INCLUDE AND DEFLATE_LIBRARY)
+  target_include_directories(zk_base PRIVATE ${DEFLATE_INCLUDE})
+  target_link_libraries(zk_base PRIVATE ${DEFLATE_LIBRARY})
+  target_compile_definitions(zk_base PRIVATE VIV_DEFLATE)
+endif()
