@@ -11,6 +11,7 @@
 
 #include "examine/ask.h"
 #include "host/host.h"
+#include "host/process_memory.h"
 #include "host/process_status.h"
 #include "host/quit.h"
 #include "host/running_servers.h"
@@ -102,6 +103,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
           const Report& report) {
     for (const Sentence& warning : parsed.warnings)
         log.say(trace::Severity::Warning, warning.english());
+    const auto program = host::programMappings();
     host::Quit quit;
     const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&](int number) {
@@ -127,6 +129,9 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
     log.say(trace::Severity::Info,
             "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
     report({});
+    // Most resident pages belong to code that ran only at startup, or to libraries that a server may never
+    // use.
+    host::releaseMappings(program);
     quit.wait();
     int status = 0;
     if (const host::HostView view = host.view(); view.state == trace::ServerState::Crashed) {

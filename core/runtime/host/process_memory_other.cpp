@@ -8,4 +8,10 @@ std::optional<double> residentMegabytes(int) {
 
 void giveBackFreedMemory() {}
 
+std::vector<std::span<std::byte>> programMappings() {
+    return {};
+}
+
+void releaseMappings(const std::vector<std::span<std::byte>>&) {}
+
 } // namespace zk::host
