@@ -199,6 +199,11 @@ class Comparison:
                     "ssl.quorum.enabledProtocols=TLSv1.3\nssl.quorum.ciphersuites=TLS_AES_128_GCM_SHA256\n")
         self.loads("pipelined writes a second, three servers with quorum TLS", 3, "write", settings=settings)
 
+    def sixteen(self):
+        self.ceiling(", 16 sessions by 16 requests", SIXTEEN)
+        self.loads("reads a second, 16 sessions by 16 requests", 1, "read", SIXTEEN)
+        self.loads("writes a second, 16 sessions by 16 requests", 1, "write", SIXTEEN)
+
     def outages(self, teams):
         for number in range(1, self.arguments.rounds + 1):
             for kind, team in teams.items():
@@ -270,6 +275,7 @@ def main():
     only = parser.add_mutually_exclusive_group()
     only.add_argument("--only-nodes", action="store_true", help="measure nothing else")
     only.add_argument("--only-quorum-tls", action="store_true", help="measure only the writes with TLS between the servers")
+    only.add_argument("--only-sixteen", action="store_true", help="measure only 16 sessions with 16 requests in flight")
     parser.add_argument("--quick", action="store_true", help="one short round of each: does it work at all?")
     arguments = parser.parse_args()
     arguments.viv = str(pathlib.Path(arguments.viv).resolve())
@@ -285,6 +291,8 @@ def main():
     comparison = Comparison(arguments)
     if arguments.only_quorum_tls:
         comparison.quorum_tls()
+    elif arguments.only_sixteen:
+        comparison.sixteen()
     elif not arguments.only_nodes:
         comparison.ceiling()
         comparison.readiness()
@@ -294,12 +302,10 @@ def main():
         comparison.loads("pipelined writes a second, three servers", 3, "write")
         if not arguments.beside:  # Older builds do not support it.
             comparison.quorum_tls()
-        comparison.ceiling(", 16 sessions by 16 requests", SIXTEEN)
-        comparison.loads("reads a second, 16 sessions by 16 requests", 1, "read", SIXTEEN)
-        comparison.loads("writes a second, 16 sessions by 16 requests", 1, "write", SIXTEEN)
+        comparison.sixteen()
         comparison.loads("median latency of a read, one at a time, \u00b5s", 1, "read", ONE, "medianMs")
         comparison.loads("median latency of a write, one at a time, \u00b5s", 1, "write", ONE, "medianMs")
-    if arguments.nodes > 0 and not arguments.only_quorum_tls:
+    if arguments.nodes > 0 and not arguments.only_quorum_tls and not arguments.only_sixteen:
         comparison.nodes(arguments.nodes)
     print("\nMedian and, in brackets, the spread of", arguments.rounds, "alternating rounds:\n")
     print(comparison.table())

@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """scale: `viv server run` with millions of znodes of 100 bytes, on the usual zoo.cfg.
 
-    tests/bench/scale.py [--viv build/release/bin/viv] [--dir build/bench] [MILLIONS ...]
+    tests/bench/scale.py [--viv build/release/bin/viv] [--dir build/bench] [--restart-only [--beside OTHER_VIV]] [MILLIONS ...]
 
 One server is filled, a million znodes below each parent; writes a snapshot while a session writes one value after the other;
 is killed and started; and is emptied. Then a follower of three servers misses 100,000 transactions and comes back.
 Ten million znodes need 3 GB of memory and some 11 GB of disk for a few minutes. Prints Markdown.
 The writer's wait stands beside that of a bare program which writes and syncs as much, for as long, with no server.
 With a --dir in memory, such as /dev/shm, the waits are the server's own, without the disk's.
+With --restart-only, the filled server is only killed and restarted five times, in turn with the build that --beside names.
 """
 import argparse
 import contextlib
@@ -86,13 +87,39 @@ def waits(team, files):
             "the same of a bare program": f"{longest_wait_of_the_disk(team.servers[0].folder, megabytes, seconds):,.0f} ms"}
 
 
+def fill_millions(team, files, millions):
+    parents = [f"/p{number}" for number in range(millions)]
+    for parent in parents:
+        fill(team, team.servers[0], parent, MILLION)
+        keep_newest_snapshot(files)
+    return parents
+
+
+def restart_times(team, files, programs, rounds=5):
+    """Restarts each program in turn on the same files, and returns a table row for each."""
+    times = {program: [] for program in programs}
+    for program in programs * rounds:
+        team.stop()
+        for log in files.glob("log.*"):  # A server writes its logs with direct I/O, so they are not cached after a crash.
+            with open(log, "rb") as file:
+                os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+        team.viv = str(pathlib.Path(program).resolve())
+        times[program].append(team.start())
+    return {f"restart of {program}": f"{statistics.median(each):.2f} s ({min(each):.2f} to {max(each):.2f})"
+            for program, each in times.items()}
+
+
+def restarts(team, millions, programs):
+    files = team.servers[0].folder / "data/version-2"
+    fill_millions(team, files, millions)
+    longest_wait_over_a_snapshot(team, files)
+    return restart_times(team, files, programs)
+
+
 def alone(team, millions):
     server = team.servers[0]
     files = server.folder / "data/version-2"
-    parents = [f"/p{number}" for number in range(millions)]
-    for parent in parents:
-        fill(team, server, parent, MILLION)
-        keep_newest_snapshot(files)
+    parents = fill_millions(team, files, millions)
     figures = {"memory": f"{server.resident():,.0f} MB",
                "logs on the disk": f"{sum(log.stat().st_blocks for log in files.glob('log.*')) / 2048:,.0f} MB",
                **waits(team, files)}
@@ -129,15 +156,20 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--viv", default="build/release/bin/viv")
     parser.add_argument("--dir", default="build/bench")
+    parser.add_argument("--restart-only", action="store_true", help="measure only the restart time")
+    parser.add_argument("--beside", metavar="OTHER_VIV", help="with --restart-only, also restart this build")
     parser.add_argument("millions", type=int, nargs="*", default=[1, 10])
     arguments = parser.parse_args()
+    programs = [arguments.beside, arguments.viv] if arguments.beside else [arguments.viv]
     columns = []
     for millions in arguments.millions:
         with running(arguments, 1) as team:
-            columns.append(alone(team, millions))
+            columns.append(restarts(team, millions, programs) if arguments.restart_only else alone(team, millions))
     print("| |" + "".join(f" {millions} million |" for millions in arguments.millions) + "\n|---|" + "---|" * len(columns))
     for row in columns[0]:
         print(f"| {row} |" + "".join(f" {column[row]} |" for column in columns), flush=True)
+    if arguments.restart_only:
+        return
     with running(arguments, 3) as team:
         times = list(catching_up(team))
     print(f"\nA follower with a million znodes that has missed {MISSED:,} transactions catches up in "

@@ -23,13 +23,19 @@ Result<void> writeFirstSnapshot(storage::Store& store, tree::DataTree& tree, boo
 // Builds the tree while the snapshot is read: the two never lie in memory side by side.
 class TreeTaker : public storage::SnapshotTaker {
   public:
-    explicit TreeTaker(tree::TreeOptions options) : options_(options) {}
-    void begin() override { loader_.emplace(options_); }
+    TreeTaker(tree::TreeOptions options, tree::StartJob startJob)
+        : options_(options), startJob_(std::move(startJob)) {}
+    void begin() override { loader_.emplace(options_, startJob_); }
     Result<std::size_t> take(std::string_view bytes) override { return loader_->feed(bytes); }
-    std::unique_ptr<tree::DataTree> finish(Zxid zxid) { return loader_->finish(zxid); }
+    std::unique_ptr<tree::DataTree> finish(Zxid zxid) {
+        auto tree = loader_->finish(zxid);
+        loader_.reset(); // Frees its buffers before the log is replayed.
+        return tree;
+    }
 
   private:
     const tree::TreeOptions options_;
+    const tree::StartJob startJob_;
     std::optional<tree::Loader> loader_;
 };
 
@@ -155,7 +161,7 @@ std::string membersIn(const tree::DataTree& tree) {
 }
 
 Result<Recovered> recover(storage::Store& store, const config::ServerConfig& config,
-                          const std::function<Instant()>& clock) {
+                          const std::function<Instant()>& clock, const tree::StartJob& startJob) {
     const auto instant = [&clock] { return clock ? clock() : Instant(); };
     const Instant begun = instant();
     Recovered recovered;
@@ -166,7 +172,7 @@ Result<Recovered> recover(storage::Store& store, const config::ServerConfig& con
         if (!saved) return saved.error();
         recovered.savedMembers = std::move(*saved);
     }
-    TreeTaker taker(treeOptions(config));
+    TreeTaker taker(treeOptions(config), startJob);
     const auto snapshot = store.newestSnapshot(taker);
     if (!snapshot) return snapshot.error();
     if (*snapshot) {

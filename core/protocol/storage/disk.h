@@ -46,6 +46,8 @@ class File {
     virtual Result<std::uint64_t> size() = 0;
     // Up to `size` bytes from `offset`; fewer only at the end of the file.
     virtual Result<std::string> read(std::uint64_t offset, std::size_t size) = 0;
+    // Returns true if the system knows, without reading, that the file has only zeros from `offset` on.
+    virtual bool isHoleFrom(std::uint64_t /*offset*/) { return false; }
 };
 
 // Holds a directory for this process while it lives.

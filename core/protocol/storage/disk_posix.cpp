@@ -159,6 +159,12 @@ class PosixFile : public File {
         return bytes;
     }
 
+#if defined(__linux__)
+    bool isHoleFrom(std::uint64_t offset) override {
+        return ::lseek(descriptor_.get(), static_cast<off_t>(offset), SEEK_DATA) < 0 && errno == ENXIO;
+    }
+#endif
+
   private:
     Descriptor descriptor_;
     std::string path_;

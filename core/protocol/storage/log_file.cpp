@@ -61,7 +61,7 @@ Result<LogRecord> LogFile::recordAt(std::uint64_t offset) {
 }
 
 Result<bool> LogFile::isZero(std::uint64_t from, std::uint64_t to) {
-    for (to = std::min(to, size_); from < to;) {
+    for (to = std::min(to, size_); from < to && !file_.isHoleFrom(from);) {
         const auto bytes =
             view(from, static_cast<std::size_t>(std::min<std::uint64_t>(to - from, reading_.mostWindow)));
         if (!bytes) return bytes.error();

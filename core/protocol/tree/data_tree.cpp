@@ -67,10 +67,16 @@ DataTree::~DataTree() {
         Znode::destroy(state_->pool, std::exchange(node, node->newer_));
 }
 
-// Puts a znode at the end of the order and among its parent's children; the parent's stat is the caller's
-// business.
 Znode& DataTree::insert(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
                         const StatPersisted& stat, Znode* parent) {
+    digest_ += znodeDigest(key.path, contentSum(key.path, data), stat);
+    return link(key, data, aclId, stat, parent);
+}
+
+// Puts a znode at the end of the order and among its parent's children; the parent's stat is the caller's
+// business.
+Znode& DataTree::link(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
+                      const StatPersisted& stat, Znode* parent) {
     const std::string_view path = key.path;
     Znode& node = *Znode::make(state_->pool, key.hash, parent ? nameOf(path) : path, data);
     node.aclId_ = aclId;
@@ -93,7 +99,6 @@ Znode& DataTree::insert(const PathKey& key, std::optional<std::string_view> data
     }
     state_->nodes.insert(&node);
     state_->dataSize += path.size() + (data ? data->size() : 0);
-    digest_ += znodeDigest(path, contentSum(path, data), stat);
     if (kind == OwnerKind::Session)
         ephemerals_[stat.ephemeralOwner].emplace(path);
     else if (kind != OwnerKind::None)

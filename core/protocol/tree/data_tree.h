@@ -15,6 +15,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -120,6 +121,9 @@ class DataTree {
     DataTree(Empty, TreeOptions options);
     Znode& insert(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
                   const StatPersisted& stat, Znode* parent);
+    // Does the same as insert(), but leaves the digest to the caller.
+    Znode& link(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
+                const StatPersisted& stat, Znode* parent);
     // Null: nobody is told.
     using Changes = std::vector<Change>*;
     void tell(Changes changes, jute::EventType type, std::string_view path, const Znode& node) const;
@@ -211,10 +215,16 @@ class ChildWalk {
     std::vector<std::string> gone_; // names of children that went ahead of the cursor
 };
 
+// A driver's function that starts a job on another thread. It returns a function that waits for the job and
+// rethrows its exception. Destroying that function must also wait for the job.
+using StartJob = std::function<std::function<void()>(std::function<void()> job)>;
+
 // Builds a tree from a snapshot's body that arrives in pieces of any size.
 class Loader {
   public:
-    explicit Loader(TreeOptions options = {});
+    // With `startJob`, other threads allocate memory and insert znodes while feed() decodes the next ones.
+    // The tree is the same, but a later call of feed() may report an error, and no call may follow that one.
+    explicit Loader(TreeOptions options = {}, StartJob startJob = {});
     ~Loader();
 
     // Takes as much of `bytes` as belongs to the body and tells how much that was: less than all only once
@@ -227,9 +237,6 @@ class Loader {
 
   private:
     struct State;
-    boost::system::result<std::size_t, Sentence> loadRecord(std::string_view bytes);
-    Sentence loadNode(jute::Reader& in);
-
     std::unique_ptr<State> state_;
 };
 

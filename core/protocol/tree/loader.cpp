@@ -9,6 +9,7 @@ namespace {
 // No path, data or ACL of a snapshot is larger.
 constexpr std::int32_t kMaxField = 128 * 1024 * 1024;
 constexpr std::size_t kStatSize = 60;
+constexpr std::size_t kEndSize = 5; // The path "/", which ends the znodes.
 
 // Measures a record before it is read: whether all of it is here, not yet, or never can be.
 class Measure {
@@ -59,104 +60,153 @@ Measure measureAcl(std::string_view bytes) {
 Measure measureNode(std::string_view bytes) {
     Measure measure(bytes);
     measure.field(false);
-    if (measure.whole() && measure.size() == 5 && bytes[4] == '/') return measure;
+    if (measure.whole() && measure.size() == kEndSize && bytes[4] == '/') return measure;
     measure.field(true);
     measure.skip(8 + kStatSize);
     return measure;
 }
 
-} // namespace
-
-struct Loader::State {
-    enum class Part { SessionCount, Sessions, AclCount, Acls, Nodes, Done };
-
-    Part part = Part::SessionCount;
-    std::int32_t left = 0;  // sessions or ACLs to come
-    std::string pending;    // of the body, not read yet
-    std::size_t offset = 0; // of `pending` in the body
-    std::unique_ptr<DataTree> tree;
+// A znode record that has been decoded and validated. Its views point into the bytes of its batch.
+struct DecodedZnode {
+    PathKey key;
+    std::optional<std::string_view> data;
+    StatPersisted stat;
+    std::int32_t aclId;
+    std::uint32_t digest;
+    std::size_t offset; // In the body.
 };
 
-Loader::Loader(TreeOptions options) : state_(std::make_unique<State>()) {
+struct ZnodeBatch {
+    std::string bytes; // It must not be reallocated while `znodes` has entries.
+    std::vector<DecodedZnode> znodes;
+};
+
+// A batch is large enough to be worth starting a thread. The pool gets enough memory in advance for two.
+constexpr std::size_t kBatchBytes = 2 * 1024 * 1024, kSpareBlocks = 2 * kBatchBytes / kPages;
+
+Error malformedAt(std::size_t offset, const Sentence& what) {
+    return {Errc::Malformed, Core::tr("%1 (at byte %2 of the snapshot data)", what, offset)};
+}
+
+} // namespace
+
+// Loading has two stages: decode() fills one batch while insertBatch() adds the previous one to the tree.
+// Once the ACLs have been read, only the second stage uses the tree.
+struct Loader::State {
+    enum class Part { SessionCount, Sessions, AclCount, Acls, Nodes, End, Done };
+
+    Result<void> decode();
+    boost::system::result<std::size_t, Sentence> decodeRecord(std::string_view bytes);
+    Sentence decodeZnode(jute::Reader& in);
+    Result<void> submitBatch(bool inBackground);
+    Result<void> insertBatch();
+    void awaitJobs();
+
+    StartJob startJob;
+    std::unique_ptr<DataTree> tree;
+    Part part = Part::SessionCount;
+    std::int32_t left = 0;   // The number of sessions or ACLs that follow.
+    std::size_t offset = 0;  // The offset in the body of the next record to decode.
+    std::size_t decoded = 0; // The offset of that record in `decoding`.
+    ZnodeBatch decoding, inserting;
+    Result<void> inserted;
+    std::vector<void*> freshBlocks;
+    std::vector<std::function<void()>> jobs;
+};
+
+Loader::Loader(TreeOptions options, StartJob startJob) : state_(std::make_unique<State>()) {
+    state_->startJob = std::move(startJob);
     state_->tree.reset(new DataTree(DataTree::Empty{}, options));
 }
-Loader::~Loader() = default;
+
+Loader::~Loader() {
+    state_->jobs.clear();
+    for (void* const block : state_->freshBlocks)
+        giveBackPages(block);
+}
 
 bool Loader::done() const {
     return state_->part == State::Part::Done;
 }
 
-// A record that is not whole yet is kept; everything else is read where it stands.
 Result<std::size_t> Loader::feed(std::string_view bytes) {
     State& state = *state_;
     if (done()) return std::size_t{0};
-    if (!state.pending.empty()) state.pending += bytes;
-    const std::string_view unread = state.pending.empty() ? bytes : std::string_view(state.pending);
-    std::size_t at = 0;
-    while (!done()) {
-        const auto size = loadRecord(unread.substr(at));
-        if (!size)
-            return Error{Errc::Malformed,
-                         Core::tr("%1 (at byte %2 of the snapshot data)", size.error(), state.offset + at)};
-        if (*size == 0) break;
-        at += *size;
+    std::string& buffer = state.decoding.bytes;
+    if (!state.decoding.znodes.empty() && buffer.size() + bytes.size() > buffer.capacity())
+        if (auto submitted = state.submitBatch(true); !submitted) return submitted.error();
+    if (state.startJob && buffer.capacity() < kBatchBytes) buffer.reserve(kBatchBytes);
+    buffer += bytes;
+    const std::size_t start = state.offset;
+    Result<void> result = state.decode();
+    const bool ends = state.part == State::Part::End;
+    if (result && !ends && (state.startJob || state.decoded == 0)) return bytes.size();
+
+    // An error among the decoded znodes precedes one that stopped the decoding.
+    if (auto submitted = state.submitBatch(false); !submitted) result = submitted;
+    if (result && ends && !state.tree->find("/zookeeper"))
+        result = malformedAt(state.offset, Core::tr("the root znode or /zookeeper is missing"));
+    if (ends) state.part = result ? State::Part::Done : State::Part::Nodes;
+    if (result) return ends ? bytes.size() - (buffer.size() - kEndSize) : bytes.size();
+    buffer.clear();
+    state.offset = start;
+    return result.error();
+}
+
+// Decodes all complete records, up to the end marker.
+Result<void> Loader::State::decode() {
+    for (;;) {
+        const auto size = decodeRecord(std::string_view(decoding.bytes).substr(decoded));
+        if (!size) return malformedAt(offset, size.error());
+        if (*size == 0 || part == Part::End) return {};
+        decoded += *size;
+        offset += *size;
     }
-    const std::size_t over = done() ? unread.size() - at : 0;
-    if (state.pending.empty())
-        state.pending.assign(bytes.substr(at));
-    else
-        state.pending.erase(0, at);
-    state.offset += at;
-    return bytes.size() - over;
 }
 
 // The size of the record at the start of `bytes`, which it has read; 0 where the record is not whole yet;
 // otherwise what is wrong with it.
-boost::system::result<std::size_t, Sentence> Loader::loadRecord(std::string_view bytes) {
-    using Part = State::Part;
-    State& state = *state_;
+boost::system::result<std::size_t, Sentence> Loader::State::decodeRecord(std::string_view bytes) {
     Measure size(bytes);
-    if (state.part == Part::Sessions)
+    if (part == Part::Sessions)
         size.skip(12);
-    else if (state.part == Part::Acls)
+    else if (part == Part::Acls)
         size = measureAcl(bytes);
-    else if (state.part == Part::Nodes)
+    else if (part == Part::Nodes)
         size = measureNode(bytes);
     else
         size.skip(4);
     if (size.fault()) return Core::tr("a length field is negative or too large");
     if (!size.whole()) return std::size_t{0};
     jute::Reader in(bytes.substr(0, size.size()));
-    if (state.part == Part::SessionCount || state.part == Part::AclCount) {
-        state.left = in.i32();
-        if (state.left < 0) return Core::tr("the number of sessions or ACLs is negative");
-        state.part = state.part == Part::SessionCount ? Part::Sessions : Part::Acls;
-    } else if (state.part == Part::Sessions) {
+    if (part == Part::SessionCount || part == Part::AclCount) {
+        left = in.i32();
+        if (left < 0) return Core::tr("the number of sessions or ACLs is negative");
+        part = part == Part::SessionCount ? Part::Sessions : Part::Acls;
+    } else if (part == Part::Sessions) {
         const SessionId session = in.i64();
-        state.tree->sessions_[session] = in.i32();
-        --state.left;
-    } else if (state.part == Part::Acls) {
+        tree->sessions_[session] = in.i32();
+        --left;
+    } else if (part == Part::Acls) {
         const std::int64_t id = in.i64();
         std::vector<jute::Acl> acl;
         jute::read(in, acl);
         if (id < 1 || id > INT32_MAX) return Core::tr("invalid ACL ID %1", id);
-        state.tree->state_->acls.load(static_cast<std::int32_t>(id), std::move(acl));
-        --state.left;
-    } else if (Sentence what = loadNode(in); !what.empty()) {
+        tree->state_->acls.load(static_cast<std::int32_t>(id), std::move(acl));
+        --left;
+    } else if (Sentence what = decodeZnode(in); !what.empty()) {
         return what;
     }
-    if (state.part == Part::Sessions && state.left == 0) state.part = Part::AclCount;
-    if (state.part == Part::Acls && state.left == 0) state.part = Part::Nodes;
+    if (part == Part::Sessions && left == 0) part = Part::AclCount;
+    if (part == Part::Acls && left == 0) part = Part::Nodes;
     return size.size();
 }
 
-// What is wrong with the znode; nothing where it stands in the tree now.
-Sentence Loader::loadNode(jute::Reader& in) {
-    DataTree& tree = *state_->tree;
+// Adds a znode to the batch. Returns an empty sentence, or the reason why the record is invalid.
+Sentence Loader::State::decodeZnode(jute::Reader& in) {
     const std::string_view path = in.ustring();
     if (path == "/") {
-        if (!tree.find("/zookeeper")) return Core::tr("the root znode or /zookeeper is missing");
-        state_->part = State::Part::Done;
+        part = Part::End;
         return {};
     }
     const auto data = in.buffer();
@@ -167,21 +217,67 @@ Sentence Loader::loadNode(jute::Reader& in) {
     if (aclId < -1 || aclId > INT32_MAX)
         return Core::tr("the znode %1 has the invalid ACL ID %2", path, aclId);
     if (!path.empty() && !isValidPath(path)) return pathFault(path);
-    const PathKey key(path);
-    if (tree.find(key)) return Core::tr("the znode %1 appears twice", path);
-    Znode* const parent = path.empty() ? nullptr : tree.state_->nodes.find(key.parent());
-    if (!path.empty() && !parent) return Core::tr("the znode %1 appears before its parent", path);
-    // A fuzzy snapshot can use an ACL that was added after its table was written. Its ID is replaced by 0,
-    // because the replay would otherwise assign the same ID to another ACL.
-    auto id = static_cast<std::int32_t>(aclId);
-    if (id != AclTable::kOpen && !tree.state_->acls.all().contains(id)) id = 0;
-    tree.insert(key, data, id, stat, parent);
-    tree.state_->acls.useId(id);
+    decoding.znodes.push_back({PathKey(path), data, stat, static_cast<std::int32_t>(aclId),
+                               znodeDigest(path, contentSum(path, data), stat), offset});
+    return {};
+}
+
+// Passes the decoded znodes to the second stage, and starts a new batch with the remaining bytes.
+Result<void> Loader::State::submitBatch(bool inBackground) {
+    awaitJobs();
+    if (!inserted) return inserted;
+    std::swap(decoding, inserting);
+    decoding.znodes.clear();
+    decoding.bytes.assign(inserting.bytes, std::exchange(decoded, 0));
+    if (!inBackground) return insertBatch();
+    const std::size_t spare = tree->state_->pool.spare().size();
+    jobs.push_back(startJob([this] { inserted = insertBatch(); }));
+    jobs.push_back(startJob([this, spare] {
+        while (spare + freshBlocks.size() < kSpareBlocks)
+            takeResidentPages(freshBlocks);
+    }));
+    return {};
+}
+
+void Loader::State::awaitJobs() {
+    for (const auto& await : std::exchange(jobs, {}))
+        await();
+    std::vector<void*>& spare = tree->state_->pool.spare();
+    spare.insert(spare.end(), freshBlocks.begin(), freshBlocks.end());
+    freshBlocks.clear();
+}
+
+Result<void> Loader::State::insertBatch() {
+    DataTree& target = *tree; // The loop must not read this object, which the decoding thread keeps changing.
+    PathTable& nodes = target.state_->nodes;
+    AclTable& acls = target.state_->acls;
+    Znode* parent = nullptr;
+    std::string_view parentPath;
+    for (const DecodedZnode& znode : inserting.znodes) {
+        const std::string_view path = znode.key.path;
+        if (nodes.find(znode.key))
+            return malformedAt(znode.offset, Core::tr("the znode %1 appears twice", path));
+        // Siblings often follow each other.
+        if (const auto above = path.substr(0, path.rfind('/')); !parent || above != parentPath) {
+            parent = nodes.find(znode.key.parent());
+            parentPath = above;
+        }
+        if (!path.empty() && !parent)
+            return malformedAt(znode.offset, Core::tr("the znode %1 appears before its parent", path));
+        // A fuzzy snapshot can use an ACL that was added after its table was written. Its ID is replaced by
+        // 0, because the replay would otherwise assign the same ID to another ACL.
+        const std::int32_t id =
+            znode.aclId == AclTable::kOpen || acls.all().contains(znode.aclId) ? znode.aclId : 0;
+        target.link(znode.key, znode.data, id, znode.stat, parent);
+        target.digest_ += znode.digest;
+        acls.useId(id);
+    }
     return {};
 }
 
 std::unique_ptr<DataTree> Loader::finish(Zxid zxid) {
     ZK_ASSERT(done() && state_->tree);
+    state_->tree->state_->pool.releaseSpare();
     state_->tree->state_->acls.dropUnused();
     state_->tree->findQuotas();
     state_->tree->lastZxid_ = zxid;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <vector>
 
 namespace zk::tree {
 
@@ -11,6 +12,9 @@ inline constexpr std::size_t kPages = 256 * 1024;
 
 // Allocates kPages bytes, aligned to kPages. Throws std::bad_alloc on failure.
 void* takePages();
+// Adds several such blocks to `blocks`, and touches them so that their first use causes no page faults. If
+// the system has huge pages, the blocks share one. Each block is still given back separately.
+void takeResidentPages(std::vector<void*>& blocks);
 void giveBackPages(void* pages) noexcept;
 
 } // namespace zk::tree

@@ -15,23 +15,36 @@ char* map(std::size_t size) {
     return static_cast<char*>(place);
 }
 
-std::size_t beyondMultiple(const char* place) {
-    return reinterpret_cast<std::uintptr_t>(place) % kPages;
+// Maps `size` bytes, aligned to `size`. The kernel usually places a mapping directly below the previous one,
+// so the first attempt is often aligned.
+char* mapAligned(std::size_t size) {
+    char* const first = map(size);
+    if (reinterpret_cast<std::uintptr_t>(first) % size == 0) return first;
+    ::munmap(first, size);
+    char* const wide = map(2 * size);
+    const std::size_t above = reinterpret_cast<std::uintptr_t>(wide) % size;
+    char* const pages = wide + size - above;
+    ::munmap(wide, size - above);
+    if (above > 0) ::munmap(pages + size, above);
+    return pages;
 }
 
 } // namespace
 
-// The kernel usually places a mapping directly below the previous one, so the first attempt is often aligned.
 void* takePages() {
-    char* const first = map(kPages);
-    if (beyondMultiple(first) == 0) return first;
-    ::munmap(first, kPages);
-    char* const wide = map(2 * kPages);
-    const std::size_t above = beyondMultiple(wide);
-    char* const pages = wide + kPages - above;
-    if (pages > wide) ::munmap(wide, kPages - above);
-    if (above > 0) ::munmap(pages + kPages, above);
-    return pages;
+    return mapAligned(kPages);
+}
+
+void takeResidentPages(std::vector<void*>& blocks) {
+    constexpr std::size_t kHugePage = 2 * 1024 * 1024, kSmallPage = 4096;
+    char* const pages = mapAligned(kHugePage);
+#if defined(MADV_HUGEPAGE)
+    ::madvise(pages, kHugePage, MADV_HUGEPAGE);
+#endif
+    for (std::size_t at = 0; at < kHugePage; at += kSmallPage)
+        pages[at] = 0;
+    for (std::size_t at = 0; at < kHugePage; at += kPages)
+        blocks.push_back(pages + at);
 }
 
 void giveBackPages(void* pages) noexcept {

@@ -1,6 +1,7 @@
 #include "tree/pages.h"
 
 #include <cstdint>
+#include <cstring>
 #include <new>
 
 #if !defined(NOMINMAX)
@@ -23,6 +24,10 @@ void* takePages() {
         // ERROR_INVALID_ADDRESS means that another thread took the address first, so try again.
         if (GetLastError() != ERROR_INVALID_ADDRESS) throw std::bad_alloc();
     }
+}
+
+void takeResidentPages(std::vector<void*>& blocks) {
+    blocks.push_back(std::memset(takePages(), 0, kPages));
 }
 
 void giveBackPages(void* pages) noexcept {

@@ -23,6 +23,7 @@ class Pool {
     ~Pool() {
         for (Chunk* const chunk : chunks_)
             giveBackPages(chunk);
+        releaseSpare();
     }
 
     // Aligned as pointers are.
@@ -59,6 +60,13 @@ class Pool {
     // Bytes that the system has given for it.
     std::size_t size() const { return chunks_.size() * kPages; }
 
+    // Blocks from pages.h that the pool owns, and uses for its next chunks before it allocates any.
+    std::vector<void*>& spare() { return spare_; }
+    void releaseSpare() {
+        for (void* const pages : std::exchange(spare_, {}))
+            giveBackPages(pages);
+    }
+
   private:
     struct Free {
         Free* next;
@@ -91,7 +99,9 @@ class Pool {
     }
 
     Chunk* add(std::size_t blockSize) {
-        Chunk* const chunk = new (takePages()) Chunk(blockSize);
+        if (spare_.empty()) spare_.push_back(takePages());
+        Chunk* const chunk = new (spare_.back()) Chunk(blockSize);
+        spare_.pop_back();
         chunk->place = chunks_.size();
         chunks_.push_back(chunk);
         return chunk;
@@ -104,6 +114,7 @@ class Pool {
     }
 
     std::vector<Chunk*> chunks_;
+    std::vector<void*> spare_;
     std::array<Chunk*, kLargest / kStep + 1> withRoom_{}; // the first of each size
 };
 

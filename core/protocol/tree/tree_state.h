@@ -21,7 +21,13 @@ class PathTable {
     Znode* find(std::string_view path) const { return find(PathKey(path)); }
     // Preconditions: it is linked to its parent, and no znode of this path is there.
     void insert(Znode* node) {
-        shards_[shardOf(node->hash())].insert(node);
+        Shard& shard = shards_[shardOf(node->hash())];
+        // A table that grows reads the hash of each of its znodes. Fetching them all first overlaps the cache
+        // misses.
+        if (shard.size() == shard.max_load())
+            for (const Znode* const other : shard)
+                other->prefetchHash();
+        shard.insert(node);
         ++size_;
     }
     // Precondition: it is there and still linked.

@@ -109,6 +109,7 @@ class Znode {
     // Where it stands in the order of creation.
     std::uint64_t place() const { return place_; }
     std::uint32_t hash() const { return hash_; }
+    void prefetchHash() const { __builtin_prefetch(&hash_); }
     // Returns the znodeDigest() that the last change computed, or 0 if it has to be computed.
     std::uint32_t knownDigest() const { return later_ ? later_->digest : 0; }
 

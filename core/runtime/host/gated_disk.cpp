@@ -63,6 +63,7 @@ class GatedFile : public storage::File {
         if (*shut_) return refused();
         return file_->read(offset, size);
     }
+    bool isHoleFrom(std::uint64_t offset) override { return file_->isHoleFrom(offset); }
 
   private:
     void awaitDelay(Instant begun) {

@@ -36,7 +36,7 @@ void LogPrefetch::read(const std::vector<std::string>& paths) {
     for (const std::string& path : paths) {
         const auto file = disk->openToRead(path);
         if (!file) continue;
-        for (std::uint64_t offset = 0;; offset += kPrefetchBytes) {
+        for (std::uint64_t offset = 0; !(*file)->isHoleFrom(offset); offset += kPrefetchBytes) {
             if (stopping_ || bytesRead_ >= kMostBytes) return;
             const auto piece = (*file)->read(offset, kPrefetchBytes);
             if (!piece || piece->empty()) break;

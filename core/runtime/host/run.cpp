@@ -7,6 +7,7 @@
 #include "sasl/exchange.h"
 #include "server/recovery.h"
 
+#include <future>
 #include <random>
 
 namespace zk::host {
@@ -37,6 +38,11 @@ Result<void> checkClientLogin(const config::ClientSasl& clients) {
     if (usable) return {};
     return Error{usable.error().code, Core::tr("Clients cannot be authenticated with the JAAS section %1. %2",
                                                clients.section, usable.error())};
+}
+
+// Implements tree::StartJob. The destructor of the last copy of the future waits for the thread.
+std::function<void()> startOnThread(std::function<void()> job) {
+    return [future = std::async(std::launch::async, std::move(job)).share()] { future.get(); };
 }
 
 std::uint64_t seed() {
@@ -201,7 +207,7 @@ void Run::setMembers(const std::map<Sid, config::Server>& members) {
 }
 
 Result<void> Run::recover() {
-    auto recovered = server::recover(*store_, config_, net::now);
+    auto recovered = server::recover(*store_, config_, net::now, startOnThread);
     if (!recovered) return recovered.error();
     node_ = std::make_unique<server::Node>(config_, std::move(*recovered), seed(), sink_);
     if (config_.sasl.login) node_->setDefaultRealm(sasl::defaultRealm());

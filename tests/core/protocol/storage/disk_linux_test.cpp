@@ -24,5 +24,16 @@ TEST(RoomOnTheDisk, ALogTakesThatOfWhatWasWritten) {
     std::filesystem::remove_all(folder);
 }
 
+TEST(RoomOnTheDisk, SkippingTheHoleOfALogMissesNoDataBeyondIt) {
+    const std::string folder =
+        std::filesystem::temp_directory_path() / ("vivarium-hole-" + std::to_string(::getpid()));
+    const auto disk = systemDisk();
+    appendAll(**Store::open(*disk, {folder, ""}), 1, 10);
+    EXPECT_TRUE((*Store::open(*disk, {folder, ""}))->takeWarnings().empty());
+    ASSERT_TRUE((*disk->open(folder + "/version-2/log.1"))->write(40 * 1024 * 1024, "stray bytes"));
+    EXPECT_EQ((*Store::open(*disk, {folder, ""}))->takeWarnings().size(), 1u);
+    std::filesystem::remove_all(folder);
+}
+
 } // namespace
 } // namespace zk::storage
