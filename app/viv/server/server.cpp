@@ -24,6 +24,7 @@
 #include <iostream>
 #include <optional>
 #include <thread>
+#include <utility>
 
 namespace zk::viv {
 
@@ -116,10 +117,13 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         return 0;
     }
     ReadinessLog readiness(log, parsed.config);
+    bool hasServed = false; // Only the host's thread uses it.
     host::Host host(parsed.config.self.value_or(0), readiness, [&] {
         const host::HostView view = host.view();
         if (arguments.readinessLines) readiness.update(view);
         if (view.state == trace::ServerState::Crashed) quit.request();
+        // A member of an ensemble has finished starting only after its first election.
+        if (view.serving && !std::exchange(hasServed, true)) host::releaseMappings(program);
     });
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
