@@ -11,7 +11,6 @@
 
 #include "examine/ask.h"
 #include "host/host.h"
-#include "host/process_memory.h"
 #include "host/process_status.h"
 #include "host/quit.h"
 #include "host/running_servers.h"
@@ -24,7 +23,6 @@
 #include <iostream>
 #include <optional>
 #include <thread>
-#include <utility>
 
 namespace zk::viv {
 
@@ -104,7 +102,6 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
           const Report& report) {
     for (const Sentence& warning : parsed.warnings)
         log.say(trace::Severity::Warning, warning.english());
-    const auto program = host::programMappings();
     host::Quit quit;
     const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&](int number) {
@@ -117,13 +114,10 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         return 0;
     }
     ReadinessLog readiness(log, parsed.config);
-    bool hasServed = false; // Only the host's thread uses it.
     host::Host host(parsed.config.self.value_or(0), readiness, [&] {
         const host::HostView view = host.view();
         if (arguments.readinessLines) readiness.update(view);
         if (view.state == trace::ServerState::Crashed) quit.request();
-        // A member of an ensemble has finished starting only after its first election.
-        if (view.serving && !std::exchange(hasServed, true)) host::releaseMappings(program);
     });
     if (const std::string problem = askAndWait([&](const auto& done) { host.start(parsed.config, done); });
         !problem.empty()) {
@@ -133,9 +127,6 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
     log.say(trace::Severity::Info,
             "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
     report({});
-    // Most resident pages belong to code that ran only at startup, or to libraries that a server may never
-    // use.
-    host::releaseMappings(program);
     quit.wait();
     int status = 0;
     if (const host::HostView view = host.view(); view.state == trace::ServerState::Crashed) {

@@ -8,10 +8,4 @@ std::optional<double> residentMegabytes(int) {
 
 void giveBackFreedMemory() {}
 
-std::vector<std::span<std::byte>> programMappings() {
-    return {};
-}
-
-void releaseMappings(const std::vector<std::span<std::byte>>&) {}
-
 } // namespace zk::host

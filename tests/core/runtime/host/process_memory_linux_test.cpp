@@ -24,14 +24,5 @@ TEST(ProcessMemory, WhatWasFreedInTheMidstOfTheHeapGoesBack) {
     EXPECT_LT(*residentMegabytes(::getpid()), before - 60);
 }
 
-TEST(ProcessMemory, ReleasedMappingsAreNoLongerResidentAndKeepTheirContents) {
-    const auto mappings = programMappings();
-    ASSERT_FALSE(mappings.empty());
-    const double before = *residentMegabytes(::getpid());
-    releaseMappings(mappings);
-    // These calls use code, constants and relocated virtual tables.
-    EXPECT_LT(*residentMegabytes(::getpid()), before - 1);
-}
-
 } // namespace
 } // namespace zk::host
