@@ -11,7 +11,7 @@ if(CMAKE_HOST_APPLE AND CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR AND N
   set(CMAKE_OSX_DEPLOYMENT_TARGET ${macos_version} CACHE STRING "The oldest macOS that the programs run on")
 endif()
 if(VIV_QUICK_BUILD AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT CMAKE_TOOLCHAIN_FILE)
-  # Clang needs about half the time of GCC for this project. The environment variable CXX selects another compiler.
+  # Clang builds this project faster than GCC. The environment variable CXX selects another compiler.
   find_program(CLANG NAMES clang++-22 clang++-21 clang++-20 clang++-19 clang++)
   if(CLANG)
     set(CMAKE_CXX_COMPILER ${CLANG})

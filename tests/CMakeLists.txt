@@ -11,7 +11,7 @@ endif()
 
 set(patterns core/*/CMakeLists.txt core/*/*/CMakeLists.txt app/*/CMakeLists.txt interop/CMakeLists.txt fuzz/CMakeLists.txt
     player/CMakeLists.txt tidy/CMakeLists.txt windows/CMakeLists.txt library/CMakeLists.txt installers/CMakeLists.txt setup/CMakeLists.txt
-    manual/CMakeLists.txt)
+    manual/CMakeLists.txt toolchains/CMakeLists.txt)
 if(WIN32) # the programs themselves are tried there by Linux's clients, in windows/
   set(patterns core/*/CMakeLists.txt core/*/*/CMakeLists.txt windows/CMakeLists.txt)
 endif()

@@ -41,12 +41,17 @@ zk_module(bridge
 zk_moc(zk_bridge bridge/*.h)
 target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)
 
+# Only the models of features that handle large trees, values or recordings are optimised.
+zk_glob(optimised_models classroom/models/*.cpp history/models/*.cpp operate/models/*.cpp tree/models/*.cpp value/models/*.cpp)
+list(REMOVE_ITEM models ${optimised_models})
+add_library(zk_other_models OBJECT ${models})
+target_link_libraries(zk_other_models PRIVATE zk::bridge zk::codecs zk::recording zk::lesson Qt6::Gui)
+zk_moc(zk_other_models */models/*.h)
+zk_quick_build(zk_other_models)
 zk_module(models
-  SOURCES ${models}
+  SOURCES ${optimised_models} $<TARGET_OBJECTS:zk_other_models>
   DEPENDS bridge codecs recording lesson
   EXTERNAL Qt6::Gui)
-zk_moc(zk_models */models/*.h)
-set_target_properties(zk_models PROPERTIES UNITY_BUILD_BATCH_SIZE 64)
 target_include_directories(zk_models PRIVATE ${YAML_INCLUDE})
 target_link_libraries(zk_models PRIVATE ${YAML_LIBRARY})
 
@@ -78,6 +83,6 @@ endif()
 set(no_widgets ${CMAKE_CURRENT_BINARY_DIR}/no-widgets)
 file(CONFIGURE OUTPUT ${no_widgets}/QtWidgets/qtwidgetsglobal.h
   CONTENT "#error \"Models must not depend on widgets. Move this code to the feature's views folder.\"\n")
-foreach(layer bridge models)
+foreach(layer bridge models other_models)
   target_include_directories(zk_${layer} BEFORE PRIVATE ${no_widgets})
 endforeach()

@@ -733,37 +733,6 @@
     </message>
 </context>
 <context>
-    <name>viv::StatModel</name>
-    <message numerus="yes">
-        <source>%Ln seconds ago</source>
-        <translation>
-            <numerusform>%Ln second ago</numerusform>
-            <numerusform>%Ln seconds ago</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln minutes ago</source>
-        <translation>
-            <numerusform>%Ln minute ago</numerusform>
-            <numerusform>%Ln minutes ago</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln hours ago</source>
-        <translation>
-            <numerusform>%Ln hour ago</numerusform>
-            <numerusform>%Ln hours ago</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln days ago</source>
-        <translation>
-            <numerusform>%Ln day ago</numerusform>
-            <numerusform>%Ln days ago</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>viv::StatusLine</name>
     <message numerus="yes">
         <source>%Ln watches</source>

@@ -425,10 +425,6 @@
         <translation>控制端口</translation>
     </message>
     <message>
-        <source>the ports of a server</source>
-        <translation>服务器的端口</translation>
-    </message>
-    <message>
         <source>the status of a server</source>
         <translation>服务器的状态</translation>
     </message>
@@ -2655,18 +2651,6 @@
     <message>
         <source>the response is too long for a four-letter word</source>
         <translation>响应过长，不像四字命令的响应</translation>
-    </message>
-    <message>
-        <source>This ensemble can only be monitored from here. Control it on the machines where it runs.</source>
-        <translation>在这里只能监控此集群。请在运行它的机器上操作。</translation>
-    </message>
-    <message>
-        <source>The server is running, but its status is unknown because srvr is not in its 4lw.commands.whitelist.</source>
-        <translation>服务器正在运行，但其 4lw.commands.whitelist 中没有 srvr，因此状态未知。</translation>
-    </message>
-    <message>
-        <source>The port did not return a valid ZooKeeper response: %1</source>
-        <translation>该端口没有返回有效的 ZooKeeper 响应：%1</translation>
     </message>
     <message>
         <source>this path is reserved for ZooKeeper.</source>
@@ -5179,18 +5163,6 @@
     <message>
         <source>%1 days</source>
         <translation>%1 天</translation>
-    </message>
-    <message>
-        <source>%1 hours</source>
-        <translation>%1 小时</translation>
-    </message>
-    <message>
-        <source>%1 minutes</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%1 seconds</source>
-        <translation>%1 秒</translation>
     </message>
     <message>
         <source>%1 per second</source>
@@ -8976,6 +8948,206 @@
         <source>New history is kept in memory. If you close this connection now, it will be lost.</source>
         <translation>新的历史数据暂存在内存中。如果现在关闭此连接，这些数据将会丢失。</translation>
     </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 小时</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>Start server %1</source>
+        <translation>启动服务器 %1</translation>
+    </message>
+    <message>
+        <source>Start all</source>
+        <translation>全部启动</translation>
+    </message>
+    <message>
+        <source>Stop server %1</source>
+        <translation>停止服务器 %1</translation>
+    </message>
+    <message>
+        <source>Stop all</source>
+        <translation>全部停止</translation>
+    </message>
+    <message>
+        <source>Restart server %1</source>
+        <translation>重启服务器 %1</translation>
+    </message>
+    <message>
+        <source>Restart all</source>
+        <translation>全部重启</translation>
+    </message>
+    <message>
+        <source>Pause server %1</source>
+        <translation>暂停服务器 %1</translation>
+    </message>
+    <message>
+        <source>Pause all</source>
+        <translation>全部暂停</translation>
+    </message>
+    <message>
+        <source>Resume server %1</source>
+        <translation>恢复服务器 %1</translation>
+    </message>
+    <message>
+        <source>Resume all</source>
+        <translation>全部恢复</translation>
+    </message>
+    <message>
+        <source>Crash server %1</source>
+        <translation>使服务器 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Crash all (like kill -9)</source>
+        <translation>全部崩溃（相当于 kill -9）</translation>
+    </message>
+    <message>
+        <source>Expire session</source>
+        <translation>使会话过期</translation>
+    </message>
+    <message>
+        <source>Expiring the session deletes its ephemeral znodes, which releases its locks. This cannot be undone. The client must open a new session.</source>
+        <translation>会话过期后，它的临时节点会被删除，它持有的锁也随之释放。此操作无法撤销。客户端必须建立新的会话。</translation>
+    </message>
+    <message>
+        <source>Session %1 has expired.</source>
+        <translation>会话 %1 已过期。</translation>
+    </message>
+    <message>
+        <source>Disconnect session</source>
+        <translation>断开会话的连接</translation>
+    </message>
+    <message>
+        <source>The connection closes, but the session remains. The client can reconnect immediately.</source>
+        <translation>连接会关闭，但会话仍然保留。客户端可以立即重新连接。</translation>
+    </message>
+    <message>
+        <source>Session %1 was disconnected.</source>
+        <translation>会话 %1 的连接已断开。</translation>
+    </message>
+    <message>
+        <source>Stall network traffic</source>
+        <translation>阻塞网络流量</translation>
+    </message>
+    <message>
+        <source>Resume network traffic</source>
+        <translation>恢复网络流量</translation>
+    </message>
+    <message>
+        <source>No data passes in either direction, but the connection stays open. The session expires unless you end the fault within its timeout.</source>
+        <translation>两个方向都不再传递数据，但连接保持打开。如果您没有在会话超时之前结束此故障，会话就会过期。</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>已阻塞</translation>
+    </message>
+    <message>
+        <source>Session %1: traffic stalled</source>
+        <translation>会话 %1：流量已阻塞</translation>
+    </message>
+    <message>
+        <source>Add network latency and jitter</source>
+        <translation>添加网络延迟和抖动</translation>
+    </message>
+    <message>
+        <source>Each round trip takes longer by the latency, plus a random time of up to the jitter. Enter 0 for both to end the fault.</source>
+        <translation>每次往返都会增加设定的延迟，再加上一段不超过抖动值的随机时间。两项都输入 0 可结束此故障。</translation>
+    </message>
+    <message>
+        <source>&amp;Latency</source>
+        <translation>延迟(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Add latency</source>
+        <translation>添加延迟</translation>
+    </message>
+    <message>
+        <source>Remove latency</source>
+        <translation>移除延迟</translation>
+    </message>
+    <message>
+        <source>Delayed</source>
+        <translation>有延迟</translation>
+    </message>
+    <message>
+        <source>Session %1: latency %2 ms</source>
+        <translation>会话 %1：延迟 %2 毫秒</translation>
+    </message>
+    <message>
+        <source>Session %1: latency %2 ms, jitter %3 ms</source>
+        <translation>会话 %1：延迟 %2 毫秒，抖动 %3 毫秒</translation>
+    </message>
+    <message>
+        <source>Lose the response to the next write</source>
+        <translation>丢弃下一次写入的响应</translation>
+    </message>
+    <message>
+        <source>Deliver the response to the next write</source>
+        <translation>正常发送下一次写入的响应</translation>
+    </message>
+    <message>
+        <source>The session&apos;s next write is committed, but the connection closes before the response is sent. The client sees ConnectionLoss.</source>
+        <translation>该会话的下一次写入会被提交，但连接会在发送响应之前关闭。客户端会收到 ConnectionLoss。</translation>
+    </message>
+    <message>
+        <source>Loses next response</source>
+        <translation>将丢失响应</translation>
+    </message>
+    <message>
+        <source>Session %1: next write loses its response</source>
+        <translation>会话 %1：下一次写入将丢失响应</translation>
+    </message>
+    <message>
+        <source>Slow a server&apos;s disk</source>
+        <translation>使服务器的磁盘变慢</translation>
+    </message>
+    <message>
+        <source>Each sync of the server&apos;s transaction log takes this much longer. Writes slow down only if the quorum needs this server. Enter 0 to end the fault.</source>
+        <translation>该服务器每次同步事务日志都会多花这么长时间。只有法定人数需要该服务器时，写入才会变慢。输入 0 可结束此故障。</translation>
+    </message>
+    <message>
+        <source>&amp;Delay per sync</source>
+        <translation>每次同步的延迟(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Slow the disk</source>
+        <translation>使磁盘变慢</translation>
+    </message>
+    <message>
+        <source>Restore the disk</source>
+        <translation>恢复磁盘</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>磁盘慢</translation>
+    </message>
+    <message>
+        <source>Server %1: disk slowed by %2 ms</source>
+        <translation>服务器 %1：磁盘变慢 %2 毫秒</translation>
+    </message>
+    <message>
+        <source>Delay the links</source>
+        <translation>延迟链路</translation>
+    </message>
+    <message>
+        <source>Each message between these servers arrives this much later. A long delay causes timeouts and elections.</source>
+        <translation>这些服务器之间的每条消息都会晚到这么长时间。延迟过长会导致超时和选举。</translation>
+    </message>
+    <message>
+        <source>Link delayed</source>
+        <translation>链路有延迟</translation>
+    </message>
+    <message>
+        <source>Link %1: delayed by %2 ms</source>
+        <translation>链路 %1：延迟 %2 毫秒</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -9137,42 +9309,6 @@
 <context>
     <name>FaultList</name>
     <message>
-        <source>Session %1: traffic stalled</source>
-        <translation>会话 %1：流量已阻塞</translation>
-    </message>
-    <message>
-        <source>Stalled</source>
-        <translation>已阻塞</translation>
-    </message>
-    <message>
-        <source>Session %1: latency %2 ms</source>
-        <translation>会话 %1：延迟 %2 毫秒</translation>
-    </message>
-    <message>
-        <source>Session %1: latency %2 ms, jitter %3 ms</source>
-        <translation>会话 %1：延迟 %2 毫秒，抖动 %3 毫秒</translation>
-    </message>
-    <message>
-        <source>Delayed</source>
-        <translation>有延迟</translation>
-    </message>
-    <message>
-        <source>Session %1: next write loses its response</source>
-        <translation>会话 %1：下一次写入将丢失响应</translation>
-    </message>
-    <message>
-        <source>Loses next response</source>
-        <translation>将丢失响应</translation>
-    </message>
-    <message>
-        <source>Server %1: disk slowed by %2 ms</source>
-        <translation>服务器 %1：磁盘变慢 %2 毫秒</translation>
-    </message>
-    <message>
-        <source>Slow disk</source>
-        <translation>磁盘慢</translation>
-    </message>
-    <message>
         <source>Server %1: isolated</source>
         <translation>服务器 %1：已隔离</translation>
     </message>
@@ -9185,16 +9321,8 @@
         <translation>链路 %1：已切断</translation>
     </message>
     <message>
-        <source>Link %1: delayed by %2 ms</source>
-        <translation>链路 %1：延迟 %2 毫秒</translation>
-    </message>
-    <message>
         <source>Link cut</source>
         <translation>链路已切断</translation>
-    </message>
-    <message>
-        <source>Link delayed</source>
-        <translation>链路有延迟</translation>
     </message>
 </context>
 <context>
@@ -9280,21 +9408,6 @@
     <message>
         <source>Added in the monitoring settings</source>
         <translation>在监控设置中添加</translation>
-    </message>
-</context>
-<context>
-    <name>HistoryMoments</name>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
     </message>
 </context>
 <context>
@@ -9452,30 +9565,6 @@
 </context>
 <context>
     <name>LabCommands</name>
-    <message>
-        <source>Start server %1</source>
-        <translation>启动服务器 %1</translation>
-    </message>
-    <message>
-        <source>Stop server %1</source>
-        <translation>停止服务器 %1</translation>
-    </message>
-    <message>
-        <source>Restart server %1</source>
-        <translation>重启服务器 %1</translation>
-    </message>
-    <message>
-        <source>Pause server %1</source>
-        <translation>暂停服务器 %1</translation>
-    </message>
-    <message>
-        <source>Resume server %1</source>
-        <translation>恢复服务器 %1</translation>
-    </message>
-    <message>
-        <source>Crash server %1</source>
-        <translation>使服务器 %1 崩溃</translation>
-    </message>
     <message>
         <source>Show details of server %1</source>
         <translation>显示服务器 %1 的详情</translation>
@@ -12396,6 +12485,97 @@
     </message>
 </context>
 <context>
+    <name>viv::ClassroomPage</name>
+    <message>
+        <source>Votes</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>Epoch</source>
+        <translation>纪元</translation>
+    </message>
+    <message>
+        <source>Synchronisation</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>Transactions</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>Lab: %1</source>
+        <translation>实验集群：%1</translation>
+    </message>
+    <message>
+        <source>The lab is not open yet.</source>
+        <translation>该实验集群尚未打开。</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Connection: %1</source>
+        <translation>连接：%1</translation>
+    </message>
+    <message>
+        <source>Simulated ensemble</source>
+        <translation>模拟集群</translation>
+    </message>
+    <message>
+        <source>The lab or connection was closed. Choose another ensemble from the list above.</source>
+        <translation>实验集群或连接已关闭。请在上方的列表中选择其他集群。</translation>
+    </message>
+    <message>
+        <source>current run</source>
+        <translation>本次运行</translation>
+    </message>
+    <message>
+        <source>The note was deleted.</source>
+        <translation>已删除备注。</translation>
+    </message>
+    <message>
+        <source>Ensemble to show</source>
+        <translation>要显示的集群</translation>
+    </message>
+    <message>
+        <source>Number of voting servers</source>
+        <translation>参与投票的服务器数量</translation>
+    </message>
+    <message>
+        <source>Voters:</source>
+        <translation>投票者：</translation>
+    </message>
+    <message>
+        <source>Number of observers</source>
+        <translation>观察者数量</translation>
+    </message>
+    <message>
+        <source>Observers:</source>
+        <translation>观察者：</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>已保存到 %1</translation>
+    </message>
+    <message>
+        <source>Start presentation mode (F5); press Esc to leave it</source>
+        <translation>进入演示模式 (F5)，按 Esc 退出</translation>
+    </message>
+    <message>
+        <source>Choose which servers the timeline shows</source>
+        <translation>选择时间线显示哪些服务器</translation>
+    </message>
+    <message>
+        <source>Replay: %1</source>
+        <translation>回放：%1</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
+    </message>
+</context>
+<context>
     <name>viv::ClientSettingsDialog</name>
     <message>
         <source>Client settings</source>
@@ -14091,10 +14271,6 @@ What to do: %2</source>
 <context>
     <name>viv::DiagnosisModel</name>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
         <source>SSH tunnel</source>
         <translation>SSH 隧道</translation>
     </message>
@@ -14169,6 +14345,45 @@ What to do: %2</source>
     <message>
         <source>Details</source>
         <translation>详情</translation>
+    </message>
+</context>
+<context>
+    <name>viv::DiagramView</name>
+    <message>
+        <source>Ensemble view</source>
+        <translation>集群视图</translation>
+    </message>
+    <message>
+        <source>Polled every second; votes and messages not visible</source>
+        <translation>每秒轮询一次，看不到选票和消息</translation>
+    </message>
+    <message>
+        <source>Simulated, speed %1</source>
+        <translation>模拟，速度 %1</translation>
+    </message>
+    <message>
+        <source>Live, delayed by %1</source>
+        <translation>实时，延迟 %1</translation>
+    </message>
+    <message>
+        <source>Live, speed %1</source>
+        <translation>实时，速度 %1</translation>
+    </message>
+    <message>
+        <source>Skipping idle time</source>
+        <translation>正在跳过空闲时间</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Replay, paused</source>
+        <translation>回放，已暂停</translation>
+    </message>
+    <message>
+        <source>Replay, speed %1</source>
+        <translation>回放，速度 %1</translation>
     </message>
 </context>
 <context>
@@ -14717,13 +14932,13 @@ This lab runs in another process.</source>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
+    <message>
+        <source>&amp;Jitter</source>
+        <translation>抖动(&amp;J)</translation>
+    </message>
 </context>
 <context>
     <name>viv::FaultMenu</name>
-    <message>
-        <source>Slow a server&apos;s disk…</source>
-        <translation>使服务器的磁盘变慢…</translation>
-    </message>
     <message>
         <source>Cut, delay or restore network links…</source>
         <translation>切断、延迟或恢复网络链路…</translation>
@@ -15801,17 +16016,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
-    <name>viv::LabFaults</name>
-    <message>
-        <source>Session %1 has expired.</source>
-        <translation>会话 %1 已过期。</translation>
-    </message>
-    <message>
-        <source>Session %1 was disconnected.</source>
-        <translation>会话 %1 的连接已断开。</translation>
-    </message>
-</context>
-<context>
     <name>viv::LabFromDialog</name>
     <message>
         <source>Start a lab from this point</source>
@@ -15880,26 +16084,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
 <context>
     <name>viv::LabMenu</name>
     <message>
-        <source>Start all</source>
-        <translation>全部启动</translation>
-    </message>
-    <message>
-        <source>Stop all</source>
-        <translation>全部停止</translation>
-    </message>
-    <message>
-        <source>Restart all</source>
-        <translation>全部重启</translation>
-    </message>
-    <message>
-        <source>Pause all</source>
-        <translation>全部暂停</translation>
-    </message>
-    <message>
-        <source>Resume all</source>
-        <translation>全部恢复</translation>
-    </message>
-    <message>
         <source>Add a server…</source>
         <translation>添加服务器…</translation>
     </message>
@@ -15938,10 +16122,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Server %1…</source>
         <translation>服务器 %1…</translation>
-    </message>
-    <message>
-        <source>Crash all (like kill -9)</source>
-        <translation>全部崩溃（相当于 kill -9）</translation>
     </message>
     <message>
         <source>Browse znodes</source>
@@ -16587,10 +16767,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>切断链路</translation>
     </message>
     <message>
-        <source>Delay the links</source>
-        <translation>延迟链路</translation>
-    </message>
-    <message>
         <source>Restore the links</source>
         <translation>恢复链路</translation>
     </message>
@@ -16623,28 +16799,12 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>这些服务器之间不再传递消息。客户端仍能连接它们，但与法定人数断开的服务器很快会停止服务。</translation>
     </message>
     <message>
-        <source>Each message between these servers arrives this much later. A long delay causes timeouts and elections.</source>
-        <translation>这些服务器之间的每条消息都会晚到这么长时间。延迟过长会导致超时和选举。</translation>
-    </message>
-    <message>
         <source>Messages pass between these servers again, without a delay.</source>
         <translation>这些服务器之间恢复传递消息，并且没有延迟。</translation>
     </message>
 </context>
 <context>
     <name>viv::LinkStrip</name>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1 小时</translation>
-    </message>
     <message>
         <source>C&amp;hange…</source>
         <translation>更改(&amp;H)…</translation>
@@ -17548,26 +17708,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
 </context>
 <context>
     <name>viv::MembersModel</name>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1 小时</translation>
-    </message>
-    <message>
-        <source>%1 d</source>
-        <translation>%1 天</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
     <message>
         <source>Server</source>
         <translation>服务器</translation>
@@ -20023,6 +20163,13 @@ Double-click for details</source>
     </message>
 </context>
 <context>
+    <name>viv::ServerFaultDialog</name>
+    <message>
+        <source>&amp;Server</source>
+        <translation>服务器(&amp;S)</translation>
+    </message>
+</context>
+<context>
     <name>viv::ServerPage</name>
     <message>
         <source>%1 ms</source>
@@ -20301,14 +20448,6 @@ Double-click for details</source>
 <context>
     <name>viv::SessionFaultDialog</name>
     <message>
-        <source>&amp;Latency</source>
-        <translation>延迟(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Jitter</source>
-        <translation>抖动(&amp;J)</translation>
-    </message>
-    <message>
         <source>Sessions</source>
         <translation>会话</translation>
     </message>
@@ -20325,68 +20464,12 @@ Double-click for details</source>
         <translation>会话已结束。</translation>
     </message>
     <message>
-        <source>Add latency</source>
-        <translation>添加延迟</translation>
-    </message>
-    <message>
-        <source>Remove latency</source>
-        <translation>移除延迟</translation>
-    </message>
-    <message>
         <source>This session belongs to the console, not to your application.</source>
         <translation>此会话属于控制台，而不是您的应用程序。</translation>
     </message>
     <message>
-        <source>Expire session</source>
-        <translation>使会话过期</translation>
-    </message>
-    <message>
-        <source>Disconnect session</source>
-        <translation>断开会话的连接</translation>
-    </message>
-    <message>
-        <source>Stall network traffic</source>
-        <translation>阻塞网络流量</translation>
-    </message>
-    <message>
-        <source>Resume network traffic</source>
-        <translation>恢复网络流量</translation>
-    </message>
-    <message>
-        <source>Add network latency and jitter</source>
-        <translation>添加网络延迟和抖动</translation>
-    </message>
-    <message>
-        <source>Lose the response to the next write</source>
-        <translation>丢弃下一次写入的响应</translation>
-    </message>
-    <message>
-        <source>Deliver the response to the next write</source>
-        <translation>正常发送下一次写入的响应</translation>
-    </message>
-    <message>
         <source>Trace requests</source>
         <translation>跟踪请求</translation>
-    </message>
-    <message>
-        <source>Expiring the session deletes its ephemeral znodes, which releases its locks. This cannot be undone. The client must open a new session.</source>
-        <translation>会话过期后，它的临时节点会被删除，它持有的锁也随之释放。此操作无法撤销。客户端必须建立新的会话。</translation>
-    </message>
-    <message>
-        <source>The connection closes, but the session remains. The client can reconnect immediately.</source>
-        <translation>连接会关闭，但会话仍然保留。客户端可以立即重新连接。</translation>
-    </message>
-    <message>
-        <source>No data passes in either direction, but the connection stays open. The session expires unless you end the fault within its timeout.</source>
-        <translation>两个方向都不再传递数据，但连接保持打开。如果您没有在会话超时之前结束此故障，会话就会过期。</translation>
-    </message>
-    <message>
-        <source>Each round trip takes longer by the latency, plus a random time of up to the jitter. Enter 0 for both to end the fault.</source>
-        <translation>每次往返都会增加设定的延迟，再加上一段不超过抖动值的随机时间。两项都输入 0 可结束此故障。</translation>
-    </message>
-    <message>
-        <source>The session&apos;s next write is committed, but the connection closes before the response is sent. The client sees ConnectionLoss.</source>
-        <translation>该会话的下一次写入会被提交，但连接会在发送响应之前关闭。客户端会收到 ConnectionLoss。</translation>
     </message>
     <message>
         <source>A window lists each request of the session, with its path, result and duration.</source>
@@ -20931,33 +21014,6 @@ Double-click for details</source>
     </message>
 </context>
 <context>
-    <name>viv::SlowDiskDialog</name>
-    <message>
-        <source>Slow a server&apos;s disk</source>
-        <translation>使服务器的磁盘变慢</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>服务器(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Delay per sync</source>
-        <translation>每次同步的延迟(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Each sync of the server&apos;s transaction log takes this much longer. Writes slow down only if the quorum needs this server. Enter 0 to end the fault.</source>
-        <translation>该服务器每次同步事务日志都会多花这么长时间。只有法定人数需要该服务器时，写入才会变慢。输入 0 可结束此故障。</translation>
-    </message>
-    <message>
-        <source>Slow the disk</source>
-        <translation>使磁盘变慢</translation>
-    </message>
-    <message>
-        <source>Restore the disk</source>
-        <translation>恢复磁盘</translation>
-    </message>
-</context>
-<context>
     <name>viv::SpaceModel</name>
     <message numerus="yes">
         <source>(%Ln other children)</source>
@@ -21390,45 +21446,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     </message>
 </context>
 <context>
-    <name>viv::DiagramView</name>
-    <message>
-        <source>Ensemble view</source>
-        <translation>集群视图</translation>
-    </message>
-    <message>
-        <source>Polled every second; votes and messages not visible</source>
-        <translation>每秒轮询一次，看不到选票和消息</translation>
-    </message>
-    <message>
-        <source>Simulated, speed %1</source>
-        <translation>模拟，速度 %1</translation>
-    </message>
-    <message>
-        <source>Live, delayed by %1</source>
-        <translation>实时，延迟 %1</translation>
-    </message>
-    <message>
-        <source>Live, speed %1</source>
-        <translation>实时，速度 %1</translation>
-    </message>
-    <message>
-        <source>Skipping idle time</source>
-        <translation>正在跳过空闲时间</translation>
-    </message>
-    <message>
-        <source>Paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>Replay, paused</source>
-        <translation>回放，已暂停</translation>
-    </message>
-    <message>
-        <source>Replay, speed %1</source>
-        <translation>回放，速度 %1</translation>
-    </message>
-</context>
-<context>
     <name>viv::StagedEnsemble</name>
     <message>
         <source>Cannot start another ending: at most %1 are kept, and the others all have unsaved notes. Switch to one of them, and save it or delete its notes.</source>
@@ -21460,30 +21477,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>just now</source>
         <translation>刚刚</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln seconds ago</source>
-        <translation>
-            <numerusform>%Ln 秒前</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln minutes ago</source>
-        <translation>
-            <numerusform>%Ln 分钟前</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln hours ago</source>
-        <translation>
-            <numerusform>%Ln 小时前</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln days ago</source>
-        <translation>
-            <numerusform>%Ln 天前</numerusform>
-        </translation>
     </message>
     <message>
         <source>not set (built-in znode)</source>
@@ -21549,6 +21542,10 @@ A scan sends one read request per znode. It does not read values or change anyth
         <source>none (TTL znode)</source>
         <translation>无（TTL 节点）</translation>
     </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1前</translation>
+    </message>
 </context>
 <context>
     <name>viv::StatPage</name>
@@ -21602,10 +21599,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>connecting…</source>
         <translation>正在连接…</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
     </message>
     <message>
         <source>timeout %1</source>
@@ -21741,97 +21734,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Copy row</source>
         <translation>复制整行</translation>
-    </message>
-</context>
-<context>
-    <name>viv::ClassroomPage</name>
-    <message>
-        <source>Votes</source>
-        <translation>选票</translation>
-    </message>
-    <message>
-        <source>Epoch</source>
-        <translation>纪元</translation>
-    </message>
-    <message>
-        <source>Synchronisation</source>
-        <translation>同步</translation>
-    </message>
-    <message>
-        <source>Transactions</source>
-        <translation>事务</translation>
-    </message>
-    <message>
-        <source>Lab: %1</source>
-        <translation>实验集群：%1</translation>
-    </message>
-    <message>
-        <source>The lab is not open yet.</source>
-        <translation>该实验集群尚未打开。</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Connection: %1</source>
-        <translation>连接：%1</translation>
-    </message>
-    <message>
-        <source>Simulated ensemble</source>
-        <translation>模拟集群</translation>
-    </message>
-    <message>
-        <source>The lab or connection was closed. Choose another ensemble from the list above.</source>
-        <translation>实验集群或连接已关闭。请在上方的列表中选择其他集群。</translation>
-    </message>
-    <message>
-        <source>current run</source>
-        <translation>本次运行</translation>
-    </message>
-    <message>
-        <source>The note was deleted.</source>
-        <translation>已删除备注。</translation>
-    </message>
-    <message>
-        <source>Ensemble to show</source>
-        <translation>要显示的集群</translation>
-    </message>
-    <message>
-        <source>Number of voting servers</source>
-        <translation>参与投票的服务器数量</translation>
-    </message>
-    <message>
-        <source>Voters:</source>
-        <translation>投票者：</translation>
-    </message>
-    <message>
-        <source>Number of observers</source>
-        <translation>观察者数量</translation>
-    </message>
-    <message>
-        <source>Observers:</source>
-        <translation>观察者：</translation>
-    </message>
-    <message>
-        <source>Saved to %1</source>
-        <translation>已保存到 %1</translation>
-    </message>
-    <message>
-        <source>Start presentation mode (F5); press Esc to leave it</source>
-        <translation>进入演示模式 (F5)，按 Esc 退出</translation>
-    </message>
-    <message>
-        <source>Choose which servers the timeline shows</source>
-        <translation>选择时间线显示哪些服务器</translation>
-    </message>
-    <message>
-        <source>Replay: %1</source>
-        <translation>回放：%1</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>消息</translation>
     </message>
 </context>
 <context>

@@ -108,11 +108,11 @@ class Packages(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("dpkg-query"), "requires apt")
     def test_run_configures_with_what_it_installs(self):
-        self.configure("run", ["apt-build.txt"])
+        self.configure("run", ["apt-compiler.txt", "apt-build.txt"])
 
     @unittest.skipUnless(shutil.which("dpkg-query"), "requires apt")
     def test_tests_configure_whole_with_what_they_install(self):
-        self.assertNotIn("No interop tests", self.configure("test", ["apt-build.txt", "apt-tests.txt"]))
+        self.assertNotIn("No interop tests", self.configure("test", ["apt-compiler.txt", "apt-build.txt", "apt-tests.txt"]))
 
     def test_the_other_lists_name_what_cmake_looks_for(self):
         brew = set((LISTS / "brew.txt").read_text().split())
@@ -160,6 +160,15 @@ class OtherSystems(unittest.TestCase):
                       "dnf install cli11-devel sqlite-devel qt6-qtcharts-devel qtkeychain-qt6-devel\n",
                       "pacman -S --needed cli11 sqlite qt6-charts qtkeychain-qt6\n"):
             self.assertIn(words, done.stderr)
+
+
+class Progress(unittest.TestCase):
+    def test_it_estimates_the_remaining_time_and_keeps_errors_and_the_exit_status(self):
+        build = "printf '@1/100/1.5 a\\n@25/100/60.0 b\\na.cpp: error\\n@90/100/270.0 c\\n'; exit 3"
+        done = subprocess.run([ROOT / "installers/build-progress", "sh", "-c", build], capture_output=True, text=True)
+        self.assertEqual(3, done.returncode)
+        self.assertEqual(["Building Vivarium: 1 %", "Building Vivarium: 25 %, about 3 min left", "a.cpp: error",
+                          "Building Vivarium: 90 %, less than a minute left"], done.stdout.splitlines())
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """A slow check is skipped only if it has passed with the files as they are now."""
 import pathlib
+import runpy
 import shutil
 import subprocess
 import sys
@@ -13,7 +14,9 @@ class SlowChecks(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.root = pathlib.Path(folder.name)
-        self.write("tests/installers/content_test.py")
+        for patterns in runpy.run_path(str(pathlib.Path(__file__).parents[1] / "slow_checks.py"))["CHECKS"].values():
+            for pattern in patterns:
+                self.write(pattern.replace("**", "folder").replace("*", "file"))
         shutil.copy(pathlib.Path(__file__).parents[1] / "slow_checks.py", self.root / "tests")
 
     def write(self, name, text=""):
@@ -38,6 +41,12 @@ class SlowChecks(unittest.TestCase):
         self.assertEqual(self.script("unchanged"), "^library[.]fetched")
         self.write("core/vivarium/include/vivarium/client.h")
         self.assertEqual(self.script("unchanged"), "")
+
+    def test_a_pattern_that_matches_nothing_is_an_error(self):
+        shutil.rmtree(self.root / "app/viv/server")
+        with self.assertRaises(subprocess.CalledProcessError) as raised:
+            self.script("unchanged")
+        self.assertIn("no file matches app/viv/server/*", raised.exception.stderr)
 
     def test_a_check_that_did_not_run_or_failed_is_not_recorded(self):
         for results in ({}, {"library.fetched": "fail", "package.DEB": "run", "package.installed": "notrun"}):

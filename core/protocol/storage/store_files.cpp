@@ -94,7 +94,7 @@ Result<void> StoreFiles::refuseMisplaced() {
     const auto refuse = [](const NamedFile& file, const char* key, const std::string& directory) {
         return Error{
             Errc::Missing,
-            Core::tr("%1 is not in %2, the directory that %3 specifies; move the file exists or correct %3",
+            Core::tr("%1 is not in %2, the directory that %3 specifies; move the file there or correct %3",
                      file.path, directory, key)};
     };
     const auto logs = filesNamed(disk_, snapDir_, "log");

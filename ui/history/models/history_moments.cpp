@@ -42,11 +42,11 @@ QString shortTimeText(const zk::inspect::DataDirectory& directory, zk::WallTime 
 }
 
 QString singleLineText(std::string_view text) {
-    constexpr std::size_t kLongest = 4096;
-    QString line = fromUtf8(text.substr(0, kLongest));
+    constexpr std::size_t kLongestSummary = 4096;
+    QString line = fromUtf8(text.substr(0, kLongestSummary));
     for (QChar& character : line)
         if (character.unicode() < 0x20) character = QChar(0x2400 + character.unicode());
-    return text.size() > kLongest ? line + QStringLiteral("\u2026") : line;
+    return text.size() > kLongestSummary ? line + QStringLiteral("\u2026") : line;
 }
 
 std::optional<zk::WallTime> timeOfZxid(const zk::inspect::DataDirectory& directory, zk::Zxid zxid) {

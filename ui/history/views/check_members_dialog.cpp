@@ -136,14 +136,15 @@ void CheckMembersDialog::showInstructions() {
 }
 
 void CheckMembersDialog::showResult(const zk::inspect::MemberComparison& result) {
-    using Kind = zk::inspect::Divergence::Kind;
+    using Divergent = zk::inspect::Divergence::Kind;
     QStringList details{fromCore(result.advice)};
     for (const zk::Sentence& note : result.notes)
         details += fromCore(note);
     HealthLevel level =
         result.transactionsCompared + result.treesCompared > 0 ? HealthLevel::Healthy : HealthLevel::Unknown;
     if (result.divergence)
-        level = result.divergence->kind == Kind::Uncommitted ? HealthLevel::Warning : HealthLevel::Critical;
+        level =
+            result.divergence->kind == Divergent::Uncommitted ? HealthLevel::Warning : HealthLevel::Critical;
     status_->setStatus(level, fromCore(result.summary), oneAfterTheOther(details));
     if (!result.divergence) {
         rows_->setHorizontalHeaderLabels({tr("Member"), tr("First logged zxid"), tr("Last zxid")});
@@ -155,7 +156,7 @@ void CheckMembersDialog::showResult(const zk::inspect::MemberComparison& result)
     }
     divergentZxid_ = result.divergence->zxid;
     showZxid_->setEnabled(true);
-    if (result.divergence->kind == Kind::Tree) return addZnodes(result, *result.divergence);
+    if (result.divergence->kind == Divergent::Tree) return addZnodes(result, *result.divergence);
     rows_->setHorizontalHeaderLabels({tr("Member"), QStringLiteral("zxid"), tr("Time"), tr("Session"),
                                       tr("Operation"), tr("Path"), tr("Details")});
     for (const zk::inspect::MemberComparison::Member& member : result.members)
@@ -175,14 +176,15 @@ void CheckMembersDialog::addOperations(const zk::inspect::MemberComparison::Memb
 
 void CheckMembersDialog::addZnodes(const zk::inspect::MemberComparison& result,
                                    const zk::inspect::Divergence& divergence) {
-    using Kind = zk::inspect::ZnodeDifference::Kind;
+    using Differing = zk::inspect::ZnodeDifference::Kind;
     rows_->setHorizontalHeaderLabels({tr("Path"), tr("Difference")});
     for (const zk::inspect::ZnodeDifference& znode : divergence.znodes) {
         QString text = znode.value ? tr("The values differ")
                        : znode.acl ? tr("The ACLs differ")
                                    : tr("The Stats differ");
-        if (znode.kind != Kind::Changed) {
-            const std::size_t owner = znode.kind == Kind::OnlyLeft ? divergence.first : divergence.second;
+        if (znode.kind != Differing::Changed) {
+            const std::size_t owner =
+                znode.kind == Differing::OnlyLeft ? divergence.first : divergence.second;
             text = tr("Only on %1").arg(fromUtf8(result.members[owner].name));
         }
         addComparedRow(*rows_, {fromUtf8(zk::shortened(znode.path, 200)), text});

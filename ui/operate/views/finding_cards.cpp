@@ -143,7 +143,7 @@ FindingCard* FindingCards::takeCard(std::vector<FindingCard*>& former, const zk:
     return card;
 }
 
-void FindingCards::setReport(const zk::health::Report& report) {
+void FindingCards::setReport(const zk::health::Report& report, bool loginFailed) {
     std::vector<FindingCard*> former = std::exchange(cards_, {});
     QWidget* previous = status_->findChildren<QPushButton*>().back();
     for (const zk::health::Finding& finding : report.findings) {
@@ -159,15 +159,19 @@ void FindingCards::setReport(const zk::health::Report& report) {
             setTabOrder(std::exchange(previous, button), button);
     }
     qDeleteAll(former);
-    showStatus(report);
+    showStatus(report, loginFailed);
     fold();
 }
 
 // The status card is shown unless a warning or a critical finding takes its place.
-void FindingCards::showStatus(const zk::health::Report& report) {
+void FindingCards::showStatus(const zk::health::Report& report, bool loginFailed) {
     const HealthSummary summary = summarizeHealth(report);
     status_->setVisible(summary.problems == 0);
-    if (summary.level == HealthLevel::Healthy)
+    if (loginFailed && summary.level != HealthLevel::Warning)
+        status_->setStatus(
+            HealthLevel::Unknown, tr("The checks are incomplete because the login failed"),
+            tr("Without a session, the console cannot check the znodes or the configuration."));
+    else if (summary.level == HealthLevel::Healthy)
         status_->setStatus(summary.level, tr("No problems found"),
                            tr("Last checked at %1.").arg(momentText(report.time)));
     else if (summary.level == HealthLevel::Warning)

@@ -49,14 +49,15 @@ class FindingCards : public QWidget {
     explicit FindingCards(QWidget* parent = nullptr);
 
     // A finding keeps its card, and so its focus and its open remedy, for as long as it lasts.
-    void setReport(const zk::health::Report& report);
+    // If the login has failed, the znodes cannot be checked, so the ensemble is never shown as healthy.
+    void setReport(const zk::health::Report& report, bool loginFailed);
 
   Q_SIGNALS:
     void pageRequested(const zk::health::Finding& finding);
 
   private:
     FindingCard* takeCard(std::vector<FindingCard*>& former, const zk::health::Finding& finding);
-    void showStatus(const zk::health::Report& report);
+    void showStatus(const zk::health::Report& report, bool loginFailed);
     void fold();
 
     QVBoxLayout* column_;

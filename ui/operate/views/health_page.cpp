@@ -35,6 +35,9 @@ HealthPage::HealthPage(EnsembleHealth& health, QWidget* parent) : QWidget(parent
     column->addWidget(scroll, 1);
     column->addWidget(makeFooter());
     connect(&health_, &EnsembleHealth::updated, this, &HealthPage::refresh);
+    connect(&health_.session(), &Session::statusChanged, this, [this] {
+        if (health_.session().status().state == zk::client::SessionState::AuthFailed) refresh();
+    });
 }
 
 QWidget* HealthPage::makeContent() {
@@ -160,12 +163,13 @@ QString HealthPage::sourcesText() const {
 void HealthPage::refresh() {
     if (!isVisible()) return;
     const zk::health::Report& report = *health_.report();
-    findings_->setReport(report);
+    const bool loginFailed = health_.session().status().state == zk::client::SessionState::AuthFailed;
+    findings_->setReport(report, loginFailed);
     members_->setReport(health_.report());
     members_->setRolesChangeable(health_.lab() == nullptr);
     changeRole_->setVisible(health_.lab() == nullptr);
     sources_->setText(sourcesText());
-    footer_->setVisible(!report.gaps.empty());
+    footer_->setVisible(!report.gaps.empty() && !loginFailed); // The banner has the remedy.
     if (!report.gaps.empty()) {
         gaps_->setText(oneAfterTheOther(
             {fromCore(report.gaps.front().missing),

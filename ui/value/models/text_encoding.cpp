@@ -121,7 +121,7 @@ BytesOrWhy encoded(std::string_view text, const std::string& mark, const std::st
     const qsizetype line = wanted.left(at).count(QLatin1Char('\n')) + 1;
     const char32_t letter = wanted[at].isHighSurrogate() && at + 1 < wanted.size()
                                 ? QChar::surrogateToUcs4(wanted[at], wanted[at + 1])
-                                : wanted[at].unicode();
+                                : char32_t(wanted[at].unicode());
     return {
         {},
         EncodingText::tr(

@@ -229,6 +229,16 @@ TEST_F(SaslWindow, OperateShowsARejectedLoginAndItsRemedy) {
     EXPECT_EQ(textOf("linkState"), "");
 }
 
+TEST_F(SaslWindow, OperateDoesNotReportHealthIfARequiredLoginIsMissing) {
+    startServer();
+    console->window().connector().open(plain());
+    ASSERT_TRUE(failsWith(Problem::Required));
+    showOperatePage(OperatePage::Health);
+    ASSERT_TRUE(wait([this] { return health().report()->quorum.exists; }));
+    EXPECT_TRUE(wait([this] { return textOf("findingTitle").find("login") != std::string::npos; }))
+        << textOf("findingTitle");
+}
+
 TEST_F(SaslWindow, ChangingASavedConnectionThatNeverWorkedReplacesItsTab) {
     startServer(false);
     Connection wrong = plain();
