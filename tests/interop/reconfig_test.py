@@ -74,7 +74,7 @@ class Reconfigured(unittest.TestCase):
                                                           new_members=None)
                 self.assertIn(f"server.{sid}=".encode(), text)
                 self.assertEqual(stat.last_modified_transaction_id, int(text.rsplit(b"=", 1)[1], 16))
-            for server in (one, two):
+            for server in ensemble.servers:  # An Apache server does not restart with a configuration that lacks its own ID.
                 peers.wait_for(f"five members at {server}", lambda: self.members_at(server) == [1, 2, 3, 4, 5])
             for restarted in (False, True):
                 for server in ensemble.servers[2:] + ([one, two] if restarted else []):
