@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """gcc_test.py GXX BUILD: checks the syntax and types of the programs' sources with GCC, as a Clang build has joined them."""
 import json
-import os
 import pathlib
 import re
 import subprocess
@@ -14,7 +13,6 @@ def main():
              if pathlib.Path(unit["command"].split(" -o ")[1]).parts[0] in ("core", "ui", "app") and "_pch.dir" not in unit["file"]]
     if not units:
         sys.exit(f"{build} has no sources to check.")
-    os.nice(5)  # Other tests run at the same time, and some of them have timeouts.
     failed = 0
     for unit in units:
         flags = re.sub(r" -Xclang \S+| -o \S+", "", unit["command"]).split(" ", 1)[1]
