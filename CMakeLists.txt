@@ -67,8 +67,13 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # Without a timestamp in precompiled headers, ccache can reuse the objects that were compiled with them.
   target_compile_options(zk_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
-  # Clang reports that libstdc++ 12 uses its own deprecated function in std::stable_sort.
-  target_compile_options(zk_options INTERFACE -Wno-deprecated-declarations)
+  # Some versions of libstdc++ call their own deprecated function in std::stable_sort, and Clang reports that.
+  include(CheckCXXSourceCompiles)
+  check_cxx_source_compiles("#include <algorithm>\nint main() { int a[2]{}; std::stable_sort(a, a + 2); }" VIV_SORTS_QUIETLY
+    FAIL_REGEX "deprecated")
+  if(NOT VIV_SORTS_QUIETLY)
+    target_compile_options(zk_options INTERFACE -Wno-deprecated-declarations)
+  endif()
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=lld VIV_HAS_LLD)
   if(VIV_HAS_LLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
@@ -167,7 +172,7 @@ function(zk_precompiled name)
   cmake_parse_arguments(arg "" "" "HEADERS;EXTERNAL" ${ARGN})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cpp CONTENT "")
   add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cpp)
-  set_target_properties(${name} PROPERTIES AUTOMOC OFF AUTORCC OFF)
+  set_target_properties(${name} PROPERTIES AUTORCC OFF)
   target_link_libraries(${name} PRIVATE zk_options Boost::headers ${arg_EXTERNAL})
   target_precompile_headers(${name} PRIVATE <algorithm> <chrono> <cstdint> <deque> <filesystem> <functional> <map> <memory>
     <mutex> <optional> <set> <string> <string_view> <unordered_map> <utility> <variant> <vector> <boost/system/error_code.hpp>
