@@ -58,10 +58,10 @@ inline bool eventually(const std::function<bool()>& isSo, std::chrono::milliseco
     return true;
 }
 
-// The first of as many ports in a row as are wanted that nobody has. Below those that systems give to
-// outgoing connections, never the same twice, and from another place in each test program.
+// Returns the first of `inARow` consecutive free ports, and never the same one twice. Each process starts at
+// another port. All are below 10000, because labs in other processes choose random ports from there on.
 inline std::uint16_t freePort(int inARow = 1) {
-    static auto next = static_cast<std::uint16_t>(10000 + ::getpid() * 37 % 4000);
+    static auto next = static_cast<std::uint16_t>(4500 + ::getpid() * 37 % 5000);
     for (int found = 0; found < inARow; ++next)
         found = portIsFree("127.0.0.1", next) ? found + 1 : 0;
     return static_cast<std::uint16_t>(next - inARow);
