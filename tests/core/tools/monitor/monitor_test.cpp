@@ -6,6 +6,7 @@
 #include "net/loop_thread.h"
 #include "tests/core/runtime/host/hosts.h"
 #include "tests/core/runtime/net/certificates.h"
+#include "tests/core/tools/monitor/fakes.h"
 
 #ifndef _WIN32
 #include "launch/tunnel.h"
@@ -17,7 +18,6 @@
 #include <deque>
 #include <filesystem>
 #include <fstream>
-#include <list>
 #include <set>
 
 namespace zk::monitor {
@@ -29,117 +29,10 @@ using health::Report;
 using health::State;
 using host::eventually;
 
-// Responds to the first bytes of each connection and closes it. It refuses sessions.
-class FakeServer {
-  public:
-    // Returns the response, or nothing to stay silent.
-    using Respond = std::function<std::optional<std::string>(const std::string& request)>;
-
-    // `handshake` has requests with fixed responses, after which the connection stays open.
-    explicit FakeServer(Respond respond, std::map<std::string, std::string> handshake = {})
-        : respond_(std::move(respond)), handshake_(std::move(handshake)) {
-        std::promise<std::uint16_t> opened;
-        thread_.post([&] {
-            listener_ = *net::Listener::open(thread_.loop(), "127.0.0.1", 0, 64, Sentence::data("fake port"));
-            listener_->accept([this](auto stream) { connections_.emplace_back(*this, std::move(stream)); },
-                              [](const Sentence&) {});
-            opened.set_value(listener_->port());
-        });
-        address = {"127.0.0.1", opened.get_future().get()};
-    }
-    ~FakeServer() {
-        thread_.post([this] {
-            connections_.clear();
-            listener_.reset();
-        });
-        thread_.finish();
-    }
-    // Returns how often each request has arrived.
-    std::map<std::string, std::uint64_t> requests() const {
-        const std::lock_guard lock(mutex_);
-        return requests_;
-    }
-
-    client::Address address;
-
-  private:
-    struct Connection : net::StreamUser {
-        Connection(FakeServer& of, std::unique_ptr<net::Stream> open) : server(of), stream(std::move(open)) {
-            stream->start(*this, out);
-        }
-        void received(std::string_view bytes) override {
-            if (bytes.starts_with('\0')) return stream->close();
-            {
-                const std::lock_guard lock(server.mutex_);
-                ++server.requests_[std::string(bytes)];
-            }
-            if (const auto known = server.handshake_.find(std::string(bytes));
-                known != server.handshake_.end()) {
-                out += known->second;
-                return stream->flush();
-            }
-            const auto response = server.respond_(std::string(bytes));
-            if (!response) return;
-            out = *response;
-            stream->closeWhenWritten(host::kPatience);
-        }
-        void lost(const Sentence&) override {}
-
-        FakeServer& server;
-        std::string out;
-        std::unique_ptr<net::Stream> stream;
-    };
-
-    const Respond respond_;
-    const std::map<std::string, std::string> handshake_;
-    mutable std::mutex mutex_;
-    std::map<std::string, std::uint64_t> requests_;
-    net::LoopThread thread_;
-    std::unique_ptr<net::Listener> listener_;
-    std::list<Connection> connections_;
-};
-
 std::optional<std::string> onlySrvr(const std::string& word) {
     if (word != "srvr") return word + " is not executed because it is not in the whitelist.\n";
     return "Zookeeper version: 3.9.3-c26634f\nConnections: 1\nZxid: 0x7\nMode: standalone\nNode count: 5\n";
 }
-
-// Returns an AdminServer that reports this version, and sends `other` in response to every other command.
-FakeServer::Respond adminServerOf(const std::string& version, std::string other) {
-    return [version, text = std::move(other)](const std::string& request) {
-        if (!request.starts_with("GET /commands/srvr ")) return text;
-        return "HTTP/1.1 200 OK\r\n\r\n{\"version\": \"" + version + "\"}";
-    };
-}
-
-std::optional<std::string> staySilent(const std::string&) {
-    return std::nullopt;
-}
-
-// Forwards to the servers' own addresses, after asking for a password as ssh does.
-class FakeTunnel : public net::Route {
-  public:
-    FakeTunnel(const TunnelOptions& options, std::vector<client::Address> servers, std::atomic<int>& running)
-        : servers_(std::move(servers)), running_(running) {
-        ++running_;
-        TunnelQuestion question;
-        question.prompt = "jo@jump's password: ";
-        question.account = "jo@jump";
-        options.ask(question,
-                    [this](const std::optional<std::string>& answer) { open_ = answer == "secret"; });
-    }
-    ~FakeTunnel() override { --running_; }
-    void find(const client::Address& server, Found found) override {
-        EXPECT_NE(std::ranges::find(servers_, server), servers_.end()) << client::toString(server);
-        if (open_) found(client::Address{"127.0.0.1", server.port});
-    }
-    Sentence trouble(const client::Address&) override { return {}; }
-
-  private:
-    const std::vector<client::Address> servers_;
-    std::atomic<int>& running_;
-    bool open_ = false;
-};
 
 bool mentions(const Sentence& message, std::string_view part) {
     return message.english().find(part) != std::string::npos;
@@ -494,111 +387,6 @@ TEST_F(MonitorTest, ATunnelThatIsNotOpenIsNeverBypassed) {
     EXPECT_TRUE(server.requests().empty());
 }
 
-class SnapshotDownload : public testing::Test {
-  protected:
-    SnapshotDownload() {
-        request.directory = directory / "download";
-        request.authorization = "digest super:secret";
-    }
-    // Returns the error, or an empty string.
-    std::string download(const FakeServer& server, const health::OnDownloaded& progress = {},
-                         net::Tunnels tunnels = nullptr) {
-        request.server.port = server.address.port;
-        const auto result = makeService(std::move(tunnels))->snapshotDownloader()(request, progress);
-        EXPECT_EQ(std::filesystem::exists(request.directory), result.has_value());
-        return result ? std::string() : result.error().message();
-    }
-    static FakeServer::Respond respondWith(std::string response) {
-        return adminServerOf("3.9.4-7246445, built on 2025-08-19 19:54 UTC", std::move(response));
-    }
-    static std::string snapshotHead(std::size_t size) {
-        return "HTTP/1.1 200 OK\r\nLast_Zxid: 0x70000001a\r\nsnapshot_size: " + std::to_string(size) +
-               "\r\n\r\n";
-    }
-
-    host::Directory directory;
-    health::SnapshotRequest request{{}, {"127.0.0.1", 0}, {}, {}, host::kPatience};
-};
-
-TEST_F(SnapshotDownload, StreamsALargeFileThroughTheTunnelIntoAPrivateDirectory) {
-    const std::string file = "\x1f\x8b" + std::string((kResponseLimitMiB << 20) + 1, 'x');
-    const FakeServer server(respondWith(snapshotHead(file.size()) + file));
-    request.server.host = "behind.invalid";
-    request.connection.tunnel.emplace().ask = [](const TunnelQuestion&, const TunnelOptions::Answer& answer) {
-        answer("secret");
-    };
-    EXPECT_NE(download(server).find("does not support SSH tunnels"), std::string::npos);
-    std::atomic<int> running = 0;
-    std::uint64_t reported = 0;
-    ASSERT_EQ(
-        download(
-            server, [&](std::uint64_t bytes, std::uint64_t) { return reported = bytes, true; },
-            [&](net::Loop&, const TunnelOptions& tunnel, const std::vector<client::Address>& forwarded) {
-                return std::make_shared<FakeTunnel>(tunnel, forwarded, running);
-            }),
-        "");
-    EXPECT_EQ(running, 0);
-    EXPECT_EQ(reported, file.size());
-    EXPECT_NE(server.requests().begin()->first.find("\r\nAuthorization: digest super:secret\r\n"),
-              std::string::npos);
-    const std::string saved = request.directory + "/version-2/snapshot.70000001a.gz";
-    EXPECT_EQ(std::filesystem::file_size(saved), file.size());
-#ifndef _WIN32
-    using std::filesystem::perms;
-    EXPECT_EQ(std::filesystem::status(saved).permissions() & (perms::group_all | perms::others_all),
-              perms::none);
-#endif
-}
-
-TEST_F(SnapshotDownload, ExplainsEachFailureAndLeavesNoFile) {
-    const std::pair<std::string, const char*> cases[] = {
-        {"HTTP/1.1 401 Unauthorized\r\n\r\n", "did not accept the credentials"},
-        {"HTTP/1.1 403 Forbidden\r\n\r\n", "superuser"},
-        {"HTTP/1.1 429 Too Many Requests\r\n\r\n", "admin.rateLimiterIntervalInMS"},
-        {"HTTP/1.1 503 Service Unavailable\r\n\r\n", "admin.snapshot.enabled"},
-        {"HTTP/1.1 404 Not Found\r\n\r\n" + std::string(100'000, 'x'), "HTTP 404"},
-        {"HTTP/1.1 200 OK\r\n\r\n{\"error\":\"Unknown command: snapshot\"}", "Unknown command"},
-        {"imok", "not an HTTP server"},
-        {"HTTP/1.1 200 OK\r\nlast_zxid: 0x1\r\n", "not an HTTP server"},
-        {"HTTP/1.1 200 OK\r\nX: " + std::string(100'000, 'x') + "\r\n\r\n", "not an HTTP server"},
-        {"HTTP/1.1 200 OK\r\nlast_zxid: 0x1\r\nsnapshot_size: 4 kB\r\n\r\nZKSN", "HTTP 200"},
-        {"HTTP/1.1 404 Not Found\r\nContent-Length: 99999999999\r\n\r\n", "HTTP 404"},
-        {"", "without responding"},
-        {snapshotHead(100) + "ZKSN", "after 4 of 100 bytes"},
-        {snapshotHead(4) + "ZKSN and more", "more than the 4 bytes"},
-        {snapshotHead(4) + "text", "not a snapshot"},
-        {snapshotHead(std::size_t(-1) / 2), "MB free"}};
-    for (const auto& [response, expected] : cases) {
-        const std::string error = download(FakeServer(respondWith(response)));
-        EXPECT_NE(error.find(expected), std::string::npos) << error;
-    }
-    const FakeServer silent(staySilent);
-    EXPECT_NE(download(silent, [](std::uint64_t, std::uint64_t) { return false; }).find("cancelled"),
-              std::string::npos);
-    const FakeServer unused(staySilent);
-    request.authorization = "digest super:two\r\nlines";
-    EXPECT_NE(download(unused).find("printable ASCII"), std::string::npos);
-    EXPECT_TRUE(unused.requests().empty());
-}
-
-TEST_F(SnapshotDownload, IsNeverRequestedFromAnUnsafeOrUnknownVersion) {
-    std::vector<FakeServer::Respond> servers;
-    for (const char* version :
-         {"3.9.0-1674a5e", "3.9.3-c26634f, built on 2024-10-17", "3.10.0-SNAPSHOT-1", "", "x"})
-        servers.push_back(adminServerOf(version, snapshotHead(4) + "ZKSN"));
-    for (const char* response :
-         {"", "HTTP/1.1 404 Not Found\r\n\r\n", "HTTP/1.1 200 OK\r\n\r\n{\"error\": \"no\"}"})
-        servers.emplace_back([response](const std::string&) { return response; });
-    for (const FakeServer::Respond& respond : servers) {
-        const FakeServer server(respond);
-        const std::string error = download(server);
-        EXPECT_NE(error.find("ZOOKEEPER-4872"), std::string::npos) << error;
-        EXPECT_NE(error.find("copy of the server's data directory"), std::string::npos) << error;
-        ASSERT_EQ(server.requests().size(), 1u);
-        EXPECT_EQ(server.requests().begin()->first.find("secret"), std::string::npos);
-    }
-}
-
 TEST_F(MonitorTest, NoSpellingOfSnapshotReachesAnUnsafeVersion) {
     // The client port reports a safe version, but the AdminServer is what would run the command.
     const FakeServer server(
@@ -632,17 +420,6 @@ TEST_F(MonitorTest, TlsMembersOnOneHostAreMatchedToAnAdminServerByTheirIds) {
     start({});
     EXPECT_TRUE(mentions(problemOf({Command::Kind::AdminServer, "ruok"}, first.address), "several members"));
     EXPECT_EQ(problemOf({Command::Kind::AdminServer, "ruok"}, second.address).english(), "");
-}
-
-TEST_F(SnapshotDownload, NeverSendsThePasswordWithoutTheConnectionsTls) {
-    std::ofstream(directory / "trust.pem") << net::Authority().certificate();
-    request.connection.tls.emplace().trustStore.location = directory / "trust.pem";
-    const FakeServer plain(respondWith(snapshotHead(4) + "ZKSN"));
-    EXPECT_NE(download(plain).find("must accept HTTPS"), std::string::npos);
-    for (const auto& [sent, times] : plain.requests())
-        EXPECT_EQ(sent.find("secret"), std::string::npos);
-    request.transport.scheme = health::AdminTransport::Scheme::Http;
-    EXPECT_EQ(download(plain), "") << "the user has chosen HTTP";
 }
 
 TEST_F(MonitorTest, OpensANewSessionAfterTheServerLostItsData) {
