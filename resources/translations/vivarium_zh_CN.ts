@@ -9203,6 +9203,10 @@
         <source>Leader %1 cannot commit writes</source>
         <translation>Leader %1 无法提交写入</translation>
     </message>
+    <message>
+        <source>%1 of %2 responding</source>
+        <translation>%2 台中有 %1 台响应</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -11239,6 +11243,14 @@
     <message>
         <source>Vote request</source>
         <translation>询问选票</translation>
+    </message>
+    <message>
+        <source>NO RESPONSE</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Servers without a response: %1. They may be down or only unreachable.</source>
+        <translation>没有响应的服务器：%1。它们可能已停止，也可能只是无法访问。</translation>
     </message>
 </context>
 <context>

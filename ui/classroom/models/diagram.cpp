@@ -132,6 +132,10 @@ Phase phaseOf(const ElectionScene& scene) {
 QString statusOf(const DiagramInput& input) {
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
     const int running = int(scene.running().size()), voters = scene.voters();
+    if (const std::size_t unknown = Words::unresponsive(scene).size(); unknown > 0)
+        return DiagramStatusText::tr("%1 of %2 responding")
+            .arg(scene.servers.size() - unknown)
+            .arg(scene.servers.size());
     if (input.view == View::Clients)
         return DiagramStatusText::tr("Ensemble: %1 of %2 running").arg(running).arg(voters);
     const QString phase = ensemblePhaseText(scene);

@@ -116,7 +116,7 @@ bool isCatchingUp(const SceneServer& server) {
 // of a timer, because it would then differ in every frame of an exported page.
 QString explainServer(Sid sid, const SceneServer& server, Instant moment) {
     QStringList lines = {
-        ServerText::tr("Server %1, %2").arg(sid).arg(stateWord(server.state)),
+        ServerText::tr("Server %1, %2").arg(sid).arg(Words::of(server.state, server.inferred)),
         ServerText::tr("Epoch %1, last zxid %2").arg(server.epoch).arg(zxidText(server.zxid))};
     if (const QString why = Words::whyChanged(server); !why.isEmpty()) lines += why;
     if (server.inferred) lines += Meanings::of(Meanings::OnStage::Inferred);
@@ -153,7 +153,7 @@ QRectF fillServerDisc(Canvas& canvas, Sid sid, const SceneServer& server, const 
     canvas.text(zxid, kServerZxidStyle, {x + width / 2 - zxidWidth, zxidY});
     canvas.text(serverEpochText(server), kServerDetailStyle, {x, zxidY + 22}, Qt::AlignCenter);
 
-    canvas.text(stateWord(server.state),
+    canvas.text(Words::of(server.state, server.inferred),
                 {.size = radius >= 62 ? 19 : 18, .tint = {hueOf(server.state)}, .bold = true},
                 ring.stateBox(sid).center(), Qt::AlignCenter);
     return disc.adjusted(-7, -7, 7, 7);
@@ -170,8 +170,8 @@ QRectF fillServerCard(Canvas& canvas, Sid sid, const SceneServer& server, const 
     canvas.text(zxidText(server.zxid), kServerZxidStyle, {card.right() - 9, icon.y()},
                 Qt::AlignRight | Qt::AlignVCenter);
     const QPointF state(card.center().x(), icon.y() + 24);
-    canvas.text(stateWord(server.state), {.tint = {hueOf(server.state)}, .bold = true}, state,
-                Qt::AlignCenter);
+    canvas.text(Words::of(server.state, server.inferred), {.tint = {hueOf(server.state)}, .bold = true},
+                state, Qt::AlignCenter);
     if (!compact)
         canvas.text(serverEpochText(server), kServerDetailStyle, state + QPointF(0, 22), Qt::AlignCenter);
     return centredAt(icon, {21, 21});
@@ -197,8 +197,8 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
                               : fillServerCard(canvas, sid, server, ring, countdown.has_value());
     if (countdown) drawCountdown(canvas, *countdown, input.moment, timer);
     canvas.describe(ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
-                        .arg(QString::number(sid), stateWord(server.state), QString::number(server.epoch),
-                             zxidText(server.zxid)));
+                        .arg(QString::number(sid), Words::of(server.state, server.inferred),
+                             QString::number(server.epoch), zxidText(server.zxid)));
 }
 
 // Reserves room next to a server, preferably on the side of its state, where few links pass.

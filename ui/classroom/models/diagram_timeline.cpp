@@ -245,9 +245,11 @@ void TimelinePanel::drawMessageLabel(const TimelineRow& row, double y) {
 
 void TimelinePanel::drawStates(const TimelineRow& row, double y) {
     const Hue hue = hueOf(row.state);
-    const QString word = stateWord(row.state);
+    const QString word = Words::of(row.state, polled_);
     const TextStyle style{kSmallestText, {hue}, true};
-    const QString explanation = summaryOf(row) + u'\n' + Meanings::of(row.state);
+    const QString explanation =
+        summaryOf(row) + u'\n' +
+        (polled_ ? Meanings::of(Meanings::OnStage::Inferred) : Meanings::of(row.state));
     const double height = std::min(30.0, pitch_ - 2);
     for (const Sid sid : row.servers) {
         canvas_.begin(Role::Label, keyOf("state", row) + QStringLiteral(":%1").arg(sid), explanation).server =
@@ -329,7 +331,7 @@ QString TimelinePanel::summaryOf(const TimelineRow& row) const {
     if (row.kind == TimelineRow::Kind::Idle) return tr("The timeline skips %1.").arg(timeText(row.idle));
     if (row.kind == TimelineRow::Kind::State)
         return (row.servers.size() == 1 ? tr("Server %1 is now %2.") : tr("Servers %1 are now %2."))
-            .arg(Words::list(row.servers), stateWord(row.state));
+            .arg(Words::list(row.servers), Words::of(row.state, polled_));
     std::set<Sid> senders, receivers;
     for (const std::size_t index : row.messages) {
         senders.insert(messageAt(index).from);

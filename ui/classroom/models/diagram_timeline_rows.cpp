@@ -145,7 +145,8 @@ std::vector<TimelineEvent> timelineEventsOf(const DiagramInput& input, std::size
         const auto state = states.find(event.server);
         if (changed == nullptr || state == states.end() || state->second == changed->state) continue;
         state->second = changed->state;
-        const QString word = stateWord(changed->state);
+        const QString word = Words::of(
+            changed->state, input.recording.sceneAt(input.moment).servers.at(event.server).inferred);
         all.push_back({event.at, index, event.server, event.server, Recording::kNone, changed->state,
                        Matter::Votes, word, word, captionHasWord(input.caption, word)});
     }

@@ -1,6 +1,7 @@
 #include "ui/classroom/models/words.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
 
 #include <algorithm>
 #include <iterator>
@@ -145,7 +146,23 @@ QString historyOf(const ElectionScene& scene, Sid leader) {
 
 } // namespace
 
+QString Words::of(zk::trace::ServerState state, bool polled) {
+    return polled && !zk::ensemble::isRunning(state) ? tr("NO RESPONSE") : stateWord(state);
+}
+
+std::set<Sid> Words::unresponsive(const ElectionScene& scene) {
+    std::set<Sid> servers;
+    for (const auto& [sid, server] : scene.servers)
+        if (server.inferred && !zk::ensemble::isRunning(server.state)) servers.insert(sid);
+    return servers;
+}
+
 Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) {
+    if (const std::set<Sid> unknown = unresponsive(scene); !unknown.empty())
+        return {
+            prediction.kind == Prediction::Kind::Leads ? tr("Leader: server %1").arg(prediction.leader)
+                                                       : tr("No prediction"),
+            tr("Servers without a response: %1. They may be down or only unreachable.").arg(list(unknown))};
     QString oldLeader;
     for (const auto& [sid, server] : scene.servers)
         if (lacksQuorum(scene, sid) &&

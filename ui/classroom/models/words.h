@@ -15,6 +15,11 @@ class Words {
   public:
     // Returns the name of a phase, such as "election".
     static QString of(Phase phase);
+    // Returns the name of a state. A polled server that seems stopped may only be unreachable, and is named
+    // so.
+    static QString of(zk::trace::ServerState state, bool polled);
+    // Returns the polled servers that do not respond.
+    static std::set<Sid> unresponsive(const ElectionScene& scene);
     // Describes a vote: its candidate, with the candidate's epoch and zxid, and its round.
     static QString of(const zk::trace::Vote& vote);
     // The reason why a server changed its vote. All texts are empty if it has not changed it.

@@ -3,6 +3,7 @@
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/words.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>
@@ -62,6 +63,26 @@ TEST(StagedEnsemble, PollsARemoteEnsembleOnlyWhileItIsWatched) {
     report.members[2].reachable = false;
     monitors.publish(report);
     EXPECT_EQ(server(1).state, ServerState::Stopped);
+}
+
+TEST(StagedEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
+    FakeMonitorService monitors;
+    zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    for (zk::health::Member& member : report.members) {
+        remote.connect.servers.push_back(member.address);
+        member.state = zk::health::State::Down;
+        member.reachable = false;
+    }
+    StagedEnsemble staged(monitors, remote);
+    monitors.publish(report);
+    const ElectionScene& scene = staged.recording().sceneAt(staged.recording().end());
+    const Words::Told told = Words::of(scene.predict(), scene);
+    EXPECT_EQ(told.title.toStdString(), "No prediction");
+    EXPECT_EQ(told.reason.toStdString(),
+              "Servers without a response: 1, 2 and 3. They may be down or only unreachable.");
+    EXPECT_EQ(Words::of(scene.servers.at(1).state, true).toStdString(), "NO RESPONSE");
+    EXPECT_EQ(Words::of(ServerState::Stopped, false).toStdString(), "STOPPED");
 }
 
 // Otherwise the countdown rings would not move.
