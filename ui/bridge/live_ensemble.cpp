@@ -59,7 +59,7 @@ class LiveEnsemble::Relay : public zk::ensemble::Observer {
 };
 
 LiveEnsemble::LiveEnsemble(std::shared_ptr<zk::ensemble::Ensemble> ensemble, bool attached, QObject* parent)
-    : QObject(parent), ensemble_(std::move(ensemble)), attached_(attached), verbs_(ensemble_->verbs()),
+    : QObject(parent), ensemble_(std::move(ensemble)), attached_(attached),
       relay_(std::make_shared<Relay>(this)) {
     pace_.setSingleShot(true);
     pace_.setInterval(kDrainEveryMs);
@@ -70,10 +70,6 @@ LiveEnsemble::LiveEnsemble(std::shared_ptr<zk::ensemble::Ensemble> ensemble, boo
 
 LiveEnsemble::~LiveEnsemble() {
     Q_EMIT aboutToRelease();
-}
-
-bool LiveEnsemble::offers(Verb verb) const {
-    return std::find(verbs_.begin(), verbs_.end(), verb) != verbs_.end();
 }
 
 std::function<void(zk::Sentence)> LiveEnsemble::reporter(Done done) {

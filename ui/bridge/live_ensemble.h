@@ -33,7 +33,6 @@ class LiveEnsemble : public QObject {
     const zk::ensemble::EnsembleView& view() const { return view_; }
     // Reads it, since zxids move on without a word. viewChanged() follows where more has changed than they.
     void look();
-    bool offers(zk::ensemble::Verb verb) const;
     // Hosted by another process: it is left, not stopped, when the window closes.
     bool attached() const { return attached_; }
 
@@ -84,7 +83,6 @@ class LiveEnsemble : public QObject {
 
     std::shared_ptr<zk::ensemble::Ensemble> ensemble_;
     const bool attached_;
-    std::vector<zk::ensemble::Verb> verbs_;
     std::shared_ptr<Relay> relay_;
     zk::ensemble::Subscription watching_;
     zk::ensemble::EnsembleView view_;

@@ -39,8 +39,8 @@ inline tree::TreeOptions treeOptions(const config::ServerConfig& config) {
 // server that never ran, and gets its snapshot.0 (Apache refuses a log without one), unless db.autocreate
 // forbids it and there is no file "initialize". The rules for that are Apache's FileTxnSnapLog.restore, those
 // for the epochs its QuorumPeer.loadDataBase. Errors: the store's; storage::Errc::Corrupt for epochs that
-// contradict the log. `clock`: the driver's, where it has one. `startJob` lets it load the snapshot on
-// several threads.
+// contradict the log. `clock` is the driver's clock, if it has one. `startJob` lets the function load the
+// snapshot on several threads.
 Result<Recovered> recover(storage::Store& store, const config::ServerConfig& config,
                           const std::function<Instant()>& clock = {}, const tree::StartJob& startJob = {});
 

@@ -73,8 +73,7 @@ Znode& DataTree::insert(const PathKey& key, std::optional<std::string_view> data
     return link(key, data, aclId, stat, parent);
 }
 
-// Puts a znode at the end of the order and among its parent's children; the parent's stat is the caller's
-// business.
+// Appends a znode to the tree's order and to its parent's children. The caller updates the parent's stat.
 Znode& DataTree::link(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
                       const StatPersisted& stat, Znode* parent) {
     const std::string_view path = key.path;

@@ -1,5 +1,6 @@
 #include "control/control.h"
 
+#include "base/digest.h"
 #include "control/fault_endpoint.h"
 #include "net/clock.h"
 
@@ -20,15 +21,6 @@ constexpr Duration kViewEvery = std::chrono::milliseconds(100); // zxids move on
 constexpr int kTransactionsTold = 180;
 constexpr Duration kHelloPatience = std::chrono::seconds(5);
 constexpr Duration kFirstPatience = std::chrono::minutes(1); // until somebody is attached, where one must be
-
-// Takes as long for a wrong token as for a right one.
-bool same(std::string_view a, std::string_view b) {
-    if (a.size() != b.size()) return false;
-    unsigned difference = 0;
-    for (std::size_t index = 0; index < a.size(); ++index)
-        difference |= static_cast<unsigned char>(a[index] ^ b[index]);
-    return difference == 0;
-}
 
 } // namespace
 
@@ -62,7 +54,8 @@ struct ControlServer::Connection : net::StreamUser {
             return reader.ok();
         }
         const auto hello = jute::decode<ControlHello>(payload);
-        if (!hello || hello->version != kControlVersion || !same(hello->token, owner.token_)) return false;
+        if (!hello || hello->version != kControlVersion || !isSameSecret(hello->token, owner.token_))
+            return false;
         greeted = true;
         deadline.cancel();
         owner.sendView(*this, encodeView(owner.ensemble_.view()));

@@ -100,11 +100,4 @@ const LabCommand* findLabCommand(Verb verb) {
     return found == labCommands().end() ? nullptr : &*found;
 }
 
-std::vector<Verb> allVerbs() {
-    std::vector<Verb> verbs;
-    for (const LabCommand& command : labCommands())
-        verbs.push_back(command.verb);
-    return verbs;
-}
-
 } // namespace zk::ensemble

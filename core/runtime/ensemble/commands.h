@@ -53,7 +53,5 @@ struct LabCommand {
 const std::vector<LabCommand>& labCommands();
 // Returns null if this version does not know the verb.
 const LabCommand* findLabCommand(Verb verb);
-// Returns the verbs of all commands.
-std::vector<Verb> allVerbs();
 
 } // namespace zk::ensemble

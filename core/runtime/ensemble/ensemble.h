@@ -105,8 +105,6 @@ class Ensemble {
   public:
     virtual ~Ensemble() = default;
     virtual EnsembleView view() const = 0;
-    // Returns the commands that may be passed to act().
-    virtual std::vector<Verb> verbs() const { return allVerbs(); }
     // Starts a command and returns. LabCommand::operand defines `operand`, which is usually a server's ID.
     // `done` is called on one of the ensemble's threads, with an error message or an empty one on success.
     virtual void act(Verb verb, std::int64_t operand, std::function<void(Sentence)> done) = 0;

@@ -21,22 +21,6 @@ ZnodeChange changeBetween(const Znodes& before, const Znodes& after, Instant at)
     return change;
 }
 
-void applyChange(Znodes& znodes, const ZnodeChange& change) {
-    const auto placeOf = [&](const std::string& path) {
-        return std::ranges::lower_bound(znodes, path, tree::inTreeOrder, &Znode::path);
-    };
-    for (const std::string& path : change.removed)
-        if (const auto place = placeOf(path); place != znodes.end() && place->path == path)
-            znodes.erase(place);
-    for (const Znode& znode : change.written) {
-        const auto place = placeOf(znode.path);
-        if (place != znodes.end() && place->path == znode.path)
-            *place = znode;
-        else
-            znodes.insert(place, znode);
-    }
-}
-
 void addWatcher(Znodes& znodes, const std::string& path, const std::string& client) {
     auto place = std::ranges::lower_bound(znodes, path, tree::inTreeOrder, &Znode::path);
     if (place == znodes.end() || place->path != path) {

@@ -28,8 +28,6 @@ struct ZnodeChange {
 };
 // Returns the change from one state to the next. Both are in tree order.
 ZnodeChange changeBetween(const Znodes& before, const Znodes& after, Instant at);
-// Applies a change, and keeps the znodes in tree order.
-void applyChange(Znodes& znodes, const ZnodeChange& change);
 
 // Adds a client to the watchers of a path. If the path is not listed, inserts it as a missing znode.
 void addWatcher(Znodes& znodes, const std::string& path, const std::string& client);

@@ -100,7 +100,6 @@ class FakeEnsemble : public zk::ensemble::Ensemble {
     explicit FakeEnsemble(int servers);
     ~FakeEnsemble() override;
     zk::ensemble::EnsembleView view() const override;
-    std::vector<zk::ensemble::Verb> verbs() const override;
     void act(zk::ensemble::Verb verb, zk::Sid sid, std::function<void(zk::Sentence)> done) override;
     void actOnAll(zk::ensemble::Verb verb, std::function<void(zk::Sentence)> done) override;
     void actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to,

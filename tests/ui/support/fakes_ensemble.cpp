@@ -42,10 +42,6 @@ zk::ensemble::EnsembleView FakeEnsemble::view() const {
     return view_;
 }
 
-std::vector<Verb> FakeEnsemble::verbs() const {
-    return {Verb::Start, Verb::Stop, Verb::Crash, Verb::Restart, Verb::Pause, Verb::Resume};
-}
-
 void FakeEnsemble::tell(zk::Sid server, zk::trace::What what) {
     const zk::Instant now(std::chrono::steady_clock::now().time_since_epoch());
     const zk::WallTime wall{1700000000000 + now.time_since_epoch().count() / 1000000 % 1000000};

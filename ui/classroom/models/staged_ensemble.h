@@ -58,9 +58,8 @@ class StagedEnsemble : public QObject {
     const ElectionScene& scene() const { return recording_.sceneAt(playback_.moment()); }
     bool isSimulated() const { return simulated_; }
     bool isLive() const { return !simulated_ && !recording_.isOver(); }
-    bool takesActs() const { return offers(Verb::Start); }
+    bool takesActs() const { return !ensemble_.isNull(); }
     bool isOf(const LiveEnsemble* ensemble) const { return ensemble_.data() == ensemble; }
-    bool offers(Verb verb) const { return ensemble_ && ensemble_->offers(verb); }
     // Returns true for a remote ensemble, whose servers are only polled for their status.
     bool isOnlyWatched() const { return polled_ != nullptr; }
     // Sets the session that createZnode() uses. For a lab, this is the session of the lab's tab, so the write

@@ -133,18 +133,15 @@ bool StageActs::isCutOff() const {
 void StageActs::refresh() {
     const SceneServer* const server = chosen();
     const bool down = server != nullptr && !zk::ensemble::isRunning(server->state);
-    const auto offer = [&](QAction* action, Verb verb, bool now) {
-        action->setEnabled(server != nullptr && now && staged_->offers(verb));
-    };
-    offer(start_, Verb::Start, down);
-    offer(stop_, Verb::Stop, !down);
-    offer(crash_, Verb::Crash, !down);
-    offer(pause_, Verb::Pause, !down);
-    offer(wipe_, Verb::Wipe, down);
-    offer(advance_, Verb::Advance, down);
-    isolate_->setEnabled(server != nullptr && staged_->takesActs());
-    heal_->setEnabled(staged_ && staged_->takesActs() && !staged_->scene().cuts.empty());
-    startAll_->setEnabled(staged_ && staged_->offers(Verb::Start));
+    const bool takesActs = staged_ && staged_->takesActs();
+    const bool hasServer = takesActs && server != nullptr;
+    for (QAction* action : {start_, wipe_, advance_})
+        action->setEnabled(hasServer && down);
+    for (QAction* action : {stop_, crash_, pause_})
+        action->setEnabled(hasServer && !down);
+    isolate_->setEnabled(hasServer);
+    heal_->setEnabled(takesActs && !staged_->scene().cuts.empty());
+    startAll_->setEnabled(takesActs);
     create_->setEnabled(staged_ && staged_->hasClient());
 }
 

@@ -1,7 +1,7 @@
 // Theme: every colour of the window, as data. Three of them: light, dark, and high contrast, which is dark
 // too. A server keeps one line colour by its id, which is never near that of a state; where the colours run
-// out, dashes tell the rest apart. The tests hold the themes to their contrast, and to what stays apart for
-// the colour-blind.
+// out, dashes tell the rest apart. The tests check the contrast of each theme, and that colour-blind users
+// can distinguish its colours.
 #pragma once
 
 #include "trace/trace.h"

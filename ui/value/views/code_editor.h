@@ -1,8 +1,7 @@
 // CodeEditor: text with line numbers and the colours of its syntax, by QScintilla. It holds UTF-8 and gives
 // back byte for byte what was put in, line ends of every kind included.
 //
-// QScintilla's headers stay out of this one. Keys that the window uses elsewhere are not QScintilla's
-// here.
+// This header does not include QScintilla's. The editor ignores the shortcuts that the window uses.
 #pragma once
 
 #include <QTimer>

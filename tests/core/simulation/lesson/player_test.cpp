@@ -3,9 +3,11 @@
 #include "lesson/reader.h"
 #include "local/lab.h"
 #include "sim/sim_ensemble.h"
+#include "tree/path.h"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 
 namespace zk::lesson {
@@ -24,6 +26,23 @@ Story storyOf(const std::string& steps) {
 }
 
 const std::string kStart = "- {title: S, do: start all, until: all serve}\n";
+
+// Applies a change, and keeps the znodes in tree order.
+void applyChange(Znodes& znodes, const ZnodeChange& change) {
+    const auto placeOf = [&](const std::string& path) {
+        return std::ranges::lower_bound(znodes, path, tree::inTreeOrder, &Znode::path);
+    };
+    for (const std::string& path : change.removed)
+        if (const auto place = placeOf(path); place != znodes.end() && place->path == path)
+            znodes.erase(place);
+    for (const Znode& znode : change.written) {
+        const auto place = placeOf(znode.path);
+        if (place != znodes.end() && place->path == znode.path)
+            *place = znode;
+        else
+            znodes.insert(place, znode);
+    }
+}
 
 Znodes znodesAfter(const Story& story, std::size_t lastStep) {
     Znodes znodes;
