@@ -438,7 +438,8 @@ class Proxied(Incidents):
         watch = self.watch(interval=0.1)
 
         def epoch(report):
-            return next((int(each["zxid"], 16) >> 32 for each in report["members"] if each["state"] == "LEADING"), 0)
+            """A leader that serves no clients at the moment is recognised by its followers, and has no zxid."""
+            return next((int(each["zxid"], 16) >> 32 for each in report["members"] if each["state"] == "LEADING" and each["zxid"]), 0)
 
         def elect_again():
             before = watch.until("a leader", epoch)
