@@ -5,9 +5,6 @@
 #include "vivarium/lab_desk.h"
 
 #include "ui/bridge/text.h"
-#include "ui/changes/views/changes_panel.h"
-#include "ui/classroom/views/classroom_page.h"
-#include "ui/classroom/views/record_menu.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/notice_bar.h"
@@ -16,11 +13,10 @@
 #include "ui/faults/models/lab_faults.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
-#include "ui/labs/views/log_panel.h"
-#include "ui/labs/views/progress_charts.h"
 #include "ui/operate/models/monitored_ensembles.h"
-#include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/node_tree.h"
+#include "ui/window/views/dock.h"
+#include "ui/window/views/welcome.h"
 
 #include <QApplication>
 #include <QDir>
@@ -91,64 +87,27 @@ Console::~Console() {
 }
 
 void Console::makeWindow() {
-    window_ = std::make_unique<MainWindow>();
-    window_->showTheme(themeOf(QApplication::palette()));
+    window_ = std::make_unique<ConsoleWindow>(*this, classroom_, viewChoices_);
     window_->connector().setPorts(ports_);
-    makePanels();
-    window_->connections().setViewChoices(&viewChoices_);
-    window_->setSaved(&saved_);
-    window_->setSettings(&settings_);
-    window_->setRecent(settings_.file().value(QStringLiteral("recent")).toStringList());
+    window_->connector().setRecent(settings_.file().value(QStringLiteral("recent")).toStringList());
     window_->restoreGeometry(settings_.file().value(QStringLiteral("geometry")).toByteArray());
-    window_->restoreDocks(settings_.file().value(QStringLiteral("docks")).toByteArray());
+    window_->browse().docks().restore(settings_.file().value(QStringLiteral("docks")).toByteArray());
     labs_->join(*window_);
-    window_->showLastLab(lastLab());
+    window_->browse().welcome().showLastLab(lastLab());
     joinWindow();
     showFront();
 }
 
-void Console::makePanels() {
-    zxids_ = new ZxidChart;
-    commits_ = new CommitsChart;
-    logPanel_ = new LogPanel;
-    using Of = MainWindow::PanelOf;
-    window_->addPanel(zxids_, QStringLiteral("zxids"), tr("Zxid progress"), Of::Servers);
-    window_->addPanel(commits_, QStringLiteral("commits"), tr("Commits per second"), Of::Servers);
-    window_->addPanel(logPanel_, QStringLiteral("log"), tr("Log"), Of::Lab);
-    auto* changes = new ChangesPanel;
-    window_->addPanel(changes, QStringLiteral("changes"), tr("Changes"));
-    connect(&window_->connections(), &ConnectionTabs::currentChanged, changes,
-            [this, changes] { changes->setBrowser(&window_->connections().current()); });
-    addShell();
-    if (monitored_) window_->addOperate(*monitored_, directories_, saved_);
-    classroomPage_ = new ClassroomPage(classroom_);
-    window_->addWorkspace(classroomPage_, tr("Classroom"), QKeySequence(tr("Ctrl+2")));
-    connect(classroomPage_, &ClassroomPage::said, window_.get(), [this](const QString& sentence) {
-        window_->say(sentence)->until(&classroom_, &ClassroomModel::currentChanged);
-    });
-    connect(&classroomPage_->records(), &RecordMenu::opened, window_.get(),
-            [this] { window_->showWorkspace(classroomPage_); });
-    connect(window_.get(), &MainWindow::classroomAsked, this, [this] {
-        classroomPage_->records().letGo([this] { classroom_.teachFirst(); });
-        window_->showWorkspace(classroomPage_);
-    });
-    connect(window_.get(), &MainWindow::openRecordingAsked, &classroomPage_->records(),
-            &RecordMenu::askToOpen);
-}
-
 void Console::joinWindow() {
-    connect(window_.get(), &MainWindow::startLabAsked, this, &Console::startLab);
-    connect(window_.get(), &MainWindow::browseLabAsked, this, [this](OpenLab* lab) { browseLab(*lab); });
+    connect(&window_->browse(), &BrowseWorkspace::startLabRequested, this, &Console::startLab);
+    connect(&window_->browse(), &BrowseWorkspace::labRequested, this,
+            [this](OpenLab* lab) { browseLab(*lab); });
     connect(&window_->connections(), &ConnectionTabs::currentChanged, this, &Console::showFront);
     connect(window_.get(), &MainWindow::themeAsked, this,
             [this](const QString& name) { settings_.set(Choice::Theme, name); });
-    connect(window_.get(), &MainWindow::filterLogAsked, this, [this] {
-        window_->showPanel(logPanel_);
-        logPanel_->focusFilter();
-    });
-    connect(window_.get(), &MainWindow::closeSessionAsked, this, &Console::closeTab);
-    connect(window_.get(), &MainWindow::closeAsked, this, &Console::quitUnlessHistoryIsLost);
-    connect(window_.get(), &MainWindow::connectAsked, this, &Console::connectAsked);
+    connect(&window_->browse(), &BrowseWorkspace::closeSessionRequested, this, &Console::closeTab);
+    connect(window_.get(), &MainWindow::closeAsked, this, &Console::quitUnlessEditsAreLost);
+    connect(&window_->connector(), &Connector::ready, this, &Console::connectAsked);
     connect(&window_->ensemblePanel().menu(), &LabMenu::takeBackAsked, this, [this] {
         if (lab() == nullptr) return;
         background_->takeBack(*lab(), [this, lab = QPointer<OpenLab>(lab())](const QString& problem) {
@@ -168,43 +127,15 @@ void Console::connectAsked(const zk::client::Options& options, const Connection&
         recent.prepend(connection.hosts);
         settings_.file().setValue(QStringLiteral("recent"), QStringList(recent.mid(0, kRecentAtMost)));
     });
-    window_->setRecent(recent);
+    window_->connector().setRecent(recent);
     Connection named = connection;
     if (named.name.isEmpty()) named.name = saved_.recognised(connection).name;
     connectWithCare(options, named, known);
 }
 
-void Console::addShell() {
-    auto* shell = new ShellPanel(settings_.file());
-    window_->addPanel(shell, QStringLiteral("shell"), tr("Shell"));
-    shell->setMonitors([this](Session* of) -> zk::health::Monitor* {
-        EnsembleHealth* const found = monitored_ ? monitored_->of(of) : nullptr;
-        return found != nullptr ? &found->monitor() : nullptr;
-    });
-    connect(&window_->connections(), &ConnectionTabs::currentChanged, shell,
-            [this, shell] { shell->setBrowser(&window_->connections().current()); });
-    connect(window_.get(), &MainWindow::shellAsked, shell, [this, shell] {
-        window_->showPanel(shell);
-        shell->focusLine();
-    });
-    connect(shell, &ShellPanel::closeAsked, window_.get(), &MainWindow::closeConnection);
-    connect(shell, &ShellPanel::quitAsked, window_.get(), [this, shell] { window_->putAway(shell); });
-    connect(shell, &ShellPanel::connectAsked, window_.get(), [this](const QString& hosts) {
-        if (hosts.isEmpty()) return window_->askToConnect();
-        for (int row = 0; row < saved_.rowCount(); ++row)
-            if (saved_.at(row).hosts == hosts) return window_->connector().open(saved_.at(row));
-        Connection typed = saved_.recognised(newConnection(hosts));
-        typed.name.clear(); // it is not saved anew
-        if (session() != nullptr && session()->readOnly())
-            typed.readOnly = true; // a lock is not lost by the way
-        window_->connector().open(typed);
-    });
-}
-
 void Console::putThemeOn() {
     const Theme& theme = *themeNamed(settings_.value(Choice::Theme).toString());
     applyTheme(*qApp, theme, settings_.value(Choice::Motion).toBool());
-    if (window_) window_->showTheme(theme);
 }
 
 void Console::open() {
@@ -221,26 +152,11 @@ void Console::open() {
             window_
                 ->say(tr("Cannot connect to “%1”: %2")
                           .arg(choices_.connect, fromCore(options.error().sentence())))
-                ->until(window_.get(), &MainWindow::connectAsked);
+                ->until(&window_->connector(), &Connector::ready);
     }
     if (choices_.startLab) startLab();
-    if (!choices_.recording.isEmpty()) return playRecording();
+    if (!choices_.recording.isEmpty()) return window_->playRecording(choices_.recording, choices_.screenshot);
     if (!choices_.screenshot.isEmpty()) camera_.start(kCameraEveryMs);
-}
-
-// A picture of it shows how it ended.
-void Console::playRecording() {
-    RecordMenu& records = classroomPage_->records();
-    if (!choices_.screenshot.isEmpty()) {
-        connect(&records, &RecordMenu::opened, this, [this, &records] {
-            classroomPage_->staged()->playback().seek(classroomPage_->staged()->recording().end());
-            records.exportTo(choices_.screenshot);
-        });
-        connect(&records, &RecordMenu::written, this, [this] { Q_EMIT screenshotTaken(true); });
-        connect(&records, &RecordMenu::failed, this,
-                [this](const QString& problem) { Q_EMIT screenshotTaken(false, problem); });
-    }
-    records.open(choices_.recording);
 }
 
 // Where was chosen, or beside a portable program, or among the user's data.
@@ -274,7 +190,7 @@ OpenLab* Console::openLab(const LabOptions& lab, OpenLab::When when) {
     if (closing_) return nullptr;
     if (OpenLab* const there = find(lab)) {
         if (there->isKept() && there->asked().directory.empty()) remember(there->name());
-        if (!window_->isInOperate()) window_->showWorkspace(nullptr);
+        window_->perform(Workspace::Request::ShowConnection);
         browseLab(*there);
         return there;
     }
@@ -347,7 +263,7 @@ void Console::sayWhatDiffers(OpenLab& lab) {
 
 void Console::remember(const QString& lab) {
     settings_.file().setValue(QStringLiteral("lab"), lab);
-    window_->showLastLab(lab);
+    window_->browse().welcome().showLastLab(lab);
 }
 
 void Console::closeLab(OpenLab& lab, Tab tab, std::function<void()> next) {
@@ -366,7 +282,7 @@ void Console::renameLab(OpenLab& lab, const std::string& name) {
     storeHistory(lab);
     std::vector<Session*> open;
     if (lab.session() != nullptr) open.push_back(lab.session());
-    window_->rename(former, titleOf(lab), open);
+    window_->browse().rename(former, titleOf(lab), open);
 }
 
 void Console::forgetLab(OpenLab& lab) {
@@ -405,16 +321,11 @@ void Console::showFront() {
     if (monitored_)
         for (const auto& each : sessions_)
             monitored_->setLab(each.get(), labOf(each.get()));
-    OpenLab* const front = lab();
     std::vector<OpenLab*> all;
     for (const auto& each : open_)
         if (each->ensemble() != nullptr) all.push_back(each.get());
-    window_->showLab(front, all);
-    classroomPage_->setLabs(all);
+    Q_EMIT window_->frontChanged(all);
     if (!movingTabs_) classroom_.setLabs(all, remotes());
-    zxids_->draw(progress());
-    commits_->draw(progress());
-    logPanel_->show(log(), &servers());
 }
 
 // Connections to ensembles that are no lab's. Through a tunnel nobody asks their servers.
@@ -441,7 +352,7 @@ void Console::browseLab(OpenLab& lab) {
     sessions_.push_back(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed));
     lab.setSession(sessions_.back().get());
     storeHistory(lab);
-    window_->addSession(lab.session(), connection);
+    window_->browse().addSession(lab.session(), connection);
 }
 
 // As the settings want those that nothing is saved of.
@@ -475,11 +386,11 @@ void Console::connectWithCare(const zk::client::Options& options, const Connecti
 void Console::connectTo(const zk::client::Options& options, const Connection& connection) {
     sessions_.push_back(std::make_unique<Session>(dialer_, options));
     storeHistory(*sessions_.back(), connection);
-    window_->addSession(sessions_.back().get(), connection);
+    window_->browse().addSession(sessions_.back().get(), connection);
 }
 
 void Console::closeSession(Session* session) {
-    window_->removeSession(session);
+    window_->connections().remove(session);
     if (monitored_) monitored_->remove(session);
     std::erase_if(sessions_, [session](const auto& each) { return each.get() == session; });
 }

@@ -10,14 +10,14 @@
 
 #include "ui/bridge/session.h"
 #include "ui/changes/models/history_folder.h"
-#include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/models/classroom_model.h"
 #include "ui/common/models/settings.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/connector.h"
 #include "ui/history/models/open_directories.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/value/models/view_choices.h"
-#include "ui/window/views/main_window.h"
+#include "vivarium/console_window.h"
 #include "vivarium/language.h"
 
 #include <memory>
@@ -25,13 +25,10 @@
 
 namespace viv {
 
-class CommitsChart;
 class EnsembleHealth;
 class LabDesk;
 class BackgroundLabs;
-class LogPanel;
 class MonitoredEnsembles;
-class ZxidChart;
 
 class Console : public QObject {
     Q_OBJECT
@@ -74,6 +71,8 @@ class Console : public QObject {
     void browseLab(OpenLab& lab);
     // Opens another connection, in a tab of its own.
     void connectTo(const zk::client::Options& options, const Connection& connection);
+    // Returns an unsaved connection with the default settings.
+    Connection newConnection(const QString& hosts) const;
     void closeSession(Session* session);
     // Closes the window; asks first what becomes of labs that run.
     void askToClose();
@@ -85,7 +84,7 @@ class Console : public QObject {
     // Gives a saved lab's undo and health histories to its new name. If `to` is empty, they are deleted.
     void moveLabHistory(const std::string& from, const std::string& to);
     Connections& saved() { return saved_; }
-    MainWindow& window() { return *window_; }
+    ConsoleWindow& window() { return *window_; }
     // Of the connection in front; null where there is none.
     Session* session() { return window_->session(); }
     // Whose servers that connection is to; null where they are no lab's.
@@ -114,7 +113,6 @@ class Console : public QObject {
     void makeWindow();
     void recreateWindow();
     void keepLayout();
-    void makePanels();
     void joinWindow();
     void opened(OpenLab& lab);
     void refused(OpenLab& lab, const QString& why);
@@ -131,13 +129,10 @@ class Console : public QObject {
     QString lastLab() const; // the name of the saved lab that was opened last
     void remember(const QString& lab);
     void sayWhatDiffers(OpenLab& lab);
-    void addShell();
     void connectWithCare(const zk::client::Options& options, const Connection& connection, Care told);
-    Connection newConnection(const QString& hosts) const;
     void connectAsked(const zk::client::Options& options, const Connection& connection);
     void putThemeOn();
     void watchForScreenshot();
-    void playRecording();
     void rememberLabTabs();
     void restoreLabTab(OpenLab& lab);
     QString labProblem(const zk::ensemble::LabOptions& lab, const QString& why) const;
@@ -152,6 +147,7 @@ class Console : public QObject {
     void connectByKey(const std::string& key);
     void closeTab(Session* session);
     std::set<zk::SessionId> ownSessionIds() const;
+    void quitUnlessEditsAreLost();
     void quitUnlessHistoryIsLost();
 
     zk::ensemble::Stage& stage_;
@@ -169,11 +165,7 @@ class Console : public QObject {
     std::unique_ptr<MonitoredEnsembles> monitored_;
     OpenDirectories directories_;
     ClassroomModel classroom_;
-    std::unique_ptr<MainWindow> window_; // shows the above: goes first
-    ZxidChart* zxids_ = nullptr;
-    CommitsChart* commits_ = nullptr;
-    LogPanel* logPanel_ = nullptr;
-    ClassroomPage* classroomPage_ = nullptr;
+    std::unique_ptr<ConsoleWindow> window_; // shows the above: goes first
     QTimer camera_;
     std::unique_ptr<LabDesk> labs_;
     std::unique_ptr<BackgroundLabs> background_;

@@ -7,7 +7,6 @@
 
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
-#include "ui/classroom/views/record_menu.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/operate/models/monitored_ensembles.h"
@@ -161,7 +160,7 @@ void Console::closeTab(Session* session) {
 }
 
 void Console::quitUnlessHistoryIsLost() {
-    const auto quit = [this] { classroomPage_->records().letGo([this] { askToClose(); }); };
+    const auto quit = [this] { window_->confirmQuit([this] { askToClose(); }); };
     QStringList names;
     int copies = 0;
     for (const auto& each : sessions_) {

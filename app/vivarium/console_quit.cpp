@@ -5,10 +5,22 @@
 #include "vivarium/background_labs.h"
 
 #include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/window/views/dock.h"
 
 #include <algorithm>
 
 namespace viv {
+
+void Console::quitUnlessEditsAreLost() {
+    ConnectionTabs* const tabs = &window_->connections();
+    if (tabs->unsaved() == 0) return quitUnlessHistoryIsLost();
+    window_->notices()
+        .offer(tr("You have %Ln unsaved changes. Save or commit them, or close without saving.", nullptr,
+                  tabs->unsaved()),
+               tr("Close without saving"), [this] { quitUnlessHistoryIsLost(); })
+        ->until(tabs, &ConnectionTabs::unsavedChanged, [tabs] { return tabs->unsaved() == 0; });
+}
 
 void Console::askToClose() {
     if (closing_) return;
@@ -39,7 +51,7 @@ void Console::leaveRunning() {
 // Saves the window's geometry and panel layout for the next window.
 void Console::keepLayout() {
     settings_.file().setValue(QStringLiteral("geometry"), window_->saveGeometry());
-    if (const QByteArray docks = window_->docks(); !docks.isEmpty())
+    if (const QByteArray docks = window_->browse().docks().save(); !docks.isEmpty())
         settings_.file().setValue(QStringLiteral("docks"), docks);
 }
 
@@ -50,8 +62,7 @@ void Console::close() {
     camera_.stop();
     background_->remember(open_);
     rememberLabTabs();
-    if (window_->isInOperate())
-        window_->showWorkspace(nullptr); // It would start monitoring each lab in turn.
+    window_->showWorkspace(nullptr); // Another workspace might start monitoring each lab in turn.
     closeAll();
     if (std::ranges::any_of(open_, [](const auto& lab) { return lab->isHostedHere(); }))
         window_->showBusy(tr("Stopping the labs. Their data is kept."));

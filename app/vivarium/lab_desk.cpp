@@ -2,6 +2,7 @@
 
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/icons.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/history/views/lab_from_dialog.h"
@@ -41,11 +42,16 @@ LabOptions existing(const std::string& name) {
 
 LabDesk::LabDesk(Console& console, zk::ensemble::Stage& stage) : console_(console), stage_(stage) {}
 
-void LabDesk::join(MainWindow& window) {
-    connect(&window, &MainWindow::newLabAsked, this, &LabDesk::showNew);
-    connect(&window, &MainWindow::labsAsked, this, &LabDesk::showLabs);
-    connect(&window, &MainWindow::openLabAsked, this,
-            [this](const QString& name) { open(existing(name.toStdString())); });
+void LabDesk::join(ConsoleWindow& window) {
+    connect(&window.ensemblePanel().menu(), &LabMenu::newLabAsked, this, &LabDesk::showNew);
+    connect(&window.ensemblePanel().menu(), &LabMenu::labsAsked, this, &LabDesk::showLabs);
+    connect(&window, &MainWindow::searchOpening, this, [this](std::vector<Command>& all) {
+        for (int row = 0; row < labs_.rowCount(); ++row)
+            if (const SavedLab& lab = labs_.at(row); !labs_.isOpenHere(row))
+                all.push_back({icon(QStringLiteral("lab")), tr("Open the lab “%1”").arg(fromUtf8(lab.name)),
+                               portsText(lab.clientPorts),
+                               [this, name = lab.name] { open(existing(name)); }});
+    });
     connect(&window.ensemblePanel().menu(), &LabMenu::wipeAsked, this, &LabDesk::wipe);
     connect(&window.ensemblePanel(), &EnsemblePanel::portsWanted, this, &LabDesk::proposePorts);
     connect(&window.ensemblePanel().menu(), &LabMenu::closeAsked, this, [this] { close(); });
@@ -57,7 +63,6 @@ void LabDesk::join(MainWindow& window) {
             [&window] { window.notices().dismiss(window.session()); });
     if (window.operate() != nullptr)
         connect(window.operate(), &OperateWorkspace::labFromTreeRequested, this, &LabDesk::showNewFrom);
-    window.setLabs(&labs_);
     refresh();
 }
 

@@ -23,7 +23,7 @@ class LabDesk : public QObject {
   public:
     LabDesk(Console& console, zk::ensemble::Stage& stage);
     // Does what is asked for in the console's window.
-    void join(MainWindow& window);
+    void join(ConsoleWindow& window);
 
     void showNew();
     // Asks for the name of a new lab that holds this tree, then creates and opens it.

@@ -143,6 +143,16 @@
     </message>
 </context>
 <context>
+    <name>viv::BrowseWorkspace</name>
+    <message numerus="yes">
+        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
+        <translation>
+            <numerusform>This connection has %Ln unsaved change. Save or commit it, or close the connection without saving.</numerusform>
+            <numerusform>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::Browser</name>
     <message numerus="yes">
         <source>Committed %Ln changes.</source>
@@ -231,6 +241,13 @@
         <translation>
             <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln change deleted or overwrote.</numerusform>
             <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
+        <translation>
+            <numerusform>You have %Ln unsaved change. Save or commit it, or close without saving.</numerusform>
+            <numerusform>You have %Ln unsaved changes. Save or commit them, or close without saving.</numerusform>
         </translation>
     </message>
 </context>
@@ -421,23 +438,6 @@
         <translation>
             <numerusform>%Ln ephemeral znode was deleted: %1.</numerusform>
             <numerusform>%Ln ephemeral znodes were deleted: %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::MainWindow</name>
-    <message numerus="yes">
-        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
-        <translation>
-            <numerusform>This connection has %Ln unsaved change. Save or commit it, or close the connection without saving.</numerusform>
-            <numerusform>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
-        <translation>
-            <numerusform>You have %Ln unsaved change. Save or commit it, or close without saving.</numerusform>
-            <numerusform>You have %Ln unsaved changes. Save or commit them, or close without saving.</numerusform>
         </translation>
     </message>
 </context>

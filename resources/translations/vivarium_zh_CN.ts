@@ -9568,17 +9568,6 @@
     </message>
 </context>
 <context>
-    <name>LabCommands</name>
-    <message>
-        <source>Show details of server %1</source>
-        <translation>显示服务器 %1 的详情</translation>
-    </message>
-    <message>
-        <source>Remove server %1…</source>
-        <translation>移除服务器 %1…</translation>
-    </message>
-</context>
-<context>
     <name>LessonMenu</name>
     <message>
         <source>Line %1: %2</source>
@@ -10016,170 +10005,6 @@
         <translation>此系统没有钥匙串服务</translation>
     </message>
     <message>
-        <source>&amp;Copy znodes</source>
-        <translation>复制节点(&amp;C)</translation>
-    </message>
-    <message>
-        <source>	Ctrl+C</source>
-        <translation>	Ctrl+C</translation>
-    </message>
-    <message>
-        <source>Cu&amp;t znodes</source>
-        <translation>剪切节点(&amp;T)</translation>
-    </message>
-    <message>
-        <source>	Ctrl+X</source>
-        <translation>	Ctrl+X</translation>
-    </message>
-    <message>
-        <source>	Ctrl+V</source>
-        <translation>	Ctrl+V</translation>
-    </message>
-    <message>
-        <source>&amp;Rename or move the znode…</source>
-        <translation>重命名或移动节点(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>	F2</source>
-        <translation>	F2</translation>
-    </message>
-    <message>
-        <source>&amp;Duplicate the znode…</source>
-        <translation>创建副本(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>&amp;Export znodes…</source>
-        <translation>导出节点(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>&amp;Import znodes…</source>
-        <translation>导入节点(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>&amp;Pinned znodes</source>
-        <translation>固定的节点(&amp;P)</translation>
-    </message>
-    <message>
-        <source>By &amp;name</source>
-        <translation>按名称(&amp;N)</translation>
-    </message>
-    <message>
-        <source>By se&amp;quence number</source>
-        <translation>按顺序编号(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>By si&amp;ze, largest first</source>
-        <translation>按大小，最大在前(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>By number of &amp;children</source>
-        <translation>按子节点数(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Columns</source>
-        <translation>列(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Decode percent-encoded names</source>
-        <translation>解码百分号编码的名称(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Tree</source>
-        <translation>树(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>后退(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Alt+Left</source>
-        <translation>Alt+Left</translation>
-    </message>
-    <message>
-        <source>&amp;Forward</source>
-        <translation>前进(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Alt+Right</source>
-        <translation>Alt+Right</translation>
-    </message>
-    <message>
-        <source>Bookmark the &amp;znode</source>
-        <translation>为节点添加书签(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>Ctrl+D</source>
-        <translation>Ctrl+D</translation>
-    </message>
-    <message>
-        <source>Boo&amp;kmarks</source>
-        <translation>书签(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Ctrl+B</source>
-        <translation>Ctrl+B</translation>
-    </message>
-    <message>
-        <source>Cop&amp;y the path</source>
-        <translation>复制路径(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+C</source>
-        <translation>Ctrl+Shift+C</translation>
-    </message>
-    <message>
-        <source>Copy, mo&amp;ve, export</source>
-        <translation>复制、移动、导出(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Ctrl+J</source>
-        <translation>Ctrl+J</translation>
-    </message>
-    <message>
-        <source>&amp;Mark or unmark the znode</source>
-        <translation>标记或取消标记节点(&amp;M)</translation>
-    </message>
-    <message>
-        <source>	Space</source>
-        <translation>	Space</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+A</source>
-        <translation>Ctrl+Shift+A</translation>
-    </message>
-    <message>
-        <source>&amp;Unmark all</source>
-        <translation>全部取消标记(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+U</source>
-        <translation>Ctrl+Shift+U</translation>
-    </message>
-    <message>
-        <source>D&amp;elete the marked znodes…</source>
-        <translation>删除已标记的节点(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+Del</source>
-        <translation>Ctrl+Shift+Del</translation>
-    </message>
-    <message>
-        <source>&amp;Pin or unpin the znode</source>
-        <translation>固定或取消固定节点(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+B</source>
-        <translation>Ctrl+Shift+B</translation>
-    </message>
-    <message>
-        <source>Authenticate and &amp;try again…</source>
-        <translation>认证后重试(&amp;T)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+K</source>
-        <translation>Ctrl+Shift+K</translation>
-    </message>
-    <message>
         <source>access to the keychain was denied</source>
         <translation>访问钥匙串被拒绝</translation>
     </message>
@@ -10192,40 +10017,112 @@
         <translation>钥匙串没有响应</translation>
     </message>
     <message>
-        <source>&amp;Paste znodes as children…</source>
-        <translation>粘贴为子节点(&amp;P)…</translation>
+        <source>Live updates</source>
+        <translation>实时更新</translation>
     </message>
     <message>
-        <source>&amp;Live updates</source>
-        <translation>实时更新(&amp;L)</translation>
+        <source>No znodes</source>
+        <translation>不监听</translation>
     </message>
     <message>
-        <source>&amp;No znodes</source>
-        <translation>不监听(&amp;N)</translation>
+        <source>Visible znodes</source>
+        <translation>可见的节点</translation>
     </message>
     <message>
-        <source>Vi&amp;sible znodes</source>
-        <translation>可见的节点(&amp;S)</translation>
+        <source>Pinned znodes</source>
+        <translation>固定的节点</translation>
     </message>
     <message>
-        <source>S&amp;ort</source>
-        <translation>排序(&amp;O)</translation>
+        <source>Sort</source>
+        <translation>排序</translation>
     </message>
     <message>
-        <source>By name, &amp;descending</source>
-        <translation>按名称降序(&amp;D)</translation>
+        <source>By name</source>
+        <translation>按名称</translation>
     </message>
     <message>
-        <source>By modification &amp;time, newest first</source>
-        <translation>按修改时间，最新在前(&amp;T)</translation>
+        <source>By name, descending</source>
+        <translation>按名称降序</translation>
     </message>
     <message>
-        <source>Filter children by &amp;name</source>
-        <translation>按名称筛选子节点(&amp;N)</translation>
+        <source>By sequence number</source>
+        <translation>按顺序编号</translation>
     </message>
     <message>
-        <source>Mark &amp;all children</source>
-        <translation>标记全部子节点(&amp;A)</translation>
+        <source>By modification time, newest first</source>
+        <translation>按修改时间，最新在前</translation>
+    </message>
+    <message>
+        <source>By size, largest first</source>
+        <translation>按大小，最大在前</translation>
+    </message>
+    <message>
+        <source>By number of children</source>
+        <translation>按子节点数</translation>
+    </message>
+    <message>
+        <source>Columns</source>
+        <translation>列</translation>
+    </message>
+    <message>
+        <source>Decode percent-encoded names</source>
+        <translation>解码百分号编码的名称</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Forward</source>
+        <translation>前进</translation>
+    </message>
+    <message>
+        <source>Go to a path</source>
+        <translation>前往路径</translation>
+    </message>
+    <message>
+        <source>Go to the tree</source>
+        <translation>前往树</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>书签</translation>
+    </message>
+    <message>
+        <source>Filter children by name</source>
+        <translation>按名称筛选子节点</translation>
+    </message>
+    <message>
+        <source>Create a znode…</source>
+        <translation>创建节点…</translation>
+    </message>
+    <message>
+        <source>Copy path</source>
+        <translation>复制路径</translation>
+    </message>
+    <message>
+        <source>Bookmark the znode</source>
+        <translation>为节点添加书签</translation>
+    </message>
+    <message>
+        <source>Pin or unpin the znode</source>
+        <translation>固定或取消固定节点</translation>
+    </message>
+    <message>
+        <source>Authenticate…</source>
+        <translation>认证…</translation>
+    </message>
+    <message>
+        <source>Mark all children</source>
+        <translation>标记全部子节点</translation>
+    </message>
+    <message>
+        <source>Unmark all</source>
+        <translation>全部取消标记</translation>
+    </message>
+    <message>
+        <source>Delete the marked znodes…</source>
+        <translation>删除已标记的节点…</translation>
     </message>
 </context>
 <context>
@@ -11957,6 +11854,123 @@
     </message>
 </context>
 <context>
+    <name>viv::BrowseWorkspace</name>
+    <message>
+        <source>Browse</source>
+        <translation>浏览</translation>
+    </message>
+    <message>
+        <source>The saved connection “%1” was removed.</source>
+        <translation>已移除保存的连接“%1”。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Vivarium</source>
+        <translation>Vivarium</translation>
+    </message>
+    <message>
+        <source>%1 – Vivarium</source>
+        <translation>%1 – Vivarium</translation>
+    </message>
+    <message numerus="yes">
+        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
+        <translation>
+            <numerusform>此连接有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭连接。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Close without saving</source>
+        <translation>不保存并关闭</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Znode tab</source>
+        <translation>节点标签页</translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation>下一个标签页</translation>
+    </message>
+    <message>
+        <source>Previous tab</source>
+        <translation>上一个标签页</translation>
+    </message>
+    <message>
+        <source>Start a lab</source>
+        <translation>启动实验集群</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>连接…</translation>
+    </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>编辑连接…</translation>
+    </message>
+    <message>
+        <source>Diagnose this connection…</source>
+        <translation>诊断此连接…</translation>
+    </message>
+    <message>
+        <source>Server certificate…</source>
+        <translation>服务器证书…</translation>
+    </message>
+    <message>
+        <source>Close this connection</source>
+        <translation>关闭此连接</translation>
+    </message>
+    <message>
+        <source>Next connection</source>
+        <translation>下一个连接</translation>
+    </message>
+    <message>
+        <source>Previous connection</source>
+        <translation>上一个连接</translation>
+    </message>
+    <message>
+        <source>Undo the last change</source>
+        <translation>撤销上一次更改</translation>
+    </message>
+    <message>
+        <source>Save the value</source>
+        <translation>保存值</translation>
+    </message>
+    <message>
+        <source>Search znodes…</source>
+        <translation>搜索节点…</translation>
+    </message>
+    <message>
+        <source>Hide or show all panels</source>
+        <translation>隐藏或显示所有面板</translation>
+    </message>
+    <message>
+        <source>Reset the panel layout</source>
+        <translation>重置面板布局</translation>
+    </message>
+    <message>
+        <source>switch to this tab</source>
+        <translation>切换到此标签页</translation>
+    </message>
+    <message>
+        <source>Open %1</source>
+        <translation>打开 %1</translation>
+    </message>
+    <message>
+        <source>bookmark</source>
+        <translation>书签</translation>
+    </message>
+</context>
+<context>
     <name>viv::Browser</name>
     <message>
         <source>PRODUCTION · %1 · unlocked %2</source>
@@ -12182,6 +12196,14 @@
     <message>
         <source>Your changes appear here, and can be undone until you close this connection.</source>
         <translation>您所做的更改会显示在这里，关闭此连接前可以撤销。</translation>
+    </message>
+    <message>
+        <source>Commit the pending changes</source>
+        <translation>提交待提交的更改</translation>
+    </message>
+    <message>
+        <source>Discard the pending changes</source>
+        <translation>放弃待提交的更改</translation>
     </message>
 </context>
 <context>
@@ -12586,6 +12608,26 @@
         <source>Messages</source>
         <translation>消息</translation>
     </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Start presentation mode</source>
+        <translation>进入演示模式</translation>
+    </message>
+    <message>
+        <source>Step forward</source>
+        <translation>前进一步</translation>
+    </message>
+    <message>
+        <source>Step back</source>
+        <translation>后退一步</translation>
+    </message>
+    <message>
+        <source>Play or pause</source>
+        <translation>播放或暂停</translation>
+    </message>
 </context>
 <context>
     <name>viv::ClientSettingsDialog</name>
@@ -12796,6 +12838,13 @@
     </message>
 </context>
 <context>
+    <name>viv::CommandAction</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>viv::CommandPalette</name>
     <message>
         <source>Commands</source>
@@ -12820,6 +12869,17 @@
     <message>
         <source>Press Enter to go to %1.</source>
         <translation>按 Enter 转到 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::CommandRegistry</name>
+    <message>
+        <source>%1 is needed for typing or navigation. Add Ctrl or Alt, or use a function key.</source>
+        <translation>%1 用于输入或导航。请加上 Ctrl 或 Alt，或使用功能键。</translation>
+    </message>
+    <message>
+        <source>%1 is already used by “%2”. Choose another shortcut.</source>
+        <translation>%1 已被“%2”使用。请选择其他快捷键。</translation>
     </message>
 </context>
 <context>
@@ -13838,6 +13898,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>%1 (copy)</source>
         <translation>%1 的副本</translation>
     </message>
+    <message>
+        <source>Remove the saved connection</source>
+        <translation>移除已保存的连接</translation>
+    </message>
 </context>
 <context>
     <name>viv::Connector</name>
@@ -13877,40 +13941,12 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>本地实验集群</translation>
     </message>
     <message>
-        <source>Zxid progress</source>
-        <translation>zxid 进度</translation>
-    </message>
-    <message>
-        <source>Commits per second</source>
-        <translation>每秒提交数</translation>
-    </message>
-    <message>
-        <source>Log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>更改</translation>
-    </message>
-    <message>
-        <source>Shell</source>
-        <translation>Shell</translation>
-    </message>
-    <message>
         <source>Cannot connect to “%1”: %2</source>
         <translation>无法连接到“%1”：%2</translation>
     </message>
     <message>
         <source>Stopping the labs. Their data is kept.</source>
         <translation>正在停止实验集群。数据会保留。</translation>
-    </message>
-    <message>
-        <source>Classroom</source>
-        <translation>课堂</translation>
-    </message>
-    <message>
-        <source>Ctrl+2</source>
-        <translation>Ctrl+2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -13961,6 +13997,63 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Lab “%1” already exists without the protection that --tls or --sasl requests. Create a secured lab under another name with --lab NAME.</source>
         <translation>实验集群“%1”已存在，但没有 --tls 或 --sasl 所要求的保护。请用 --lab NAME 以其他名称创建安全的实验集群。</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
+        <translation>
+            <numerusform>您有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Close without saving</source>
+        <translation>不保存并关闭</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ConsoleWindow</name>
+    <message>
+        <source>Settings…</source>
+        <translation>设置…</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>Zxid progress</source>
+        <translation>zxid 进度</translation>
+    </message>
+    <message>
+        <source>Commits per second</source>
+        <translation>每秒提交数</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Filter the log</source>
+        <translation>筛选日志</translation>
+    </message>
+    <message>
+        <source>Shell</source>
+        <translation>Shell</translation>
+    </message>
+    <message>
+        <source>Go to the shell</source>
+        <translation>前往 Shell</translation>
+    </message>
+    <message>
+        <source>The shell needs a connection. Connect to ZooKeeper or start a lab first.</source>
+        <translation>使用 Shell 前，请先连接到 ZooKeeper 或启动实验集群。</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
     </message>
 </context>
 <context>
@@ -14524,6 +14617,10 @@ What to do: %2</source>
         <source>&amp;Retry</source>
         <translation>重试(&amp;R)</translation>
     </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
 </context>
 <context>
     <name>viv::DirectoryProgress</name>
@@ -14766,8 +14863,8 @@ What to do: %2</source>
         <translation>将历史记录导出为 CSV…</translation>
     </message>
     <message>
-        <source>Monitoring settings…</source>
-        <translation>监控设置…</translation>
+        <source>Operate</source>
+        <translation>运维</translation>
     </message>
 </context>
 <context>
@@ -14968,20 +15065,20 @@ This lab runs in another process.</source>
         <translation>清除所有故障</translation>
     </message>
     <message>
-        <source>Session faults: %1</source>
-        <translation>会话故障：%1</translation>
-    </message>
-    <message>
-        <source>Lab faults: %1</source>
-        <translation>实验集群故障：%1</translation>
-    </message>
-    <message>
         <source>Faults</source>
         <translation>故障注入</translation>
     </message>
     <message>
         <source>Inject a fault into the selected session, or trace its requests</source>
         <translation>向所选会话注入故障，或跟踪它的请求</translation>
+    </message>
+    <message>
+        <source>Session faults</source>
+        <translation>会话故障</translation>
+    </message>
+    <message>
+        <source>Lab faults</source>
+        <translation>实验集群故障</translation>
     </message>
 </context>
 <context>
@@ -15055,6 +15152,14 @@ This lab runs in another process.</source>
     <message>
         <source>%1 of at least %2</source>
         <translation>第 %1 个，至少 %2 个</translation>
+    </message>
+    <message>
+        <source>Next match</source>
+        <translation>下一个匹配项</translation>
+    </message>
+    <message>
+        <source>Previous match</source>
+        <translation>上一个匹配项</translation>
     </message>
 </context>
 <context>
@@ -15875,6 +15980,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>The default client ports, starting at %1, are in use, so the lab uses these ports instead: %2.</source>
         <translation>从 %1 开始的默认客户端端口已被占用，因此实验集群改用以下端口：%2。</translation>
     </message>
+    <message>
+        <source>Open the lab “%1”</source>
+        <translation>打开实验集群“%1”</translation>
+    </message>
 </context>
 <context>
     <name>viv::LabDialog</name>
@@ -16104,10 +16213,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>添加观察者…</translation>
     </message>
     <message>
-        <source>Remove a server</source>
-        <translation>移除服务器</translation>
-    </message>
-    <message>
         <source>Add sample znodes</source>
         <translation>添加示例节点</translation>
     </message>
@@ -16126,14 +16231,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Close this lab</source>
         <translation>关闭此实验集群</translation>
-    </message>
-    <message>
-        <source>Observer %1…</source>
-        <translation>观察者 %1…</translation>
-    </message>
-    <message>
-        <source>Server %1…</source>
-        <translation>服务器 %1…</translation>
     </message>
     <message>
         <source>Browse znodes</source>
@@ -16162,6 +16259,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Show the lab&apos;s history</source>
         <translation>查看实验集群的历史数据</translation>
+    </message>
+    <message>
+        <source>Ensemble</source>
+        <translation>集群</translation>
     </message>
 </context>
 <context>
@@ -16606,14 +16707,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>继续 (Page down 或 Alt+C)</translation>
     </message>
     <message>
-        <source>Alt+C</source>
-        <translation>Alt+C</translation>
-    </message>
-    <message>
-        <source>Alt+H</source>
-        <translation>Alt+H</translation>
-    </message>
-    <message>
         <source>Enter how many students raised their hands for each answer (Alt+H)</source>
         <translation>输入每个答案的举手人数 (Alt+H)</translation>
     </message>
@@ -16636,6 +16729,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Continue →</source>
         <translation>继续 →</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
     </message>
 </context>
 <context>
@@ -17010,277 +17107,13 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>Vivarium</translation>
     </message>
     <message>
-        <source>Start a lab</source>
-        <translation>启动实验集群</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>连接</translation>
-    </message>
-    <message>
-        <source>Next theme (Ctrl+Shift+D)</source>
-        <translation>下一个主题 (Ctrl+Shift+D)</translation>
-    </message>
-    <message>
-        <source>Menu (Alt+M)</source>
-        <translation>菜单 (Alt+M)</translation>
-    </message>
-    <message>
-        <source>%1 – Vivarium</source>
-        <translation>%1 – Vivarium</translation>
-    </message>
-    <message>
-        <source>Close without saving</source>
-        <translation>不保存并关闭</translation>
-    </message>
-    <message>
-        <source>Search</source>
-        <translation>搜索</translation>
-    </message>
-    <message>
-        <source>&amp;Labs</source>
-        <translation>实验集群(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Start a &amp;lab</source>
-        <translation>启动实验集群(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+L</source>
-        <translation>Ctrl+Shift+L</translation>
-    </message>
-    <message>
-        <source>&amp;New lab…</source>
-        <translation>新建实验集群(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+N</source>
-        <translation>Ctrl+Shift+N</translation>
-    </message>
-    <message>
-        <source>&amp;Saved labs…</source>
-        <translation>已保存的实验集群(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+O</source>
-        <translation>Ctrl+Shift+O</translation>
-    </message>
-    <message>
-        <source>&amp;Panels</source>
-        <translation>面板(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Go to the she&amp;ll</source>
-        <translation>前往 Shell(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+T</source>
-        <translation>Ctrl+Shift+T</translation>
-    </message>
-    <message>
-        <source>&amp;Hide or show all panels</source>
-        <translation>隐藏或显示所有面板(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+H</source>
-        <translation>Ctrl+Shift+H</translation>
-    </message>
-    <message>
-        <source>Co&amp;mmands…</source>
-        <translation>命令(&amp;M)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+K</source>
-        <translation>Ctrl+K</translation>
-    </message>
-    <message>
-        <source>&amp;Settings…</source>
-        <translation>设置(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+,</source>
-        <translation>Ctrl+,</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>帮助(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Keyboard shortcuts</source>
-        <translation>键盘快捷键(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Ctrl+F1</source>
-        <translation>Ctrl+F1</translation>
-    </message>
-    <message>
-        <source>&amp;Quit</source>
-        <translation>退出(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>Alt+M</source>
-        <translation>Alt+M</translation>
-    </message>
-    <message>
-        <source>&amp;Connection</source>
-        <translation>连接(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Connect…</source>
-        <translation>连接(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+O</source>
-        <translation>Ctrl+O</translation>
-    </message>
-    <message>
-        <source>&amp;Next connection</source>
-        <translation>下一个连接(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Previous connection</source>
-        <translation>上一个连接(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Diagnose this connection…</source>
-        <translation>诊断此连接(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+I</source>
-        <translation>Ctrl+Shift+I</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+R</source>
-        <translation>Ctrl+Shift+R</translation>
-    </message>
-    <message>
-        <source>Close &amp;this connection</source>
-        <translation>关闭此连接(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Ctrl+W</source>
-        <translation>Ctrl+W</translation>
-    </message>
-    <message>
-        <source>&amp;Znode</source>
-        <translation>节点(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>&amp;Create a znode…</source>
-        <translation>创建节点(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>&amp;Delete the znode…</source>
-        <translation>删除节点(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>&amp;Save the value</source>
-        <translation>保存值(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+S</source>
-        <translation>Ctrl+Shift+S</translation>
-    </message>
-    <message>
-        <source>&amp;Add the value to the pending changes</source>
-        <translation>把值加入待提交的更改(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+P</source>
-        <translation>Ctrl+Shift+P</translation>
-    </message>
-    <message>
-        <source>&amp;Undo the last change</source>
-        <translation>撤销上一次更改(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Refresh</source>
-        <translation>刷新(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Search znodes…</source>
-        <translation>搜索节点(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+F</source>
-        <translation>Ctrl+Shift+F</translation>
-    </message>
-    <message>
-        <source>Filter the &amp;log</source>
-        <translation>筛选日志(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Go to a &amp;path</source>
-        <translation>前往路径(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Ctrl+L</source>
-        <translation>Ctrl+L</translation>
-    </message>
-    <message>
-        <source>Go to the &amp;tree</source>
-        <translation>前往树(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Ctrl+T</source>
-        <translation>Ctrl+T</translation>
-    </message>
-    <message>
-        <source>Th&amp;eme</source>
-        <translation>主题(&amp;E)</translation>
-    </message>
-    <message>
-        <source>L&amp;ight</source>
-        <translation>浅色(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;Dark</source>
-        <translation>深色(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Hi&amp;gh contrast</source>
-        <translation>高对比度(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Next theme</source>
-        <translation>下一个主题(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+D</source>
-        <translation>Ctrl+Shift+D</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Open %1</source>
-        <translation>打开 %1</translation>
-    </message>
-    <message>
-        <source>bookmark</source>
-        <translation>书签</translation>
-    </message>
-    <message>
         <source>Keyboard shortcuts</source>
         <translation>键盘快捷键</translation>
-    </message>
-    <message>
-        <source>Find any action, connection, lab or znode</source>
-        <translation>查找任何操作、连接、实验集群或节点</translation>
     </message>
     <message>
         <source>en</source>
         <comment>the folder of resources/help with the pages in this language</comment>
         <translation>zh_CN</translation>
-    </message>
-    <message>
-        <source>Browse</source>
-        <translation>浏览</translation>
-    </message>
-    <message>
-        <source>Ctrl+1</source>
-        <translation>Ctrl+1</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -17291,66 +17124,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>正在进行</translation>
     </message>
     <message>
-        <source>Start a lab: three ZooKeeper servers on this machine (Ctrl+Shift+L)</source>
-        <translation>启动实验集群：在本机运行三台 ZooKeeper 服务器 (Ctrl+Shift+L)</translation>
-    </message>
-    <message>
-        <source>Connect to ZooKeeper (Ctrl+O)</source>
-        <translation>连接到 ZooKeeper (Ctrl+O)</translation>
-    </message>
-    <message>
-        <source>The saved connection “%1” was removed.</source>
-        <translation>已移除保存的连接“%1”。</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>恢复</translation>
-    </message>
-    <message numerus="yes">
-        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
-        <translation>
-            <numerusform>此连接有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭连接。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
-        <translation>
-            <numerusform>您有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The shell needs a connection. Connect to ZooKeeper or start a lab first.</source>
-        <translation>使用 Shell 前，请先连接到 ZooKeeper 或启动实验集群。</translation>
-    </message>
-    <message>
-        <source>&amp;Reset the panel layout</source>
-        <translation>重置面板布局(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Server certificate…</source>
-        <translation>服务器证书(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Revie&amp;w changes and save…</source>
-        <translation>查看更改并保存(&amp;W)…</translation>
-    </message>
-    <message>
-        <source>&amp;Find and navigate</source>
-        <translation>查找和导航(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Find in the current view</source>
-        <translation>在当前视图中查找(&amp;F)</translation>
-    </message>
-    <message>
-        <source>switch to this tab</source>
-        <translation>切换到此标签页</translation>
-    </message>
-    <message>
-        <source>Open the lab “%1”</source>
-        <translation>打开实验集群“%1”</translation>
-    </message>
-    <message>
         <source>Shortcuts</source>
         <translation>快捷键</translation>
     </message>
@@ -17359,64 +17132,100 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>操作</translation>
     </message>
     <message>
-        <source>Operate</source>
-        <translation>运维</translation>
+        <source>Search commands</source>
+        <translation>搜索命令</translation>
     </message>
     <message>
-        <source>Ctrl+3</source>
-        <translation>Ctrl+3</translation>
+        <source>File</source>
+        <translation>文件</translation>
     </message>
     <message>
-        <source>&amp;Operate</source>
-        <translation>运维(&amp;O)</translation>
+        <source>Edit</source>
+        <translation>编辑</translation>
     </message>
     <message>
-        <source>Show the ensemble&apos;s health</source>
-        <translation>查看集群的健康状况</translation>
+        <source>View</source>
+        <translation>视图</translation>
     </message>
     <message>
-        <source>Show the sessions</source>
-        <translation>查看会话</translation>
+        <source>Znode</source>
+        <translation>节点</translation>
     </message>
     <message>
-        <source>Show live activity</source>
-        <translation>查看实时活动</translation>
+        <source>Lab</source>
+        <translation>实验集群</translation>
     </message>
     <message>
-        <source>Show space usage</source>
-        <translation>查看空间占用</translation>
+        <source>Window</source>
+        <translation>窗口</translation>
     </message>
     <message>
-        <source>Compare two subtrees</source>
-        <translation>比较两棵子树</translation>
+        <source>Help</source>
+        <translation>帮助</translation>
     </message>
     <message>
-        <source>Send a command to the servers</source>
-        <translation>向服务器发送命令</translation>
+        <source>Menu bar</source>
+        <translation>菜单栏</translation>
     </message>
     <message>
-        <source>Save a health report…</source>
-        <translation>保存健康报告…</translation>
+        <source>Open the menu bar</source>
+        <translation>打开菜单栏</translation>
     </message>
     <message>
-        <source>Monitoring settings…</source>
-        <translation>监控设置…</translation>
+        <source>Find in the current view</source>
+        <translation>在当前视图中查找</translation>
     </message>
     <message>
-        <source>To download a snapshot, first connect to its ensemble.</source>
-        <translation>要下载快照，请先连接到相应的集群。</translation>
+        <source>Refresh</source>
+        <translation>刷新</translation>
     </message>
     <message>
-        <source>Connect…</source>
-        <translation>连接…</translation>
+        <source>Search commands…</source>
+        <translation>搜索命令…</translation>
     </message>
     <message>
-        <source>Open data directory…</source>
-        <translation>打开数据目录…</translation>
+        <source>About Vivarium</source>
+        <translation>关于 Vivarium</translation>
     </message>
     <message>
-        <source>Download a snapshot…</source>
-        <translation>下载快照…</translation>
+        <source>Theme</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>浅色</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>深色</translation>
+    </message>
+    <message>
+        <source>High contrast</source>
+        <translation>高对比度</translation>
+    </message>
+    <message>
+        <source>Next theme</source>
+        <translation>下一个主题</translation>
+    </message>
+    <message>
+        <source>Vivarium %1</source>
+        <translation>Vivarium %1</translation>
+    </message>
+    <message>
+        <source>A ZooKeeper console with a built-in server.
+
+The console is licensed under GPL-3.0-or-later, and the server under Apache-2.0. There is no warranty.
+
+Uses Qt %1.</source>
+        <translation>内置服务器的 ZooKeeper 控制台。
+
+控制台采用 GPL-3.0-or-later 许可证，服务器采用 Apache-2.0 许可证。本软件不提供任何担保。
+
+使用 Qt %1。</translation>
+    </message>
+    <message>
+        <source>not available now</source>
+        <translation>当前不可用</translation>
     </message>
 </context>
 <context>
@@ -17982,10 +17791,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>其他保存方式</translation>
     </message>
     <message>
-        <source>Load &amp;from a file…</source>
-        <translation>从文件载入(&amp;F)…</translation>
-    </message>
-    <message>
         <source>Read-only connection.</source>
         <translation>只读连接。</translation>
     </message>
@@ -18066,22 +17871,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>保存该值，除非它已被其他客户端修改 (Ctrl+S)</translation>
     </message>
     <message>
-        <source>&amp;Review changes and save…</source>
-        <translation>查看更改并保存(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>&amp;Add to pending changes</source>
-        <translation>加入待提交的更改(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Add this znode&apos;s &amp;deletion to pending changes</source>
-        <translation>将删除此节点加入待提交的更改(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Save to a file…</source>
-        <translation>保存到文件(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Znode pages</source>
         <translation>节点页面</translation>
     </message>
@@ -18135,6 +17924,26 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>%1 cannot be read because authentication failed.</source>
         <translation>认证失败，无法读取 %1。</translation>
     </message>
+    <message>
+        <source>Review changes and save…</source>
+        <translation>查看更改并保存…</translation>
+    </message>
+    <message>
+        <source>Add the value to the pending changes</source>
+        <translation>把值加入待提交的更改</translation>
+    </message>
+    <message>
+        <source>Add this znode&apos;s deletion to pending changes</source>
+        <translation>将删除此节点加入待提交的更改</translation>
+    </message>
+    <message>
+        <source>Save to a file…</source>
+        <translation>保存到文件…</translation>
+    </message>
+    <message>
+        <source>Load from a file…</source>
+        <translation>从文件载入…</translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
@@ -18181,54 +17990,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>&amp;Authenticate…</source>
         <translation>认证(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Create a znode here…</source>
-        <translation>在此创建节点…</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>删除…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Cut</source>
-        <translation>剪切</translation>
-    </message>
-    <message>
-        <source>Duplicate…</source>
-        <translation>创建副本…</translation>
-    </message>
-    <message>
-        <source>Rename or move…</source>
-        <translation>重命名或移动…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>导入…</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>刷新</translation>
-    </message>
-    <message>
-        <source>Mark</source>
-        <translation>标记</translation>
-    </message>
-    <message>
-        <source>Pin</source>
-        <translation>固定</translation>
-    </message>
-    <message>
-        <source>Authenticate…</source>
-        <translation>认证…</translation>
     </message>
     <message>
         <source>Copy %1</source>
@@ -18303,10 +18064,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>
             <numerusform>删除 %Ln 个已标记的节点…</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Paste as child…</source>
-        <translation>粘贴为子节点…</translation>
     </message>
     <message>
         <source>Diff-friendly text (*.txt);;JSON (*.json)</source>
@@ -18409,6 +18166,46 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>There is no connection yet. The message above shows the cause. The console keeps trying to connect.</source>
         <translation>尚未建立连接，原因见上方的消息。控制台会继续尝试连接。</translation>
+    </message>
+    <message>
+        <source>Cut znodes</source>
+        <translation>剪切节点</translation>
+    </message>
+    <message>
+        <source>Copy znodes</source>
+        <translation>复制节点</translation>
+    </message>
+    <message>
+        <source>Paste znodes as children…</source>
+        <translation>粘贴为子节点…</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>全选</translation>
+    </message>
+    <message>
+        <source>Rename or move the znode…</source>
+        <translation>重命名或移动节点…</translation>
+    </message>
+    <message>
+        <source>Duplicate the znode…</source>
+        <translation>创建副本…</translation>
+    </message>
+    <message>
+        <source>Delete the znode…</source>
+        <translation>删除节点…</translation>
+    </message>
+    <message>
+        <source>Export znodes…</source>
+        <translation>导出节点…</translation>
+    </message>
+    <message>
+        <source>Import znodes…</source>
+        <translation>导入节点…</translation>
+    </message>
+    <message>
+        <source>Mark or unmark the znode</source>
+        <translation>标记或取消标记节点</translation>
     </message>
 </context>
 <context>
@@ -18637,6 +18434,54 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>login failed</source>
         <translation>登录失败</translation>
+    </message>
+    <message>
+        <source>Operate</source>
+        <translation>运维</translation>
+    </message>
+    <message>
+        <source>Show the ensemble&apos;s health</source>
+        <translation>查看集群的健康状况</translation>
+    </message>
+    <message>
+        <source>Show the sessions</source>
+        <translation>查看会话</translation>
+    </message>
+    <message>
+        <source>Show live activity</source>
+        <translation>查看实时活动</translation>
+    </message>
+    <message>
+        <source>Show space usage</source>
+        <translation>查看空间占用</translation>
+    </message>
+    <message>
+        <source>Compare two subtrees</source>
+        <translation>比较两棵子树</translation>
+    </message>
+    <message>
+        <source>Send a command to the servers</source>
+        <translation>向服务器发送命令</translation>
+    </message>
+    <message>
+        <source>Save a health report…</source>
+        <translation>保存健康报告…</translation>
+    </message>
+    <message>
+        <source>Monitoring settings…</source>
+        <translation>监控设置…</translation>
+    </message>
+    <message>
+        <source>Download a snapshot…</source>
+        <translation>下载快照…</translation>
+    </message>
+    <message>
+        <source>To download a snapshot, first connect to its ensemble.</source>
+        <translation>要下载快照，请先连接到相应的集群。</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>连接…</translation>
     </message>
 </context>
 <context>
@@ -19423,10 +19268,6 @@ You see a preview before anything is written.</source>
         <translation>录制(&amp;R)</translation>
     </message>
     <message>
-        <source>&amp;Open a recording…</source>
-        <translation>打开录制文件(&amp;O)…</translation>
-    </message>
-    <message>
         <source>&amp;Save as a recording…</source>
         <translation>另存为录制文件(&amp;S)…</translation>
     </message>
@@ -19517,6 +19358,14 @@ You see a preview before anything is written.</source>
     <message>
         <source>Creating the HTML page…</source>
         <translation>正在生成 HTML 网页…</translation>
+    </message>
+    <message>
+        <source>Open a recording…</source>
+        <translation>打开录制文件…</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
     </message>
 </context>
 <context>
@@ -20851,6 +20700,10 @@ Double-click for details</source>
         <source>Co&amp;dec rules…</source>
         <translation>编解码规则(&amp;D)…</translation>
     </message>
+    <message>
+        <source>&amp;Keyboard shortcuts…</source>
+        <translation>键盘快捷键(&amp;K)…</translation>
+    </message>
 </context>
 <context>
     <name>viv::Shell</name>
@@ -21012,6 +20865,53 @@ Double-click for details</source>
     <message>
         <source>Znodes that now match the source: %1 of %2.</source>
         <translation>现已与源一致的节点：%1 个，共 %2 个。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ShortcutsDialog</name>
+    <message>
+        <source>Commands</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Filter by command or shortcut</source>
+        <translation>按命令或快捷键筛选</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Shortcut</source>
+        <translation>快捷键</translation>
+    </message>
+    <message>
+        <source>No command matches the filter.</source>
+        <translation>没有符合筛选条件的命令。</translation>
+    </message>
+    <message>
+        <source>New shortcut</source>
+        <translation>新快捷键</translation>
+    </message>
+    <message>
+        <source>Remove shortcut</source>
+        <translation>移除快捷键</translation>
+    </message>
+    <message>
+        <source>Restore default</source>
+        <translation>恢复默认值</translation>
+    </message>
+    <message>
+        <source>Reset all shortcuts</source>
+        <translation>重置所有快捷键</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -21345,44 +21245,12 @@ A scan sends one read request per znode. It does not read values or change anyth
 <context>
     <name>viv::StageActs</name>
     <message>
-        <source>Alt+S</source>
-        <translation>Alt+S</translation>
-    </message>
-    <message>
-        <source>Alt+T</source>
-        <translation>Alt+T</translation>
-    </message>
-    <message>
-        <source>Alt+X</source>
-        <translation>Alt+X</translation>
-    </message>
-    <message>
-        <source>Alt+P</source>
-        <translation>Alt+P</translation>
-    </message>
-    <message>
-        <source>Alt+O</source>
-        <translation>Alt+O</translation>
-    </message>
-    <message>
-        <source>Alt+J</source>
-        <translation>Alt+J</translation>
-    </message>
-    <message>
         <source>Start &amp;all servers</source>
         <translation>启动全部服务器(&amp;A)</translation>
     </message>
     <message>
-        <source>Alt+A</source>
-        <translation>Alt+A</translation>
-    </message>
-    <message>
         <source>Create a &amp;znode</source>
         <translation>创建节点(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>Alt+Z</source>
-        <translation>Alt+Z</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -21391,14 +21259,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>&amp;Links</source>
         <translation>连接(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Alt+W</source>
-        <translation>Alt+W</translation>
-    </message>
-    <message>
-        <source>Alt+E</source>
-        <translation>Alt+E</translation>
     </message>
     <message>
         <source>What is t&amp;his?</source>
@@ -21455,6 +21315,10 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>All actions on servers</source>
         <translation>对服务器的所有操作</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
     </message>
 </context>
 <context>
@@ -21759,18 +21623,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>实时</translation>
     </message>
     <message>
-        <source>Alt+N</source>
-        <translation>Alt+N</translation>
-    </message>
-    <message>
-        <source>Alt+PgDown</source>
-        <translation>Alt+PgDown</translation>
-    </message>
-    <message>
-        <source>Alt+PgUp</source>
-        <translation>Alt+PgUp</translation>
-    </message>
-    <message>
         <source>Go to the start (Home)</source>
         <translation>回到开头 (Home)</translation>
     </message>
@@ -21861,6 +21713,26 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Ending %1</source>
         <translation>结局 %1</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation>添加备注</translation>
+    </message>
+    <message>
+        <source>Next note</source>
+        <translation>下一条备注</translation>
+    </message>
+    <message>
+        <source>Previous note</source>
+        <translation>上一条备注</translation>
+    </message>
+    <message>
+        <source>Fork</source>
+        <translation>分叉</translation>
     </message>
 </context>
 <context>
@@ -22583,6 +22455,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Reveal them to edit the value.</source>
         <translation>显示后才能编辑该值。</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
     </message>
 </context>
 <context>

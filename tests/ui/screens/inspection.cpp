@@ -123,6 +123,7 @@ bool hasKeyboard(const QWidget& widget) {
 }
 
 bool hasPath(const QAction& action) {
+    if (action.inherits("viv::CommandAction")) return true; // The command search finds it.
     if (action.isSeparator() || !action.shortcuts().isEmpty() || action.menu() != nullptr) return true;
     for (const QObject* object : action.associatedObjects())
         if (qobject_cast<const QMenu*>(object) != nullptr ||

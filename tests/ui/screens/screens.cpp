@@ -24,6 +24,7 @@
 #include <QFile>
 #include <QImage>
 #include <QListView>
+#include <QMenuBar>
 #include <QProgressDialog>
 #include <QTabBar>
 #include <QTabWidget>
@@ -229,6 +230,8 @@ void classroom(Tour& tour) {
 }
 
 void menus(Tour& tour) {
+    for (const QAction* title : tour.window().menuBar()->actions())
+        tour.look("menu-bar", *title->menu());
     for (QToolButton* button : tour.window().findChildren<QToolButton*>())
         if (button->menu() != nullptr && button->isVisible() && !tour.page().isAncestorOf(button))
             tour.look("menu", *button->menu());
@@ -242,8 +245,8 @@ void menus(Tour& tour) {
 
 void notices(Tour& tour) {
     tour.window().notices().offer(
-        MainWindow::tr("The saved connection “%1” was removed.").arg(tour.text("payments")),
-        MainWindow::tr("Restore"), [] {});
+        BrowseWorkspace::tr("The saved connection “%1” was removed.").arg(tour.text("payments")),
+        BrowseWorkspace::tr("Restore"), [] {});
     tour.look("notice", tour.window());
 }
 

@@ -10,6 +10,7 @@
 #include "ui/changes/views/remainder_dialog.h"
 #include "ui/changes/views/undo_dialog.h"
 #include "ui/changes/views/write_dialog.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/authenticate_dialog.h"
@@ -36,6 +37,7 @@
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/help_window.h"
 #include "ui/window/views/settings_dialog.h"
+#include "ui/window/views/shortcuts_dialog.h"
 #include "ui/znode/views/owned_dialog.h"
 
 #include <QTabWidget>
@@ -274,7 +276,7 @@ void labServers(Tour& tour) {
 }
 
 void labs(Tour& tour) {
-    Q_EMIT tour.window().newLabAsked();
+    findCommand(tour.window(), "lab.new")->trigger();
     auto* lab = tour.dialog<LabDialog>();
     tour.child<QLineEdit>("labName", lab)->setText(tour.text("five servers"));
     tour.look("lab-new", *lab);
@@ -291,7 +293,7 @@ void labs(Tour& tour) {
         tour.look(clients[page], *settings);
     }
     tour.closeDialogs();
-    Q_EMIT tour.window().labsAsked();
+    findCommand(tour.window(), "lab.saved")->trigger();
     auto* labs = tour.dialog<LabsDialog>();
     labs->list().setCurrentIndex(labs->list().model()->index(0, 0));
     tour.look("labs", *labs);
@@ -310,6 +312,9 @@ void program(Tour& tour) {
     tour.closeDialogs();
     tour.window().showSettings();
     tour.look("settings", *tour.dialog<SettingsDialog>());
+    tour.press("editShortcuts", tour.dialog<SettingsDialog>());
+    tour.look("settings-shortcuts", *tour.dialog<ShortcutsDialog>());
+    tour.dialog<ShortcutsDialog>()->close();
     tour.press("codecRules", tour.dialog<SettingsDialog>());
     auto* rules = tour.dialog<CodecRulesDialog>();
     tour.look("codec-rules-empty", *rules);

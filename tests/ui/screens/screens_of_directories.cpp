@@ -18,10 +18,10 @@
 namespace viv::test {
 
 void directoryScreens(Tour& tour) {
-    tour.window().askForDirectory();
+    tour.window().operate()->askForDirectory();
     tour.look("directory-open", *tour.dialog<OpenDirectoryDialog>());
     tour.closeDialogs();
-    tour.window().askForSnapshot();
+    tour.window().operate()->askForSnapshot();
     auto* download = tour.dialog<DownloadDialog>();
     tour.child<FileField>("snapshotFolder", download)->setPath(tour.text("/home/ana/Downloads"));
     tour.look("directory-download", *download);

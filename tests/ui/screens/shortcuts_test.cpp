@@ -39,6 +39,7 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
+#include <QTabWidget>
 #include <QTimer>
 #include <QWhatsThis>
 
@@ -132,7 +133,7 @@ class Typist : public Tour {
 };
 
 void windowShortcuts(Typist& user) {
-    MainWindow& window = user.window();
+    ConsoleWindow& window = user.window();
     user.focus(window);
     user.expect("Ctrl+Shift+L", [&] { return window.session() != nullptr && window.session()->connected(); });
     user.open("/zookeeper");
@@ -168,7 +169,7 @@ void windowShortcuts(Typist& user) {
 void operateShortcuts(Typist& user) {
     user.startLab();
     user.open("/app");
-    MainWindow& window = user.window();
+    ConsoleWindow& window = user.window();
     const auto shows = [&window](OperatePage page) {
         return [&window, page] { return window.operate()->current()->page() == page; };
     };
@@ -280,6 +281,21 @@ void viewShortcuts(Typist& user) {
                 return view->isVisible() && view->toPlainText().contains(QStringLiteral("hi"));
             });
     });
+}
+
+void tabShortcuts(Typist& user) {
+    user.startLab();
+    user.open("/app/config/db");
+    const auto shows = [&user](int tab) {
+        return [&user, tab] { return user.page().tabs().currentIndex() == tab; };
+    };
+    int tab = 0;
+    for (const char* keys : {"Alt+5", "Alt+6", "Alt+7", "Alt+8", "Alt+9"})
+        user.expect(keys, shows(++tab));
+    user.expect("Alt+0", shows(0));
+    user.focus(user.page().editor().edit());
+    user.expect("Ctrl+PgDown", shows(1));
+    user.expect("Ctrl+PgUp", shows(0));
 }
 
 void readAsShortcut(Typist& user) {
@@ -433,6 +449,7 @@ const ShortcutGroup kShortcutGroups[] = {
      "Ctrl+Shift+K Ctrl+X Ctrl+C Ctrl+V Ctrl+J Ctrl+L"},
     {"Value", valueShortcuts, "Ctrl+F F3 Shift+F3 Ctrl+Shift+S Ctrl+S Ctrl+Z Ctrl+Shift+P Alt+F Alt+1 Alt+2"},
     {"Views", viewShortcuts, "Alt+3 Alt+4"},
+    {"Tabs", tabShortcuts, "Alt+0 Alt+5 Alt+9 Ctrl+PgDown Ctrl+PgUp"},
     {"ReadAs", readAsShortcut, "Alt+R"},
     {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},
     {"Timeline", timelineShortcuts, "Shift+Left Shift+Right"},

@@ -48,7 +48,7 @@ class SmallScreens : public testing::Test {
     }
     // Checks that the window has this size, and that no text is cut off in it.
     void expectFits(const char* name, QSize size) {
-        MainWindow& window = tour.window();
+        ConsoleWindow& window = tour.window();
         window.resize(size);
         EXPECT_TRUE(tour.wait([&] { return window.statusBar()->geometry().bottom() == size.height() - 1; }))
             << name;

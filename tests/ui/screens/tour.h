@@ -15,6 +15,7 @@
 #include "sim/sim_ensemble.h"
 #include "tests/ui/support/fake_keychain.h"
 #include "tests/ui/support/fake_monitor.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
@@ -92,7 +93,7 @@ class Tour {
     // A panel in front of the others.
     void raise(const char* panel);
 
-    MainWindow& window() { return console->window(); }
+    ConsoleWindow& window() { return console->window(); }
     NodeTree& tree() { return window().tree(); }
     NodePage& page() { return window().page(); }
     Session& session() { return *console->session(); }

@@ -21,7 +21,8 @@ inline bool isOutside(QString text) {
     text.remove(QLatin1Char('&'));
     for (const char* begin : {"Quit", "Close this", "Close the connection", "Close the lab", "Close without",
                               "Start a lab", "New lab", "Classroom", "Saved labs", "Open the lab", "Settings",
-                              "Connect", "Next theme", "Unlock", "Save to a file", "Load from a file"})
+                              "Connect", "Next theme", "Theme: Next", "Edit connection", "Open a recording",
+                              "Unlock", "Save to a file", "Load from a file"})
         if (text.startsWith(QLatin1String(begin))) return true;
     return text == QLatin1String("Close"); // of a tab's menu
 }

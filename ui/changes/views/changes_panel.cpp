@@ -6,6 +6,7 @@
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/tree/views/browser.h"
@@ -59,6 +60,12 @@ QWidget* ChangesPanel::makePending() {
             [this] { PendingChanges::of(*session_).remove(pending_->currentIndex().row()); });
     connect(clear_, &QPushButton::clicked, this, [this] { PendingChanges::of(*session_).clear(); });
     connect(commit_, &QPushButton::clicked, this, &ChangesPanel::commit);
+    addButtonCommand(*commit_, {.id = "changes.commit",
+                                .text = tr("Commit the pending changes"),
+                                .section = MenuSection::EditChanges});
+    addButtonCommand(*clear_, {.id = "changes.discard",
+                               .text = tr("Discard the pending changes"),
+                               .section = MenuSection::EditChanges});
     auto* column = new QVBoxLayout(place);
     column->setContentsMargins(12, 4, 12, 4);
     column->setSpacing(4);

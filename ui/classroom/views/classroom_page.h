@@ -4,6 +4,7 @@
 #pragma once
 
 #include "ui/classroom/models/classroom_model.h"
+#include "ui/window/views/workspace.h"
 
 #include <QWidget>
 
@@ -22,6 +23,7 @@ class Comparison;
 class FaultBar;
 class HappenedView;
 class LessonMenu;
+class ConnectionTabs;
 class LessonPanel;
 class OpenLab;
 class Presenter;
@@ -32,7 +34,7 @@ class DiagramView;
 class TimeBar;
 class ViewBar;
 
-class ClassroomPage : public QWidget {
+class ClassroomPage : public QWidget, public Workspace {
     Q_OBJECT
 
   public:
@@ -40,6 +42,9 @@ class ClassroomPage : public QWidget {
     explicit ClassroomPage(ClassroomModel& model, QWidget* parent = nullptr);
     ~ClassroomPage() override;
 
+    QWidget& content() override { return *this; }
+    // While a remote ensemble is shown, displays the banner with the problems of its connection.
+    void showProblemsOf(ConnectionTabs& tabs);
     ClassroomModel& model() { return model_; }
     // Copies the position in the list of lessons from the classroom page of a previous window.
     void takeOver(const ClassroomPage& former);
@@ -86,6 +91,7 @@ class ClassroomPage : public QWidget {
     void step(bool forwards);
 
     ClassroomModel& model_;
+    QWidget* banner_ = nullptr;
     QWidget* head_;
     QComboBox* which_;
     QSpinBox *voters_, *observers_;

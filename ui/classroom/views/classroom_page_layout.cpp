@@ -1,4 +1,5 @@
 // Creates the widgets of the classroom page, lays them out and connects them.
+#include "ui/bridge/text.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/comparison.h"
 #include "ui/classroom/views/course_export.h"
@@ -13,9 +14,11 @@
 #include "ui/classroom/views/time_bar.h"
 #include "ui/classroom/views/view_bar.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/views/connection_tabs.h"
 #include "ui/faults/views/fault_bar.h"
 
 #include <QAction>
@@ -140,20 +143,29 @@ QWidget* ClassroomPage::makeWorkArea() {
 }
 
 void ClassroomPage::addShortcuts() {
-    const auto add = [this](Qt::Key key, auto act) {
-        auto* action = new QAction(this);
-        action->setShortcut(key);
-        connect(action, &QAction::triggered, this, act);
-        return action;
-    };
+    const CommandSet set{*this, MenuSection::ViewPages, CommandContext::Visible, tr("Classroom")};
+    set.addButton(*lessons_, "classroom.lessons", withoutItsKey(lessons_->text()));
+    set.add("classroom.present", tr("Start presentation mode"), "present", {},
+            [this] { presenter_->begin(); });
     // A remote sends these two keys, so they work whichever widget in the window has the focus.
-    addAction(add(Qt::Key_PageDown, [this] { step(true); }));
-    addAction(add(Qt::Key_PageUp, [this] { step(false); }));
+    set.add("classroom.next", tr("Step forward"), nullptr, "PgDown", [this] { step(true); });
+    set.add("classroom.previous", tr("Step back"), nullptr, "PgUp", [this] { step(false); });
     // Space applies only to the painted views, because buttons need it themselves.
-    QAction* const play = add(Qt::Key_Space, [this] { time_->playOrPause(); });
+    QAction* const play = CommandSet{*view_, set.section, CommandContext::Focus, set.group}.add(
+        "classroom.play", tr("Play or pause"), "play", "Space", [this] { time_->playOrPause(); });
     play->setShortcutContext(Qt::WidgetShortcut);
-    view_->addAction(play);
     happened_->addAction(play);
+}
+
+void ClassroomPage::showProblemsOf(ConnectionTabs& tabs) {
+    const auto update = [this, &tabs] {
+        const auto index = std::size_t(model_.current());
+        Session* session = index < model_.sources().size() ? model_.sources()[index].session.data() : nullptr;
+        delete std::exchange(banner_, session != nullptr ? tabs.makeBanner(session, this) : nullptr);
+        if (banner_ != nullptr) static_cast<QBoxLayout*>(layout())->insertWidget(0, banner_);
+    };
+    connect(&model_, &ClassroomModel::currentChanged, this, update);
+    update();
 }
 
 // Creates the toolbar, with the choice of ensemble and the actions on it.

@@ -4,6 +4,7 @@
 #include "ui/classroom/models/slide.h"
 #include "ui/classroom/views/lesson_question.h"
 #include "ui/classroom/views/lesson_text.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
 
 #include <QAction>
@@ -54,7 +55,6 @@ LessonPanel::LessonPanel(QWidget& page)
     : QFrame(&page), place_(new QLabel(this)), title_(new QLabel(this)), text_(new QLabel),
       clients_(new QLabel), notice_(new QLabel), steps_(new QListWidget(this)), words_(new QScrollArea(this)),
       question_(new LessonQuestion(*words_)), counts_(new QPushButton(this)), on_(new QPushButton(this)),
-      continue_(new QAction(tr("Continue"), this)), countHands_(new QAction(tr("Count hands"), this)),
       answers_(new QActionGroup(this)) {
     setObjectName(QStringLiteral("sidebar"));
     setFixedWidth(kPanelWidth);
@@ -126,10 +126,10 @@ void LessonPanel::makeWords() {
 }
 
 void LessonPanel::addShortcuts(QWidget& page) {
-    continue_->setShortcut(QKeySequence(tr("Alt+C")));
-    connect(continue_, &QAction::triggered, this, &LessonPanel::goOn);
+    const CommandSet set{page, MenuSection::ViewPages, CommandContext::Visible, tr("Classroom")};
+    continue_ = set.add("lesson.continue", tr("Continue"), nullptr, "Alt+C", [this] { goOn(); });
+    countHands_ = set.add("lesson.countHands", tr("Count hands"), nullptr, "Alt+H", nullptr);
     countHands_->setCheckable(true);
-    countHands_->setShortcut(QKeySequence(tr("Alt+H")));
     countHands_->setToolTip(tr("Enter how many students raised their hands for each answer (Alt+H)"));
     connect(countHands_, &QAction::toggled, this, [this](bool on) {
         if (play_) play_->setCountsHands(on);
@@ -142,7 +142,7 @@ void LessonPanel::addShortcuts(QWidget& page) {
             if (play_) play_->answer(each);
         });
     }
-    page.addActions(answers_->actions() << continue_ << countHands_);
+    page.addActions(answers_->actions());
 }
 
 void LessonPanel::follow(LessonPlay* play, const QString& place) {

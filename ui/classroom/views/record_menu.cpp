@@ -7,6 +7,7 @@
 #include "ui/classroom/views/exhibit.h"
 #include "ui/classroom/views/film.h"
 #include "ui/classroom/views/web_player.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
@@ -41,16 +42,17 @@ RecordMenu::RecordMenu(QWidget* parent) : QToolButton(parent) {
     setFocusPolicy(Qt::TabFocus);
     auto* menu = new QMenu(this);
     setMenu(menu);
-    menu->addAction(viv::icon(QStringLiteral("folder")), tr("&Open a recording…"), this,
-                    &RecordMenu::askToOpen);
-    ofStage_ += menu->addAction(viv::icon(QStringLiteral("save")), tr("&Save as a recording…"), this,
-                                &RecordMenu::askWhereToSave);
-    ofStage_ += menu->addAction(tr("&Compare with another recording…"), this, [this] {
+    CommandSet{*menu, MenuSection::FileOpen}.add("recording.open", tr("Open a recording…"), "folder", {},
+                                                 [this] { askToOpen(); });
+    const CommandSet set{*menu, MenuSection::FileOpen, CommandContext::Visible, tr("Classroom")};
+    ofStage_ +=
+        set.add("recording.save", tr("&Save as a recording…"), "save", {}, [this] { askWhereToSave(); });
+    ofStage_ += set.add("recording.compare", tr("&Compare with another recording…"), nullptr, {}, [this] {
         askForRecording(tr("Compare with another recording"), &RecordMenu::openToCompare);
     });
     menu->addSeparator();
-    QAction* const exports =
-        menu->addAction(tr("&Export as image, GIF or HTML…"), this, &RecordMenu::askWhereToExport);
+    QAction* const exports = set.add("recording.export", tr("&Export as image, GIF or HTML…"), nullptr, {},
+                                     [this] { askWhereToExport(); });
     ofStage_ += exports;
     connect(menu, &QMenu::aboutToShow, this, [this, exports] {
         exports->setText(lesson() != nullptr ? tr("&Export the lesson as HTML, GIF or image…")

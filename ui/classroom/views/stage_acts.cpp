@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/classroom/views/diagram_view.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
 
@@ -32,26 +33,24 @@ StageActs::StageActs(DiagramView& view, QWidget& page)
     policy.setHorizontalStretch(255);
     setSizePolicy(policy);
     const auto verb = [this](Verb what) { return [this, what](Sid sid) { staged_->act(what, sid); }; };
-    start_ = add(QStringLiteral("play"), tr("&Start server"), QKeySequence(tr("Alt+S")), verb(Verb::Start));
-    stop_ = add(QStringLiteral("stop"), tr("S&top server"), QKeySequence(tr("Alt+T")), verb(Verb::Stop));
-    crash_ = add(QStringLiteral("crash"), tr("&Crash server, like kill -9"), QKeySequence(tr("Alt+X")),
-                 verb(Verb::Crash));
-    pause_ = add(QStringLiteral("pause"), tr("&Pause or resume server"), QKeySequence(tr("Alt+P")),
-                 [this](Sid sid) {
-                     staged_->act(chosen()->state == ServerState::Paused ? Verb::Resume : Verb::Pause, sid);
-                 });
-    isolate_ = add(QStringLiteral("isolate"), tr("Is&olate or reconnect server"), QKeySequence(tr("Alt+O")),
+    start_ = add("classroom.start", "play", tr("&Start server"), "Alt+S", verb(Verb::Start));
+    stop_ = add("classroom.stop", "stop", tr("S&top server"), "Alt+T", verb(Verb::Stop));
+    crash_ = add("classroom.crash", "crash", tr("&Crash server, like kill -9"), "Alt+X", verb(Verb::Crash));
+    pause_ = add("classroom.pause", "pause", tr("&Pause or resume server"), "Alt+P", [this](Sid sid) {
+        staged_->act(chosen()->state == ServerState::Paused ? Verb::Resume : Verb::Pause, sid);
+    });
+    isolate_ = add("classroom.isolate", "isolate", tr("Is&olate or reconnect server"), "Alt+O",
                    [this](Sid sid) { staged_->isolate(sid, !isCutOff()); });
-    wipe_ = add(QStringLiteral("trash"), tr("&Wipe the server's disk"), QKeySequence(tr("Alt+W")),
+    wipe_ = add("classroom.wipe", "trash", tr("&Wipe the server's disk"), "Alt+W",
                 [this](Sid sid) { wipe(sid); });
-    advance_ = add(QStringLiteral("advance"), tr("Give this server the n&ewest zxid"),
-                   QKeySequence(tr("Alt+E")), verb(Verb::Advance));
+    advance_ = add("classroom.advance", "advance", tr("Give this server the n&ewest zxid"), "Alt+E",
+                   verb(Verb::Advance));
     row_->addSpacing(kActionGroupGap);
-    heal_ = add(QStringLiteral("heal"), tr("Restore all lin&ks"), QKeySequence(tr("Alt+J")),
-                [this](Sid) { staged_->healAll(); });
-    startAll_ = add(QStringLiteral("lab"), tr("Start &all servers"), QKeySequence(tr("Alt+A")),
+    heal_ =
+        add("classroom.heal", "heal", tr("Restore all lin&ks"), "Alt+J", [this](Sid) { staged_->healAll(); });
+    startAll_ = add("classroom.startAll", "lab", tr("Start &all servers"), "Alt+A",
                     [this](Sid) { staged_->actOnAll(Verb::Start); });
-    create_ = add(QStringLiteral("add"), tr("Create a &znode"), QKeySequence(tr("Alt+Z")),
+    create_ = add("classroom.create", "add", tr("Create a &znode"), "Alt+Z",
                   [this](Sid) { staged_->createZnode(); });
     more_->setIcon(icon(QStringLiteral("more")));
     more_->setIconSize({20, 20});
@@ -67,17 +66,14 @@ StageActs::StageActs(DiagramView& view, QWidget& page)
     refresh();
 }
 
-QAction* StageActs::add(const QString& name, const QString& text, const QKeySequence& key,
+QAction* StageActs::add(const char* id, const char* icon, const QString& text, const char* key,
                         std::function<void(Sid)> act) {
-    auto* action = new QAction(icon(name), text, this);
-    action->setShortcut(key);
-    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    const QString plain = withoutItsKey(text);
-    action->setToolTip(tr("%1 (%2)").arg(plain, key.toString(QKeySequence::NativeText)));
-    connect(action, &QAction::triggered, this, [this, act = std::move(act)] {
+    const CommandSet set{page_, MenuSection::LabServers, CommandContext::Focus, tr("Classroom")};
+    QAction* action = set.add(id, text, icon, key, [this, act = std::move(act)] {
         if (staged_) act(view_.chosen().value_or(0));
     });
-    page_.addAction(action);
+    const QString plain = withoutItsKey(text);
+    action->setToolTip(tr("%1 (%2)").arg(plain, action->shortcut().toString(QKeySequence::NativeText)));
     auto* button = new QToolButton(this);
     button->setDefaultAction(action);
     button->setAccessibleName(plain);

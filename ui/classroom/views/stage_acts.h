@@ -39,7 +39,7 @@ class StageActs : public QWidget {
 
   private:
     int widthOf(std::size_t buttons) const;
-    QAction* add(const QString& icon, const QString& text, const QKeySequence& key,
+    QAction* add(const char* id, const char* icon, const QString& text, const char* key,
                  std::function<void(Sid)> act);
     void refresh();
     void wipe(Sid sid);

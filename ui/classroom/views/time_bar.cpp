@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/words.h"
 #include "ui/classroom/views/note_line.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
@@ -374,16 +375,13 @@ void TimeBar::showSpeed(double slowness) {
 }
 
 void TimeBar::addKeys(QWidget& place) {
-    const auto key = [&](const QString& keys, auto act) {
-        auto* action = new QAction(this);
-        action->setShortcut(QKeySequence(keys));
-        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-        connect(action, &QAction::triggered, notes_, act);
-        place.addAction(action);
-    };
-    key(tr("Alt+N"), [this] { notes_->write(); });
-    key(tr("Alt+PgDown"), [this] { notes_->go(true); });
-    key(tr("Alt+PgUp"), [this] { notes_->go(false); });
+    const CommandSet set{place, MenuSection::ViewPages, CommandContext::Focus, tr("Classroom")};
+    set.add("classroom.addNote", tr("Add a note"), "bookmark", "Alt+N", [this] { notes_->write(); });
+    set.add("classroom.nextNote", tr("Next note"), nullptr, "Alt+PgDown", [this] { notes_->go(true); });
+    set.add("classroom.previousNote", tr("Previous note"), nullptr, "Alt+PgUp",
+            [this] { notes_->go(false); });
+    CommandSet{place, set.section, CommandContext::Visible, set.group}.addButton(*fork_, "classroom.fork",
+                                                                                 tr("Fork"));
 }
 
 QToolButton* TimeBar::button(const QString& name, const QString& text, std::function<void()> act) {

@@ -1,26 +1,86 @@
 #include "ui/common/views/command.h"
 
+#include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
 
-#include <QAbstractButton>
 #include <QMenu>
+#include <QToolButton>
 
 namespace viv {
 
+static quint64 nextCommandSerial() {
+    static quint64 last = 0;
+    return ++last;
+}
+
 CommandAction::CommandAction(QWidget& owner, const CommandDefinition& definition)
-    : QAction(definition.text, &owner), enabled_(definition.enabled), checked_(definition.checked) {
-    setObjectName(definition.id.toString());
+    : QAction(definition.text, &owner), id(definition.id.toString()), group(definition.group),
+      section(definition.section), context(definition.context),
+      defaultKeys(definition.keys.isEmpty() ? QList<QKeySequence>()
+                                            : QKeySequence::listFromString(definition.keys.toString())),
+      serial(nextCommandSerial()), enabled_(definition.enabled), checked_(definition.checked) {
+    setObjectName(id);
+    setMenuRole(NoRole); // Otherwise macOS guesses a role from words such as "settings".
     if (definition.icon != nullptr) setIcon(viv::icon(QString::fromLatin1(definition.icon)));
-    setShortcuts(QKeySequence::listFromString(definition.keys.toString()));
+    setShortcuts(defaultKeys);
     if (definition.context == CommandContext::Focus) setShortcutContext(Qt::WidgetWithChildrenShortcut);
     setCheckable(bool(checked_));
-    if (definition.run) connect(this, &QAction::triggered, &owner, definition.run);
+    connect(this, &QAction::triggered, &owner, [this, run = definition.run] {
+        if (run && (!enabled_ || enabled_())) run(); // The state may have changed while a menu was open.
+    });
+    if (checked_) connect(this, &QAction::triggered, this, &CommandAction::refresh);
     owner.addAction(this);
 }
 
 void CommandAction::refresh() {
     if (enabled_) setEnabled(enabled_());
     if (checked_) setChecked(checked_());
+}
+
+bool CommandAction::isInContext() const {
+    return context == CommandContext::Window || context == CommandContext::Page ||
+           (owner().isVisible() && owner().isEnabled());
+}
+
+QWidget& CommandAction::owner() const {
+    auto* widget = static_cast<QWidget*>(parent());
+    return qobject_cast<QMenu*>(widget) != nullptr ? *widget->parentWidget() : *widget;
+}
+
+QString CommandAction::title() const {
+    return group.isEmpty() ? withoutItsKey(text()) : tr("%1: %2").arg(group, withoutItsKey(text()));
+}
+
+CommandAction* CommandSet::add(QAnyStringView id, const QString& text, const char* icon, QAnyStringView keys,
+                               std::function<void()> run, const std::function<bool()>& condition) const {
+    return addCommand(owner, {id, text, icon, keys, section, group, context, condition ? condition : enabled,
+                              nullptr, std::move(run)});
+}
+
+CommandAction* CommandSet::addChoice(QAnyStringView id, const QString& text, std::function<void()> run,
+                                     std::function<bool()> checked) const {
+    return addCommand(
+        owner, {id, text, nullptr, "", section, group, context, enabled, std::move(checked), std::move(run)});
+}
+
+void CommandSet::addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
+                           QAnyStringView keys) const {
+    addButtonCommand(button, {id, text, nullptr, keys, section, group, context});
+}
+
+CommandAction* findCommand(const QWidget& widget, QAnyStringView id) {
+    for (QAction* action : widget.actions())
+        if (auto* command = qobject_cast<CommandAction*>(action); command != nullptr && command->id == id)
+            return command;
+    return widget.parentWidget() != nullptr ? findCommand(*widget.parentWidget(), id) : nullptr;
+}
+
+QString standardKeys(QKeySequence::StandardKey key) {
+    return QKeySequence(key).toString();
+}
+
+QString standardKeys(Shortcut key) {
+    return QKeySequence::listToString(keysOf(key));
 }
 
 CommandAction* addCommand(QWidget& owner, const CommandDefinition& definition) {
@@ -30,8 +90,13 @@ CommandAction* addCommand(QWidget& owner, const CommandDefinition& definition) {
 CommandAction* addButtonCommand(QAbstractButton& button, CommandDefinition definition) {
     if (definition.text.isEmpty()) definition.text = button.text();
     definition.enabled = [&button] { return button.isEnabled() && !button.isHidden(); };
-    definition.run = [&button] { button.click(); };
-    return addCommand(button, definition);
+    definition.run = [&button] {
+        auto* tool = qobject_cast<QToolButton*>(&button);
+        tool != nullptr && tool->menu() != nullptr ? tool->showMenu() : button.click();
+    };
+    if (qobject_cast<QToolButton*>(&button) == nullptr) return addCommand(button, definition);
+    // A tool button would offer its own actions as a menu.
+    return addCommand(*button.parentWidget(), definition);
 }
 
 void refreshOnShow(QMenu& menu) {

@@ -3,6 +3,8 @@
 // in the window. GUI thread only.
 #pragma once
 
+#include "ui/common/models/shortcuts.h"
+
 #include <QAction>
 
 #include <functional>
@@ -26,6 +28,7 @@ enum class MenuSection {
     ViewNavigation,
     ViewAppearance,
     ZnodeEdit,
+    ZnodeSubtree,
     ZnodeValue,
     ZnodeMarks,
     LabOpen,
@@ -41,6 +44,7 @@ enum class MenuSection {
 // When a command is offered, and when its shortcut works.
 enum class CommandContext {
     Window,  // Always, even while its owner is hidden.
+    Page,    // It is always offered, but its shortcut works only while its owner is visible.
     Visible, // While its owner is visible.
     Focus,   // It is offered while its owner is visible. Its shortcut needs the focus inside the owner.
 };
@@ -64,7 +68,8 @@ struct CommandDefinition {
     std::function<void()> run = {};
 };
 
-// A registered command. Put this same action into context menus and tool buttons.
+// A registered command. Put this same action into context menus and tool buttons. If it has a
+// whatsThis() text, the search shows that instead of the shortcut.
 class CommandAction : public QAction {
     Q_OBJECT
 
@@ -73,6 +78,20 @@ class CommandAction : public QAction {
 
     // Evaluates the definition's `enabled` and `checked`.
     void refresh();
+    // Returns true if the user can run the command now. Call refresh() first.
+    bool isAvailable() const { return isEnabled() && isInContext(); }
+    // Returns false if the command needs a visible owner, and its owner is hidden or disabled.
+    bool isInContext() const;
+    // Returns the widget that registered the command. For a menu, this is the menu's parent.
+    QWidget& owner() const;
+    // Returns the text with its group, as in "Theme: Dark".
+    QString title() const;
+
+    const QString id, group;
+    const MenuSection section;
+    const CommandContext context;
+    const QList<QKeySequence> defaultKeys;
+    const quint64 serial; // Orders the commands of a section by their creation.
 
   private:
     std::function<bool()> enabled_, checked_;
@@ -82,8 +101,35 @@ class CommandAction : public QAction {
 // action's object name is the identifier.
 CommandAction* addCommand(QWidget& owner, const CommandDefinition& definition);
 
+// Registers several commands that share these parts of their definitions.
+struct CommandSet {
+    QWidget& owner;
+    MenuSection section = MenuSection::None;
+    CommandContext context = CommandContext::Window;
+    QString group = {};
+    std::function<bool()> enabled = {};
+
+    // Registers a command. If `condition` is set, it replaces `enabled`.
+    CommandAction* add(QAnyStringView id, const QString& text, const char* icon, QAnyStringView keys,
+                       std::function<void()> run, const std::function<bool()>& condition = {}) const;
+    // Registers a command that clicks `button`. See addButtonCommand().
+    void addButton(QAbstractButton& button, QAnyStringView id, const QString& text,
+                   QAnyStringView keys = {}) const;
+    // Registers a command that has a check mark while `checked` returns true.
+    CommandAction* addChoice(QAnyStringView id, const QString& text, std::function<void()> run,
+                             std::function<bool()> checked) const;
+};
+
+// Returns the command of `widget` or of its nearest ancestor that has this identifier, or null.
+CommandAction* findCommand(const QWidget& widget, QAnyStringView id);
+
+// Returns the platform's shortcuts for a standard operation, in the format of CommandDefinition::keys.
+QString standardKeys(QKeySequence::StandardKey key);
+QString standardKeys(Shortcut key);
+
 // Registers a command that clicks `button`, and is enabled while the button is enabled and not explicitly
-// hidden. If the definition has no text, the command has the button's current text.
+// hidden. If the definition has no text, the command has the button's current text. The owner is the button,
+// or the parent of a tool button.
 CommandAction* addButtonCommand(QAbstractButton& button, CommandDefinition definition);
 
 // Makes `menu` refresh its commands each time it opens.

@@ -42,6 +42,7 @@ void Question::ask(const QString& sentence, const QString& yes, std::function<vo
     setAccessibleName(sentence);
     yes_->setText(yes);
     onYes_ = std::move(onYes);
+    if (focus == Focus::Takes) Q_EMIT focusRequested();
     show();
     makeRoom();
     if (focus == Focus::Takes) yes_->setFocus();

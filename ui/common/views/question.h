@@ -22,6 +22,10 @@ class Question : public QFrame {
     void ask(const QString& sentence, const QString& yes, std::function<void()> onYes, Focus focus);
     void end() { hide(); }
 
+  Q_SIGNALS:
+    // Emitted before the question takes the focus, so that its page can be shown.
+    void focusRequested();
+
   protected:
     void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;

@@ -76,6 +76,14 @@ QTabBar::tab:focus { background: %hover; }
 QSplitter::handle { background: %line; }
 QSplitter::handle:horizontal { width: 1px; }
 QSplitter::handle:vertical { height: 1px; }
+QMenuBar { background: %raised; border: 0; padding: 1px 6px; }
+QMenuBar::item { background: transparent; padding: 3px 10px; border-radius: 4px; }
+QMenuBar::item:selected { background: %selection; color: %text; }
+#workspaces QToolButton { color: %quiet; padding: 4px 8px; }
+#workspaces QToolButton:checked { color: %accent; background: %ground; }
+#workspaces QToolButton:focus { background: %selection; }
+#searchCommands { color: %quiet; text-align: left; min-width: 200px; }
+#searchCommands QLabel { padding-right: 8px; }
 QMenu { background: %ground; border: 1px solid %line; padding: 4px; }
 QMenu::item { padding: 5px 24px 5px 12px; border-radius: 4px; }
 QMenu::item:selected { background: %selection; color: %text; }

@@ -1,7 +1,7 @@
 #include "ui/connections/views/connections_panel.h"
 
-#include "ui/common/models/shortcuts.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -79,11 +79,10 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
     connect(list_, &QListView::activated, this,
             [this](const QModelIndex& index) { Q_EMIT openAsked(connections_->at(index.row())); });
     connect(list_, &QWidget::customContextMenuRequested, this, &ConnectionsPanel::showMenu);
-    auto* removeKey = new QAction(this);
-    removeKey->setShortcuts(keysOf(Shortcut::Delete));
-    removeKey->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    connect(removeKey, &QAction::triggered, this, &ConnectionsPanel::remove);
-    addAction(removeKey);
+    const CommandSet set{*this, MenuSection::None, CommandContext::Focus};
+    set.add(
+        "connection.remove", tr("Remove the saved connection"), "trash", standardKeys(Shortcut::Delete),
+        [this] { remove(); }, [this] { return list_->currentIndex().isValid(); });
     auto* head = new QHBoxLayout;
     head->setContentsMargins(12, 8, 12, 4);
     head->addWidget(title, 1);

@@ -1,5 +1,6 @@
 #include "ui/connections/views/lock_button.h"
 
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 
 #include <QLocale>
@@ -41,14 +42,29 @@ void LockButton::refresh() {
     setAccessibleName(toolTip());
 }
 
+void LockButton::forEachCommand(const std::function<void(const CommandDefinition&)>& use) {
+    use({.id = "connection.lock",
+         .text = tr("&Lock now"),
+         .section = MenuSection::FileConnection,
+         .enabled = [this] { return session_ && session_->unlockedUntil(); },
+         .run = [this] { session_->setReadOnly(true); }});
+    for (const int minutes : {5, 15, 60})
+        use({.id = QStringLiteral("connection.unlock%1").arg(minutes),
+             .text = tr("Unlock for &%1 minutes").arg(minutes),
+             .section = MenuSection::FileConnection,
+             .enabled = [this] { return session_ && (session_->readOnly() || session_->unlockedUntil()); },
+             .run = [this, minutes] { session_->unlockFor(std::chrono::minutes(minutes)); }});
+}
+
+void LockButton::registerCommands() {
+    forEachCommand([this](const CommandDefinition& command) { addCommand(*parentWidget(), command); });
+}
+
 void LockButton::fillMenu() {
     menu()->clear();
-    if (!session_) return;
-    if (session_->unlockedUntil())
-        menu()->addAction(tr("&Lock now"), session_, [this] { session_->setReadOnly(true); });
-    for (const int minutes : {5, 15, 60})
-        menu()->addAction(tr("Unlock for &%1 minutes").arg(minutes), session_,
-                          [this, minutes] { session_->unlockFor(std::chrono::minutes(minutes)); });
+    forEachCommand([this](const CommandDefinition& command) {
+        if (command.enabled()) menu()->addAction(command.text, session_, command.run);
+    });
 }
 
 } // namespace viv

@@ -9,14 +9,19 @@
 
 namespace viv {
 
+struct CommandDefinition;
+
 class LockButton : public QToolButton {
     Q_OBJECT
 
   public:
     explicit LockButton(QWidget* parent = nullptr);
     void setSession(Session* session);
+    // Registers the menu's commands. Call it only for the button that follows the current connection.
+    void registerCommands();
 
   private:
+    void forEachCommand(const std::function<void(const CommandDefinition&)>& use);
     void refresh();
     void fillMenu();
 

@@ -1,6 +1,7 @@
 #include "ui/faults/views/fault_menu.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/faults/views/link_fault_dialog.h"
 #include "ui/faults/views/server_fault_dialog.h"
@@ -11,11 +12,16 @@
 namespace viv {
 
 // Returns a command that does nothing if the lab has been closed since the command was listed.
-static Command faultCommand(LabFaults& faults, const char* iconName, const QString& text,
+static Command faultCommand(LabFaults& faults, const char* name, const char* iconName, const QString& text,
                             std::function<void(LabFaults& lab)> run) {
-    return {icon(QString::fromLatin1(iconName)), text, {}, [lab = QPointer(&faults), run = std::move(run)] {
+    return {icon(QString::fromLatin1(iconName)),
+            text,
+            {},
+            [lab = QPointer(&faults), run = std::move(run)] {
                 if (lab && lab->isAvailable()) run(*lab);
-            }};
+            },
+            true,
+            QStringLiteral("fault.") + QLatin1String(name)};
 }
 
 std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId session, QWidget& anchor) {
@@ -25,7 +31,7 @@ std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId sessi
         if (type.target != zk::ensemble::FaultTarget::Session) continue;
         if (session == 0 || SessionFaultDialog::isNeededFor(type)) {
             all.push_back(
-                faultCommand(faults, type.icon, fromCore(type.title) + u'\u2026',
+                faultCommand(faults, type.command, type.icon, fromCore(type.title) + u'\u2026',
                              [&type, session, &anchor](LabFaults& lab) {
                                  (new SessionFaultDialog(lab, &type, session, anchor.window()))->open();
                              }));
@@ -33,59 +39,74 @@ std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId sessi
         }
         const bool on = !faults.view().faults.find(type.kind, session).isActive();
         const zk::ensemble::Fault fault{.kind = type.kind, .subject = session, .on = on};
-        all.push_back(faultCommand(faults, on ? type.icon : type.endIcon,
+        all.push_back(faultCommand(faults, type.command, on ? type.icon : type.endIcon,
                                    fromCore(on ? type.title : type.endTitle),
                                    [fault](LabFaults& lab) { lab.inject(fault); }));
     }
-    all.push_back(faultCommand(
-        faults, "search", SessionFaultDialog::traceTitle() + u'\u2026', [session, &anchor](LabFaults& lab) {
-            if (session == 0)
-                (new SessionFaultDialog(lab, nullptr, session, anchor.window()))->open();
-            else
-                SessionFaultDialog::openTrace(lab, session, anchor.window());
-        }));
+    all.push_back(
+        faultCommand(faults, "trace", "search", SessionFaultDialog::traceTitle() + u'\u2026',
+                     [session, &anchor](LabFaults& lab) {
+                         if (session == 0)
+                             (new SessionFaultDialog(lab, nullptr, session, anchor.window()))->open();
+                         else
+                             SessionFaultDialog::openTrace(lab, session, anchor.window());
+                     }));
     return all;
 }
 
 std::vector<Command> serverFaultCommands(LabFaults& faults, zk::Sid server, QWidget& anchor) {
     if (!faults.isAvailable()) return {};
     std::vector<Command> all;
-    const auto add = [&](const char* iconName, const QString& text, std::function<void(LabFaults&)> run) {
-        all.push_back(faultCommand(faults, iconName, text, std::move(run)));
+    const auto add = [&](const char* name, const char* iconName, const QString& text,
+                         std::function<void(LabFaults&)> run) {
+        all.push_back(faultCommand(faults, name, iconName, text, std::move(run)));
     };
     for (const zk::ensemble::FaultType& type : zk::ensemble::faultTypes()) {
         if (type.target != zk::ensemble::FaultTarget::Server) continue;
-        add(type.icon, fromCore(type.title) + u'\u2026', [&type, server, &anchor](LabFaults& lab) {
-            (new ServerFaultDialog(lab, type, server, anchor.window()))->open();
-        });
+        add(type.command, type.icon, fromCore(type.title) + u'\u2026',
+            [&type, server, &anchor](LabFaults& lab) {
+                (new ServerFaultDialog(lab, type, server, anchor.window()))->open();
+            });
     }
     if (faults.view().servers.size() > 1) {
-        add("connect", FaultMenu::tr("Cut, delay or restore network links\u2026"),
+        add("links", "connect", FaultMenu::tr("Cut, delay or restore network links\u2026"),
             [server, &anchor](LabFaults& lab) {
                 (new LinkFaultDialog(lab, server, anchor.window()))->open();
             });
         const bool cuts = !isIsolated(faults.view(), server);
         if (server != 0)
-            add(cuts ? "isolate" : "heal",
+            add("isolate", cuts ? "isolate" : "heal",
                 (cuts ? FaultMenu::tr("Isolate server %1") : FaultMenu::tr("Reconnect server %1"))
                     .arg(server),
                 [server, cuts](LabFaults& lab) { lab.cutLinks(linksOfServer(lab.view(), server), cuts); });
     }
-    add("heal", FaultMenu::tr("Clear all faults"), &LabFaults::clear);
+    add("clear", "heal", FaultMenu::tr("Clear all faults"), &LabFaults::clear);
     return all;
 }
 
-void addFaultsToPalette(LabFaults& faults, zk::SessionId session, QWidget& anchor,
-                        std::vector<Command>& all) {
-    for (Command& command : sessionFaultCommands(faults, session, anchor)) {
-        command.text = FaultMenu::tr("Session faults: %1").arg(command.text);
-        command.detail = session != 0 ? fromUtf8(zk::hex(session)) : QString();
-        all.push_back(std::move(command));
+void registerFaultCommands(QWidget& owner, LabFaults* faults, zk::SessionId session) {
+    QList<QAction*> unused = owner.actions();
+    const auto update = [&](const Command& command, const QString& group) {
+        QAction* action = findCommand(owner, command.id);
+        if (action == nullptr)
+            action = addCommand(owner, {.id = command.id, .section = MenuSection::LabTools, .group = group});
+        unused.removeOne(action);
+        action->setVisible(true);
+        action->setText(command.text);
+        action->setIcon(command.icon);
+        QObject::disconnect(action, &QAction::triggered, &owner, nullptr);
+        QObject::connect(action, &QAction::triggered, &owner, command.run);
+        return action;
+    };
+    if (faults != nullptr) {
+        for (const Command& command : sessionFaultCommands(*faults, session, owner))
+            update(command, FaultMenu::tr("Session faults"))
+                ->setWhatsThis(session != 0 ? fromUtf8(zk::hex(session)) : QString());
+        for (const Command& command : serverFaultCommands(*faults, 0, owner))
+            update(command, FaultMenu::tr("Lab faults"));
     }
-    for (Command& command : serverFaultCommands(faults, 0, anchor)) {
-        command.text = FaultMenu::tr("Lab faults: %1").arg(command.text);
-        all.push_back(std::move(command));
-    }
+    for (QAction* action : std::as_const(unused))
+        action->setVisible(false);
 }
 
 void addFaultCommands(QMenu& menu, const std::vector<Command>& commands) {

@@ -17,8 +17,8 @@ std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId sessi
 // Returns the commands for a server's disk and links. If `server` is 0, each command lets the user choose
 // one.
 std::vector<Command> serverFaultCommands(LabFaults& faults, zk::Sid server, QWidget& anchor);
-// Appends the commands for the command palette, with prefixes that make them easy to find.
-void addFaultsToPalette(LabFaults& faults, zk::SessionId session, QWidget& anchor, std::vector<Command>& all);
+// Makes these commands the registered commands of `owner`, replacing earlier ones. `faults` may be null.
+void registerFaultCommands(QWidget& owner, LabFaults* faults, zk::SessionId session);
 
 // Appends the commands to a menu, after a separator unless the menu is empty.
 void addFaultCommands(QMenu& menu, const std::vector<Command>& commands);

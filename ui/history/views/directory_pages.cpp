@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
@@ -16,7 +17,6 @@
 #include <QDir>
 #include <QHBoxLayout>
 #include <QPushButton>
-#include <QShortcut>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QToolButton>
@@ -87,14 +87,16 @@ QLayout* DirectoryPages::makeTabs() {
     tabs_->setAccessibleName(tr("Pages of the data directory"));
     tabs_->setDrawBase(false);
     tabs_->setExpanding(false);
+    const CommandSet set{*this, MenuSection::ViewPages, CommandContext::Visible, tr("Data directory")};
     for (const QString& title : {tr("History"), tr("Check"), tr("Space"), tr("Compare")}) {
         const int tab = tabs_->addTab(title);
         const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_1 + tab));
         tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString(QKeySequence::NativeText)));
-        connect(new QShortcut(keys, this), &QShortcut::activated, this, [this, tab] {
-            showPage(Page(tab));
-            tabs_->setFocus(Qt::ShortcutFocusReason);
-        });
+        set.add(QStringLiteral("directory.page%1").arg(tab + 1), title, nullptr, keys.toString(),
+                [this, tab] {
+                    showPage(Page(tab));
+                    tabs_->setFocus(Qt::ShortcutFocusReason);
+                });
     }
     moment_ = new CutLabel(this);
     moment_->setObjectName(QStringLiteral("directoryMoment"));

@@ -88,9 +88,9 @@ void PastZnodePane::makePages() {
     pages_->setMinimumHeight(2 * kRowHeight + 8);
     editor_ = new ValueEditor(pages_);
     // In Operate, Alt with a digit chooses a page, so the editor's view modes must not use these keys.
-    for (QToolButton* button : editor_->findChildren<QToolButton*>()) {
-        if (!button->isCheckable() || button->shortcut().isEmpty()) continue;
-        button->setShortcut({});
+    const auto* modes = editor_->findChild<QWidget*>(QStringLiteral("viewModes"));
+    qDeleteAll(modes->actions());
+    for (QToolButton* button : modes->findChildren<QToolButton*>()) {
         button->setToolTip(button->toolTip().section(QLatin1Char('('), 0, 0).trimmed());
         button->setAccessibleName(button->toolTip());
     }

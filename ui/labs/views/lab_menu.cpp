@@ -1,7 +1,7 @@
 #include "ui/labs/views/lab_menu.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/icons.h"
+#include "ui/common/views/command.h"
 #include "ui/faults/views/fault_menu.h"
 
 #include <QClipboard>
@@ -20,13 +20,18 @@ void openFolder(const std::string& directory) {
 }
 
 LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
+    const auto isOpen = [this] { return lab_ && lab_->ensemble() != nullptr; };
+    const auto hasFiles = [this, isOpen] { return isOpen() && !lab_->ensemble()->view().directory.empty(); };
+    CommandSet set{*this, MenuSection::LabServers, CommandContext::Window, tr("Ensemble"), isOpen};
     for (const zk::ensemble::LabCommand& command : zk::ensemble::labCommands()) {
         if (command.icon == nullptr) continue;
-        QAction* const action = addAction(viv::icon(QString::fromLatin1(command.icon)),
-                                          fromCore(command.titleForAll), this, [this, &command] {
-                                              if (lab_) lab_->ensemble()->actOnAll(command.verb);
-                                          });
-        forAll_.push_back({&command, action});
+        set.add(
+            std::string("lab.all.") + command.name, fromCore(command.titleForAll), command.icon, {},
+            [this, &command] { lab_->ensemble()->actOnAll(command.verb); },
+            [this, &command, isOpen] {
+                return isOpen() &&
+                       std::ranges::any_of(lab_->servers().servers(), command.appliesTo, &ServerView::state);
+            });
     }
     faults_ = new FaultMenu(
         [this](QMenu& menu) {
@@ -37,29 +42,36 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
         this);
     addMenu(faults_);
     addSeparator();
-    addAction(viv::icon(QStringLiteral("add")), tr("Add a server\u2026"), this,
-              [this] { Q_EMIT addAsked(false); });
-    addAction(viv::icon(QStringLiteral("observer")), tr("Add an observer\u2026"), this,
-              [this] { Q_EMIT addAsked(true); });
-    remove_ = addMenu(tr("Remove a server"));
+    set.add("lab.addServer", tr("Add a server…"), "add", {}, [this] { Q_EMIT addAsked(false); });
+    set.add("lab.addObserver", tr("Add an observer…"), "observer", {}, [this] { Q_EMIT addAsked(true); });
     addSeparator();
-    addAction(viv::icon(QStringLiteral("connect")), tr("Browse znodes"), this, &LabMenu::browseAsked);
-    addAction(tr("Add sample znodes"), this, &LabMenu::samplesAsked);
-    addAction(viv::icon(QStringLiteral("copy")), tr("Copy the connect string"), this, [this] {
-        if (lab_) QGuiApplication::clipboard()->setText(fromUtf8(lab_->ensemble()->view().connectString));
+    set.group.clear();
+    set.section = MenuSection::LabTools;
+    set.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseAsked(); });
+    set.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesAsked(); });
+    set.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {}, [this] {
+        QGuiApplication::clipboard()->setText(fromUtf8(lab_->ensemble()->view().connectString));
     });
-    addAction(tr("Client settings\u2026"), this, &LabMenu::clientSettingsRequested);
-    openFolder_ = addAction(viv::icon(QStringLiteral("folder")), tr("Open lab directory"), this, [this] {
-        if (lab_) openFolder(lab_->ensemble()->view().directory);
-    });
-    history_ = addAction(viv::icon(QStringLiteral("clock")), tr("Show the lab's history"), this,
-                         &LabMenu::historyRequested);
+    set.add("lab.clientSettings", tr("Client settings…"), nullptr, {},
+            [this] { Q_EMIT clientSettingsRequested(); });
+    set.add(
+        "lab.directory", tr("Open lab directory"), "folder", {},
+        [this] { openFolder(lab_->ensemble()->view().directory); }, hasFiles);
+    set.add(
+        "lab.history", tr("Show the lab's history"), "clock", {}, [this] { Q_EMIT historyRequested(); },
+        hasFiles);
     addSeparator();
-    addAction(viv::icon(QStringLiteral("add")), tr("New lab\u2026"), this, &LabMenu::newLabAsked);
-    addAction(viv::icon(QStringLiteral("lab")), tr("Saved labs\u2026"), this, &LabMenu::labsAsked);
-    wipe_ = addAction(viv::icon(QStringLiteral("trash")), tr("Wipe data…"), this, &LabMenu::wipeAsked);
-    takeBack_ = addAction(tr("Run lab in this window"), this, &LabMenu::takeBackAsked);
-    close_ = addAction(viv::icon(QStringLiteral("close")), QString(), this, &LabMenu::closeAsked);
+    const CommandSet open{*this, MenuSection::LabOpen};
+    open.add("lab.new", tr("New lab…"), "add", "Ctrl+Shift+N", [this] { Q_EMIT newLabAsked(); });
+    open.add("lab.saved", tr("Saved labs…"), "lab", "Ctrl+Shift+O", [this] { Q_EMIT labsAsked(); });
+    set.section = MenuSection::LabClose;
+    set.add(
+        "lab.wipe", tr("Wipe data…"), "trash", {}, [this] { Q_EMIT wipeAsked(); },
+        [this, hasFiles] { return hasFiles() && !lab_->ensemble()->attached(); });
+    takeBack_ = set.add("lab.takeBack", tr("Run lab in this window"), nullptr, {},
+                        [this] { Q_EMIT takeBackAsked(); });
+    close_ = set.add("lab.close", {}, "close", {}, [this] { Q_EMIT closeAsked(); });
+    refresh();
 }
 
 void LabMenu::setLab(OpenLab* lab) {
@@ -68,36 +80,12 @@ void LabMenu::setLab(OpenLab* lab) {
 }
 
 void LabMenu::refresh() {
-    if (!lab_) return;
-    for (const auto& [command, action] : forAll_)
-        action->setEnabled(
-            std::ranges::any_of(lab_->servers().servers(), command->appliesTo, &ServerView::state));
-    listServers();
-    faults_->menuAction()->setVisible(lab_->faults().isAvailable());
-    const bool attached = lab_->ensemble()->attached();
-    openFolder_->setEnabled(!lab_->ensemble()->view().directory.empty());
-    history_->setEnabled(openFolder_->isEnabled());
-    wipe_->setEnabled(openFolder_->isEnabled() && !attached);
+    for (CommandAction* command : findChildren<CommandAction*>())
+        command->refresh();
+    faults_->menuAction()->setVisible(lab_ && lab_->faults().isAvailable());
+    const bool attached = lab_ && lab_->ensemble() != nullptr && lab_->ensemble()->attached();
     takeBack_->setVisible(attached);
     close_->setText(attached ? tr("Close lab (servers keep running)") : tr("Close this lab"));
-}
-
-void LabMenu::listServers() {
-    const auto& servers = lab_->servers().servers();
-    const bool same =
-        std::ranges::equal(remove_->actions(), servers, [](const QAction* action, const ServerView& server) {
-            return action->data() == qint64(server.sid);
-        });
-    remove_->setEnabled(servers.size() > 1);
-    if (same) return;
-    remove_->clear();
-    for (const ServerView& server : servers) {
-        const QString text =
-            server.observer ? tr("Observer %1\u2026").arg(server.sid) : tr("Server %1\u2026").arg(server.sid);
-        QAction* action =
-            remove_->addAction(text, this, [this, sid = server.sid] { Q_EMIT removeAsked(sid); });
-        action->setData(qint64(server.sid));
-    }
 }
 
 } // namespace viv

@@ -6,8 +6,6 @@
 
 #include "ui/labs/models/open_lab.h"
 
-#include <vector>
-
 namespace viv {
 
 class LabMenu : public QMenu {
@@ -34,12 +32,9 @@ class LabMenu : public QMenu {
     void closeAsked();
 
   private:
-    void listServers();
-
     QPointer<OpenLab> lab_;
-    std::vector<std::pair<const zk::ensemble::LabCommand*, QAction*>> forAll_;
-    QMenu *remove_, *faults_;
-    QAction *openFolder_, *history_, *wipe_, *takeBack_, *close_;
+    QMenu* faults_;
+    QAction *takeBack_, *close_;
 };
 
 // Opens a local directory in the system's file manager.

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
@@ -20,7 +21,6 @@
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPushButton>
-#include <QShortcut>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QToolButton>
@@ -31,7 +31,8 @@ namespace viv {
 static constexpr QSize kSmallestOperatePage(360, 120); // A page that needs more than it gets scrolls.
 static constexpr int kWidestEnsembleName = 280; // A long connect string must leave room for the quorum.
 
-static void focusFirstControl(QWidget& page) {
+void EnsemblePages::focusPage() {
+    const QWidget& page = currentPage();
     for (QWidget* each = page.nextInFocusChain(); each != &page; each = each->nextInFocusChain())
         if (page.isAncestorOf(each) && each->isVisibleTo(&page) && each->isEnabled() &&
             (each->focusPolicy() & Qt::TabFocus) != 0)
@@ -54,8 +55,6 @@ EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections
         const int tab = tabs_->addTab(title);
         const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_1 + tab));
         tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString(QKeySequence::NativeText)));
-        connect(new QShortcut(keys, this), &QShortcut::activated, this,
-                [this, tab] { focusFirstControl(showPage(OperatePage(tab))); });
     }
     auto* tabsRow = new QHBoxLayout;
     tabsRow->setContentsMargins(8, 0, 8, 0);
@@ -116,10 +115,14 @@ QWidget* EnsemblePages::makeMenuButton() {
     button->setObjectName(QStringLiteral("operateMenu"));
     button->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(button);
-    menu->addAction(tr("Export the charts as PNG…"), this, [this] { showCharts().exportImage(); });
-    menu->addAction(tr("Export the history as CSV…"), this, [this] { showCharts().exportCsv(); });
+    const CommandSet set{*menu, MenuSection::ViewPages, CommandContext::Visible, tr("Operate")};
+    set.add("operate.exportCharts", tr("Export the charts as PNG…"), nullptr, {},
+            [this] { showCharts().exportImage(); });
+    set.add("operate.exportHistory", tr("Export the history as CSV…"), nullptr, {},
+            [this] { showCharts().exportCsv(); });
     menu->addSeparator();
-    menu->addAction(tr("Monitoring settings…"), this, &EnsemblePages::showSettings);
+    menu->addAction(window()->findChild<QAction*>(QStringLiteral("operate.settings")));
+    refreshOnShow(*menu);
     button->setMenu(menu);
     return button;
 }

@@ -33,6 +33,8 @@ class EnsemblePages : public QFrame {
     // Shows the Health page, and asks where to save the report.
     void saveReport();
     void showSettings();
+    // Moves the focus to the first control of the visible page.
+    void focusPage();
     // Updates the header from the session and the latest report.
     void refresh();
 

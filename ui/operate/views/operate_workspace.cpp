@@ -9,6 +9,7 @@
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/tree/views/browser.h"
+#include "ui/window/views/browse_workspace.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -31,9 +32,10 @@ static void markFailedLogin(EnsembleList::Row& row, const Session* session) {
     row.level = HealthLevel::Critical;
 }
 
-OperateWorkspace::OperateWorkspace(MonitoredEnsembles& monitored, OpenDirectories& directories,
-                                   ConnectionTabs& tabs, const Connections& saved, QWidget* parent)
-    : QFrame(parent), monitored_(monitored), directories_(directories), tabs_(tabs), saved_(saved) {
+OperateWorkspace::OperateWorkspace(MainWindow& window, BrowseWorkspace& browse, MonitoredEnsembles& monitored,
+                                   OpenDirectories& directories, const Connections& saved)
+    : QFrame(&window), window_(window), browse_(browse), monitored_(monitored), directories_(directories),
+      tabs_(browse.connections()), saved_(saved) {
     setObjectName(QStringLiteral("page"));
     auto* across = new QSplitter(Qt::Horizontal, this);
     across->setHandleWidth(1);
@@ -54,6 +56,8 @@ OperateWorkspace::OperateWorkspace(MonitoredEnsembles& monitored, OpenDirectorie
     connect(&saved_, &Connections::changed, this, &OperateWorkspace::refresh);
     connect(&directories_, &OpenDirectories::changed, this, &OperateWorkspace::refresh);
     connect(&directories_, &OpenDirectories::aboutToClose, this, &OperateWorkspace::removeDirectory);
+    joinWindow();
+    addCommands();
 }
 
 QWidget* OperateWorkspace::makeEmptyState() {
@@ -74,12 +78,12 @@ QWidget* OperateWorkspace::makeEmptyState() {
     connect(open, &QPushButton::clicked, this, &OperateWorkspace::connectRequested);
     auto* start = new QPushButton(icon(QStringLiteral("lab")), tr("Start a lab"), empty);
     start->setObjectName(QStringLiteral("operateStartLab"));
-    connect(start, &QPushButton::clicked, this, &OperateWorkspace::startLabRequested);
+    connect(start, &QPushButton::clicked, &browse_, &BrowseWorkspace::startLabRequested);
     auto* files = new QPushButton(icon(QStringLiteral("folder")), tr("Open data directory…"), empty);
     files->setObjectName(QStringLiteral("operateOpenDirectory"));
     files->setToolTip(
         tr("Browse earlier states of the tree in a server's files, and restore deleted znodes"));
-    connect(files, &QPushButton::clicked, this, &OperateWorkspace::directoryRequested);
+    connect(files, &QPushButton::clicked, this, &OperateWorkspace::askForDirectory);
     auto* buttons = new QHBoxLayout;
     buttons->addStretch(1);
     buttons->addWidget(open);
@@ -100,6 +104,7 @@ void OperateWorkspace::setLabs(const std::vector<OpenLab*>& labs) {
     labs_.assign(labs.begin(), labs.end());
     for (const OpenLab* lab : labs)
         connect(lab, &OpenLab::changed, this, &OperateWorkspace::refresh, Qt::UniqueConnection);
+    if (OpenLab* lab = browse_.ensemblePanel().lab()) addHistoryTab(*lab);
     refresh();
 }
 
@@ -110,6 +115,7 @@ EnsemblePages* OperateWorkspace::current() {
     if (health->lab() != nullptr) health->start();
     auto* made = new EnsemblePages(*health, tabs_, stack_);
     pages_[health] = made;
+    made->addActions(stack_->widget(0)->actions());
     stack_->addWidget(made);
     connect(made, &EnsemblePages::znodeRequested, this, &OperateWorkspace::znodeRequested);
     connect(&health->session(), &Session::statusChanged, made, [this, health] {
@@ -184,7 +190,7 @@ EnsembleList::Row OperateWorkspace::rowOf(OpenLab& lab) {
     row.inFront =
         directory_ == nullptr && lab.session() != nullptr && lab.session() == tabs_.current().session();
     row.choose = [this, chosen = QPointer<OpenLab>(&lab)] {
-        if (chosen) Q_EMIT labRequested(chosen);
+        if (chosen) Q_EMIT browse_.labRequested(chosen);
         leaveDirectory();
     };
     return row;

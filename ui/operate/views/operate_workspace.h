@@ -9,6 +9,7 @@
 #include "inspect/past_tree.h"
 #include "ui/operate/views/ensemble_list.h"
 #include "ui/operate/views/operate_page.h"
+#include "ui/window/views/workspace.h"
 
 #include <map>
 
@@ -17,24 +18,41 @@ class QStackedWidget;
 namespace viv {
 
 class Browser;
+class BrowseWorkspace;
 struct Connection;
 class Connections;
 class ConnectionTabs;
 class DirectoryPages;
 class EnsembleHealth;
 class EnsemblePages;
+class MainWindow;
 class MonitoredEnsembles;
 class OpenDirectories;
 class OpenDirectory;
 class OpenLab;
 class Session;
 
-class OperateWorkspace : public QFrame {
+class OperateWorkspace : public QFrame, public Workspace {
     Q_OBJECT
 
   public:
-    OperateWorkspace(MonitoredEnsembles& monitored, OpenDirectories& directories, ConnectionTabs& tabs,
-                     const Connections& saved, QWidget* parent = nullptr);
+    // Adds itself to the window. The arguments must outlive it.
+    OperateWorkspace(MainWindow& window, BrowseWorkspace& browse, MonitoredEnsembles& monitored,
+                     OpenDirectories& directories, const Connections& saved);
+
+    QWidget& content() override { return *this; }
+    bool perform(Request request) override;
+    const QWidget* helpSubject(const QWidget* focus) override;
+
+    // Switches the window to this page of the current connection, and returns current().
+    EnsemblePages* showPage(OperatePage page);
+    // Returns the session that is selected on the visible Sessions page, or 0.
+    zk::SessionId selectedSession();
+    // These open the dialogs that choose a data directory and download a snapshot.
+    void askForDirectory();
+    void askForSnapshot();
+    // Calls openDirectory(), and switches the window to this workspace.
+    DirectoryPages& revealDirectory(const zk::inspect::Location& location);
 
     // Sets the open labs, and updates the workspace. Call it whenever the connection in front changes.
     void setLabs(const std::vector<OpenLab*>& labs);
@@ -57,11 +75,8 @@ class OperateWorkspace : public QFrame {
 
   Q_SIGNALS:
     void connectRequested();
-    void startLabRequested();
-    // Emitted when the user chooses a saved connection or a lab that has no tab.
+    // Emitted when the user chooses a saved connection that has no tab.
     void openRequested(const viv::Connection& connection);
-    void labRequested(viv::OpenLab* lab);
-    void directoryRequested();
     void labFromTreeRequested(const std::shared_ptr<const zk::inspect::PastTree>& tree);
     // Emitted when the user wants to open a znode in Browse.
     void znodeRequested(viv::Session* session, const std::string& path);
@@ -71,8 +86,12 @@ class OperateWorkspace : public QFrame {
 
   protected:
     void showEvent(QShowEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
+    void joinWindow();
+    void addCommands();
+    void addHistoryTab(OpenLab& lab);
     QWidget* makeEmptyState();
     EnsembleList::Row rowOf(const Browser& browser);
     EnsembleList::Row rowOf(OpenLab& lab);
@@ -82,6 +101,8 @@ class OperateWorkspace : public QFrame {
     void askToRestore(const OpenDirectory& directory, const std::string& path);
     void refresh();
 
+    MainWindow& window_;
+    BrowseWorkspace& browse_;
     MonitoredEnsembles& monitored_;
     OpenDirectories& directories_;
     ConnectionTabs& tabs_;

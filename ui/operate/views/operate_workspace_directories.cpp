@@ -81,7 +81,7 @@ void OperateWorkspace::addDirectoryRows(std::vector<EnsembleList::Row>& rows) {
                         }});
     }
     rows.push_back({Kind::Action, tr("Open data directory…"), {}, HealthLevel::Unknown, false, [this] {
-                        Q_EMIT directoryRequested();
+                        askForDirectory();
                     }});
 }
 

@@ -2,7 +2,6 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/common/models/shortcuts.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
@@ -48,21 +47,7 @@ NodeTree::NodeTree(QWidget* parent)
     column->addWidget(makeFilter());
     column->addWidget(bar_);
     column->addWidget(body, 1);
-    const auto here = [this](QWidget* where, const QKeySequence& keys, auto slot) {
-        auto* action = new QAction(where);
-        action->setShortcut(keys);
-        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-        connect(action, &QAction::triggered, this, slot);
-        where->addAction(action);
-    };
-    for (const QKeySequence& keys : keysOf(Shortcut::Delete))
-        here(view_, keys, &NodeTree::remove);
-    here(view_, Qt::Key_Space, &NodeTree::toggleMark);
-    here(view_, QKeySequence::SelectAll, &NodeTree::markChildren);
-    here(view_, QKeySequence::Copy, &NodeTree::copy);
-    here(view_, QKeySequence::Cut, &NodeTree::cut);
-    here(view_, QKeySequence::Paste, &NodeTree::paste);
-    here(view_, Qt::Key_F2, &NodeTree::rename);
+    addCommands();
     connectModel();
     connectChoosing();
     connectMoves();

@@ -101,6 +101,7 @@ class NodeTree : public QWidget {
   private:
     QWidget* makeHead();
     QWidget* makeFilter();
+    void addCommands();
     void connectModel();
     void enable();
     void onCurrent();

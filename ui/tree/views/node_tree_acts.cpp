@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/views/delete_dialog.h"
 #include "ui/changes/views/undo_dialog.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/connections/views/authenticate_dialog.h"
 #include "ui/tree/views/create_dialog.h"
@@ -211,31 +212,44 @@ void NodeTree::setLook(const QVariantMap& look) {
     model_->setDecoded(look.value(QStringLiteral("decoded"), true).toBool());
 }
 
+// These shortcuts need the tree's focus, because text fields use the same keys.
+void NodeTree::addCommands() {
+    CommandSet set{*view_, MenuSection::EditClipboard, CommandContext::Focus};
+    set.enabled = [this] { return view_->currentIndex().isValid(); };
+    const auto writable = [this] { return mayWrite(); };
+    const auto movable = [this] { return mayWrite() && mayGo(currentPath()); };
+    const auto removable = [this] { return remove_->isEnabled(); };
+    set.add("znode.cut", tr("Cut znodes"), nullptr, "Ctrl+X", [this] { cut(); }, removable);
+    set.add("znode.copy", tr("Copy znodes"), "copy", "Ctrl+C", [this] { copy(); });
+    set.add("znode.paste", tr("Paste znodes as children…"), nullptr, "Ctrl+V", [this] { paste(); }, writable);
+    set.add("tree.selectAll", tr("Select all"), nullptr, "Ctrl+A", [this] { markChildren(); });
+    set.section = MenuSection::ZnodeSubtree;
+    set.add("znode.rename", tr("Rename or move the znode…"), nullptr, "F2", [this] { rename(); }, movable);
+    set.add("znode.duplicate", tr("Duplicate the znode…"), nullptr, {}, [this] { duplicate(); }, movable);
+    QAction* erase = set.add(
+        "znode.delete", tr("Delete the znode…"), "trash", standardKeys(Shortcut::Delete),
+        [this] { remove(); }, removable);
+    connect(model_, &TreeModel::marksChanged, erase, [this, erase, single = erase->text()] {
+        const int marked = int(model_->marked());
+        erase->setText(marked < 2 ? single : tr("Delete %Ln marked znodes…", nullptr, marked));
+    });
+    set.add("znode.export", tr("Export znodes…"), "save", {}, [this] { askToExport(); });
+    set.add("znode.import", tr("Import znodes…"), nullptr, {}, [this] { askToImport(); }, writable);
+    set.section = MenuSection::ZnodeMarks;
+    set.add("marks.toggle", tr("Mark or unmark the znode"), "marked", "Space", [this] { toggleMark(); });
+}
+
 void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
     if (!view_->currentIndex().isValid()) return;
     QMenu menu(this);
-    const bool one = model_->marked() < 2, writable = mayWrite(), goes = writable && !chosenToGo().empty();
-    const auto add = [&](const char* sign, const QString& text, void (NodeTree::*act)(), bool can) {
-        menu.addAction(sign == nullptr ? QIcon() : icon(QString::fromLatin1(sign)), text, this, act)
-            ->setEnabled(can);
-    };
-    add("add", tr("Create a znode here\u2026"), &NodeTree::create, create_->isEnabled());
-    add("trash", one ? tr("Delete\u2026") : tr("Delete %Ln marked znodes…", nullptr, int(model_->marked())),
-        &NodeTree::remove, remove_->isEnabled());
-    menu.addSeparator();
-    add("copy", tr("Copy"), &NodeTree::copy, true);
-    add(nullptr, tr("Cut"), &NodeTree::cut, goes);
-    add(nullptr, tr("Paste as child…"), &NodeTree::paste, writable);
-    add(nullptr, tr("Duplicate\u2026"), &NodeTree::duplicate, writable && mayGo(currentPath()));
-    add(nullptr, tr("Rename or move\u2026"), &NodeTree::rename, writable && mayGo(currentPath()));
-    menu.addSeparator();
-    add("save", tr("Export\u2026"), &NodeTree::askToExport, true);
-    add(nullptr, tr("Import\u2026"), &NodeTree::askToImport, writable);
-    menu.addSeparator();
-    add("refresh", tr("Refresh"), &NodeTree::refresh, true);
-    add("marked", tr("Mark"), &NodeTree::toggleMark, true);
-    add("pin", tr("Pin"), &NodeTree::togglePin, true);
-    add("padlock", tr("Authenticate\u2026"), &NodeTree::authenticate, true);
+    for (const std::string_view id :
+         {"znode.create", "znode.delete", "", "znode.copyPath", "znode.copy", "znode.cut", "znode.paste",
+          "znode.duplicate", "znode.rename", "", "znode.export", "znode.import", "", "window.refresh",
+          "marks.toggle", "znode.pin", "znode.authenticate"}) {
+        if (id.empty()) menu.addSeparator();
+        if (QAction* command = findCommand(*view_, id)) menu.addAction(command);
+    }
+    refreshOnShow(menu);
     menu.exec(event->globalPos());
 }
 

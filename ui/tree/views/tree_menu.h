@@ -1,10 +1,8 @@
-// The menu of what can be done in the tree, on the window, so that each has its keys and stands in the
-// palette. It always acts on the tree that is in front.
+// The tree's commands whose shortcuts work in the whole window. NodeTree registers those that need its focus.
 #pragma once
 
 #include <functional>
 
-class QMenu;
 class QWidget;
 
 namespace viv {
@@ -12,6 +10,7 @@ namespace viv {
 class AddressBar;
 class NodeTree;
 
-QMenu* makeTreeMenu(QWidget* window, AddressBar* address, std::function<NodeTree&()> tree);
+// Registers the commands. They apply to the tree that `tree` returns when they run.
+void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<NodeTree&()>& tree);
 
 } // namespace viv

@@ -1,6 +1,7 @@
 #include "ui/value/views/find_bar.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/code_editor.h"
@@ -36,8 +37,9 @@ FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     auto* next = button(QStringLiteral("\u2193"), tr("Next match (F3)"));
     auto* close = button({}, tr("Close the search (Esc)"));
     close->setIcon(icon(QStringLiteral("close")));
-    before->setShortcut(QKeySequence(Qt::SHIFT | Qt::Key_F3));
-    next->setShortcut(QKeySequence(Qt::Key_F3));
+    const CommandSet set{*this, MenuSection::EditFind, CommandContext::Visible};
+    set.addButton(*next, "value.nextMatch", tr("Next match"), "F3");
+    set.addButton(*before, "value.previousMatch", tr("Previous match"), "Shift+F3");
     connect(before, &QToolButton::clicked, this, [this] { step(false); });
     connect(next, &QToolButton::clicked, this, [this] { step(true); });
     connect(close, &QToolButton::clicked, this, &FindBar::close);

@@ -2,6 +2,7 @@
 #include "ui/value/views/value_editor.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/models/view_choices.h"
@@ -34,13 +35,15 @@ QWidget* ValueEditor::makeViewModes() {
         {Face::Hex, tr("Hex"), tr("Show the value's bytes in hex (Alt+2)")},
         {Face::Image, tr("Image"), tr("Show the value as an image (Alt+3)")},
         {Face::Java, tr("Java"), tr("Show the Java objects in the value (Alt+4)")}};
+    const CommandSet set{*this, MenuSection::ZnodeValue, CommandContext::Visible, tr("Value")};
     for (const auto& [face, name, tip] : faces) {
         auto* button = new QToolButton(frame);
         button->setText(name);
         button->setToolTip(tip);
         button->setAccessibleName(tip);
         button->setCheckable(true);
-        button->setShortcut(QKeySequence(Qt::ALT | Qt::Key(Qt::Key_1 + int(face))));
+        set.addButton(*button, QStringLiteral("value.view%1").arg(int(face) + 1), name,
+                      QStringLiteral("Alt+%1").arg(int(face) + 1));
         faces_->addButton(button, int(face));
         row->addWidget(button);
     }
@@ -53,12 +56,10 @@ void ValueEditor::makeBar() {
     row->setSpacing(4);
     row->addWidget(makeViewModes());
     reading_->setObjectName(QStringLiteral("reading"));
-    reading_->setText(tr("Read as") +
-                      arrow); // setText() clears the shortcut, so the label must not change later.
+    reading_->setText(tr("Read as") + arrow);
     reading_->setToolTip(tr("Choose the syntax, encoding and codecs of the value (Alt+R)"));
     reading_->setAccessibleName(tr("Syntax, encoding and codecs"));
     reading_->setPopupMode(QToolButton::InstantPopup);
-    reading_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_R));
     auto* menu = new QMenu(reading_);
     reading_->setMenu(menu);
     connect(menu, &QMenu::aboutToShow, this, &ValueEditor::fillReadingMenu);
@@ -67,16 +68,16 @@ void ValueEditor::makeBar() {
     format_->setToolTip(tr("Format the text or check its syntax (Alt+F)"));
     format_->setAccessibleName(tr("Format the text or check its syntax"));
     format_->setPopupMode(QToolButton::InstantPopup);
-    format_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_F));
     auto* layouts = new QMenu(format_);
-    layouts->addAction(tr("&Indent"), this, [this] { layOut(Layout::Indented); })
+    const CommandSet set{*layouts, MenuSection::ZnodeValue, CommandContext::Visible, tr("Value")};
+    set.add("value.indent", tr("&Indent"), nullptr, {}, [this] { layOut(Layout::Indented); })
         ->setObjectName(QStringLiteral("indent"));
-    layouts->addAction(tr("&Compact"), this, [this] { layOut(Layout::Compact); })
+    set.add("value.compact", tr("&Compact"), nullptr, {}, [this] { layOut(Layout::Compact); })
         ->setObjectName(QStringLiteral("compact"));
-    layouts->addAction(tr("C&heck for errors"), this, &ValueEditor::check)
+    set.add("value.check", tr("C&heck for errors"), nullptr, {}, [this] { check(); })
         ->setObjectName(QStringLiteral("check"));
     layouts->addSeparator();
-    auto* asStored = layouts->addAction(tr("Show as &stored"));
+    auto* asStored = set.add("value.asStored", tr("Show as &stored"), nullptr, {}, nullptr);
     asStored->setObjectName(QStringLiteral("asStored"));
     asStored->setCheckable(true);
     connect(asStored, &QAction::triggered, this, [this](bool on) {
@@ -87,6 +88,8 @@ void ValueEditor::makeBar() {
     format_->setMenu(layouts);
     row->addWidget(reading_);
     row->addWidget(format_);
+    set.addButton(*reading_, "value.readAs", tr("Read as"), "Alt+R");
+    set.addButton(*format_, "value.format", tr("Format"), "Alt+F");
     auto* actions = new QWidget(bar_);
     actions_ = makeInnerRow(actions, 4);
     row->addWidget(actions);

@@ -48,9 +48,16 @@ Commands::Commands(std::vector<Command> all, QObject* parent)
 }
 
 void Commands::type(const QString& text) {
-    std::vector<std::pair<int, std::size_t>> fitting;
-    for (std::size_t each = 0; each < all_.size(); ++each)
-        if (const auto score = fit(text, all_[each].text)) fitting.emplace_back(*score, each);
+    const QStringList words = text.split(u' ', Qt::SkipEmptyParts);
+    // Entries that contain all words, in any order, come first. Only these are listed even if unavailable.
+    std::vector<std::pair<std::tuple<bool, bool, int>, std::size_t>> fitting;
+    for (std::size_t each = 0; each < all_.size(); ++each) {
+        const Command& entry = all_[each];
+        const bool hasWords = std::ranges::all_of(
+            words, [&](const QString& word) { return entry.text.contains(word, Qt::CaseInsensitive); });
+        if (const auto score = fit(text, entry.text); hasWords || (score && entry.available))
+            fitting.emplace_back(std::tuple(hasWords, entry.available, score.value_or(0)), each);
+    }
     // Equally good ones stay in the order in which they were given; of two texts the shorter one says it
     // better.
     std::stable_sort(fitting.begin(), fitting.end(), [&](const auto& a, const auto& b) {

@@ -20,6 +20,8 @@ struct Command {
     QString text;
     QString detail; // its shortcut, or what it belongs to
     std::function<void()> run;
+    bool available = true;
+    QString id = {}; // Set if the entry is also registered as a command.
 };
 
 // How well the typed letters fit, higher is better; nothing where they don't.

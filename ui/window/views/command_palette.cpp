@@ -40,7 +40,8 @@ class CommandDelegate : public QStyledItemDelegate {
         painter->setPen(theme.quiet);
         painter->drawText(rect, Qt::AlignVCenter | Qt::AlignRight, detail);
         rect.setRight(rect.right() - option.fontMetrics.horizontalAdvance(detail) - 12);
-        painter->setPen(theme.text);
+        painter->setPen(static_cast<const Commands*>(index.model())->at(index.row()).available ? theme.text
+                                                                                               : theme.quiet);
         painter->drawText(
             rect, Qt::AlignVCenter | Qt::AlignLeft,
             option.fontMetrics.elidedText(index.data().toString(), Qt::ElideMiddle, rect.width()));

@@ -18,7 +18,7 @@
 
 namespace viv {
 
-static constexpr int kShareOfDocks = 3; // of the height, a third
+static constexpr int kDockPercent = 48; // The panels' initial share of the height.
 static constexpr int kDetachedBy = 32;
 static constexpr int kUsefulDockHeight = 220;    // The chart of seven servers needs this much.
 static constexpr int kCollapseBelowHeight = 580; // In a lower window, the panels start collapsed.
@@ -101,7 +101,7 @@ DockArea::DockArea(QWidget* centre, QWidget* parent)
     setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
 }
 
-QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title) {
+void DockArea::add(QWidget* panel, const QString& name, const QString& title) {
     auto* dock = new Dock(panel, name, title, this);
     connect(dock, &Dock::wentWithFocus, this, &DockArea::focusLost);
     connect(dock, &Dock::opening, this, [this, dock] { onOpening(dock); });
@@ -117,7 +117,6 @@ QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title
     connect(button, &QToolButton::clicked, this, [this, panel] { bringToFront(panel); });
     barRow_->insertWidget(barRow_->count() - 1, button);
     buttons_.append({dock, button});
-    return dock->toggleViewAction();
 }
 
 void DockArea::bringToFront(QWidget* panel) {
@@ -218,8 +217,7 @@ void DockArea::arrange() {
         if (hides && !dock->isHidden()) toHide += dock;
         if (!hides && hidden_.contains(dock)) toShow += dock;
     }
-    for (Dock* dock : std::as_const(toHide))
-        if (!dock->isFloating() && !dock->visibleRegion().isEmpty()) front_ = dock;
+    if (toHide.contains(frontDock()) && !hidden_.contains(front_)) front_ = frontDock();
     for (Dock* dock : std::as_const(toHide))
         dock->hide();
     hidden_ += toHide;
@@ -233,13 +231,22 @@ void DockArea::arrange() {
     bar_->setVisible(any);
 }
 
+// Qt moves the docks of the other tabs outside the window.
+Dock* DockArea::frontDock() const {
+    for (const auto& [dock, button] : buttons_)
+        if (!dock->isHidden() && isAtBottom(dock) && dock->geometry().right() > 0) return dock;
+    return nullptr;
+}
+
+// A dock that returns covers the one in front only if it was in front when it was hidden.
 void DockArea::reveal(const QList<Dock*>& docks) {
     if (docks.isEmpty()) return;
+    Dock* const front = docks.contains(front_) ? std::exchange(front_, nullptr) : frontDock();
     for (Dock* dock : docks) {
         hidden_.removeAll(dock);
         dock->show();
     }
-    (docks.contains(front_) ? front_ : docks.front())->raise();
+    (front != nullptr ? front : docks.front())->raise();
 }
 
 QByteArray DockArea::save() {
@@ -265,7 +272,7 @@ void DockArea::showEvent(QShowEvent* event) {
         } else {
             Dock* const first = findChildren<Dock*>().front();
             first->raise();
-            resizeDocks({first}, {std::max(height() / kShareOfDocks, kUsefulDockHeight)}, Qt::Vertical);
+            resizeDocks({first}, {std::max(height() * kDockPercent / 100, kUsefulDockHeight)}, Qt::Vertical);
         }
     }
     shown_ = true;

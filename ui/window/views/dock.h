@@ -44,8 +44,8 @@ class DockArea : public QMainWindow {
   public:
     explicit DockArea(QWidget* centre, QWidget* parent = nullptr);
 
-    // At the bottom, beside those that are there. The result shows it and puts it away.
-    QAction* add(QWidget* panel, const QString& name, const QString& title);
+    // At the bottom, beside those that are there.
+    void add(QWidget* panel, const QString& name, const QString& title);
     // Shown and in front, wherever it stands.
     void bringToFront(QWidget* panel);
     void putAway(QWidget* panel);
@@ -73,6 +73,7 @@ class DockArea : public QMainWindow {
 
   private:
     bool isAtBottom(Dock* dock) const;
+    Dock* frontDock() const;
     bool shouldCollapse() const;
     std::optional<bool>& collapseChoice();
     void setCollapsed(bool collapsed);

@@ -74,6 +74,8 @@ SettingsDialog::SettingsDialog(Settings& settings, ViewChoices* choices, QWidget
         buttons->addWidget(rules);
         setTabOrder(resetAll_, rules);
     }
+    connect(appendButton(*buttons, tr("&Keyboard shortcuts…"), "editShortcuts"), &QPushButton::clicked, this,
+            &SettingsDialog::shortcutsRequested);
     buttons->addStretch(1);
     buttons->addWidget(close);
     auto* column = makeDialogColumn(*this);

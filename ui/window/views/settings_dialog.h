@@ -23,6 +23,9 @@ class SettingsDialog : public QDialog {
     // If `choices` is not null, a button opens its codec rules.
     SettingsDialog(Settings& settings, ViewChoices* choices, QWidget* parent);
 
+  Q_SIGNALS:
+    void shortcutsRequested();
+
   private:
     void addGroup(const QString& title);
     // The words that a person reads for those of the settings, in their order.

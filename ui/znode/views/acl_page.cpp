@@ -7,6 +7,7 @@
 #include "ui/changes/models/seen.h"
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/value/models/znode_edits.h"
@@ -86,11 +87,12 @@ QLayout* AclPage::makeEntryButtons() {
     });
     connect(generate_, &QPushButton::clicked, this, &AclPage::generateDigest);
     connect(remove_, &QPushButton::clicked, this, [this] { model_->remove(table_->currentIndex().row()); });
-    presets_ = new QToolButton;
+    presets_ = new QToolButton(this);
     presets_->setText(tr("Presets") + QStringLiteral(" \u25be"));
     presets_->setAccessibleName(tr("Use a common ACL"));
     presets_->setToolTip(tr("Use a common ACL (Alt+P)"));
-    presets_->setShortcut(QKeySequence(Qt::ALT | Qt::Key_P));
+    CommandSet{*this, MenuSection::ZnodeValue, CommandContext::Visible}.addButton(
+        *presets_, "acl.presets", presets_->accessibleName(), "Alt+P");
     presets_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(presets_);
     for (const AclPreset& preset : aclPresets())

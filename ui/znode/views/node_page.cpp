@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
@@ -82,17 +83,25 @@ void NodePage::makeSaving() {
     saveOtherwise_->setAccessibleName(tr("Other ways to save"));
     saveOtherwise_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(saveOtherwise_);
-    menu->addAction(tr("&Review changes and save…"), this, &NodePage::reviewAndSave)
-        ->setObjectName(QStringLiteral("review"));
-    menu->addAction(tr("&Add to pending changes"), this, &NodePage::collect)
-        ->setObjectName(QStringLiteral("collect"));
-    menu->addAction(tr("Add this znode's &deletion to pending changes"), this, &NodePage::collectDeletion)
-        ->setObjectName(QStringLiteral("collectDeletion"));
+    const CommandSet set{*this, MenuSection::ZnodeValue, CommandContext::Visible};
+    const auto add = [&](const char* name, const QString& text, const char* keys, void (NodePage::*run)()) {
+        const auto enabled = [this, name] { // Another tab may have edits of its own.
+            return edit_ && !shownPath_.empty() &&
+                   mayDo(QLatin1String(name), edit_->modified() || editor_->isHidden());
+        };
+        QAction* action = set.add(
+            std::string("value.") + name, text, nullptr, keys, [this, run] { (this->*run)(); }, enabled);
+        action->setObjectName(QLatin1String(name));
+        menu->addAction(action);
+    };
+    add("review", tr("Review changes and save…"), "Ctrl+Shift+S", &NodePage::reviewAndSave);
+    add("collect", tr("Add the value to the pending changes"), "Ctrl+Shift+P", &NodePage::collect);
+    add("collectDeletion", tr("Add this znode's deletion to pending changes"), "",
+        &NodePage::collectDeletion);
     menu->addSeparator();
-    menu->addAction(tr("&Save to a file…"), this, &NodePage::saveToFile)
-        ->setObjectName(QStringLiteral("toFile"));
-    menu->addAction(tr("Load &from a file\u2026"), this, &NodePage::takeFromFile)
-        ->setObjectName(QStringLiteral("fromFile"));
+    add("toFile", tr("Save to a file…"), "", &NodePage::saveToFile);
+    add("fromFile", tr("Load from a file…"), "", &NodePage::takeFromFile);
+    refreshOnShow(*menu);
     saveOtherwise_->setMenu(menu);
     connect(save_, &QPushButton::clicked, this, &NodePage::save);
     connect(discard_, &QPushButton::clicked, this, [this] {
@@ -307,8 +316,6 @@ void NodePage::refreshHead() {
     save_->setEnabled(maySave);
     save_->setVisible(!merging);
     stopMerging_->setVisible(merging);
-    for (QAction* action : saveOtherwise_->menu()->actions())
-        action->setEnabled(mayDo(action->objectName(), modified));
     discard_->setVisible(modified);
     save_->setToolTip(lockedBecause.isEmpty()
                           ? tr("Save the value, unless another client has changed it (Ctrl+S)")

@@ -52,7 +52,7 @@ class Locked : public LabWindow {
         ASSERT_TRUE(goBack());
         fillPanels();
     }
-    MainWindow& window() { return console->window(); }
+    ConsoleWindow& window() { return console->window(); }
     bool goBack() { return (tree().currentPath() == kOpened && page().path() == kOpened) || go(kOpened); }
     // A change that was made before the lock, something to search for, and a bookmark: what can be done with
     // them is offered now.

@@ -6,6 +6,7 @@
 
 #include "ensemble/lab_clients.h"
 #include "ui/bridge/activity.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/sasl_page.h"
@@ -368,7 +369,7 @@ TEST_F(SaslWindow, TheAclEditorOffersTheSaslNameAndWarnsOfALockOut) {
 }
 
 TEST_F(SaslWindow, ASecuredLabConnectsByItselfAndOffersClientSettings) {
-    Q_EMIT console->window().newLabAsked();
+    findCommand(console->window(), "lab.new")->trigger();
     LabDialog* const dialog = shown<LabDialog>();
     ASSERT_NE(dialog, nullptr);
     child<QSpinBox>("servers", dialog)->setValue(1);
@@ -404,7 +405,7 @@ TEST_F(SaslWindow, ASecuredLabConnectsByItselfAndOffersClientSettings) {
     settings->reject();
 
     // Renaming the lab moves its certificates.
-    Q_EMIT console->window().labsAsked();
+    findCommand(console->window(), "lab.saved")->trigger();
     LabsDialog* const labs = shown<LabsDialog>();
     labs->list().setCurrentIndex(labs->list().model()->index(0, 0));
     savePicture(*labs, "lab-list");

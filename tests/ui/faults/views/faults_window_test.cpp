@@ -38,7 +38,7 @@ namespace {
 using zk::ensemble::FaultKind;
 
 // Opens the palette, types the text, and returns the fault commands that contain it.
-QStringList faultCommandsFor(MainWindow& window, const char* typed) {
+QStringList faultCommandsFor(ConsoleWindow& window, const char* typed) {
     window.showPalette();
     CommandPalette* const palette = window.findChildren<CommandPalette*>().back();
     palette->line().setText(QLatin1String(typed));
@@ -75,7 +75,7 @@ class FaultsWindow : public LabWindow {
         LabWindow::TearDown();
     }
 
-    MainWindow& window() { return console->window(); }
+    ConsoleWindow& window() { return console->window(); }
     // Returns the text of the fault bar, or an empty string if it is hidden.
     std::string bar() {
         const QLabel* list = shownChild<QLabel>(window(), "faultList");

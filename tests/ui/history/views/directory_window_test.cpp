@@ -40,7 +40,7 @@ using zk::jute::CreateMode;
 
 class DirectoryWindow : public LabWindow {
   protected:
-    MainWindow& window() { return console->window(); }
+    ConsoleWindow& window() { return console->window(); }
     OpenDirectory& directory() { return window().shownDirectory()->directory(); }
     bool hasTree() {
         return wait([this] { return window().shownDirectory() != nullptr && directory().tree() != nullptr; });
@@ -348,7 +348,7 @@ TEST_F(DirectoryWindow, ASnapshotIsDownloadedAndOpened) {
     make("/app", std::string(300'000, 'x'));
     second.reset();
     const auto download = [&] {
-        window().askForSnapshot();
+        window().operate()->askForSnapshot();
         ASSERT_NE(shown<DownloadDialog>(), nullptr);
         field<QSpinBox>("adminPort").setValue(port);
         field<QLineEdit>("adminUser").setText(QStringLiteral("super"));

@@ -246,7 +246,7 @@ TEST_F(CompareWindow, ReportsBadInputCancellationAndAClosedConnection) {
     const QPointer<ComparisonJob> running = compare->findChildren<ComparisonJob*>().last();
     while (running && running->isRunning() && running->counts().compared == 0) // Stops between two batches.
         QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-    Q_EMIT console->window().closeSessionAsked(other);
+    Q_EMIT console->window().browse().closeSessionRequested(other);
     EXPECT_TRUE(reports("was closed"));
     EXPECT_EQ(part<QTreeView>("differences").model()->rowCount(), 0);
 }

@@ -71,7 +71,7 @@ class NightCall : public LabWindow {
 };
 
 TEST_F(NightCall, TheFrozenServerIsNamedAndTheFloodingClientIsTwoClicksAway) {
-    MainWindow& window = console->window();
+    ConsoleWindow& window = console->window();
     ASSERT_TRUE(wait([this] { return shownText("responding") == QStringLiteral("3 of 3 servers respond"); }));
     const std::vector<zk::health::Member> members = console->health()->report()->members;
     const auto leader = std::ranges::find(members, zk::health::State::Leading, &zk::health::Member::state);

@@ -48,7 +48,7 @@ class OperateWindow : protected WithFakeMonitors, public FakeWindow {
         awaitArchiveWrites();
     }
 
-    MainWindow& window() { return console->window(); }
+    ConsoleWindow& window() { return console->window(); }
     EnsemblePages& pages() { return *window().operate()->current(); }
     void connectTo(const Connection& connection = production()) {
         console->connectTo(*optionsOf(connection), connection);

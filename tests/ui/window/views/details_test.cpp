@@ -151,7 +151,7 @@ TEST_F(WindowDetails, AnEmptyLabOffersItsConnectStringAndSampleZnodes) {
 }
 
 TEST_F(WindowDetails, AMessageCoversNothingAndMovesNothing) {
-    MainWindow& window = console->window();
+    ConsoleWindow& window = console->window();
     QTest::qWait(0);
     const int height = window.statusBar()->height();
     window.done().tell(QStringLiteral("Saved"), [] {});

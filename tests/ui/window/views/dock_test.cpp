@@ -39,6 +39,23 @@ TEST(DockTest, PanelsAreAsHighAsTheyWereLeft) {
     EXPECT_TRUE(QTest::qWaitFor([&] { return found.height() == 500; }, test::kPatienceMs)) << found.height();
 }
 
+TEST(DockTest, AReturningPanelDoesNotCoverTheOneInFront) {
+    Panels panels;
+    auto* chart = new QLabel;
+    panels.area.add(chart, QStringLiteral("chart"), QStringLiteral("Chart"));
+    panels.show();
+    for (int round = 0; round < 2; ++round) {
+        panels.area.bringToFront(chart);
+        panels.area.suspend({panels.panel});
+        panels.area.bringToFront(chart);
+        QCoreApplication::processEvents();
+        panels.area.suspend({});
+        QCoreApplication::processEvents();
+        EXPECT_FALSE(chart->visibleRegion().isEmpty());
+        EXPECT_TRUE(panels.panel->visibleRegion().isEmpty());
+    }
+}
+
 TEST(DockTest, CollapsedPanelsStayCollapsedAndKeepTheirHeight) {
     Panels left;
     left.show();

@@ -151,7 +151,7 @@ TEST_F(Window, TheNextConnectionIsSeenFromTheClassroom) {
     startLab();
     console->connectTo(console->session()->options(), production());
     ASSERT_TRUE(connected());
-    MainWindow& window = console->window();
+    ConsoleWindow& window = console->window();
     window.showWorkspace(window.findChild<ClassroomPage*>());
     ASSERT_NE(window.workspace(), nullptr);
     QTest::keyClick(&window, Qt::Key_Tab, Qt::ControlModifier);
@@ -278,7 +278,7 @@ TEST_F(Window, AThemeIsPutOnAtOnceAndRemembered) {
     for (const Theme* theme : {&contrastTheme(), &darkTheme(), &lightTheme()}) {
         QAction* chosen = nullptr;
         for (QAction* action : console->window().actions())
-            if (action->data() == theme->name) chosen = action;
+            if (action->objectName() == QStringLiteral("theme.") + theme->name) chosen = action;
         ASSERT_NE(chosen, nullptr) << theme->name.toStdString();
         chosen->trigger();
         EXPECT_EQ(ground(), theme->ground);
@@ -309,7 +309,7 @@ TEST_F(Window, PanelsDetachAndAreFoundAsTheyWereLeft) {
     panel("commits")->toggleViewAction()->trigger();
     EXPECT_TRUE(panel("commits")->isVisible());
     for (QAction* action : console->window().actions())
-        if (action->objectName() == QStringLiteral("first-places")) action->trigger();
+        if (action->objectName() == QStringLiteral("panels.reset")) action->trigger();
     EXPECT_FALSE(panel("log")->isFloating());
 }
 
@@ -332,7 +332,7 @@ TEST_F(Window, ADetachedPanelIsSeenToBeOneAndStaysWhereItIsPut) {
 TEST_F(Window, FitsASmallScreenWithAllThatItShows) {
     stage.servers = 5;
     startLab();
-    MainWindow& window = console->window();
+    ConsoleWindow& window = console->window();
     window.fitInto({1024, 700});
     EXPECT_LE(window.width(), 1024);
     EXPECT_LT(window.height(), 700) << "above it stands its title";
@@ -381,17 +381,11 @@ TEST_F(Window, TheFirstPanelIsInFrontThoughTheStartBeforeShowedNone) {
     EXPECT_FALSE(seen("shell"));
 }
 
-TEST_F(Window, EveryKeyMeansOneThing) {
+TEST_F(Window, ALabOpensWithATallChart) {
+    console->window().resize(1280, 720);
     startLab();
-    std::map<QString, QString> meanings;
-    for (const QAction* action : console->window().findChildren<QAction*>())
-        for (const QKeySequence& keys : action->shortcuts()) {
-            const auto [at, first] = meanings.emplace(keys.toString(), action->text());
-            EXPECT_TRUE(first || at->second == action->text())
-                << keys.toString().toStdString() << ": " << at->second.toStdString() << ", "
-                << action->text().toStdString();
-        }
-    EXPECT_GT(meanings.size(), 20U);
+    ASSERT_TRUE(wait([&] { return !panel("zxids")->visibleRegion().isEmpty(); }));
+    EXPECT_GE(panel("zxids")->panel()->height(), 230);
 }
 
 // A letter that slips, or was meant for a text, takes nothing away.

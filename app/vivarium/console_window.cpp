@@ -1,0 +1,209 @@
+#include "vivarium/console_window.h"
+
+#include "vivarium/console.h"
+
+#include "ui/changes/views/changes_panel.h"
+#include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/record_menu.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/common/views/quiet_message.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/faults/views/fault_bar.h"
+#include "ui/faults/views/fault_menu.h"
+#include "ui/history/views/directory_pages.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/log_panel.h"
+#include "ui/labs/views/progress_charts.h"
+#include "ui/operate/models/monitored_ensembles.h"
+#include "ui/operate/views/ensemble_pages.h"
+#include "ui/shell/views/shell_panel.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/window/views/dock.h"
+#include "ui/window/views/settings_dialog.h"
+#include "ui/window/views/shortcuts_dialog.h"
+#include "ui/window/views/welcome.h"
+#include "ui/znode/views/node_page.h"
+
+#include <QTabWidget>
+
+namespace viv {
+
+ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewChoices& choices)
+    : MainWindow(console.settings()), console_(console),
+      browse_(new BrowseWorkspace(*this, console.settings(), console.saved())) {
+    connections().setViewChoices(&choices);
+    connect(this, &ConsoleWindow::frontChanged, browse_, [this](const std::vector<OpenLab*>& labs) {
+        browse_->showLab(console_.lab(), labs, console_.health());
+    });
+    addPanels();
+    addShell();
+    addFaults();
+    if (console.monitored() != nullptr) {
+        operate_ = new OperateWorkspace(*this, *browse_, *console.monitored(), console.directories(),
+                                        console.saved());
+        connect(this, &ConsoleWindow::frontChanged, operate_, &OperateWorkspace::setLabs);
+    }
+    addClassroom(classroom);
+    const CommandSet set{*this, MenuSection::FileApplication};
+    set.add("window.settings", tr("Settings…"), nullptr, "Ctrl+,", [this] { showSettings(); })
+        ->setMenuRole(QAction::PreferencesRole);
+    set.add("window.quit", tr("Quit"), nullptr, standardKeys(QKeySequence::Quit), [this] { close(); })
+        ->setMenuRole(QAction::QuitRole);
+}
+
+void ConsoleWindow::addPanels() {
+    using Of = BrowseWorkspace::PanelOf;
+    auto* zxids = new ZxidChart;
+    auto* commits = new CommitsChart;
+    auto* log = new LogPanel;
+    auto* changes = new ChangesPanel;
+    browse_->addPanel(zxids, QStringLiteral("zxids"), tr("Zxid progress"), Of::Servers);
+    browse_->addPanel(commits, QStringLiteral("commits"), tr("Commits per second"), Of::Servers);
+    browse_->addPanel(log, QStringLiteral("log"), tr("Log"), Of::Lab);
+    browse_->addPanel(changes, QStringLiteral("changes"), tr("Changes"));
+    connect(this, &ConsoleWindow::frontChanged, this, [=, this] {
+        zxids->draw(console_.progress());
+        commits->draw(console_.progress());
+        log->show(console_.log(), &console_.servers());
+    });
+    connect(&connections(), &ConnectionTabs::currentChanged, changes,
+            [this, changes] { changes->setBrowser(&connections().current()); });
+    const CommandSet set{.owner = *browse_, .section = MenuSection::EditFind, .enabled = [this] {
+                             return console_.lab() != nullptr;
+                         }};
+    set.add("log.find", tr("Filter the log"), nullptr, {}, [this, log] {
+        showPanel(log);
+        log->focusFilter();
+    });
+}
+
+void ConsoleWindow::addShell() {
+    auto* shell = new ShellPanel(console_.settings().file());
+    browse_->addPanel(shell, QStringLiteral("shell"), tr("Shell"));
+    shell->setMonitors([this](Session* of) -> zk::health::Monitor* {
+        EnsembleHealth* const found =
+            console_.monitored() != nullptr ? console_.monitored()->of(of) : nullptr;
+        return found != nullptr ? &found->monitor() : nullptr;
+    });
+    connect(&connections(), &ConnectionTabs::currentChanged, shell,
+            [this, shell] { shell->setBrowser(&connections().current()); });
+    const CommandSet set{*browse_, MenuSection::WindowPanels};
+    set.add("shell.focus", tr("Go to the shell"), "shell", "Ctrl+Shift+T", [this, shell] {
+        if (browse_->showsWelcome()) {
+            say(tr("The shell needs a connection. Connect to ZooKeeper or start a lab first."))
+                ->until(&connections(), &ConnectionTabs::currentChanged);
+            return;
+        }
+        showPanel(shell);
+        shell->focusLine();
+    });
+    connect(shell, &ShellPanel::closeAsked, this, &ConsoleWindow::closeConnection);
+    connect(shell, &ShellPanel::quitAsked, this, [this, shell] { browse_->docks().putAway(shell); });
+    connect(shell, &ShellPanel::connectAsked, this, [this](const QString& hosts) {
+        if (hosts.isEmpty()) return askToConnect();
+        for (int row = 0; row < console_.saved().rowCount(); ++row)
+            if (console_.saved().at(row).hosts == hosts) return connector().open(console_.saved().at(row));
+        Connection typed = console_.saved().recognised(console_.newConnection(hosts));
+        typed.name.clear(); // A name would save the connection again.
+        if (session() != nullptr && session()->readOnly())
+            typed.readOnly = true; // The new connection inherits the lock.
+        connector().open(typed);
+    });
+}
+
+void ConsoleWindow::addFaults() {
+    auto* bar = new FaultBar(this);
+    addBar(bar);
+    connect(this, &ConsoleWindow::frontChanged, bar, &FaultBar::setLabs);
+    connect(bar, &FaultBar::succeeded, this, [this](const QString& message) {
+        if (!message.isEmpty()) done().tell(message);
+    });
+    connect(bar, &FaultBar::failed, this,
+            [this, bar](const QString& message) { say(message)->until(bar, &FaultBar::succeeded); });
+    connect(&registry(), &CommandRegistry::aboutToCollect, bar, [this, bar] {
+        const OpenLab* lab = ensemblePanel().lab();
+        registerFaultCommands(*bar, lab != nullptr ? &lab->faults() : nullptr,
+                              operate_ != nullptr ? operate_->selectedSession() : 0);
+    });
+}
+
+void ConsoleWindow::addClassroom(ClassroomModel& model) {
+    classroom_ = new ClassroomPage(model);
+    addWorkspace(*classroom_, "workspace.classroom", tr("Classroom"), "Ctrl+2");
+    classroom_->showProblemsOf(connections());
+    connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
+    connect(classroom_, &ClassroomPage::said, this, [this, &model](const QString& sentence) {
+        say(sentence)->until(&model, &ClassroomModel::currentChanged);
+    });
+    connect(&classroom_->records(), &RecordMenu::opened, this, [this] { showWorkspace(classroom_); });
+    connect(&browse_->welcome(), &Welcome::classroomAsked, this, [this, &model] {
+        classroom_->records().letGo([&model] { model.teachFirst(); });
+        showWorkspace(classroom_);
+    });
+    connect(&browse_->welcome(), &Welcome::openRecordingAsked, &classroom_->records(),
+            &RecordMenu::askToOpen);
+}
+
+void ConsoleWindow::playRecording(const QString& file, const QString& screenshot) {
+    RecordMenu& records = classroom_->records();
+    if (!screenshot.isEmpty()) {
+        connect(&records, &RecordMenu::opened, this, [this, &records, screenshot] {
+            classroom_->staged()->playback().seek(classroom_->staged()->recording().end());
+            records.exportTo(screenshot);
+        });
+        connect(&records, &RecordMenu::written, this, [this] { Q_EMIT console_.screenshotTaken(true); });
+        connect(&records, &RecordMenu::failed, this,
+                [this](const QString& problem) { Q_EMIT console_.screenshotTaken(false, problem); });
+    }
+    records.open(file);
+}
+
+void ConsoleWindow::confirmQuit(const std::function<void()>& then) {
+    classroom_->records().letGo(then);
+}
+
+void ConsoleWindow::showSettings() {
+    auto* dialog = new SettingsDialog(console_.settings(), connections().viewChoices(), this);
+    connect(dialog, &SettingsDialog::shortcutsRequested, this,
+            [this, dialog] { (new ShortcutsDialog(registry(), dialog))->open(); });
+    dialog->open();
+}
+
+std::function<void(ConsoleWindow&)> ConsoleWindow::takeState() {
+    struct Place {
+        Session* session;
+        Connection connection;
+        std::string path;
+        int page;
+    };
+    std::vector<Place> places;
+    for (Browser* each : connections().browsers())
+        places.push_back({each->session(), each->connection(), each->tree().currentPath(),
+                          each->page().tabs().currentIndex()});
+    Session* const front = session();
+    const bool isInClassroom = workspace() == classroom_;
+    std::optional<OperatePage> operatePage;
+    const DirectoryPages* const files = operate() != nullptr ? operate()->currentDirectory() : nullptr;
+    if (isInOperate()) {
+        const EnsemblePages* pages = operate()->current();
+        operatePage = pages != nullptr ? pages->page() : OperatePage::Health;
+        showWorkspace(nullptr); // Removing the tabs would otherwise show each ensemble in turn.
+    }
+    for (const Place& each : places)
+        connections().remove(each.session);
+    return [=, this](ConsoleWindow& next) {
+        for (const Place& each : places) {
+            next.browse().addSession(each.session, each.connection);
+            next.page().tabs().setCurrentIndex(each.page);
+            if (!each.path.empty()) next.tree().goExactly(each.path);
+        }
+        if (front != nullptr) next.connections().bringToFront(front);
+        next.classroom_->takeOver(*classroom_);
+        if (isInClassroom) next.showWorkspace(next.classroom_);
+        if (operatePage) next.showOperate(*operatePage);
+        if (files != nullptr) next.operate()->showDirectory(files->directory()).showPage(files->page());
+    };
+}
+
+} // namespace viv

@@ -1,0 +1,224 @@
+// Tests the command registry in the whole window, with a running lab.
+#include "tests/ui/support/lab_window.h"
+
+#include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/lesson_panel.h"
+#include "ui/tree/views/address_bar.h"
+#include "ui/window/views/command_palette.h"
+#include "ui/window/views/help_window.h"
+#include "ui/window/views/settings_dialog.h"
+#include "ui/window/views/shortcuts_dialog.h"
+
+#include <QClipboard>
+#include <QHelpEvent>
+#include <QKeySequenceEdit>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListView>
+#include <QMenuBar>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QShortcut>
+#include <QTabWidget>
+#include <QToolButton>
+#include <QToolTip>
+
+namespace viv::test {
+namespace {
+
+class Registry : public LabWindow {
+  protected:
+    void SetUp() override {
+        LabWindow::SetUp();
+        make("/app", "value");
+        ASSERT_TRUE(go("/app"));
+    }
+    ConsoleWindow& window() { return console->window(); }
+    CommandAction& command(const char* id) {
+        for (CommandAction* each : window().registry().commands())
+            if (each->id == QLatin1String(id)) return *each;
+        throw std::out_of_range(id);
+    }
+    void type(const char* keys) {
+        window().activateWindow();
+        ASSERT_TRUE(wait([this] { return QApplication::activeWindow() == &window(); }));
+        QTest::keySequence(&window(), QKeySequence(QLatin1String(keys)));
+    }
+    // Runs the search's best match, and returns its text.
+    std::string search(const char* words) {
+        window().showPalette();
+        const std::unique_ptr<CommandPalette> palette(window().findChild<CommandPalette*>());
+        palette->line().setText(QLatin1String(words));
+        const QString best = palette->list().currentIndex().data().toString();
+        QTest::keyClick(&palette->line(), Qt::Key_Return);
+        return best.toStdString();
+    }
+    // Some pages exist only after their first use.
+    void createAllPages() {
+        for (int index = 0; index < kOperatePages; ++index)
+            window().showOperate(OperatePage(index));
+        command("lab.history").trigger();
+        command("workspace.classroom").trigger();
+        window().showSearch();
+        window().registry().commands();
+    }
+};
+
+TEST_F(Registry, HasEveryActionAndShortcutOfTheWindow) {
+    createAllPages();
+    EXPECT_TRUE(window().findChildren<QShortcut*>().isEmpty());
+    for (const QAbstractButton* button : window().findChildren<QAbstractButton*>())
+        EXPECT_EQ(button->shortcut(), QKeySequence::mnemonic(button->text())) << qPrintable(button->text());
+    for (const QAction* action : window().findChildren<QAction*>()) {
+        if (action->inherits("viv::CommandAction") || action->menu() != nullptr) continue;
+        const QObject* parent = action->parent();
+        if (qobject_cast<LessonPanel*>(parent->parent()) != nullptr) continue; // The answers to a question.
+        // What remains are choices in pop-up menus, such as ACL presets, and Qt's own actions.
+        EXPECT_TRUE(action->shortcut().isEmpty()) << qPrintable(action->text());
+        EXPECT_TRUE(action->text().isEmpty() || parent->inherits("QMenu") || parent->inherits("QDockWidget"))
+            << qPrintable(action->text());
+    }
+}
+
+TEST_F(Registry, TheSearchAndTheMenuBarListEveryCommand) {
+    createAllPages();
+    QStringList entries;
+    for (const QAction* title : window().menuBar()->actions())
+        Q_EMIT title->menu()->aboutToShow();
+    for (const QMenu* menu : window().menuBar()->findChildren<QMenu*>())
+        for (const QAction* entry : menu->actions())
+            entries += entry->text().section(u'\t', 0, 0);
+    window().showPalette();
+    const std::unique_ptr<CommandPalette> palette(window().findChild<CommandPalette*>());
+    const QList<CommandAction*> all = window().registry().commands();
+    EXPECT_GT(all.size(), 120);
+    for (const CommandAction* each : all) {
+        SCOPED_TRACE(qPrintable(each->id));
+        palette->line().setText(each->title());
+        const QAbstractItemModel& found = *palette->list().model();
+        EXPECT_EQ(found.match(found.index(0, 0), Qt::DisplayRole, each->title(), -1, Qt::MatchExactly).size(),
+                  1);
+        EXPECT_TRUE(entries.contains(each->text()) || each->section == MenuSection::None ||
+                    !each->isInContext());
+    }
+}
+
+TEST_F(Registry, NoShortcutsConflict) {
+    createAllPages();
+    const CommandRegistry& registry = window().registry();
+    QSet<QString> global;
+    for (const CommandAction* each : window().findChildren<CommandAction*>())
+        for (const QKeySequence& keys : each->shortcuts()) {
+            EXPECT_EQ(registry.conflict(*each, keys).toStdString(), "") << qPrintable(each->id);
+            if (each->context != CommandContext::Window) continue;
+            EXPECT_FALSE(global.contains(keys.toString())) << qPrintable(each->id);
+            global += keys.toString();
+        }
+    EXPECT_EQ(registry.conflict(command("value.view1"), Qt::Key_F2), command("znode.rename").title());
+}
+
+TEST_F(Registry, TheSearchWorksInOperate) {
+    window().showOperate(OperatePage::Health);
+    EXPECT_EQ(search("commit pending"), "Commit the pending changes") << "it is listed although unavailable";
+    console->session()->setReadOnly(true);
+    EXPECT_EQ(search("unlock"), "Unlock for 5 minutes");
+    EXPECT_FALSE(console->session()->readOnly());
+    search("all crash");
+    EXPECT_TRUE(wait(
+        [this] { return console->servers().servers().front().state == zk::trace::ServerState::Crashed; }));
+    EXPECT_TRUE(window().isInOperate());
+    search("add a server");
+    EXPECT_FALSE(window().isInOperate()) << "the sidebar asks for confirmation";
+    EXPECT_EQ(search("edit connection"), "Edit connection…");
+    shown<QDialog>()->close();
+}
+
+TEST_F(Registry, AChangedShortcutIsCheckedAppliedAndStored) {
+    window().showSettings();
+    child<QPushButton>("editShortcuts")->click();
+    auto* dialog = shown<ShortcutsDialog>();
+    dialog->findChild<QLineEdit*>()->setText(QStringLiteral("copy path"));
+    auto* field = dialog->findChild<QKeySequenceEdit*>();
+    const auto* problem = dialog->findChild<QLabel*>();
+    QTest::keyClick(field, Qt::Key_O, Qt::ControlModifier);
+    EXPECT_TRUE(problem->isVisible() && problem->text().contains(u"Connect"));
+    QTest::keyClick(field, Qt::Key_O);
+    EXPECT_TRUE(problem->text().contains(u"typing"));
+    QTest::keyClick(field, Qt::Key_Comma, Qt::AltModifier);
+    QTest::keyClick(field, Qt::Key_Escape);
+    EXPECT_FALSE(dialog->isVisible());
+    shown<SettingsDialog>()->close();
+
+    QApplication::clipboard()->clear();
+    type("Ctrl+Shift+C");
+    EXPECT_TRUE(QApplication::clipboard()->text().isEmpty());
+    type("Alt+,");
+    EXPECT_EQ(QApplication::clipboard()->text().toStdString(), "/app");
+    window().showShortcuts();
+    EXPECT_TRUE(shown<HelpWindow>()->view().toPlainText().contains(
+        command("znode.copyPath").shortcut().toString(QKeySequence::NativeText)));
+
+    const QString copy = folder.filePath(QStringLiteral("copy.ini"));
+    ASSERT_TRUE(QFile::copy(console->settings().path(), copy));
+    Settings stored(copy);
+    QWidget next;
+    CommandRegistry registry(next, stored);
+    addCommand(next, {.id = "znode.copyPath", .keys = "F7"});
+    const auto keys = [&] { return registry.commands().front()->shortcut().toString().toStdString(); };
+    EXPECT_EQ(keys(), "Alt+,");
+    registry.setShortcuts(*registry.commands().front(), {});
+    EXPECT_EQ(keys(), "");
+    registry.resetShortcuts();
+    EXPECT_EQ(keys(), "F7");
+    stored.file().setValue(QStringLiteral("shortcuts/znode.copyPath"), QStringLiteral("Ctrl+Nonsense"));
+    EXPECT_EQ(keys(), "F7");
+}
+
+TEST_F(Registry, TooltipsNameTheChangedShortcut) {
+    window().registry().setShortcuts(command("tree.back"), {Qt::Key_F7});
+    QHelpEvent event(QEvent::ToolTip, {}, {});
+    QApplication::sendEvent(window().findChild<AddressBar*>()->findChild<QToolButton*>(), &event);
+    EXPECT_EQ(QToolTip::text().toStdString(), "Back (F7)");
+    QToolTip::hideText();
+}
+
+TEST_F(Registry, AboutSettingsAndQuitHaveTheirMacosRoles) {
+    EXPECT_EQ(command("help.about").menuRole(), QAction::AboutRole);
+    EXPECT_EQ(command("window.settings").menuRole(), QAction::PreferencesRole);
+    EXPECT_EQ(command("window.quit").menuRole(), QAction::QuitRole);
+    EXPECT_EQ(command("lab.clientSettings").menuRole(), QAction::NoRole);
+    search("about");
+    EXPECT_TRUE(shown<QMessageBox>()->informativeText().contains(u"GPL"));
+}
+
+TEST_F(Registry, ThePathBarIsOnlyInBrowse) {
+    const QLineEdit& path = window().findChild<AddressBar*>()->line();
+    for (const char* workspace : {"Ctrl+2", "Ctrl+3"}) {
+        type(workspace);
+        EXPECT_FALSE(path.isVisible());
+        type("Ctrl+L");
+        EXPECT_TRUE(path.isVisible() && path.hasFocus());
+    }
+}
+
+TEST_F(Registry, TheSearchOpensTheZnodeTabs) {
+    EXPECT_EQ(search("acl"), "Znode tab: ACL");
+    EXPECT_TRUE(page().tabs().currentWidget()->inherits("viv::AclPage"));
+}
+
+TEST_F(Registry, TheClassroomShowsTheBannerOfARemoteEnsemble) {
+    const zk::client::Options remote = options();
+    OpenLab* const lab = console->lab();
+    console->closeLab(*lab, Console::Tab::Closes, [&] { console->forgetLab(*lab); });
+    ASSERT_TRUE(wait([this] { return console->openLabs().empty(); }));
+    console->connectTo(remote, console->newConnection(QStringLiteral("stopped")));
+    auto* classroom = window().findChild<ClassroomPage*>();
+    window().showWorkspace(classroom);
+    classroom->model().choose(1);
+    const auto* diagnose = child<QPushButton>("diagnoseLink", classroom);
+    ASSERT_NE(diagnose, nullptr);
+    EXPECT_TRUE(wait([&] { return diagnose->isVisible(); }));
+}
+
+} // namespace
+} // namespace viv::test

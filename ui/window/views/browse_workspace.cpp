@@ -1,0 +1,336 @@
+#include "ui/window/views/browse_workspace.h"
+
+#include "ui/changes/models/journal.h"
+#include "ui/common/models/settings.h"
+#include "ui/common/views/command.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/common/views/overflow_area.h"
+#include "ui/common/views/question.h"
+#include "ui/common/views/quiet_message.h"
+#include "ui/common/views/style.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/connections/views/connections_panel.h"
+#include "ui/connections/views/connector.h"
+#include "ui/labs/views/empty_lab_bar.h"
+#include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/lab_menu.h"
+#include "ui/labs/views/server_page.h"
+#include "ui/operate/views/member_cards.h"
+#include "ui/tree/models/bookmarks.h"
+#include "ui/tree/views/address_bar.h"
+#include "ui/tree/views/bookmark_bar.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/search_panel.h"
+#include "ui/window/views/dock.h"
+#include "ui/window/views/status_line.h"
+#include "ui/window/views/welcome.h"
+#include "ui/window/views/work_splitter.h"
+#include "ui/znode/views/node_page.h"
+
+#include <QApplication>
+#include <QStatusBar>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+namespace viv {
+
+BrowseWorkspace::BrowseWorkspace(MainWindow& window, Settings& settings, Connections& saved)
+    : QStackedWidget(&window), window_(window), settings_(&settings), saved_(&saved),
+      bookmarks_(new Bookmarks(settings.file(), this)), connector_(new Connector(window)),
+      welcome_(new Welcome(this)), status_(new StatusLine(this)), toolBar_(new QWidget(this)),
+      addressBar_(new AddressBar(toolBar_)) {
+    auto* column = makeInnerColumn(toolBar_, 2);
+    column->addWidget(addressBar_);
+    column->addWidget(new BookmarkBar(*addressBar_, toolBar_));
+    window.addWorkspace(*this, "workspace.browse", tr("Browse"), "Ctrl+1");
+    window.statusBar()->addWidget(status_, 1);
+    addWidget(new OverflowArea(welcome_, kSmallestPage, this));
+    addConnectionCommands();
+    makeWork();
+    addViewCommands();
+    connectLabs();
+    connectConnections();
+    followSettings();
+    showPlace();
+}
+
+// The column shows either the servers of a lab, or those of a connection above the list of open labs.
+QWidget* BrowseWorkspace::makeServersColumn() {
+    auto* servers = new QWidget(this);
+    members_ = new MemberCards(servers);
+    members_->hide();
+    ensemble_ = new EnsemblePanel(servers);
+    auto* column = makeInnerColumn(servers, 0);
+    column->addWidget(members_, 1);
+    column->addWidget(ensemble_);
+    return servers;
+}
+
+void BrowseWorkspace::makeWork() {
+    QWidget* const servers = makeServersColumn();
+    connections_ = new ConnectionTabs(window_.notices(), this);
+    savedPanel_ = new ConnectionsPanel(this);
+    emptyLab_ = new EmptyLabBar(this);
+    auto* centre = new QWidget(this);
+    auto* centreColumn = makeInnerColumn(centre, 0);
+    centreColumn->addWidget(connections_, 1);
+    centreColumn->addWidget(emptyLab_);
+    constexpr int kLowestCentre =
+        140; // In a low window, a panel that the user opens still gets a usable height.
+    work_ = new DockArea(new OverflowArea(centre, {kSmallestPage.width(), kLowestCentre}, this), this);
+    across_ = new WorkSplitter(servers, savedPanel_, work_, this);
+    addWidget(across_);
+    connect(members_, &MemberCards::operateRequested, this, &BrowseWorkspace::healthRequested);
+    connect(status_, &StatusLine::operateRequested, this, &BrowseWorkspace::healthRequested);
+}
+
+void BrowseWorkspace::connectLabs() {
+    LabMenu* const menu = &ensemble_->menu();
+    connect(welcome_, &Welcome::startLabAsked, this, &BrowseWorkspace::startLabRequested);
+    connect(welcome_, &Welcome::newLabAsked, menu, &LabMenu::newLabAsked);
+    connect(welcome_, &Welcome::labsAsked, menu, &LabMenu::labsAsked);
+    // A command from another workspace may ask for confirmation in the sidebar.
+    connect(ensemble_->findChild<Question*>(), &Question::focusRequested, this,
+            [this] { window_.showWorkspace(this); });
+    connect(emptyLab_, &EmptyLabBar::samplesRequested, menu, &LabMenu::samplesAsked);
+    connect(emptyLab_, &EmptyLabBar::clientSettingsRequested, menu, &LabMenu::clientSettingsRequested);
+    connect(work_, &DockArea::focusLost, this, [this] { tree().view().setFocus(); });
+    connect(ensemble_, &EnsemblePanel::startLabAsked, this, &BrowseWorkspace::startLabRequested);
+    connect(ensemble_, &EnsemblePanel::browseAsked, this, &BrowseWorkspace::labRequested);
+    connect(ensemble_, &EnsemblePanel::labsAsked, menu, &LabMenu::labsAsked);
+    connect(ensemble_, &EnsemblePanel::serverAsked, this,
+            [this](OpenLab* lab, zk::Sid sid) { (new ServerPage(*lab, sid, &window_))->show(); });
+}
+
+void BrowseWorkspace::connectConnections() {
+    connect(welcome_, &Welcome::connectAsked, this, &BrowseWorkspace::askToConnect);
+    connect(welcome_, &Welcome::openAsked, connector_, &Connector::open);
+    connect(savedPanel_, &ConnectionsPanel::addAsked, this, &BrowseWorkspace::askToConnect);
+    connect(savedPanel_, &ConnectionsPanel::addLikeAsked, this,
+            [this](const Connection& like) { connector_->ask(like); });
+    connect(savedPanel_, &ConnectionsPanel::editAsked, connector_, &Connector::edit);
+    connect(
+        connector_, &Connector::entered, this, [this](const Connection& entered, const QString& replaces) {
+            saved_->put(entered);
+            const int former = replaces.isEmpty() || replaces == entered.name ? -1 : saved_->rowOf(replaces);
+            if (former < 0) return;
+            rename(replaces, entered.name, connections_->sessionsOf(saved_->at(former)));
+            connector_->forget(saved_->at(former));
+            saved_->remove(replaces);
+        });
+    connect(savedPanel_, &ConnectionsPanel::openAsked, connector_, &Connector::open);
+    connect(savedPanel_, &ConnectionsPanel::diagnosisAsked, connector_,
+            [this](const Connection& connection) { connector_->diagnose(connection); });
+    connect(savedPanel_, &ConnectionsPanel::removed, connector_, &Connector::forget);
+    connect(connector_, &Connector::said, &window_, &MainWindow::say);
+    connect(savedPanel_, &ConnectionsPanel::removed, this, [this](const Connection& connection) {
+        window_.notices()
+            .offer(tr("The saved connection “%1” was removed.").arg(connection.name), tr("Restore"),
+                   [this, connection] { saved_->put(connection); })
+            ->until(saved_, &Connections::changed,
+                    [this, connection] { return saved_->rowOf(connection.name) >= 0; });
+    });
+    connect(connections_, &ConnectionTabs::done, this, [this](const QString& sentence, bool undoable) {
+        done().tell(sentence, undoable ? [this] { undoChange(); } : std::function<void()>());
+    });
+    connect(connections_, &ConnectionTabs::opened, this,
+            [this](const std::string& path) { addressBar_->showPath(path); });
+    connect(connections_, &ConnectionTabs::currentChanged, this, &BrowseWorkspace::showConnection);
+    connect(connections_, &ConnectionTabs::closeAsked, this, &BrowseWorkspace::askToClose);
+    connect(connections_, &ConnectionTabs::diagnosisAsked, this, &BrowseWorkspace::diagnose);
+    connect(connections_, &ConnectionTabs::changeAsked, this, &BrowseWorkspace::change);
+    connect(connections_, &ConnectionTabs::certificateAsked, connector_,
+            [this](Session* of) { connector_->showServerCertificate(of->options()); });
+}
+
+void BrowseWorkspace::followSettings() {
+    savedPanel_->show(saved_);
+    across_->follow(*saved_);
+    welcome_->follow(*saved_);
+    connector_->setSaved(saved_);
+    connections_->setSaved(saved_);
+    connections_->setSettings(settings_);
+    addressBar_->setBookmarks(bookmarks_);
+    // Each store emits changed() before notKept(), so the notice remains until the next change.
+    const auto report = [this] {
+        window_.say(settings_->notKeptSentence())
+            ->until(settings_, &Settings::changed)
+            ->until(bookmarks_, &Bookmarks::changed)
+            ->until(saved_, &Connections::changed);
+    };
+    connect(settings_, &Settings::notKept, this, report);
+    connect(bookmarks_, &Bookmarks::notKept, this, report);
+    connect(saved_, &Connections::notKept, this, report);
+    connect(settings_, &Settings::changedElsewhere, saved_, &Connections::readAgain);
+    connect(settings_, &Settings::changedElsewhere, bookmarks_, &Bookmarks::readAgain);
+}
+
+bool BrowseWorkspace::perform(Request request) {
+    switch (request) {
+    case Request::Find: findHere(); break;
+    case Request::Search: showSearch(); break;
+    case Request::Close: askToClose(session()); break;
+    case Request::ShowConnection: window_.showWorkspace(this); break;
+    case Request::Refresh: tree().refresh(); page().reload();
+    }
+    return true;
+}
+
+void BrowseWorkspace::showPlace() {
+    setCurrentIndex(anyLab_ || session() != nullptr ? 1 : 0);
+    addressBar_->setVisible(!showsWelcome());
+}
+
+QuietMessage& BrowseWorkspace::done() {
+    return status_->message();
+}
+
+void BrowseWorkspace::showLab(OpenLab* lab, const std::vector<OpenLab*>& all, EnsembleHealth* health) {
+    anyLab_ = !all.empty();
+    const bool showsMembers = lab == nullptr && health != nullptr;
+    members_->setHealth(showsMembers ? health : nullptr);
+    members_->setVisible(showsMembers);
+    ensemble_->show(lab, all);
+    ensemble_->setOffersLabs(!showsMembers);
+    ensemble_->setVisible(!showsMembers || anyLab_);
+    status_->setHealth(health);
+    across_->setLabs(anyLab_, lab != nullptr || showsMembers);
+    emptyLab_->follow(lab != nullptr && lab->session() == session() ? lab : nullptr, tree().model());
+    work_->suspend(lab != nullptr ? QList<QWidget*>()
+                   : showsMembers ? labPanels_
+                                  : labPanels_ + serverPanels_);
+    showPlace();
+}
+
+void BrowseWorkspace::addSession(Session* session, const Connection& connection) {
+    window_.perform(Request::ShowConnection);
+    connections_->add(session, connection);
+    tree().setLook(settings_->file().value(QStringLiteral("tree")).toMap());
+    connect(&tree(), &NodeTree::lookChanged, this, &BrowseWorkspace::keepLook);
+    connect(&tree(), &NodeTree::sought, this, [this] { window_.showWorkspace(nullptr); });
+    connect(&page(), &NodePage::sessionRequested, this, &BrowseWorkspace::sessionRequested);
+}
+
+void BrowseWorkspace::rename(const QString& from, const QString& to, const std::vector<Session*>& open) {
+    bookmarks_->rename(from, to);
+    for (Session* each : open)
+        connections_->rename(each, to);
+}
+
+Session* BrowseWorkspace::session() {
+    return connections_->current().session();
+}
+
+NodeTree& BrowseWorkspace::tree() {
+    return connections_->current().tree();
+}
+
+NodePage& BrowseWorkspace::page() {
+    return connections_->current().page();
+}
+
+void BrowseWorkspace::showConnection() {
+    done().hide(); // Its Undo button belongs to the previous connection.
+    window_.notices().setFront(session());
+    const QString& name = connections_->current().name();
+    window_.setWindowTitle(name.isEmpty() ? tr("Vivarium") : tr("%1 \u2013 Vivarium").arg(name));
+    addressBar_->setTree(&tree(), connections_->current().name());
+    status_->setSession(session());
+    status_->setProduction(connections_->current().isProduction());
+    showPlace();
+}
+
+void BrowseWorkspace::askToClose(Session* session) {
+    if (session == nullptr) return;
+    connections_->bringToFront(session);
+    const int unsaved = connections_->current().unsaved();
+    if (unsaved == 0) return Q_EMIT closeSessionRequested(session);
+    window_.notices()
+        .offer(
+            tr("This connection has %Ln unsaved changes. Save or commit them, or close the connection "
+               "without saving.",
+               nullptr, unsaved),
+            tr("Close without saving"), [this, session] { Q_EMIT closeSessionRequested(session); }, session)
+        ->until(connections_, &ConnectionTabs::unsavedChanged,
+                [this, session] { return connections_->unsaved(session) == 0; });
+}
+
+void BrowseWorkspace::addPanel(QWidget* panel, const QString& name, const QString& title, PanelOf of) {
+    if (of == PanelOf::Lab) labPanels_ += panel;
+    if (of == PanelOf::Servers) serverPanels_ += panel;
+    work_->add(panel, name, title);
+    const CommandSet panels{*this, MenuSection::WindowPanels, CommandContext::Window, tr("Panels"),
+                            [this] { return !showsWelcome(); }};
+    const auto isShown = [panel] { return !panel->visibleRegion().isEmpty(); };
+    panels.addChoice(
+        QStringLiteral("panel.") + name, title,
+        [=, this] { isShown() ? work_->putAway(panel) : showPanel(panel); }, isShown);
+}
+
+void BrowseWorkspace::showPanel(QWidget* panel) {
+    window_.showWorkspace(nullptr);
+    work_->bringToFront(panel);
+}
+
+void BrowseWorkspace::askToConnect() {
+    Connection usual;
+    usual.hosts =
+        connector_->recent().isEmpty() ? QStringLiteral("127.0.0.1:2181") : connector_->recent().first();
+    usual.timeoutSeconds = settings_->value(Choice::SessionTimeout).toInt();
+    connector_->ask(usual);
+}
+
+void BrowseWorkspace::diagnose(Session* session) {
+    if (session != nullptr) connector_->diagnose(session->options(), connections_->titleOf(session));
+}
+
+// Edits a connection. If its session never worked, the corrected connection replaces it.
+void BrowseWorkspace::change(Session* session) {
+    connections_->bringToFront(session);
+    const Connection& one = connections_->current().connection();
+    const bool isSaved = saved_->rowOf(one.name) >= 0;
+    connector_->change(one, *session, [this, isSaved, former = QPointer<Session>(session)] {
+        if (!former || former->connected() || connections_->unsaved(former) > 0) return;
+        const zk::client::Status& status = former->status();
+        if (!isSaved || status.session == 0 || status.state == zk::client::SessionState::AuthFailed)
+            Q_EMIT closeSessionRequested(former);
+    });
+}
+
+void BrowseWorkspace::showSearch() {
+    if (search_ == nullptr) {
+        search_ = new SearchPanel(this);
+        addPanel(search_, QStringLiteral("search"), tr("Search"));
+        connect(search_, &SearchPanel::opened, this, [this](Session* where, const std::string& path) {
+            connections_->bringToFront(where);
+            tree().goExactly(path);
+        });
+    }
+    showPanel(search_);
+    search_->prepare(session(), tree().currentPath());
+}
+
+void BrowseWorkspace::findHere() {
+    for (const QWidget* each = QApplication::focusWidget(); each != nullptr; each = each->parentWidget()) {
+        if (qobject_cast<const Dock*>(each) != nullptr)
+            if (QAction* command = findCommand(*this, each->objectName() + QStringLiteral(".find")))
+                return command->trigger();
+        if (each == &tree()) return tree().filter();
+    }
+    page().path().empty() ? tree().filter() : page().find();
+}
+
+void BrowseWorkspace::keepLook() {
+    settings_->file().setValue(QStringLiteral("tree"), tree().look());
+    const QSignalBlocker quiet(settings_); // The other trees keep their settings.
+    settings_->set(Choice::Live, Settings::ruleOf(Choice::Live).words[int(tree().model().live())]);
+}
+
+void BrowseWorkspace::undoChange() {
+    if (session() == nullptr) return;
+    Journal& journal = Journal::of(*session());
+    journal.undo(journal.newest());
+}
+
+} // namespace viv

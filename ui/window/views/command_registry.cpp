@@ -1,0 +1,165 @@
+#include "ui/window/views/command_registry.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/models/settings.h"
+#include "ui/common/models/shared_file.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QHelpEvent>
+#include <QMenu>
+#include <QStackedLayout>
+#include <QToolTip>
+#include <algorithm>
+
+namespace viv {
+
+static const QString kShortcutsKey = QStringLiteral("shortcuts");
+
+// Returns false for keys that are invalid, or that text fields and lists need.
+static bool isAssignable(const QKeySequence& keys) {
+    if (keys.count() != 1 || keys[0].key() == Qt::Key_unknown) return false;
+    return (keys[0].key() >= Qt::Key_F1 && keys[0].key() <= Qt::Key_F35) ||
+           keys[0].keyboardModifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
+}
+
+// Returns true if the widgets are on different pages of a stack, and thus never visible together.
+static bool areOnDifferentPages(const QWidget& one, const QWidget& other) {
+    const QWidget* common = &one;
+    while (common != nullptr && !common->isAncestorOf(&other))
+        common = common->parentWidget();
+    return common != nullptr && common != &one && common != &other &&
+           qobject_cast<QStackedLayout*>(common->layout()) != nullptr;
+}
+
+static bool contextsOverlap(const CommandAction& one, const CommandAction& other) {
+    if (one.context == CommandContext::Window || other.context == CommandContext::Window) return true;
+    if (one.context == CommandContext::Focus && other.context == CommandContext::Focus)
+        return one.owner().isAncestorOf(&other.owner()) || other.owner().isAncestorOf(&one.owner());
+    return !areOnDifferentPages(one.owner(), other.owner());
+}
+
+// A shortcut in the menu bar works everywhere, so a command with a narrower context gets a copy without one.
+static void addMenuBarEntry(QMenu& menu, CommandAction& command) {
+    if (command.context == CommandContext::Window) return menu.addAction(&command);
+    QString text = command.text();
+    if (!command.shortcut().isEmpty()) text += u'\t' + command.shortcut().toString(QKeySequence::NativeText);
+    QAction* entry = menu.addAction(command.icon(), text, &command, &QAction::trigger);
+    entry->setMenuRole(QAction::NoRole);
+    entry->setEnabled(command.isAvailable());
+    entry->setCheckable(command.isCheckable());
+    entry->setChecked(command.isChecked());
+}
+
+CommandRegistry::CommandRegistry(QWidget& window, Settings& settings)
+    : QObject(&window), window_(window), settings_(settings) {
+    qApp->installEventFilter(this);
+}
+
+QList<CommandAction*> CommandRegistry::commands() {
+    Q_EMIT aboutToCollect();
+    QList<CommandAction*> all = window_.findChildren<CommandAction*>(), distinct;
+    std::ranges::sort(all, {}, [](const CommandAction* each) {
+        return std::tuple(each->section == MenuSection::None, each->section, each->serial);
+    });
+    QHash<QString, qsizetype> positions;
+    for (CommandAction* command : std::as_const(all)) {
+        command->refresh();
+        command->setShortcuts(shortcutsOf(*command));
+        if (command->context == CommandContext::Window && !window_.actions().contains(command))
+            window_.addAction(command);
+        if (!command->isVisible()) continue;
+        if (!positions.contains(command->id)) {
+            positions[command->id] = distinct.size();
+            distinct += command;
+        }
+        if (command->isInContext()) distinct[positions[command->id]] = command;
+    }
+    return distinct;
+}
+
+void CommandRegistry::fill(QMenu& menu, MenuSection first, MenuSection last) {
+    menu.clear();
+    qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+    QHash<QString, QMenu*> groups{{QString(), &menu}};
+    MenuSection section = first;
+    for (CommandAction* command : commands()) {
+        if (command->section < first || command->section > last) continue;
+        if (!command->group.isEmpty() && !command->isInContext()) continue;
+        if (std::exchange(section, command->section) != command->section) menu.addSeparator();
+        QMenu*& group = groups[command->group];
+        if (group == nullptr) group = menu.addMenu(command->group);
+        addMenuBarEntry(*group, *command);
+    }
+}
+
+// An invalid shortcut in a manually edited file leaves the default in effect.
+QList<QKeySequence> CommandRegistry::shortcutsOf(const CommandAction& command) const {
+    const QVariant stored = settings_.file().value(kShortcutsKey + u'/' + command.id);
+    if (!stored.isValid()) return command.defaultKeys;
+    const QString text = stored.toStringList().join(u','); // An unquoted comma splits the value.
+    if (text.isEmpty()) return {};
+    const QList<QKeySequence> keys = QKeySequence::listFromString(text);
+    return std::ranges::all_of(keys, isAssignable) ? keys : command.defaultKeys;
+}
+
+QString CommandRegistry::conflict(const CommandAction& command, const QKeySequence& keys) const {
+    for (const CommandAction* other : window_.findChildren<CommandAction*>())
+        if (other->id != command.id && other->shortcuts().contains(keys) && contextsOverlap(command, *other))
+            return other->title();
+    if (command.defaultKeys.contains(keys)) return {};
+    for (const QAbstractButton* button : window_.findChildren<QAbstractButton*>())
+        if (button->window() == &window_ && button->shortcut() == keys) return withoutItsKey(button->text());
+    return {};
+}
+
+QString CommandRegistry::setShortcuts(const CommandAction& command, const QList<QKeySequence>& keys) {
+    const bool isDefault = keys == command.defaultKeys;
+    for (const QKeySequence& each : keys) {
+        const QString name = each.toString(QKeySequence::NativeText);
+        if (!isDefault && !isAssignable(each))
+            return tr("%1 is needed for typing or navigation. Add Ctrl or Alt, or use a function key.")
+                .arg(name);
+        if (const QString other = conflict(command, each); !other.isEmpty())
+            return tr("%1 is already used by “%2”. Choose another shortcut.").arg(name, other);
+    }
+    QSettings& file = settings_.file();
+    const QString key = kShortcutsKey + u'/' + command.id;
+    const bool saved = changeShared(
+        file, [&] { isDefault ? file.remove(key) : file.setValue(key, QKeySequence::listToString(keys)); });
+    commands();
+    return saved ? QString() : settings_.notKeptSentence();
+}
+
+void CommandRegistry::resetShortcuts() {
+    if (!changeShared(settings_.file(), [this] { settings_.file().remove(kShortcutsKey); }))
+        Q_EMIT settings_.notKept();
+    commands();
+}
+
+// Tooltips name a default shortcut in parentheses. This function substitutes the user's shortcut.
+QString CommandRegistry::withCurrentShortcut(QString toolTip) {
+    for (const CommandAction* command : commands()) {
+        const QString named = QStringLiteral("(%1)").arg(command->defaultKeys.value(0).toString());
+        if (command->defaultKeys.isEmpty() || !command->owner().isVisible() || !toolTip.endsWith(named))
+            continue;
+        const QString keys = command->shortcut().toString(QKeySequence::NativeText);
+        return toolTip.replace(named, keys.isEmpty() ? keys : QStringLiteral("(%1)").arg(keys));
+    }
+    return toolTip;
+}
+
+bool CommandRegistry::eventFilter(QObject* watched, QEvent* event) {
+    auto* widget = qobject_cast<QWidget*>(watched);
+    if (widget == nullptr) return false;
+    // Qt sends this event just before it looks up a shortcut, so the commands are up to date by then.
+    if (event->type() == QEvent::ShortcutOverride && widget->isWindow()) commands();
+    if (event->type() != QEvent::ToolTip || widget->window() != &window_ || widget->toolTip().isEmpty())
+        return false;
+    const QString toolTip = withCurrentShortcut(widget->toolTip());
+    if (toolTip == widget->toolTip()) return false;
+    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), toolTip, widget);
+    return true;
+}
+
+} // namespace viv

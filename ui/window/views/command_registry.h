@@ -1,0 +1,47 @@
+// CommandRegistry collects the commands that a window's widgets have registered (see command.h), and applies
+// the user's shortcuts to them. The settings store each as "shortcuts/ID". GUI thread only.
+#pragma once
+
+#include "ui/common/views/command.h"
+
+namespace viv {
+
+class Settings;
+
+class CommandRegistry : public QObject {
+    Q_OBJECT
+
+  public:
+    // The settings must outlive the window.
+    CommandRegistry(QWidget& window, Settings& settings);
+
+    // Returns one refreshed command for each identifier, in menu order. Of several instances, it returns the
+    // one that is in context.
+    QList<CommandAction*> commands();
+    // Replaces the contents of `menu` with the commands of the sections from `first` to `last`.
+    void fill(QMenu& menu, MenuSection first, MenuSection last);
+
+    // Returns the title of another command or button that can respond to `keys` at the same time as
+    // `command`, or an empty string.
+    QString conflict(const CommandAction& command, const QKeySequence& keys) const;
+    // Stores a command's shortcuts. If one is in use or needed for typing, returns an error message instead.
+    QString setShortcuts(const CommandAction& command, const QList<QKeySequence>& keys);
+    // Restores the default shortcuts of all commands.
+    void resetShortcuts();
+
+  Q_SIGNALS:
+    // Emitted before the commands are collected, for features whose set of commands varies.
+    void aboutToCollect();
+
+  protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+  private:
+    QList<QKeySequence> shortcutsOf(const CommandAction& command) const;
+    QString withCurrentShortcut(QString toolTip);
+
+    QWidget& window_;
+    Settings& settings_;
+};
+
+} // namespace viv

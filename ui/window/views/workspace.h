@@ -1,0 +1,26 @@
+// The interface between the window and a page that fills it, such as Browse. GUI thread only.
+#pragma once
+
+#include <QWidget>
+
+namespace viv {
+
+class Workspace {
+  public:
+    // Commands whose meaning depends on the workspace.
+    enum class Request { Find, Search, Refresh, Close, ShowConnection };
+
+    virtual ~Workspace() = default;
+
+    // Returns the widget that fills the window.
+    virtual QWidget& content() = 0;
+    // Returns the widget that the toolbar shows while this workspace is current, or null.
+    virtual QWidget* toolBar() { return nullptr; }
+    // Performs a request. If the function returns false, the window passes the request to its first
+    // workspace.
+    virtual bool perform(Request /*request*/) { return false; }
+    // Returns the widget that F1 explains. `focus` may be null.
+    virtual const QWidget* helpSubject(const QWidget* focus) { return focus; }
+};
+
+} // namespace viv
