@@ -6,6 +6,7 @@
 #include "ui/history/models/open_directories.h"
 #include "ui/history/views/directory_pages.h"
 #include "ui/labs/models/open_lab.h"
+#include "ui/labs/views/ensemble_panel.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/tree/views/browser.h"
