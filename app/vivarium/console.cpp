@@ -17,7 +17,7 @@
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/log_panel.h"
-#include "ui/labs/views/progress_charts.h"
+#include "ui/labs/views/zxid_chart.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/node_tree.h"

@@ -316,6 +316,16 @@
     </message>
 </context>
 <context>
+    <name>viv::HistoryPlot</name>
+    <message numerus="yes">
+        <source>%Ln servers</source>
+        <translation>
+            <numerusform>%Ln server</numerusform>
+            <numerusform>%Ln servers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::Journal</name>
     <message numerus="yes">
         <source>ACL set on %Ln znodes</source>

@@ -9148,6 +9148,58 @@
         <source>Link %1: delayed by %2 ms</source>
         <translation>链路 %1：延迟 %2 毫秒</translation>
     </message>
+    <message>
+        <source>Election · leader: server %1</source>
+        <translation>选举 · Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>last seen</source>
+        <translation>最后已知值</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>落后 %1</translation>
+    </message>
+    <message>
+        <source>Server %1 crashed</source>
+        <translation>服务器 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Server %1 was stopped</source>
+        <translation>服务器 %1 被停止</translation>
+    </message>
+    <message>
+        <source>Server %1 was paused</source>
+        <translation>服务器 %1 被暂停</translation>
+    </message>
+    <message>
+        <source>Server %1 became unreachable</source>
+        <translation>服务器 %1 失联</translation>
+    </message>
+    <message>
+        <source>Server %1 stopped leading</source>
+        <translation>服务器 %1 不再担任 Leader</translation>
+    </message>
+    <message>
+        <source>Servers started</source>
+        <translation>服务器启动</translation>
+    </message>
+    <message>
+        <source>Server %1 caught up %2 transactions</source>
+        <translation>服务器 %1 补上了 %2 个事务</translation>
+    </message>
+    <message>
+        <source>%1 · no leader yet</source>
+        <translation>%1 · 尚未选出 Leader</translation>
+    </message>
+    <message>
+        <source>%1 · server %2 elected in %3</source>
+        <translation>%1 · 服务器 %2 当选，耗时 %3</translation>
+    </message>
+    <message>
+        <source>%1 · epoch %2</source>
+        <translation>%1 · 纪元 %2</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -12946,21 +12998,6 @@
     </message>
 </context>
 <context>
-    <name>viv::CommitsChart</name>
-    <message>
-        <source>Commits per second over the last minute</source>
-        <translation>最近一分钟的每秒提交数</translation>
-    </message>
-    <message>
-        <source>Commits per second appear here while the servers are running.</source>
-        <translation>服务器运行时，这里会显示每秒提交数。</translation>
-    </message>
-    <message>
-        <source>The number of transactions that the ensemble commits per second.</source>
-        <translation>集群每秒提交的事务数。</translation>
-    </message>
-</context>
-<context>
     <name>viv::CompareDetails</name>
     <message>
         <source>Open</source>
@@ -14656,20 +14693,16 @@ What to do: %2</source>
 <context>
     <name>viv::EmptyLabBar</name>
     <message>
-        <source>Copy the connect string</source>
-        <translation>复制连接字符串</translation>
-    </message>
-    <message>
         <source>Add sample znodes</source>
         <translation>添加示例节点</translation>
     </message>
     <message>
-        <source>This lab is empty. Connect string:</source>
-        <translation>此实验集群为空。连接字符串：</translation>
-    </message>
-    <message>
         <source>Client settings…</source>
         <translation>客户端设置…</translation>
+    </message>
+    <message>
+        <source>This lab is empty.</source>
+        <translation>此实验集群为空。</translation>
     </message>
 </context>
 <context>
@@ -14797,14 +14830,6 @@ What to do: %2</source>
         <translation>实验集群</translation>
     </message>
     <message>
-        <source>ATTACHED LAB · %1</source>
-        <translation>外部运行的实验集群 · %1</translation>
-    </message>
-    <message>
-        <source>LAB · %1</source>
-        <translation>实验集群 · %1</translation>
-    </message>
-    <message>
         <source>Another program is using a client port of this lab.</source>
         <translation>另一个程序占用了此实验集群的客户端端口。</translation>
     </message>
@@ -14865,6 +14890,34 @@ This lab runs in another process.</source>
     <message>
         <source>No other server has to restart.</source>
         <translation>其他服务器都无需重启。</translation>
+    </message>
+    <message>
+        <source>New lab</source>
+        <translation>新建实验集群</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy the connect string</source>
+        <translation>复制连接字符串</translation>
+    </message>
+    <message>
+        <source>Crash the leader</source>
+        <translation>让 Leader 崩溃</translation>
+    </message>
+    <message>
+        <source>Generate load</source>
+        <translation>生成负载</translation>
+    </message>
+    <message>
+        <source>Write to an ephemeral znode up to %1 times per second</source>
+        <translation>每秒最多向一个临时节点写入 %1 次</translation>
+    </message>
+    <message>
+        <source>Stop the load</source>
+        <translation>停止负载</translation>
     </message>
 </context>
 <context>
@@ -15487,6 +15540,28 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>MMM d</source>
         <extracomment>A date in the format of QDateTime::toString().</extracomment>
         <translation>M月d日</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%L1 s ago</source>
+        <translation>%L1 秒前</translation>
+    </message>
+    <message>
+        <source>NO RESPONSE</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>UNKNOWN</source>
+        <translation>未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln servers</source>
+        <translation>
+            <numerusform>%Ln 台服务器</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16892,6 +16967,17 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>In the console, this setting is “Trusted CAs” on the connection&apos;s TLS tab.</source>
         <translation>在控制台中，此设置对应连接的“TLS”标签页中的“受信任的 CA”。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LoadGenerator</name>
+    <message>
+        <source>The load was stopped, because the lab&apos;s tab is closed or read-only.</source>
+        <translation>实验集群的标签页已关闭或为只读，负载已停止。</translation>
+    </message>
+    <message>
+        <source>The load was stopped, because a write failed: %1</source>
+        <translation>写入失败，负载已停止：%1</translation>
     </message>
 </context>
 <context>
@@ -18559,10 +18645,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Another program is using a client port of this lab.</source>
         <translation>另一个程序正在使用此实验集群的某个客户端端口。</translation>
     </message>
-    <message>
-        <source>new lab</source>
-        <translation>新实验集群</translation>
-    </message>
 </context>
 <context>
     <name>viv::OperateWorkspace</name>
@@ -20092,34 +20174,6 @@ A text that contains / or @ is the principal of all servers.</source>
 <context>
     <name>viv::ServerCard</name>
     <message>
-        <source>Start</source>
-        <translation>启动</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Copy this server&apos;s address</source>
-        <translation>复制此服务器的地址</translation>
-    </message>
-    <message>
-        <source>epoch %1   zxid %2</source>
-        <translation>纪元 %1   zxid %2</translation>
-    </message>
-    <message>
-        <source>   observer</source>
-        <translation>   观察者</translation>
-    </message>
-    <message>
-        <source>Client port %1, quorum port %2, election port %3</source>
-        <translation>客户端端口 %1，quorum 端口 %2，选举端口 %3</translation>
-    </message>
-    <message>
         <source>Server %1: %2</source>
         <translation>服务器 %1：%2</translation>
     </message>
@@ -20132,46 +20186,28 @@ A text that contains / or @ is the principal of all servers.</source>
         <translation>端口 %1   zxid %2</translation>
     </message>
     <message>
-        <source>Pause or resume</source>
-        <translation>暂停或恢复</translation>
+        <source>Commands for server %1</source>
+        <translation>服务器 %1 的命令</translation>
     </message>
     <message>
-        <source>Crash (like kill -9)</source>
-        <translation>崩溃（相当于 kill -9）</translation>
-    </message>
-    <message>
-        <source>Open this server&apos;s directory</source>
-        <translation>打开此服务器的目录</translation>
-    </message>
-    <message>
-        <source>Server %1, %2
-%3
-Client port %4
+        <source>%1, epoch %2
+Client port %3, quorum port %4, election port %5
 Double-click for details</source>
-        <translation>服务器 %1，%2
-%3
-客户端端口 %4
+        <translation>%1，纪元 %2
+客户端端口 %3，quorum 端口 %4，选举端口 %5
 双击查看详情</translation>
     </message>
     <message>
-        <source>&amp;Open server details…</source>
-        <translation>打开服务器详情(&amp;O)…</translation>
+        <source>Observer</source>
+        <translation>观察者</translation>
     </message>
     <message>
-        <source>&amp;Copy address</source>
-        <translation>复制地址(&amp;C)</translation>
+        <source>Voting server</source>
+        <translation>投票服务器</translation>
     </message>
     <message>
-        <source>Open &amp;directory</source>
-        <translation>打开目录(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Remove server…</source>
-        <translation>移除服务器(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>   not a member</source>
-        <translation>   非成员</translation>
+        <source>not a member</source>
+        <translation>非成员</translation>
     </message>
 </context>
 <context>
@@ -20179,6 +20215,69 @@ Double-click for details</source>
     <message>
         <source>&amp;Server</source>
         <translation>服务器(&amp;S)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ServerMenu</name>
+    <message>
+        <source>Copy address</source>
+        <translation>复制地址</translation>
+    </message>
+    <message>
+        <source>Show details</source>
+        <translation>显示详情</translation>
+    </message>
+    <message>
+        <source>Show log</source>
+        <translation>显示日志</translation>
+    </message>
+    <message>
+        <source>Open directory</source>
+        <translation>打开目录</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>移除…</translation>
+    </message>
+    <message>
+        <source>Isolate from peers</source>
+        <translation>与其他服务器隔离</translation>
+    </message>
+    <message>
+        <source>Reconnect to peers</source>
+        <translation>重新连接其他服务器</translation>
+    </message>
+    <message>
+        <source>Cut or delay links…</source>
+        <translation>切断或延迟链路…</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
     </message>
 </context>
 <context>
@@ -22743,6 +22842,14 @@ The rest of the value cannot be shown. %1</source>
         <source>Show or hide all messages, to inspect them and to move through time</source>
         <translation>显示或隐藏全部消息，以便查看消息和移动播放位置</translation>
     </message>
+    <message>
+        <source>Zxid progress</source>
+        <translation>zxid 进度</translation>
+    </message>
+    <message>
+        <source>Show or hide the zxid chart</source>
+        <translation>显示或隐藏 zxid 图表</translation>
+    </message>
 </context>
 <context>
     <name>viv::WebPlayer</name>
@@ -22826,60 +22933,64 @@ The rest of the value cannot be shown. %1</source>
         <translation>Vivarium</translation>
     </message>
     <message>
-        <source>Start a &amp;lab</source>
-        <translation>启动实验集群(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;New lab…</source>
-        <translation>新建实验集群(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>&amp;Saved labs…</source>
-        <translation>已保存的实验集群(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>&amp;Connect…</source>
-        <translation>连接(&amp;C)…</translation>
-    </message>
-    <message>
         <source>%1 (production)</source>
         <translation>%1（生产环境）</translation>
-    </message>
-    <message>
-        <source>&amp;Open a recording…</source>
-        <translation>打开录制文件(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>&amp;Watch an election</source>
-        <translation>观看选举(&amp;W)</translation>
     </message>
     <message>
         <source>A ZooKeeper console with a built-in server.</source>
         <translation>ZooKeeper 控制台，内置服务器。</translation>
     </message>
     <message>
-        <source>Browse and edit an existing ZooKeeper ensemble</source>
-        <translation>浏览和编辑现有的 ZooKeeper 集群</translation>
-    </message>
-    <message>
         <source>and %1 more (press Ctrl+K to search)</source>
         <translation>另有 %1 个，按 Ctrl+K 查找</translation>
     </message>
     <message>
-        <source>Three servers on this machine, on ports 2181, 2182 and 2183</source>
-        <translation>在本机运行三台服务器，端口 2181、2182 和 2183</translation>
+        <source>RECENT CONNECTIONS</source>
+        <translation>最近的连接</translation>
     </message>
     <message>
-        <source>Reopen your last lab, “%1”</source>
-        <translation>重新打开上次的实验集群“%1”</translation>
+        <source>Start a lab</source>
+        <translation>启动实验集群</translation>
     </message>
     <message>
-        <source>Start the first lesson, on simulated servers</source>
-        <translation>在模拟的服务器上开始第一课</translation>
+        <source>New lab…</source>
+        <translation>新建实验集群…</translation>
     </message>
     <message>
-        <source>Open &amp;data directory…</source>
-        <translation>打开数据目录(&amp;D)…</translation>
+        <source>Saved labs…</source>
+        <translation>已保存的实验集群…</translation>
+    </message>
+    <message>
+        <source>Browse, edit and monitor an existing ZooKeeper ensemble.</source>
+        <translation>浏览、编辑和监控现有的 ZooKeeper 集群。</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>连接…</translation>
+    </message>
+    <message>
+        <source>Open data directory…</source>
+        <translation>打开数据目录…</translation>
+    </message>
+    <message>
+        <source>Watch simulated servers elect a leader, one vote at a time.</source>
+        <translation>逐张选票观看模拟的服务器如何选出 Leader。</translation>
+    </message>
+    <message>
+        <source>Take a lesson</source>
+        <translation>开始上课</translation>
+    </message>
+    <message>
+        <source>Open a recording…</source>
+        <translation>打开录制文件…</translation>
+    </message>
+    <message>
+        <source>Run three real servers on this machine, and crash them safely.</source>
+        <translation>在本机运行三台真实的服务器，放心地让它们崩溃。</translation>
+    </message>
+    <message>
+        <source>Reopen your last lab, “%1”.</source>
+        <translation>重新打开上次使用的实验集群“%1”。</translation>
     </message>
 </context>
 <context>
@@ -23048,48 +23159,52 @@ Click to see the tree just before.</source>
 <context>
     <name>viv::ZxidChart</name>
     <message>
-        <source>epoch %1</source>
-        <translation>纪元 %1</translation>
+        <source>Generate load</source>
+        <translation>生成负载</translation>
     </message>
     <message>
-        <source>election</source>
-        <translation>选举</translation>
+        <source>Zxid progress</source>
+        <translation>zxid 进度</translation>
     </message>
     <message>
-        <source>Lag and state of each server over the last minute</source>
-        <translation>最近一分钟各服务器的同步滞后情况和状态</translation>
+        <source>Progress</source>
+        <translation>进度</translation>
     </message>
     <message>
-        <source>The lines show how many transactions each server is behind the leader. The bands show each server&apos;s state. Elections are shaded.</source>
-        <translation>曲线表示每台服务器落后 Leader 多少个事务。色带表示每台服务器的状态。选举用阴影标出。</translation>
+        <source>Lag</source>
+        <translation>落后量</translation>
     </message>
     <message>
-        <source>Lag behind the leader (transactions)</source>
-        <translation>落后 Leader 的事务数</translation>
+        <source>Commits/s</source>
+        <translation>每秒提交数</translation>
     </message>
     <message>
-        <source>in sync</source>
-        <translation>已同步</translation>
+        <source>Last minute</source>
+        <translation>最近 1 分钟</translation>
     </message>
     <message>
-        <source>server %1</source>
-        <translation>服务器 %1</translation>
+        <source>Last 5 minutes</source>
+        <translation>最近 5 分钟</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
+        <source>Last 15 minutes</source>
+        <translation>最近 15 分钟</translation>
     </message>
     <message>
-        <source>NOT RESPONDING</source>
-        <translation>无响应</translation>
+        <source>Time range of the chart</source>
+        <translation>图表的时间范围</translation>
     </message>
     <message>
-        <source>UNKNOWN</source>
-        <translation>未知</translation>
+        <source>Zxid chart</source>
+        <translation>zxid 图表</translation>
     </message>
     <message>
-        <source>Each server&apos;s lag behind the leader appears here while the servers are running.</source>
-        <translation>服务器运行时，这里会显示每台服务器落后于 Leader 的程度。</translation>
+        <source>Nothing is being written.</source>
+        <translation>当前没有写入。</translation>
+    </message>
+    <message>
+        <source>The last poll found no new writes.</source>
+        <translation>最近一次轮询未发现新的写入。</translation>
     </message>
 </context>
 </TS>

@@ -49,7 +49,7 @@ class Window(windows.Test):
         """Starts the console with a lab. Returns its process, its window and a client of the lab."""
         console = subprocess.Popen([windows.WINE, VIVARIUM, "--settings", name_of(self.folder), "--ensemble", "3"])
         self.addCleanup(console.kill)
-        window = xdotool("search", "--sync", "--onlyvisible", "--name", "Local lab").split()[0]
+        window = xdotool("search", "--sync", "--onlyvisible", "--name", "^lab .* Vivarium").split()[0]
         return console, window, self.client(2181)
 
     def close(self, console, window, answer):

@@ -1,44 +1,52 @@
 #include "health/chart.h"
 
+#include "ensemble/ensemble.h"
+
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <utility>
 
 namespace zk::health {
 namespace {
 
 constexpr std::int64_t kShortestChartMs = 60'000, kChartDayMs = 86'400'000;
 
-// Returns the number of transactions that precede each epoch. An epoch starts at the highest progress that
-// any member had reached when the epoch first appeared.
-std::map<std::int64_t, double> chartEpochOffsets(const MetricHistory& history) {
-    struct Seen {
-        std::int64_t time;
-        Zxid zxid;
-        std::int64_t previousEpoch;
-        double highestCounter;
+// Maps each epoch to the number of transactions that precede it on the axis.
+using EpochOffsets = std::map<std::int64_t, double>;
+
+// Stacks the epochs. Each is as high as the highest counter that was seen in it.
+EpochOffsets chartEpochOffsets(const MetricHistory& history) {
+    EpochOffsets epochs;
+    const auto extend = [&](std::int64_t epoch, double counter) {
+        double& highest = epochs[epoch];
+        highest = std::max(highest, counter);
     };
-    std::vector<Seen> all;
     for (const MemberHistory& member : history.members) {
         std::optional<std::int64_t> previous;
         for (const HistoryPoint& point : member.points) {
             if (!point.zxid) continue;
-            all.push_back({point.time.ms, *point.zxid, previous.value_or(point.zxid->epoch()),
-                           point.value(Metric::Zxid).value_or(Extremes{}).high});
+            // In a period that spans an election, a counter above the zxid's belongs to the earlier epoch.
+            const double counter = point.value(Metric::Zxid).value_or(Extremes{}).high;
+            if (previous && previous != point.zxid->epoch() && counter > point.zxid->counter())
+                extend(*previous, counter);
             previous = point.zxid->epoch();
+            extend(*previous, point.zxid->counter());
         }
     }
-    std::ranges::sort(all, {}, [](const Seen& seen) { return std::pair(seen.time, seen.zxid.value); });
-    std::map<std::int64_t, double> offsets;
-    double highest = 0;
-    for (const Seen& seen : all) {
-        // In a period that spans an election, a counter above the zxid's belongs to the earlier epoch.
-        if (seen.previousEpoch != seen.zxid.epoch() && seen.highestCounter > seen.zxid.counter())
-            highest = std::max(highest, offsets[seen.previousEpoch] + seen.highestCounter);
-        const double offset = offsets.try_emplace(seen.zxid.epoch(), highest).first->second;
-        highest = std::max(highest, offset + seen.zxid.counter());
-    }
-    return offsets;
+    double total = 0;
+    for (auto& [epoch, height] : epochs)
+        total += std::exchange(height, total);
+    return epochs;
+}
+
+// Starts a new run if a server has halted or resumed. The run begins at the end of the previous one.
+void splitChartRun(std::vector<ChartRun>& runs, const MemberHistory& member, WallTime time) {
+    const StatePhase* phase = member.phaseAt(time);
+    const bool halted = phase != nullptr && !ensemble::isAwake(phase->state);
+    if (halted != runs.back().halted && !runs.back().points.empty())
+        runs.push_back({runs.back().member, {runs.back().points.back()}});
+    runs.back().halted = halted;
 }
 
 // Adds one period to a run. If `bothExtremes` is true, the one nearer to the previous point comes first.
@@ -49,15 +57,13 @@ void extendChartRun(ChartRun& run, WallTime start, WallTime middle, Extremes ran
     run.points.push_back({middle, falls ? range.low : range.high});
 }
 
-std::vector<ChartRun> chartRuns(const MetricHistory& history, Metric metric) {
+std::vector<ChartRun> chartRuns(const MetricHistory& history, Metric metric, const EpochOffsets& offsets) {
     const bool isLevel =
         metric == Metric::Connections || metric == Metric::Znodes || metric == Metric::Watches;
-    std::map<std::int64_t, double> offsets;
-    if (metric == Metric::Zxid) offsets = chartEpochOffsets(history);
     const auto valueOf = [&](const HistoryPoint& point) -> std::optional<Extremes> {
         if (metric != Metric::Zxid) return point.value(metric);
         if (!point.zxid) return std::nullopt;
-        const double progress = offsets[point.zxid->epoch()] + point.zxid->counter();
+        const double progress = offsets.at(point.zxid->epoch()) + point.zxid->counter();
         return Extremes{progress, progress};
     };
     const auto visible = [&](std::int64_t ms) {
@@ -74,6 +80,7 @@ std::vector<ChartRun> chartRuns(const MetricHistory& history, Metric metric) {
                     point.time.ms - previous->time.ms >
                         (history.step + 2 * std::max(point.interval, previous->interval)).count())
                     runs.push_back({member, {}});
+                splitChartRun(runs, history.members[member], point.time);
                 extendChartRun(runs.back(), visible(point.time.ms),
                                visible(point.time.ms + history.step.count() / 2), *range, isLevel);
             }
@@ -99,10 +106,36 @@ void scaleChart(Chart& chart, double lowest, double highest, double smallestPowe
             if ((power < 10 && factor != std::floor(factor)) || low + 2 * step < highest) continue;
             chart.low = low;
             chart.high = low + 2 * step;
-            for (std::size_t i = 0; i < chart.labels.size(); ++i)
-                chart.labels[i] = chartAxisLabel(low + double(i) * step, step);
+            for (const double value : {low, low + step, chart.high})
+                chart.labels.push_back({value, chartAxisLabel(value, step)});
             return;
         }
+}
+
+// Moves the lines down to start at zero, and labels the axis with the round counters of each epoch.
+void scaleZxidChart(Chart& chart, double lowest, double highest, const EpochOffsets& offsets) {
+    constexpr double kSteps = 4;
+    for (ChartRun& run : chart.runs)
+        for (ChartPoint& point : run.points)
+            point.value -= lowest;
+    chart.high = std::max(kSteps, highest - lowest);
+    const double rough = chart.high / kSteps, power = std::pow(10, std::floor(std::log10(rough)));
+    const auto step = std::int64_t(power * (rough <= power       ? 1
+                                            : rough <= 2 * power ? 2
+                                            : rough <= 5 * power ? 5
+                                                                 : 10));
+    double free = chart.high; // The next label must not be above this value.
+    for (auto epoch = offsets.rbegin(); epoch != offsets.rend(); ++epoch) {
+        const double base = epoch->second - lowest;
+        if (base > free) continue;
+        for (auto counter = std::int64_t(free - base) / step * step; counter >= 0; counter -= step) {
+            const double value = base + double(counter);
+            if (value < 0) return;
+            chart.labels.insert(chart.labels.begin(),
+                                {value, zxidLabel({epoch->first, std::uint32_t(counter)})});
+            free = value - double(step) / 2;
+        }
+    }
 }
 
 } // namespace
@@ -138,9 +171,10 @@ std::string zxidLabel(Zxid zxid) {
 
 Chart chartOf(const MetricHistory& history, Metric metric) {
     Chart chart;
-    chart.from = {std::min(history.from.ms, history.to.ms - kShortestChartMs)};
+    chart.from = {std::min(history.from.ms, history.to.ms - (history.recorded ? 1 : kShortestChartMs))};
     chart.to = history.to;
-    chart.runs = chartRuns(history, metric);
+    const EpochOffsets offsets = metric == Metric::Zxid ? chartEpochOffsets(history) : EpochOffsets();
+    chart.runs = chartRuns(history, metric, offsets);
     double lowest = chart.runs.empty() ? 0 : std::numeric_limits<double>::max(), highest = 0;
     for (const ChartRun& run : chart.runs)
         for (const ChartPoint& point : run.points) {
@@ -148,11 +182,8 @@ Chart chartOf(const MetricHistory& history, Metric metric) {
             highest = std::max(highest, point.value);
         }
     if (metric == Metric::Zxid) {
-        for (ChartRun& run : chart.runs)
-            for (ChartPoint& point : run.points)
-                point.value -= lowest;
-        highest -= lowest;
-        lowest = 0;
+        scaleZxidChart(chart, lowest, highest, offsets);
+        return chart;
     }
     // The growth of a large tree would be invisible on an axis that starts at zero.
     if (metric != Metric::Znodes) lowest = std::min(lowest, 0.0);

@@ -24,19 +24,46 @@ struct ChartPoint {
 struct ChartRun {
     std::size_t member = 0; // An index into MetricHistory::members.
     std::vector<ChartPoint> points;
+    bool halted = false; // True if the server is known to have been paused, stopped or crashed.
+};
+
+// A label on the value axis.
+struct ChartLabel {
+    double value = 0;
+    std::string text;
 };
 
 struct Chart {
-    WallTime from, to; // The time axis. It spans at least a minute.
+    WallTime from, to; // The time axis. For an archived history, it spans at least a minute.
     double low = 0, high = 2;
-    std::array<std::string, 3> labels; // The labels of the bottom, middle and top of the value axis.
+    std::vector<ChartLabel> labels; // From the bottom to the top.
     std::vector<ChartRun> runs;
 };
 
 // Returns the chart of one metric. Lines follow the highest value of each period. For connections, znodes and
 // watches, they also pass through the lowest one. Metric::Zxid shows the transactions since the start of the
-// chart, so its lines continue across epochs.
+// chart, so its lines continue across epochs. Its labels are zxids.
 Chart chartOf(const MetricHistory& history, Metric metric);
+
+// Returns the state of a lab server whose shape and colour represent this polled state. Crashed then means
+// only that the server did not respond, and Stopped that its state is unknown.
+trace::ServerState memberShape(State state);
+// Returns the states of one of the history's members, oldest first, with gaps where it was not polled.
+std::vector<StatePhase> chartLane(const MetricHistory& history, const MemberHistory& member);
+// Returns the history's notes and elections. Polls reveal neither the cause nor the duration of an election.
+std::vector<HistoryNote> chartNotes(const MetricHistory& history);
+
+// The label at the end of one or more zxid lines.
+struct ChartEnd {
+    std::vector<std::size_t> members;
+    Zxid zxid;            // The latest zxid that all of these members are known to have reached.
+    Sentence status = {}; // Such as "640 behind". It may be empty.
+    bool inSync = false;
+};
+// Returns the labels, the highest zxid first. The members that are in sync with the leader share one.
+std::vector<ChartEnd> chartEnds(const MetricHistory& history);
+// Returns true if the latest write rate is known to be zero.
+bool isIdle(const MetricHistory& history);
 
 // Identifies a member in a chart.
 struct ChartKey {

@@ -19,6 +19,12 @@ void HistoryPoint::merge(const HistoryPoint& other) {
     }
 }
 
+const StatePhase* MemberHistory::phaseAt(WallTime time) const {
+    const auto next =
+        std::ranges::upper_bound(phases, time.ms, {}, [](const auto& each) { return each.from.ms; });
+    return next == phases.begin() ? nullptr : &*std::prev(next);
+}
+
 WallTime periodStart(WallTime time, std::chrono::milliseconds step) {
     const std::int64_t rest = time.ms % step.count();
     return {time.ms - (rest < 0 ? rest + step.count() : rest)};

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "health/report.h"
+#include "trace/trace.h"
 
 #include <chrono>
 
@@ -30,10 +31,27 @@ struct HistoryPoint {
     void merge(const HistoryPoint& other);
 };
 
+// A span of time that a server spent in one state.
+struct StatePhase {
+    WallTime from, to;
+    trace::ServerState state = trace::ServerState::Stopped;
+};
+
+// Describes an election or, if `member` is set, an event on that member's line.
+struct HistoryNote {
+    WallTime from, to;
+    Sentence text;
+    std::optional<std::size_t> member = {}; // An index into MetricHistory::members.
+};
+
 struct MemberHistory {
     client::Address address;
-    std::optional<Sid> id;            // The latest known myid.
-    std::vector<HistoryPoint> points; // Oldest first. A period without polls has no point.
+    std::optional<Sid> id;               // The latest known myid.
+    std::vector<HistoryPoint> points;    // Oldest first. A period without polls has no point.
+    std::vector<StatePhase> phases = {}; // Oldest first. Only a recorded history has them.
+
+    // Returns the last phase that began at or before `time`, or null.
+    const StatePhase* phaseAt(WallTime time) const;
 };
 
 struct MetricHistory {
@@ -41,6 +59,11 @@ struct MetricHistory {
     std::chrono::milliseconds step{1000}; // The length of each point's period.
     std::vector<MemberHistory> members;   // Sorted by id, then by address.
     std::vector<WallTime> elections;      // Oldest first.
+    // True if the history comes from a ZxidRecorder. Its times are then not times of day, and it has notes
+    // instead of `elections`.
+    bool recorded = false;
+    bool polled = true; // False if the servers reported their own events.
+    std::vector<HistoryNote> notes = {};
 };
 
 // Returns the start of the period of length `step` that contains `time`. Periods are counted from 1970.

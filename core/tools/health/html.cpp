@@ -216,17 +216,21 @@ class HtmlReportWriter {
 
     void writeChart(const Chart& chart, const std::vector<WallTime>& elections,
                     const std::vector<ChartKey>& keys) {
+        constexpr double kDigitWidth = 6.5;
+        double left = kSvgLeft;
+        for (const ChartLabel& label : chart.labels)
+            left = std::max(left, kDigitWidth * double(label.text.size()));
         const auto x = [&](WallTime time) {
             const double share = double(time.ms - chart.from.ms) / double(chart.to.ms - chart.from.ms);
-            return plainNumber(kSvgLeft + share * (kSvgRight - kSvgLeft), 1);
+            return plainNumber(left + share * (kSvgRight - left), 1);
         };
         const auto y = [](double share) {
             return plainNumber(kSvgBottom - share * (kSvgBottom - kSvgTop), 1);
         };
-        for (std::size_t i = 0; i < chart.labels.size(); ++i) {
-            const std::string level = y(double(i) / 2);
+        for (const ChartLabel& label : chart.labels) {
+            const std::string level = y((label.value - chart.low) / (chart.high - chart.low));
             add("<path class='grid' d='M", x(chart.from), " ", level, "H", x(chart.to), "'/><text x='",
-                x(chart.from), "' y='", level, "' dx='-6' dy='4' text-anchor='end'>", chart.labels[i],
+                x(chart.from), "' y='", level, "' dx='-6' dy='4' text-anchor='end'>", label.text,
                 "</text>\n");
         }
         for (const ChartTick& tick :

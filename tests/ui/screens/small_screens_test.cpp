@@ -9,9 +9,10 @@
 #include "ui/classroom/views/time_bar.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/quiet_message.h"
-#include "ui/labs/views/progress_charts.h"
 #include "ui/labs/views/server_card.h"
+#include "ui/labs/views/zxid_chart.h"
 #include "ui/operate/views/history_charts.h"
+#include "ui/operate/views/history_plot.h"
 #include "ui/operate/views/members_table.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/window/views/dock.h"
@@ -135,6 +136,26 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
     EXPECT_FALSE(needsScrolling(*classroom));
 }
 
+TEST_F(SmallScreens, TheClassroomsChartFitsAndFollowsThePlayback) {
+    auto* classroom = tour.window().findChild<ClassroomPage*>();
+    tour.window().showWorkspace(classroom);
+    ASSERT_TRUE(tour.wait([&] { return classroom->staged() != nullptr; }));
+    tour.press("showChart", classroom);
+    const auto states = [&](const char* text) {
+        return classroom->findChild<HistoryPlot*>()->accessibleDescription().contains(QLatin1String(text));
+    };
+    StagedEnsemble& staged = *classroom->staged();
+    staged.actOnAll(zk::ensemble::Verb::Start);
+    staged.playback().setSlowness(1);
+    staged.playback().play();
+    ASSERT_TRUE(tour.wait([&] { return states("elected in"); }));
+    expectFits("classroom-chart", kLaptopWindow);
+    EXPECT_FALSE(needsScrolling(*classroom));
+    staged.playback().pause();
+    staged.playback().seek(staged.recording().start());
+    EXPECT_TRUE(tour.wait([&] { return !states("elected in"); }));
+}
+
 TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {
     tour.window().resize(kLaptopWindow);
     openSevenServers();
@@ -146,12 +167,15 @@ TEST_F(SmallScreens, SevenServersAndTheirLagAreReadable) {
     tour.makeHistory(qEnvironmentVariableIsSet("VIV_PICTURES") ? 50 : 6);
     ASSERT_TRUE(tour.go("/app/load"));
     expectFits("seven", kLaptopWindow);
-    auto* chart = tour.window().findChild<ZxidChart*>();
+    auto* chart = tour.window().findChild<DockArea*>()->findChild<ZxidChart*>();
     EXPECT_FALSE(needsScrolling(*chart));
     EXPECT_FALSE(needsScrolling(tour.tree()));
-    EXPECT_GE(chart->chart()->plotArea().height(), 80);
+    EXPECT_GE(chart->plot().chart()->plotArea().height(), 80);
     const auto lag = [this](zk::Sid sid) {
-        return tour.console->progress().lines().at(sid).points.last().y();
+        const auto history =
+            tour.console->lab()->progress().history(LiveEnsemble::now(), std::chrono::minutes(1), {});
+        const auto& latest = history.members.at(std::size_t(sid - 1)).points.back();
+        return latest.value(zk::health::Metric::Lag).value_or(zk::health::Extremes{-1, -1}).high;
     };
     EXPECT_TRUE(tour.wait(
         [&] { return lag(paused) > 0 && lag(3) == 0 && tour.leader() != 0 && lag(tour.leader()) == 0; }));

@@ -6,6 +6,7 @@
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QDialog>
+#include <QSignalSpy>
 #include <QTimer>
 
 namespace viv::test {
@@ -80,8 +81,7 @@ void Tour::makeHistory(int samples) {
         for (int write = 0; write < 3 + each % 17; ++write)
             session().set(word("/app/load"), "x", -1, console.get(), [](const auto&) {});
         if (each == samples / 2) console->ensemble()->act(Verb::Crash, leader());
-        const double now = console->progress().now();
-        ASSERT_TRUE(wait([&] { return console->progress().now() > now; }));
+        ASSERT_TRUE(QSignalSpy(console->lab(), &OpenLab::sampled).wait(kPatienceMs));
     }
     ASSERT_TRUE(wait([this] { return leader() != 0 && session().connected(); }));
 }

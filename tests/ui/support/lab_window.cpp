@@ -100,7 +100,7 @@ void LabWindow::connect() {
         console->startLab();
     } else {
         Connection connection; // called what the lab is, so that the window says the same
-        connection.name = QStringLiteral("Local lab");
+        connection.name = QStringLiteral("lab");
         console->connectTo(options(), connection);
     }
     ASSERT_TRUE(connected()) << whyNot();

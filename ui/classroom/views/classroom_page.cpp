@@ -12,6 +12,7 @@
 #include "ui/classroom/views/stage_acts.h"
 #include "ui/classroom/views/time_bar.h"
 #include "ui/classroom/views/view_bar.h"
+#include "ui/labs/views/zxid_chart.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -123,12 +124,14 @@ void ClassroomPage::arrange() {
     faultArea_->setVisible(presenting_);
     time_->notes().setEnabled(!presenting_); // Otherwise its shortcut would start editing an invisible note.
     panel_->setVisible(!presenting_ && lesson() != nullptr);
+    chart_->setVisible(!presenting_ && viewBar_->chartButton().isChecked());
     messages_->setVisible(!presenting_ && showsMessages);
     viewBar_->messagesButton().setChecked(showsMessages);
 }
 
 void ClassroomPage::showMessages(bool shown) {
     wantsMessages_ = shown;
+    if (shown) viewBar_->chartButton().setChecked(false); // There is room for only one of the two.
     arrange();
 }
 
@@ -166,6 +169,7 @@ void ClassroomPage::present(StagedEnsemble* staged) {
     acts_->show(staged);
     records_->show(staged);
     time_->show(staged);
+    showChartOf(staged);
 }
 
 // If there is a lesson, the step keys move through it, so that a remote can drive it. Both keys return to a

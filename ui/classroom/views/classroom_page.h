@@ -31,6 +31,7 @@ class StageActs;
 class DiagramView;
 class TimeBar;
 class ViewBar;
+class ZxidChart;
 
 class ClassroomPage : public QWidget {
     Q_OBJECT
@@ -82,6 +83,7 @@ class ClassroomPage : public QWidget {
     void takeFocus();
     void setViewing(bool viewing);
     void present(StagedEnsemble* staged);
+    void showChartOf(StagedEnsemble* shown);
     void compare(const zk::recording::Recorded& other, const QString& name);
     void step(bool forwards);
 
@@ -102,6 +104,9 @@ class ClassroomPage : public QWidget {
     HappenedView* happened_;
     Comparison* comparison_; // Below the timeline.
     TimeBar* time_;
+    ZxidChart* chart_;
+    std::unique_ptr<QObject> chartLink_; // Owns the connections from the ensemble to the chart.
+    std::vector<OpenLab*> labs_;
     QWidget* faultArea_; // Visible only in presentation mode. The bar in it hides itself if it is empty.
     FaultBar* faults_;
     QuietMessage* done_;

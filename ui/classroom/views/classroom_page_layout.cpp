@@ -17,6 +17,7 @@
 #include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
 #include "ui/faults/views/fault_bar.h"
+#include "ui/labs/views/zxid_chart.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -131,7 +132,10 @@ QWidget* ClassroomPage::makeWorkArea() {
     comparison_ = new Comparison(*happened_, messages_);
     work->addWidget(stack(new QWidget(this), {viewBar_, view_}));
     work->addWidget(stack(messages_, {makeFilters(), happened_, comparison_}));
-    work->setSizes({700, 300});
+    chart_ = new ZxidChart(this);
+    work->addWidget(chart_);
+    connect(&viewBar_->chartButton(), &QToolButton::clicked, this, [this] { showMessages(false); });
+    work->setSizes({700, 300, 400});
     work->setHandleWidth(5);
     work->setChildrenCollapsible(false);
     connect(&viewBar_->messagesButton(), &QToolButton::clicked, this, &ClassroomPage::showMessages);
@@ -253,6 +257,7 @@ QWidget* ClassroomPage::makeFaultArea() {
 }
 
 void ClassroomPage::setLabs(const std::vector<OpenLab*>& labs) {
+    labs_ = labs;
     faults_->setLabs(labs);
 }
 

@@ -2,6 +2,7 @@
 
 #include "ui/classroom/models/meanings.h"
 #include "ui/classroom/views/diagram_view.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/plain_text.h"
@@ -16,7 +17,7 @@ namespace viv {
 
 ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new CutLabel(this)),
-      playback_(new CutLabel(this)), messages_(new QToolButton(this)) {
+      playback_(new CutLabel(this)), messages_(new QToolButton(this)), chart_(new QToolButton(this)) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 6, 12, 4);
     row->setSpacing(2);
@@ -48,6 +49,14 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     row->addSpacing(8);
     row->addWidget(playback_);
     row->addSpacing(8);
+    chart_->setObjectName(QStringLiteral("showChart"));
+    chart_->setText(tr("Zxid progress"));
+    chart_->setCheckable(true);
+    addButtonCommand(*chart_, {.id = "classroom.chart",
+                               .text = tr("Show or hide the zxid chart"),
+                               .section = MenuSection::ViewPages,
+                               .context = CommandContext::Visible});
+    row->addWidget(chart_);
     row->addWidget(messages_);
     connect(views_, &QButtonGroup::idClicked, this, [this](int id) { view_.setView(View(id)); });
     connect(&view, &DiagramView::viewChanged, this, &ViewBar::refresh);

@@ -19,13 +19,15 @@ class ViewBar : public QWidget {
     // The view must outlive the bar.
     ViewBar(DiagramView& view, QWidget* parent);
     QToolButton& messagesButton() { return *messages_; }
+    // Returns the checkable button that shows the zxid chart.
+    QToolButton& chartButton() { return *chart_; }
     void refresh();
 
   private:
     DiagramView& view_;
     QButtonGroup* views_;
     QLabel *status_, *playback_;
-    QToolButton* messages_;
+    QToolButton *messages_, *chart_;
 };
 
 } // namespace viv

@@ -95,9 +95,16 @@ QProgressBar::chunk { background: %accent; border-radius: 3px; }
 #panel, #page { background: %ground; }
 #sidebar, #sidebar QScrollArea, #cards { background: %raised; border: 0; }
 #card { background: %ground; border: 1px solid %line; border-radius: 6px; }
-#card[leading="true"] { border-color: %leading; }
+#labRow { background: %selection; border-radius: 6px; }
+#cards QPushButton { padding: 5px 8px; min-width: 36px; }
 #card:focus { border-color: %accent; }
 #card QToolButton { padding: 2px; }
+#dockTitle { background: %ground; border-bottom: 1px solid %line; }
+viv--DockArea > QTabBar::tab { height: 0; padding: 0; border: 0; }
+#panelTools QToolButton { border-color: %line; padding: 3px 4px; }
+#panelTools QToolButton:checked { background: %accent; color: %onAccent; }
+#panelTools QToolButton:focus { border-color: %text; }
+#panelTools QComboBox { padding: 3px 8px; }
 #hairline { background: %line; }
 QLabel[caption="true"] { color: %quiet; font-weight: 600; }
 QLabel[quiet="true"] { color: %quiet; }

@@ -19,6 +19,8 @@ using zk::trace::Event;
 OpenLab::OpenLab(zk::ensemble::Stage& stage, Options asked, QObject* parent)
     : QObject(parent), stage_(stage), asked_(std::move(asked)), faults_(new LabFaults(this)) {
     connect(&sampler_, &QTimer::timeout, this, &OpenLab::sample);
+    connect(&load_, &LoadGenerator::changed, this, &OpenLab::changed);
+    connect(&load_, &LoadGenerator::failed, this, &OpenLab::said);
 }
 
 OpenLab::~OpenLab() = default;
@@ -26,8 +28,7 @@ OpenLab::~OpenLab() = default;
 QString OpenLab::name() const {
     if (asked_.data == Options::Data::Temporary) return tr("temporary");
     if (asked_.data == Options::Data::Memory) return tr("in memory");
-    if (ensemble_) return fromUtf8(ensemble_->view().name);
-    return asked_.name.empty() ? tr("new lab") : fromUtf8(asked_.name);
+    return asked_.directory.empty() ? place() : QDir(place()).dirName();
 }
 
 QString OpenLab::placeOf(const Options& lab) {
@@ -68,7 +69,7 @@ void OpenLab::runDeferred() {
 
 void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     servers_.setServers({});
-    progress_.clear();
+    progress_ = {};
     log_.clear();
     standing_ = {};
     if (ensemble_) ensemble_.release()->deleteLater(); // This call may come from the old ensemble.
@@ -79,8 +80,8 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     connect(ensemble_.get(), &LiveEnsemble::told, this, &OpenLab::onEvents);
     connect(ensemble_.get(), &LiveEnsemble::refused, this, &OpenLab::reportRefusal);
     connect(ensemble_.get(), &LiveEnsemble::missed, this,
-            [this] { progress_.setServers(ensemble_->view().servers, seconds(), true); });
-    sampler_.start(Progress::kSampleEveryMs);
+            [this] { progress_.sample(ensemble_->view().servers, LiveEnsemble::now(), true); });
+    sampler_.start(zk::health::ZxidRecorder::kSampleInterval);
     closed_ = false;
     if (isKept()) { // The lab is now saved, so reopening it must use its saved servers and ports.
         asked_.mustExist = true;
@@ -102,6 +103,7 @@ void OpenLab::close(std::function<void()> next) {
         return;
     }
     if (!ensemble_) return next();
+    load_.setRunning(false);
     busy_ = true;
     ensemble_->shutDown([this, next](const QString& problem) {
         busy_ = false;
@@ -124,6 +126,16 @@ void OpenLab::setSession(Session* session) {
         ensemble_->actOnAll(zk::ensemble::Verb::Start);
     });
     updateSession();
+}
+
+const ServerView* OpenLab::leader() const {
+    const ServerView* found = nullptr;
+    for (const ServerView& server : servers_.servers()) {
+        const bool leads = server.state == zk::trace::ServerState::Leading ||
+                           server.state == zk::trace::ServerState::Standalone;
+        if (leads && (found == nullptr || server.epoch > found->epoch)) found = &server;
+    }
+    return found;
 }
 
 zk::client::ConnectString OpenLab::addresses() const {
@@ -162,14 +174,14 @@ void OpenLab::updateSession() {
 void OpenLab::sample() {
     ensemble_->look();
     servers_.setServers(ensemble_->view().servers);
-    progress_.setServers(ensemble_->view().servers, seconds());
-    progress_.sample(seconds());
+    progress_.sample(ensemble_->view().servers, LiveEnsemble::now());
+    Q_EMIT sampled();
 }
 
 void OpenLab::onView() {
     const auto& view = ensemble_->view();
     servers_.setServers(view.servers);
-    progress_.setServers(view.servers, seconds());
+    progress_.sample(view.servers, LiveEnsemble::now());
     standing_.setServers(view.servers, starting_);
     findPortConflicts();
     updateSession();

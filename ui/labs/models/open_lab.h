@@ -8,10 +8,11 @@
 #include <QPointer>
 #include <QTimer>
 
+#include "health/zxid_recorder.h"
 #include "ui/bridge/live_ensemble.h"
 #include "ui/bridge/session.h"
+#include "ui/labs/models/load_generator.h"
 #include "ui/labs/models/log_model.h"
-#include "ui/labs/models/progress.h"
 #include "ui/labs/models/servers_model.h"
 #include "ui/labs/models/standing.h"
 
@@ -47,7 +48,7 @@ class OpenLab : public QObject {
     // Returns the "place" that identifies a saved lab: its directory if one was given, or else its name.
     static QString placeOf(const Options& lab);
     QString place() const { return placeOf(asked_); }
-    // Returns the display name.
+    // Returns the name that the whole console uses. For a saved lab, it is also the name on the command line.
     QString name() const;
     bool isKept() const { return asked_.data == Options::Data::Kept; }
 
@@ -59,8 +60,11 @@ class OpenLab : public QObject {
     ServersModel& servers() { return servers_; }
     LogModel& log() { return log_; }
     LabFaults& faults() const { return *faults_; }
-    const Progress& progress() const { return progress_; }
+    const zk::health::ZxidRecorder& progress() const { return progress_; }
+    LoadGenerator& load() { return load_; }
     const Standing& standing() const { return standing_; }
+    // Returns the leader with the latest epoch, the standalone server, or null. Do not store the pointer.
+    const zk::ensemble::ServerView* leader() const;
     // Returns true if a server has failed to start and its client port is in use.
     bool hasPortConflict() const { return !portProblems_.isEmpty(); }
 
@@ -77,6 +81,8 @@ class OpenLab : public QObject {
     void refused(const QString& sentence);
     // Emitted when the servers or the lab's status change.
     void changed();
+    // Emitted each time progress() has sampled the zxids.
+    void sampled();
     // Emitted with the error message when an operation on a server fails.
     void said(const QString& sentence);
 
@@ -90,7 +96,6 @@ class OpenLab : public QObject {
     void updateSession();
     void findPortConflicts();
     void reportRefusal(const QString& sentence);
-    static double seconds() { return Progress::secondsOf(LiveEnsemble::now()); }
 
     zk::ensemble::Stage& stage_;
     Options asked_;
@@ -98,7 +103,8 @@ class OpenLab : public QObject {
     QTimer sampler_;
     ServersModel servers_;
     LogModel log_;
-    Progress progress_;
+    zk::health::ZxidRecorder progress_;
+    LoadGenerator load_{*this};
     Standing standing_;
     std::unique_ptr<LiveEnsemble> ensemble_;
     std::shared_ptr<zk::ensemble::Dialer> dialer_;

@@ -1,28 +1,14 @@
 #include "ui/labs/views/empty_lab_bar.h"
 
-#include "ui/bridge/text.h"
-#include "ui/common/views/buttons.h"
-#include "ui/common/views/cut_label.h"
-#include "ui/common/views/style.h"
-
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QPushButton>
-#include <QToolButton>
 
 namespace viv {
 
 EmptyLabBar::EmptyLabBar(QWidget* parent)
-    : QFrame(parent), connectString_(new CutLabel(this)),
-      settings_(new QPushButton(tr("Client settings\u2026"), this)) {
+    : QFrame(parent), settings_(new QPushButton(tr("Client settings\u2026"), this)) {
     setObjectName(QStringLiteral("labHint"));
-    connectString_->setObjectName(QStringLiteral("labConnectString"));
-    connectString_->setFont(fixedFont());
-    auto* copy = makeIconButton(QStringLiteral("copy"), tr("Copy the connect string"), this);
-    copy->setObjectName(QStringLiteral("copyConnectString"));
-    connect(copy, &QToolButton::clicked, this,
-            [this] { QGuiApplication::clipboard()->setText(connectString_->text()); });
     auto* samples = new QPushButton(tr("Add sample znodes"), this);
     samples->setObjectName(QStringLiteral("addSamples"));
     connect(samples, &QPushButton::clicked, this, &EmptyLabBar::samplesRequested);
@@ -30,9 +16,7 @@ EmptyLabBar::EmptyLabBar(QWidget* parent)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 4, 12, 4);
     row->setSpacing(6);
-    row->addWidget(new QLabel(tr("This lab is empty. Connect string:"), this));
-    row->addWidget(connectString_);
-    row->addWidget(copy);
+    row->addWidget(new QLabel(tr("This lab is empty."), this));
     row->addStretch(1);
     row->addWidget(settings_);
     row->addWidget(samples);
@@ -56,7 +40,6 @@ void EmptyLabBar::refresh() {
                        tree_->childrenOf(tree_->index(0, 0)) <= 1;
     if (empty) {
         const zk::ensemble::EnsembleView& view = lab_->ensemble()->view();
-        connectString_->setText(fromUtf8(view.connectString));
         settings_->setVisible(view.clientTls || view.clientSasl); // The connect string is then not enough.
     }
     if (empty == isHidden()) setVisible(empty);

@@ -1,4 +1,4 @@
-// EmptyLabBar appears for a lab that has no znodes yet. It shows the connect string and offers to add sample
+// EmptyLabBar appears for a lab that has no znodes yet. It offers to add sample
 // znodes. It hides itself as soon as the lab has a znode besides /zookeeper.
 #pragma once
 
@@ -8,7 +8,6 @@
 #include <QFrame>
 #include <QPointer>
 
-class QLabel;
 class QPushButton;
 
 namespace viv {
@@ -31,7 +30,6 @@ class EmptyLabBar : public QFrame {
 
     QPointer<OpenLab> lab_;
     QPointer<TreeModel> tree_;
-    QLabel* connectString_;
     QPushButton* settings_;
 };
 

@@ -6,11 +6,12 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
-#include "ui/faults/views/fault_menu.h"
+#include "ui/faults/models/lab_faults.h"
 #include "ui/labs/models/labs_model.h"
 #include "ui/labs/views/client_settings_dialog.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/server_card.h"
+#include "ui/labs/views/server_menu.h"
 
 #include <QClipboard>
 #include <QEvent>
@@ -29,7 +30,6 @@ namespace viv {
 
 using zk::ensemble::ServerView;
 using zk::ensemble::Verb;
-using zk::trace::ServerState;
 
 EnsemblePanel::EnsemblePanel(QWidget* parent)
     : QFrame(parent), menu_(new LabMenu(this)), question_(new Question(this)), scroll_(new QScrollArea(this)),
@@ -38,11 +38,18 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
     setAccessibleName(tr("Lab"));
     cards_->setObjectName(QStringLiteral("cards"));
     column_->setContentsMargins(12, 0, 12, 4);
+    column_->setSpacing(6);
+    column_->addLayout(makeButtons());
+    leader_ = new QLabel(cards_);
+    leader_->setObjectName(QStringLiteral("leader"));
+    leader_->setWordWrap(true);
+    leader_->setFont(scaled(font(), 0.88));
+    makeQuiet(*leader_);
+    column_->addWidget(leader_);
     column_->addStretch(1);
     makeSeamless(*scroll_);
     scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     scroll_->setWidget(cards_);
-    scroll_->viewport()->installEventFilter(this);
     auto* whole = makeInnerColumn(this, 0);
     whole->addWidget(makeHead());
     whole->addWidget(question_);
@@ -61,15 +68,12 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
 
 QWidget* EnsemblePanel::makeHead() {
     auto* head = new QWidget(this);
-    title_ = new CutLabel(head);
-    makeCaption(*title_);
-    standing_ = new QLabel(head);
-    standing_->setObjectName(QStringLiteral("standing"));
-    leader_ = new QLabel(head);
-    leader_->setObjectName(QStringLiteral("leader"));
-    leader_->setWordWrap(true);
-    makeQuiet(*leader_);
-    leader_->setAlignment(Qt::AlignTop);
+    auto* title = new QLabel(tr("LABS"), head);
+    makeCaption(*title);
+    auto* add = makeIconButton(QStringLiteral("add"), tr("New lab"), head);
+    connect(add, &QToolButton::clicked, menu_, &LabMenu::newLabAsked);
+    nameRow_ = makeNameRow();
+    addressRow_ = makeAddressRow();
     security_ = new QPushButton(icon(QStringLiteral("padlock")), QString(), head);
     security_->setObjectName(QStringLiteral("labSecurity"));
     security_->setToolTip(tr("Show the settings that other programs need to connect to this lab"));
@@ -83,20 +87,78 @@ QWidget* EnsemblePanel::makeHead() {
     menuButton_ = makeIconButton(QStringLiteral("more"), tr("Lab actions"), head);
     menuButton_->setPopupMode(QToolButton::InstantPopup);
     menuButton_->setMenu(menu_);
-    title_->setMinimumHeight(
-        menuButton_->sizeHint().height()); // in line with the others, with the button or not
     auto* row = new QHBoxLayout;
-    row->addWidget(title_, 1);
+    row->addWidget(title, 1);
     row->addWidget(menuButton_);
+    row->addWidget(add);
     auto* column = new QVBoxLayout(head);
     column->setContentsMargins(12, 8, 12, 8);
-    column->setSpacing(2);
+    column->setSpacing(6);
     column->addLayout(row);
+    column->addWidget(nameRow_);
+    column->addWidget(addressRow_);
     column->addWidget(security_, 0, Qt::AlignLeft);
-    column->addWidget(standing_);
-    column->addWidget(leader_);
     column->addWidget(startAll_, 0, Qt::AlignLeft);
     return head;
+}
+
+QWidget* EnsemblePanel::makeNameRow() {
+    auto* frame = new QFrame(this);
+    frame->setObjectName(QStringLiteral("labRow"));
+    dot_ = new QLabel(QStringLiteral("\u25cf"), frame);
+    name_ = new CutLabel(frame);
+    name_->setObjectName(QStringLiteral("labTitle"));
+    name_->setFont(inBold(font()));
+    standing_ = new CutLabel(frame);
+    standing_->setObjectName(QStringLiteral("standing"));
+    standing_->setFont(scaled(font(), 0.88));
+    auto* row = makeInnerRow(frame, 6);
+    row->setContentsMargins(8, 6, 8, 6);
+    row->addWidget(dot_);
+    row->addWidget(name_, 1);
+    row->addWidget(standing_);
+    return frame;
+}
+
+QWidget* EnsemblePanel::makeAddressRow() {
+    auto* frame = new QFrame(this);
+    frame->setObjectName(QStringLiteral("card"));
+    address_ = new CutLabel(frame);
+    address_->setObjectName(QStringLiteral("labConnectString"));
+    address_->setFont(scaled(fixedFont(), 0.88));
+    auto* row = makeInnerRow(frame, 0);
+    row->addSpacing(8);
+    row->addWidget(address_, 1);
+    QPushButton* copy = appendButton(*row, tr("Copy"), "copyConnectString");
+    copy->setAccessibleName(tr("Copy the connect string"));
+    makeLink(*copy);
+    connect(copy, &QPushButton::clicked, this, [this] {
+        if (lab() != nullptr)
+            QGuiApplication::clipboard()->setText(fromUtf8(lab_->ensemble()->view().connectString));
+    });
+    return frame;
+}
+
+QLayout* EnsemblePanel::makeButtons() {
+    crashLeader_ = new QPushButton(tr("Crash the leader"), cards_);
+    crashLeader_->setObjectName(QStringLiteral("crashLeader"));
+    connect(crashLeader_, &QPushButton::clicked, this, [this] {
+        if (lab_ && lab_->leader() != nullptr) lab_->ensemble()->act(Verb::Crash, lab_->leader()->sid);
+    });
+    load_ = new QPushButton(tr("Generate load"), cards_);
+    load_->setObjectName(QStringLiteral("generateLoad"));
+    load_->setToolTip(
+        tr("Write to an ephemeral znode up to %1 times per second").arg(LoadGenerator::kWritesPerSecond));
+    connect(load_, &QPushButton::clicked, this, [this] {
+        if (lab_) lab_->load().setRunning(!lab_->load().isRunning());
+    });
+    addButtonCommand(*crashLeader_,
+                     {.id = "lab.crashLeader", .icon = "crash", .section = MenuSection::LabTools});
+    addButtonCommand(*load_, {.id = "lab.generateLoad", .section = MenuSection::LabTools});
+    auto* row = new QHBoxLayout;
+    row->addWidget(crashLeader_, 1);
+    row->addWidget(load_, 1);
+    return row;
 }
 
 QWidget* EnsemblePanel::makeEmpty() {
@@ -165,28 +227,12 @@ void EnsemblePanel::dropCards() {
 }
 
 ServerCard* EnsemblePanel::makeCard(zk::Sid sid) {
-    auto* card = new ServerCard(cards_);
+    auto* card = new ServerCard(*lab_, sid, cards_);
     const auto after = std::ranges::count_if(bySid_, [&](const auto& each) { return each.first < sid; });
     column_->insertWidget(int(after), card);
-    connect(card, &ServerCard::asked, this, [this, sid](Verb verb) {
-        if (lab_) lab_->ensemble()->act(verb, sid);
-    });
-    const auto server = [this, sid]() -> ServerView {
-        const auto& servers = lab_->servers().servers();
-        const auto at = std::ranges::find_if(servers, [sid](const auto& each) { return each.sid == sid; });
-        return at != servers.end() ? *at : ServerView{};
-    };
-    connect(card, &ServerCard::openFolder, this, [server] { openFolder(server().directory); });
-    connect(card, &ServerCard::copyAddress, this, [server] {
-        const ServerView view = server();
-        QGuiApplication::clipboard()->setText(
-            QStringLiteral("%1:%2").arg(fromUtf8(view.host)).arg(view.clientPort));
-    });
-    connect(card, &ServerCard::pageAsked, this, [this, sid] { Q_EMIT serverAsked(lab_, sid); });
-    connect(card, &ServerCard::removeAsked, this, [this, sid] { askToRemove(sid); });
-    connect(card, &ServerCard::faultActionsRequested, this, [this, sid](QMenu* menu) {
-        if (lab_) addFaultCommands(*menu, serverFaultCommands(lab_->faults(), sid, *this));
-    });
+    connect(&card->menu(), &ServerMenu::detailsRequested, this,
+            [this, sid] { Q_EMIT serverAsked(lab_, sid); });
+    connect(&card->menu(), &ServerMenu::removalRequested, this, [this, sid] { askToRemove(sid); });
     return card;
 }
 
@@ -202,10 +248,7 @@ void EnsemblePanel::refresh() {
         card->setFaults(serverFaultLabels(lab_->faults().view(), sid));
     menu_->refresh();
     judgePorts();
-    fitCards();
-    const auto& servers = lab_->servers().servers();
-    const auto leads = std::ranges::find(servers, ServerState::Leading, &ServerView::state);
-    const zk::Sid leader = leads == servers.end() ? 0 : leads->sid;
+    const zk::Sid leader = lab_->leader() != nullptr ? lab_->leader()->sid : 0;
     if (leader == std::exchange(leaderInSight_, leader) || leader == 0) return;
     QTimer::singleShot(0, this, [this, leader] { // where it stands is known by then
         if (const auto card = bySid_.find(leader); card != bySid_.end())
@@ -219,50 +262,43 @@ void EnsemblePanel::refreshCards() {
         ServerCard*& card = bySid_[server.sid];
         if (card == nullptr) card = makeCard(server.sid);
         card->setServer(server);
-        card->setRemovable(servers.size() > 1);
     }
 }
 
 void EnsemblePanel::refreshHead() {
     const bool shown = lab_ && lab_->ensemble() != nullptr;
-    standing_->setVisible(shown);
+    nameRow_->setVisible(shown);
+    addressRow_->setVisible(shown);
+    crashLeader_->setEnabled(shown && lab_->leader() != nullptr && !lab_->standing().isStandalone());
+    load_->setEnabled(shown);
+    load_->setText(shown && lab_->load().isRunning() ? tr("Stop the load") : tr("Generate load"));
     const QString protection = shown ? protectionText(lab_->ensemble()->view().clientTls.has_value(),
                                                       lab_->ensemble()->view().clientSasl.has_value())
                                      : QString();
     security_->setText(tr("Secured with %1").arg(protection));
     security_->setVisible(!protection.isEmpty());
-    title_->setText(!shown                         ? tr("LABS")
-                    : lab_->ensemble()->attached() ? tr("ATTACHED LAB \u00b7 %1").arg(lab_->name())
-                                                   : tr("LAB \u00b7 %1").arg(lab_->name()));
     const Standing::State state = shown ? lab_->standing().state() : Standing::State::Serving;
     startAll_->setVisible(state == Standing::State::Stopped);
-    const QString leader = shown ? lab_->standing().leader() : QString();
-    leader_->setText(leader);
-    // Its place is kept through an election: cards that move are missed by who clicks.
-    leader_->setMinimumHeight(2 * leader_->fontMetrics().lineSpacing());
-    leader_->setVisible(shown && lab_->standing().voters() > 1 && state != Standing::State::Stopped);
     if (!shown) return;
+    leader_->setText(lab_->standing().leader());
+    name_->setText(lab_->name());
+    QString address = fromUtf8(lab_->ensemble()->view().connectString);
+    address_->setToolTip(address);
+    const QString repeatedHost = QStringLiteral(",%1:").arg(address.section(u':', 0, 0));
+    address_->setText(address.replace(repeatedHost, QStringLiteral(",\u2026:")));
     standing_->setText(lab_->standing().summary());
     standing_->setToolTip(
         quorumText(lab_->standing().voters()) +
         (lab_->ensemble()->attached() ? tr("\nThis lab runs in another process.") : QString()));
     const Theme& theme = themeOf(*this);
-    const QColor colour = state == Standing::State::Lacking    ? theme.crashed
-                          : state == Standing::State::Electing ? theme.looking
-                                                               : theme.text;
-    standing_->setStyleSheet(QStringLiteral("color: %1").arg(colour.name()));
-}
-
-// All of them are in sight, smaller where they would not be otherwise.
-void EnsemblePanel::fitCards() {
-    constexpr int kSpacing = 8, kSmallSpacing = 4;
-    int whole = column_->contentsMargins().bottom() - kSpacing;
-    for (const auto& [sid, card] : bySid_)
-        whole += card->wholeHeight() + kSpacing;
-    const bool small = whole > scroll_->viewport()->height();
-    column_->setSpacing(small ? kSmallSpacing : kSpacing);
-    for (const auto& [sid, card] : bySid_)
-        card->setSmall(small);
+    const bool healthy =
+        state == Standing::State::Serving && lab_->standing().running() == lab_->standing().voters();
+    const QColor colour = healthy                             ? theme.leading
+                          : state == Standing::State::Lacking ? theme.crashed
+                          : state == Standing::State::Stopped ? theme.quiet
+                                                              : theme.looking;
+    setTextColour(*dot_, colour);
+    setTextColour(*standing_, healthy ? theme.quiet : colour);
 }
 
 // What is in the way of a port says the card; here is the way out.
@@ -323,11 +359,6 @@ void EnsemblePanel::askToRemove(zk::Sid sid) {
 void EnsemblePanel::changeEvent(QEvent* event) {
     QFrame::changeEvent(event);
     if (event->type() == QEvent::PaletteChange) refresh();
-}
-
-bool EnsemblePanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) fitCards();
-    return QFrame::eventFilter(watched, event);
 }
 
 } // namespace viv

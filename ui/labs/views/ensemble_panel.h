@@ -47,10 +47,12 @@ class EnsemblePanel : public QFrame {
 
   protected:
     void changeEvent(QEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override; // the room for the cards has changed
 
   private:
     QWidget* makeHead();
+    QWidget* makeNameRow();
+    QWidget* makeAddressRow();
+    QLayout* makeButtons();
     QWidget* makeEmpty();
     void listLabs(const std::vector<OpenLab*>& all);
     void refresh();
@@ -58,15 +60,15 @@ class EnsemblePanel : public QFrame {
     void refreshCards();
     void dropCards();
     ServerCard* makeCard(zk::Sid sid);
-    void fitCards();
     void askToAdd(bool observer);
     void askToRemove(zk::Sid sid);
     void judgePorts();
 
     QPointer<OpenLab> lab_;
     LabMenu* menu_;
-    QLabel *title_, *standing_, *leader_;
-    QPushButton *security_, *startAll_, *startLab_, *savedLabs_;
+    QLabel *dot_, *name_, *standing_, *address_, *leader_;
+    QWidget *nameRow_, *addressRow_;
+    QPushButton *security_, *startAll_, *startLab_, *savedLabs_, *crashLeader_, *load_;
     QToolButton* menuButton_;
     Question* question_;
     QScrollArea* scroll_;

@@ -1,6 +1,5 @@
-// ServerCard: one server: its state as shape, word and colour, its ports, epoch and zxid, and what can be
-// done with it. Each button has a place of its own, whatever the server's state: what stops or crashes a
-// server never comes to stand where one has just started it.
+// ServerCard shows one server of a lab: its state, client port and zxid, a button that starts, resumes or
+// stops it, and a menu with all of its commands. The stripe has the colour of its line in the chart.
 #pragma once
 
 #include <QFrame>
@@ -9,10 +8,12 @@
 #include "ensemble/ensemble.h"
 
 class QLabel;
-class QMenu;
-class QToolButton;
+class QPushButton;
 
 namespace viv {
+
+class OpenLab;
+class ServerMenu;
 
 // The state's shape; a LOOKING diamond breathes slowly.
 class StateSign : public QWidget {
@@ -36,43 +37,28 @@ class ServerCard : public QFrame {
     Q_OBJECT
 
   public:
-    explicit ServerCard(QWidget* parent = nullptr);
+    ServerCard(OpenLab& lab, zk::Sid sid, QWidget* parent);
+    ServerMenu& menu() const { return *menu_; }
     void setServer(const zk::ensemble::ServerView& server);
-    // A small card shows only the state, the client port and the zxid. Its tooltip has the rest.
-    void setSmall(bool small);
-    int wholeHeight() const; // of one that is not small
-    void setRemovable(bool removable) { removable_ = removable; }
     // Shows the names of the faults that affect the server. An empty string removes the mark.
     void setFaults(const QString& labels);
 
-  Q_SIGNALS:
-    void asked(zk::ensemble::Verb verb);
-    void pageAsked();
-    void removeAsked();
-    void openFolder();
-    void copyAddress();
-    // Emitted while the context menu is built, so that the receiver can add the fault actions.
-    void faultActionsRequested(QMenu* menu);
-
   protected:
     void changeEvent(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
 
   private:
-    QToolButton* button(zk::ensemble::Verb verb, const QString& icon, const QString& text);
-    QWidget* makeHead();
-    QWidget* makeFacts();
     void colour();
 
     zk::ensemble::ServerView shown_; // but for its zxid
     StateSign* sign_;
-    QWidget* facts_;
-    bool removable_ = false;
-    QLabel *sid_, *word_, *ports_, *progress_, *brief_, *problem_, *faults_;
-    QToolButton *start_, *stop_, *crash_, *restart_, *pause_, *folder_;
-    bool paused_ = false;
+    ServerMenu* menu_;
+    QLabel *word_, *brief_, *problem_, *faults_;
+    QPushButton* button_;
 };
 
 } // namespace viv

@@ -7,7 +7,6 @@
 #include "ui/operate/models/health_summary.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 namespace viv {
@@ -39,7 +38,7 @@ struct EnsembleHealth::Shared {
 EnsembleHealth::EnsembleHealth(zk::health::MonitorService& service, Session& session,
                                const QString& directory, QObject* parent)
     : QObject(parent), service_(service), session_(session), directory_(directory),
-      shared_(std::make_shared<Shared>()), progress_(new Progress(this)) {
+      shared_(std::make_shared<Shared>()) {
     auto empty = std::make_shared<zk::health::Report>();
     empty->sessions = std::make_shared<const std::vector<zk::health::SessionInfo>>();
     report_ = std::move(empty);
@@ -178,29 +177,7 @@ void EnsembleHealth::take(std::shared_ptr<const zk::health::Report> report) {
     const bool changed = records && std::exchange(shared_->saving, problem.empty()) != problem.empty();
     if (problem || changed) report_ = withArchiveStatus(*report_, problem, changed);
     if (records) archive().record(report_);
-    updateProgress();
     Q_EMIT updated();
-}
-
-void EnsembleHealth::updateProgress() {
-    if (std::ranges::none_of(report_->members, [](const auto& member) { return member.polled.ms != 0; }))
-        return;
-    std::set<zk::Sid> numbers;
-    for (const zk::health::Member& member : report_->members)
-        if (member.id) numbers.insert(*member.id);
-    std::map<zk::Sid, Progress::Polled> servers;
-    double commits = 0;
-    for (std::size_t row = 0; row < report_->members.size(); ++row) {
-        const zk::health::Member& member = report_->members[row];
-        zk::Sid number = memberLineNumber(*report_, row);
-        if (!member.id)
-            while (!numbers.insert(number).second)
-                ++number;
-        servers[number] = {memberShape(member.state), member.zxid, member.value(zk::health::Metric::Lag)};
-        if (member.state == zk::health::State::Leading || member.state == zk::health::State::Standalone)
-            commits = std::max(commits, member.value(zk::health::Metric::Writes).value_or(0));
-    }
-    progress_->takePoll(servers, commits, std::max(progress_->now(), double(report_->time.ms) / 1000));
 }
 
 } // namespace viv

@@ -14,7 +14,6 @@
 namespace viv {
 
 class OpenLab;
-class Progress;
 
 class EnsembleHealth : public QObject {
     Q_OBJECT
@@ -41,8 +40,6 @@ class EnsembleHealth : public QObject {
     zk::health::MonitorService& service() const { return service_; }
     // Returns the directory for files about this ensemble, which may not exist yet, or an empty string.
     const QString& directory() const;
-    // Returns the lags, states and commit rate of the last minute, for the charts in Browse.
-    const Progress& progress() const { return *progress_; }
 
     // Returns the dialer that opened the session, for pages that need a session of their own. Precondition:
     // setDialer() has been called.
@@ -76,7 +73,6 @@ class EnsembleHealth : public QObject {
     void configure();
     void followLab();
     void take(std::shared_ptr<const zk::health::Report> report);
-    void updateProgress();
 
     zk::health::MonitorService& service_;
     Session& session_;
@@ -84,7 +80,6 @@ class EnsembleHealth : public QObject {
     const QString directory_;
     std::shared_ptr<Shared> shared_;
     QPointer<QObject> lab_;
-    Progress* progress_;
     zk::health::MonitorOptions options_;
     std::shared_ptr<const zk::health::Report> report_;
     std::unique_ptr<zk::health::Monitor> monitor_;

@@ -137,21 +137,6 @@ void paintHealthLevel(QPainter& painter, const QRectF& rect, HealthLevel level, 
     painter.restore();
 }
 
-zk::trace::ServerState memberShape(zk::health::State state) {
-    using Shape = zk::trace::ServerState;
-    switch (state) {
-    case zk::health::State::Down:
-    case zk::health::State::NotResponding: return Shape::Crashed;
-    case zk::health::State::Looking: return Shape::Looking;
-    case zk::health::State::Leading: return Shape::Leading;
-    case zk::health::State::Following: return Shape::Following;
-    case zk::health::State::Observing: return Shape::Observing;
-    case zk::health::State::Standalone: return Shape::Standalone;
-    case zk::health::State::Unknown: break;
-    }
-    return Shape::Stopped;
-}
-
 // ZooKeeper's own states are never translated.
 QString memberStateText(zk::health::State state) {
     switch (state) {

@@ -4,7 +4,7 @@
 
 #include <QString>
 
-#include "health/report.h"
+#include "health/chart.h"
 #include "ui/common/models/theme.h"
 
 class QPainter;
@@ -33,8 +33,6 @@ QColor healthColour(HealthLevel level, const Theme& theme);
 // Paints the level's icon. Each level has its own shape.
 void paintHealthLevel(QPainter& painter, const QRectF& rect, HealthLevel level, const Theme& theme);
 
-// Returns the state of a lab server whose shape and colour represent this state.
-zk::trace::ServerState memberShape(zk::health::State state);
 QString memberStateText(zk::health::State state);
 // Returns the member's host, and its port unless that is the default.
 QString memberAddressText(const zk::health::MemberInfo& member);

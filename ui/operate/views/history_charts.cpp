@@ -51,10 +51,9 @@ HistoryCharts::HistoryCharts(EnsembleHealth& health, QWidget* parent) : QWidget(
         column.title = makeTitle(position);
         column.plot = new HistoryPlot(this);
         column.plot->setObjectName(QStringLiteral("historyPlot%1").arg(position));
-        column.plot->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // All have the same width.
+        column.plot->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
         grid->addWidget(column.title, 0, int(position), Qt::AlignLeft);
         grid->addWidget(column.plot, 1, int(position));
-        grid->setColumnStretch(int(position), 1);
         connect(column.plot, &HistoryPlot::selectionRequested, this,
                 [this](std::optional<zk::WallTime> time) {
                     for (const Column& each : columns_)
@@ -87,6 +86,9 @@ QToolButton* HistoryCharts::makeTitle(std::size_t position) {
 void HistoryCharts::setMetric(std::size_t position, zk::health::Metric shown) {
     Column& column = columns_.at(position);
     column.metric = shown;
+    // The zxid chart needs room for the labels at the ends of its lines.
+    static_cast<QGridLayout*>(layout())->setColumnStretch(int(position),
+                                                          shown == zk::health::Metric::Zxid ? 2 : 1);
     const QString title = fromCore(zk::health::metricTitle(shown));
     column.title->setText(title + QStringLiteral(" \u25be"));
     column.title->setAccessibleName(tr("Metric: %1").arg(title));

@@ -1,5 +1,6 @@
 #include "ui/operate/views/history_plot.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 
@@ -22,8 +23,8 @@ namespace viv {
 namespace {
 
 // These sizes are in pixels.
-constexpr double kHistoryLineWidth = 1.6, kHistoryBandWidth = 5;
-constexpr double kHistoryOverhang = 3; // Qt Charts clips a line at the plot area, so that area is larger.
+constexpr double kHistoryLineWidth = 1.6, kZxidLineWidth = 2.2;
+constexpr double kHistoryOverhang = 7; // Qt Charts clips a line at the plot area, so that area is larger.
 constexpr double kHistoryPointerReach = 24;
 
 std::chrono::seconds historyUtcOffset(zk::WallTime time) {
@@ -83,6 +84,7 @@ HistoryPlot::HistoryPlot(QWidget* parent)
     chart()->addAxis(valueAxis_, Qt::AlignLeft);
     timeAxis_->hide();
     valueAxis_->hide();
+    valueAxis_->setReverse();
 }
 
 void HistoryPlot::display(std::shared_ptr<const zk::health::MetricHistory> history,
@@ -92,6 +94,13 @@ void HistoryPlot::display(std::shared_ptr<const zk::health::MetricHistory> histo
     metric_ = shown;
     lines_ = zk::health::chartOf(*history_, shown);
     std::ranges::stable_sort(lines_.runs, std::greater(), [](const auto& run) { return run.points.size(); });
+    using zk::health::Metric;
+    notes_ = zk::health::chartNotes(*history_);
+    ends_ = shown == Metric::Zxid ? zk::health::chartEnds(*history_) : std::vector<zk::health::ChartEnd>();
+    lanes_.clear();
+    if (shown == Metric::Zxid || shown == Metric::Lag || shown == Metric::Writes)
+        for (const auto& member : history_->members)
+            lanes_.push_back(zk::health::chartLane(*history_, member));
     periods_.clear();
     for (const auto& member : history_->members)
         for (const auto& point : member.points)
@@ -114,13 +123,23 @@ void HistoryPlot::display(std::shared_ptr<const zk::health::MetricHistory> histo
     }
     layOut();
     recolour();
+    // The selected period may have been replaced by a later one.
+    const auto period = selected_ ? std::ranges::lower_bound(periods_, selected_->ms) : periods_.end();
+    select(period != periods_.end() ? std::optional(zk::WallTime{*period}) : std::nullopt);
+    selectAtPointer();
+}
+
+// The series have the coordinates of the widget. A level part of a line needs only its two ends.
+void HistoryPlot::fillSeries() {
     for (std::size_t i = 0; i < series_.size(); ++i) {
+        const auto& all = lines_.runs[i].points;
         QList<QPointF> points;
-        for (const zk::health::ChartPoint& point : lines_.runs[i].points)
-            points.emplace_back(double(point.time.ms - lines_.to.ms) / 1000, point.value);
+        for (std::size_t at = 0; at < all.size(); ++at)
+            if (at == 0 || at + 1 == all.size() || all[at - 1].value != all[at].value ||
+                all[at + 1].value != all[at].value)
+                points += positionOf(all[at], lines_.runs[i].member);
         series_[i]->replace(points);
     }
-    select(selected_);
 }
 
 void HistoryPlot::select(std::optional<zk::WallTime> time) {
@@ -131,6 +150,9 @@ void HistoryPlot::select(std::optional<zk::WallTime> time) {
         for (const Reading& reading : readings())
             description += tr("%1: %2").arg(reading.name, reading.value);
     } else {
+        for (const zk::health::ChartEnd& end : ends_)
+            description += end.status ? listed({endText(end), fromCore(end.status)}) : endText(end);
+        if (!notes_.empty()) description += fromCore(notes_.back().text);
         description += tr("Press the Left and Right keys to read the values.");
     }
     setAccessibleDescription(description.join(QLatin1Char('\n')));
@@ -145,20 +167,39 @@ void HistoryPlot::layOut() {
     const QFontMetricsF metrics(labelFont());
     // Exported charts are stacked, so they get the same margin.
     double labels = metrics.horizontalAdvance(live_ ? QStringLiteral("000") : QStringLiteral("00,000,000"));
-    for (const std::string& label : lines_.labels)
-        labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label)));
-    const double left = std::ceil(labels) + 10, top = std::ceil(metrics.height()) + 0.5;
-    area_ = QRectF(left, top, std::max(1.0, width() - left - 3),
-                   std::max(2.0, 2 * std::floor((height() - top - metrics.height() - 6) / 2)));
-    chart()->setPlotArea(area_.adjusted(0, -kHistoryOverhang, 0, kHistoryOverhang));
-    const double overhang = (lines_.high - lines_.low) * kHistoryOverhang / area_.height();
-    valueAxis_->setRange(lines_.low - overhang, lines_.high + overhang);
-    if (history_) timeAxis_->setRange(double(lines_.from.ms - lines_.to.ms) / 1000, 0);
+    for (const zk::health::ChartLabel& label : lines_.labels)
+        labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label.text)));
+    if (!lanes_.empty()) labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
+    // The minimum keeps the plot from changing its width whenever a label does.
+    double right = ends_.empty() && live_ ? 3 : 8 * metrics.height();
+    for (const zk::health::ChartEnd& end : ends_)
+        for (const QString& text : {endText(end), fromCore(end.status)})
+            right = std::max(right, metrics.horizontalAdvance(text) + 10);
+    const double row = std::ceil(metrics.height()), count = double(lanes_.size());
+    const double gap = lanes_.empty() ? 0 : kHistoryOverhang + 0.5;
+    const double left = std::ceil(labels) + 10, top = row + std::max(0.5, gap);
+    const double room = height() - top - gap - row - 6;
+    const double lanes = count * std::floor(std::min(row + 4, room * 0.45 / std::max(1.0, count)));
+    area_ = QRectF(left, top, std::max(1.0, width() - left - right),
+                   std::max(2.0, 2 * std::floor((room - lanes) / 2)));
+    laneArea_ = QRectF(left, area_.bottom() + gap, area_.width(), lanes);
+    const QRectF plot = area_.adjusted(0, -kHistoryOverhang, 0, kHistoryOverhang);
+    chart()->setPlotArea(plot);
+    timeAxis_->setRange(plot.left(), plot.right());
+    valueAxis_->setRange(plot.top(), plot.bottom());
+    fillSeries();
+}
+
+QPen HistoryPlot::penOf(const zk::health::ChartRun& run) const {
+    QPen pen = historyPen(keys_[run.member], themeOf(*this));
+    if (!lanes_.empty()) pen.setWidthF(kZxidLineWidth);
+    if (run.halted) pen.setStyle(Qt::DotLine);
+    return pen;
 }
 
 void HistoryPlot::recolour() {
     for (std::size_t i = 0; i < series_.size(); ++i)
-        series_[i]->setPen(historyPen(keys_[lines_.runs[i].member], themeOf(*this)));
+        series_[i]->setPen(penOf(lines_.runs[i]));
 }
 
 double HistoryPlot::xOf(zk::WallTime time) const {
@@ -166,22 +207,30 @@ double HistoryPlot::xOf(zk::WallTime time) const {
     return area_.left() + area_.width() * std::clamp(share, 0.0, 1.0);
 }
 
-QPointF HistoryPlot::positionOf(const zk::health::ChartPoint& point) const {
-    const double share = (point.value - lines_.low) / (lines_.high - lines_.low);
-    return {xOf(point.time), area_.bottom() - area_.height() * share};
+double HistoryPlot::yOf(double value) const {
+    return area_.bottom() - area_.height() * (value - lines_.low) / (lines_.high - lines_.low);
+}
+
+// Servers that are in sync have equal values, so their lines are shifted to run side by side.
+QPointF HistoryPlot::positionOf(const zk::health::ChartPoint& point, std::size_t member) const {
+    const auto count = double(lanes_.size());
+    const double pitch = lanes_.empty() ? 0 : std::min(kZxidLineWidth, 2 * kHistoryOverhang / count);
+    return {xOf(point.time), yOf(point.value) + pitch * (double(member) - (count - 1) / 2)};
 }
 
 QString HistoryPlot::selectedTimeText() const {
     const std::int64_t start = selected_->ms, step = history_->step.count();
     //: A date and time in the format of QDateTime::toString().
     const QString format = step < 60'000 ? QStringLiteral("HH:mm:ss") : tr("MMM d, HH:mm");
-    const QString time = historyTimeText(*selected_, format);
+    const QString time = history_->recorded
+                             ? tr("%L1 s ago").arg(double(lines_.to.ms - start) / 1000, 0, 'f', 2)
+                             : historyTimeText(*selected_, format);
     // With short periods, an election may fall between two points.
-    const std::int64_t reach = std::max<std::int64_t>(0, 2500 - step / 2);
-    const bool elected = std::ranges::any_of(history_->elections, [&](zk::WallTime election) {
-        return election.ms >= start - reach && election.ms < start + step + reach;
-    });
-    return elected ? listed({time, tr("election")}) : time;
+    const std::int64_t reach = history_->recorded ? step : std::max<std::int64_t>(0, 2500 - step / 2);
+    for (const zk::health::HistoryNote& note : notes_)
+        if (note.to.ms >= start - reach && note.from.ms < start + step + reach)
+            return listed({time, lanes_.empty() ? tr("election") : fromCore(note.text)});
+    return time;
 }
 
 std::vector<HistoryPlot::Reading> HistoryPlot::readings() const {
@@ -190,8 +239,11 @@ std::vector<HistoryPlot::Reading> HistoryPlot::readings() const {
         const auto& points = history_->members[member].points;
         const auto point = std::ranges::lower_bound(points, selected_->ms, {},
                                                     [](const auto& each) { return each.time.ms; });
-        if (point != points.end() && point->time.ms == selected_->ms)
-            all.push_back({member, fromUtf8(keys_[member].shortName), historyValueText(*point, metric_)});
+        if (point == points.end() || point->time.ms != selected_->ms) continue;
+        QString value = historyValueText(*point, metric_);
+        if (const auto* phase = history_->members[member].phaseAt(*selected_))
+            value = listed({laneText(phase->state), value});
+        all.push_back({member, fromUtf8(keys_[member].shortName), value});
     }
     return all;
 }
@@ -208,10 +260,16 @@ void HistoryPlot::resizeEvent(QResizeEvent* event) {
 }
 
 void HistoryPlot::mouseMoveEvent(QMouseEvent* event) {
+    pointerX_ = event->position().x();
+    selectAtPointer();
+}
+
+void HistoryPlot::selectAtPointer() {
+    if (!pointerX_) return;
     std::optional<zk::WallTime> nearest;
     double distance = kHistoryPointerReach;
     for (const std::int64_t ms : periods_)
-        if (const double away = std::abs(xOf({ms}) - event->position().x()); away <= distance) {
+        if (const double away = std::abs(xOf({ms}) - *pointerX_); away <= distance) {
             distance = away;
             nearest = zk::WallTime{ms};
         }
@@ -221,6 +279,7 @@ void HistoryPlot::mouseMoveEvent(QMouseEvent* event) {
 
 void HistoryPlot::leaveEvent(QEvent* event) {
     QChartView::leaveEvent(event);
+    pointerX_.reset();
     if (selected_) Q_EMIT selectionRequested(std::nullopt);
 }
 
@@ -231,6 +290,7 @@ void HistoryPlot::focusOutEvent(QFocusEvent* event) {
 
 void HistoryPlot::keyPressEvent(QKeyEvent* event) {
     if (periods_.empty() || event->modifiers().testFlag(Qt::AltModifier)) return event->ignore();
+    pointerX_.reset();
     const std::ptrdiff_t count = std::ssize(periods_);
     std::ptrdiff_t index =
         selected_ ? std::ranges::lower_bound(periods_, selected_->ms) - periods_.begin() : count;
@@ -253,25 +313,29 @@ void HistoryPlot::drawBackground(QPainter* painter, const QRectF& exposed) {
     painter->save();
     painter->fillRect(exposed, theme.ground);
     painter->setFont(labelFont());
+    painter->setPen(theme.quiet);
     const double row = painter->fontMetrics().height();
-    const bool empty = lines_.runs.empty();
-    for (std::size_t i = 0; i < lines_.labels.size(); i += empty ? 2 : 1) {
-        const double y = area_.bottom() - area_.height() * double(i) / 2;
-        painter->setPen(theme.line);
-        painter->drawLine(QPointF(empty ? 0 : area_.left(), y), QPointF(area_.right(), y));
-        painter->setPen(theme.quiet);
-        if (!empty)
+    if (!lines_.runs.empty()) {
+        double free = height(); // The next label must be above this position.
+        for (const zk::health::ChartLabel& label : lines_.labels) {
+            const double y = std::floor(yOf(label.value)) + 0.5;
+            if (y > free) continue;
+            free = y - row;
+            painter->setPen(theme.line);
+            painter->drawLine(QPointF(area_.left(), y), QPointF(area_.right(), y));
+            painter->setPen(theme.quiet);
             painter->drawText(QRectF(0, y - row / 2, area_.left() - 6, row),
-                              Qt::AlignRight | Qt::AlignVCenter, fromUtf8(lines_.labels[i]));
-    }
-    if (!empty) {
+                              Qt::AlignRight | Qt::AlignVCenter, fromUtf8(label.text));
+        }
         drawTimeAxis(*painter);
-        drawElections(*painter, theme);
+        drawNotes(*painter, theme);
+        drawLanes(*painter, theme);
+        drawEnds(*painter, theme);
     } else if (history_) {
-        painter->drawText(QRectF(8, area_.top(), width() - 16, area_.height()),
-                          Qt::AlignCenter | Qt::TextWordWrap,
-                          periods_.empty() ? tr("The chart appears after the first poll.")
-                                           : tr("No server reported this metric in this time range."));
+        painter->drawText(
+            QRectF(8, area_.top(), width() - 16, area_.height()), Qt::AlignCenter | Qt::TextWordWrap,
+            periods_.empty() && history_->polled ? tr("The chart appears after the first poll.")
+                                                 : tr("No server reported this metric in this time range."));
     }
     painter->restore();
 }
@@ -279,12 +343,21 @@ void HistoryPlot::drawBackground(QPainter* painter, const QRectF& exposed) {
 void HistoryPlot::drawTimeAxis(QPainter& painter) const {
     using Shows = zk::health::ChartTick::Shows;
     const QFontMetricsF metrics(painter.font());
-    const double baseline = area_.bottom() + 5 + metrics.ascent();
+    const double baseline = laneArea_.bottom() + 5 + metrics.ascent();
     double free = width(); // Labels end before this position.
     if (live_) {
         const double x = area_.right() - metrics.horizontalAdvance(tr("now"));
         painter.drawText(QPointF(x, baseline), tr("now"));
         free = x - 8;
+    }
+    if (history_->recorded) {
+        const std::int64_t span = lines_.to.ms - lines_.from.ms, step = span / (span > 60'000 ? 5 : 4);
+        for (std::int64_t age = span; age > 0; age -= step) {
+            const QString text = u'\u2212' + fromCore(zk::durationText(std::chrono::milliseconds(age)));
+            painter.drawText(
+                QPointF(xOf({lines_.to.ms - age}) - metrics.horizontalAdvance(text) / 2, baseline), text);
+        }
+        return;
     }
     const int limit =
         std::max(2, int(area_.width() / (metrics.horizontalAdvance(QStringLiteral("00:00:00")) + 14)));
@@ -297,26 +370,8 @@ void HistoryPlot::drawTimeAxis(QPainter& painter) const {
                                                                       : QStringLiteral("HH:mm"));
         const double x = xOf(tick.time), half = metrics.horizontalAdvance(text) / 2;
         if (x + half > free) break;
-        painter.fillRect(QRectF(std::floor(x), area_.bottom() + 0.5, 1, 3), themeOf(*this).line);
+        painter.fillRect(QRectF(std::floor(x), laneArea_.bottom() + 0.5, 1, 3), themeOf(*this).line);
         painter.drawText(QPointF(x - half, baseline), text);
-    }
-}
-
-// The labels are above the plot, where no line crosses them. If two would overlap, the earlier one is drawn.
-void HistoryPlot::drawElections(QPainter& painter, const Theme& theme) const {
-    const QString label = tr("election");
-    const QFontMetricsF metrics(painter.font());
-    const double labelWidth = metrics.horizontalAdvance(label);
-    double free = area_.left(); // Labels start after this position.
-    painter.setPen(theme.looking);
-    for (const zk::WallTime election : history_->elections) {
-        const double x = xOf(election);
-        painter.fillRect(QRectF(x - kHistoryBandWidth / 2, area_.top(), kHistoryBandWidth, area_.height()),
-                         historyElectionColour(theme));
-        const double left = std::max(area_.left(), std::min(x - labelWidth / 2, area_.right() - labelWidth));
-        if (left < free) continue;
-        painter.drawText(QPointF(left, metrics.ascent()), label);
-        free = left + labelWidth + 8;
     }
 }
 
@@ -326,8 +381,8 @@ void HistoryPlot::drawForeground(QPainter* painter, const QRectF&) {
     for (std::size_t i = series_.size(); i < lines_.runs.size(); ++i) {
         QPolygonF points;
         for (const zk::health::ChartPoint& point : lines_.runs[i].points)
-            points += positionOf(point);
-        QPen pen = historyPen(keys_[lines_.runs[i].member], theme);
+            points += positionOf(point, lines_.runs[i].member);
+        QPen pen = penOf(lines_.runs[i]);
         const bool isDot = points.back().x() - points.front().x() < 2;
         if (isDot) pen = QPen(pen.color(), 2 * kHistoryLineWidth, Qt::SolidLine, Qt::RoundCap);
         painter->setPen(pen);
@@ -370,7 +425,7 @@ void HistoryPlot::drawSelection(QPainter& painter, const Theme& theme) const {
                                                  : std::min(x + 8, width() - box.width() - 0.5)));
 
     painter.setPen(theme.quiet);
-    painter.drawLine(QPointF(x, area_.top()), QPointF(x, area_.bottom()));
+    painter.drawLine(QPointF(x, area_.top()), QPointF(x, laneArea_.bottom()));
     painter.setPen(theme.line);
     painter.setBrush(theme.raised);
     painter.drawRoundedRect(box, 4, 4);

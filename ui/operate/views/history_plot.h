@@ -1,5 +1,6 @@
 // HistoryPlot draws one metric of a History, with a line for each member and a band for each election. The
-// pointer and the arrow keys select a time, for which the plot shows the members' values.
+// pointer and the arrow keys select a time, for which the plot shows the members' values. Plots of
+// zxids, lags and writes also have a lane with each member's states. Labs and the classroom use it too.
 #pragma once
 
 #include <QtCharts/QChartView>
@@ -61,13 +62,23 @@ class HistoryPlot : public QChartView {
 
     QFont labelFont() const;
     void layOut();
+    void fillSeries();
     void recolour();
-    QPointF positionOf(const zk::health::ChartPoint& point) const;
+    void selectAtPointer();
+    QPen penOf(const zk::health::ChartRun& run) const;
+    QString laneName(std::size_t member) const;
+    QString laneText(zk::trace::ServerState state) const;
+    QString endText(const zk::health::ChartEnd& end) const;
+    QPointF positionOf(const zk::health::ChartPoint& point, std::size_t member) const;
+    QPointF positionAt(std::size_t member, zk::WallTime time) const;
+    double yOf(double value) const;
     double xOf(zk::WallTime time) const;
     QString selectedTimeText() const;
     std::vector<Reading> readings() const;
     void drawTimeAxis(QPainter& painter) const;
-    void drawElections(QPainter& painter, const Theme& theme) const;
+    void drawLanes(QPainter& painter, const Theme& theme) const;
+    void drawNotes(QPainter& painter, const Theme& theme) const;
+    void drawEnds(QPainter& painter, const Theme& theme) const;
     void drawSelection(QPainter& painter, const Theme& theme) const;
 
     QValueAxis *timeAxis_, *valueAxis_;
@@ -78,7 +89,11 @@ class HistoryPlot : public QChartView {
     zk::health::Chart lines_;           // Its runs are sorted, the longest first.
     std::vector<std::int64_t> periods_; // The sorted times at which any member has a point.
     std::optional<zk::WallTime> selected_;
-    QRectF area_; // The rectangle between the axes.
+    std::optional<double> pointerX_; // Set while the pointer determines the selection.
+    std::vector<std::vector<zk::health::StatePhase>> lanes_; // One for each member, or none.
+    std::vector<zk::health::HistoryNote> notes_;
+    std::vector<zk::health::ChartEnd> ends_;
+    QRectF area_, laneArea_; // The rectangle of the lines, and that of the lanes below it.
     bool live_ = true;
 };
 

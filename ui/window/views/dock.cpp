@@ -8,7 +8,6 @@
 #include <QChildEvent>
 #include <QFrame>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QScopedValueRollback>
 #include <QTabBar>
 #include <QToolButton>
@@ -20,7 +19,7 @@ namespace viv {
 
 static constexpr int kShareOfDocks = 3; // of the height, a third
 static constexpr int kDetachedBy = 32;
-static constexpr int kUsefulDockHeight = 220;    // The chart of seven servers needs this much.
+static constexpr int kUsefulDockHeight = 270;    // The chart of seven servers needs this much.
 static constexpr int kCollapseBelowHeight = 580; // In a lower window, the panels start collapsed.
 static constexpr QSize kSmallestPanel(120, 56);
 // The version number of a saved layout records whether the user collapsed the panels.
@@ -31,13 +30,21 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     setObjectName(name);
     setAttribute(Qt::WA_StyledBackground); // with the frame of a detached one
     setWidget(new OverflowArea(panel, kSmallestPanel, this));
-    auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 2, 4, 2);
-    row->setSpacing(4);
-    auto* label = new QLabel(title, bar);
-    makeCaption(*label);
-    row->addWidget(label, 1);
+    auto* bar = new QFrame(this);
+    bar->setObjectName(QStringLiteral("dockTitle"));
+    auto* row = makeInnerRow(bar, 0);
+    tabs_ = new QTabBar(bar);
+    tabs_->setAccessibleName(DockArea::tr("Panels"));
+    tabs_->setDrawBase(false);
+    tabs_->setElideMode(Qt::ElideRight);
+    tabs_->setUsesScrollButtons(false);
+    setGroup({this});
+    connect(tabs_, &QTabBar::currentChanged, this, &Dock::switchTo);
+    row->addWidget(tabs_, 0, Qt::AlignBottom);
+    row->addStrut(tabs_->fontMetrics().height() + 20);
+    row->addStretch(1);
+    if (auto* tools = panel->findChild<QWidget*>(QStringLiteral("panelTools"))) row->addWidget(tools);
+    row->addSpacing(4);
     const auto button = [&](const QString& tip) {
         auto* made = new QToolButton(bar);
         made->setIconSize(QSize(14, 14));
@@ -65,6 +72,26 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     });
     connect(close, &QToolButton::clicked, this, &QDockWidget::close);
     connect(this, &QDockWidget::topLevelChanged, this, &Dock::showFloating);
+}
+
+void Dock::setGroup(const QList<Dock*>& group) {
+    const QSignalBlocker blocker(tabs_);
+    if (group != group_) {
+        group_ = group;
+        while (tabs_->count() > 0)
+            tabs_->removeTab(0);
+        for (const Dock* dock : group)
+            tabs_->addTab(dock->windowTitle());
+    }
+    tabs_->setCurrentIndex(int(group.indexOf(this)));
+}
+
+void Dock::switchTo(int tab) {
+    Dock* const other = group_.at(tab);
+    const bool hadFocus = tabs_->hasFocus();
+    setGroup(group_);
+    other->raise();
+    if (hadFocus) other->tabs_->setFocus();
 }
 
 void Dock::setVisible(bool visible) {
@@ -106,6 +133,8 @@ QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title
     connect(dock, &Dock::wentWithFocus, this, &DockArea::focusLost);
     connect(dock, &Dock::opening, this, [this, dock] { onOpening(dock); });
     connect(dock, &Dock::collapseRequested, this, [this] { setCollapsed(true); });
+    connect(dock, &Dock::visibilityChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
+    connect(dock, &Dock::dockLocationChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
     addDockWidget(Qt::BottomDockWidgetArea, dock);
     const QList<Dock*> all = findChildren<Dock*>();
     if (all.size() > 1) tabifyDockWidget(all[all.size() - 2], dock);
@@ -118,6 +147,17 @@ QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title
     barRow_->insertWidget(barRow_->count() - 1, button);
     buttons_.append({dock, button});
     return dock->toggleViewAction();
+}
+
+void DockArea::updateTabs() {
+    for (Dock* dock : findChildren<Dock*>()) {
+        QList<Dock*> group;
+        for (const auto& [other, button] : std::as_const(buttons_))
+            if (other == dock || (!dock->isFloating() && !other->isFloating() && !other->isHidden() &&
+                                  tabifiedDockWidgets(dock).contains(other)))
+                group += other;
+        dock->setGroup(group);
+    }
 }
 
 void DockArea::bringToFront(QWidget* panel) {
@@ -277,11 +317,13 @@ void DockArea::resizeEvent(QResizeEvent* event) {
     if (!arranging_ && shouldCollapse() != collapsed_) arrange();
 }
 
-// Qt makes the bars of tabs itself, when it first needs them.
+// The tabs are in the title bars. Qt's own tab bars have no height (see the style sheet) and take no input.
 void DockArea::childEvent(QChildEvent* event) {
     QMainWindow::childEvent(event);
-    if (auto* tabs = qobject_cast<QTabBar*>(event->child()); tabs != nullptr && event->polished())
-        tabs->setAccessibleName(tr("Panels"));
+    if (auto* tabs = qobject_cast<QTabBar*>(event->child()); tabs != nullptr && event->polished()) {
+        tabs->setFocusPolicy(Qt::NoFocus);
+        tabs->setEnabled(false);
+    }
 }
 
 } // namespace viv

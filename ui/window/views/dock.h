@@ -10,6 +10,7 @@
 #include <optional>
 
 class QHBoxLayout;
+class QTabBar;
 class QToolButton;
 
 namespace viv {
@@ -18,11 +19,14 @@ class Dock : public QDockWidget {
     Q_OBJECT
 
   public:
-    // The name is what a layout is remembered by.
+    // The name is what a layout is remembered by. A child of `panel` named "panelTools" moves into the title
+    // bar.
     Dock(QWidget* panel, const QString& name, const QString& title, QWidget* parent);
     void setVisible(bool visible) override;
     // Returns the widget that was passed to the constructor.
     QWidget* panel() const { return panel_; }
+    // Shows a tab in the title bar for each of these docks, which include this one.
+    void setGroup(const QList<Dock*>& group);
 
   Q_SIGNALS:
     void wentWithFocus();
@@ -32,8 +36,11 @@ class Dock : public QDockWidget {
 
   private:
     void showFloating(bool floating);
+    void switchTo(int tab);
 
     QWidget* panel_;
+    QTabBar* tabs_;
+    QList<Dock*> group_; // The dock of each tab.
     QToolButton *collapse_, *detach_;
 };
 
@@ -78,6 +85,7 @@ class DockArea : public QMainWindow {
     void setCollapsed(bool collapsed);
     void onOpening(Dock* dock);
     void arrange();
+    void updateTabs();
     void reveal(const QList<Dock*>& docks);
 
     QList<QWidget*> suspended_;

@@ -5,119 +5,146 @@
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connections.h"
 
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <initializer_list>
-#include <utility>
 
 namespace viv {
 
-static constexpr int kDoorWidth = 320, kSavedAtMost = 6;
+static constexpr int kWelcomeWidth = 840, kRecentColumns = 3, kRecentShown = 6;
 
-Welcome::Welcome(QWidget* parent) : QWidget(parent) {
+Welcome::Welcome(QWidget* parent)
+    : QWidget(parent), recentTitle_(new QLabel(tr("RECENT CONNECTIONS"), this)), recentGrid_(new QGridLayout),
+      labWords_(new QLabel(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
-    auto* sign = new QLabel(this);
-    sign->setPixmap(applicationIcon().pixmap(56, 56));
     auto* title = new QLabel(tr("Vivarium"), this);
     title->setFont(inBold(scaled(title->font(), 2)));
     auto* words = new QLabel(tr("A ZooKeeper console with a built-in server."), this);
     makeQuiet(*words);
+    makeCaption(*recentTitle_);
 
-    auto* column = new QVBoxLayout;
-    column->setSpacing(8);
-    column->addWidget(sign, 0, Qt::AlignHCenter);
-    column->addWidget(title, 0, Qt::AlignHCenter);
-    column->addWidget(words, 0, Qt::AlignHCenter);
-    column->addSpacing(16);
-    saved_ = new QVBoxLayout;
-    saved_->setSpacing(4);
-    column->addLayout(saved_);
-    const auto choice = [&](const QString& name, const QString& text, const QString& what, auto signal) {
-        auto* button = new QPushButton(icon(name), text, this);
-        button->setMinimumWidth(kDoorWidth);
-        button->setMinimumHeight(34);
-        button->setAccessibleDescription(what);
-        connect(button, &QPushButton::clicked, this, signal);
-        auto* explained = new QLabel(what, this);
-        makeQuiet(*explained);
-        column->addWidget(button, 0, Qt::AlignHCenter);
-        column->addWidget(explained, 0, Qt::AlignHCenter);
-        column->addSpacing(8);
-        return std::pair(button, explained);
-    };
-    std::tie(lab_, labWords_) =
-        choice(QStringLiteral("lab"), tr("Start a &lab"), QString(), &Welcome::startLabAsked);
-    lab_->setIcon(icon(QStringLiteral("lab"), themeOf(*this).onAccent));
-    makePrimary(*lab_);
+    auto* cards = new QHBoxLayout;
+    cards->setSpacing(16);
+    cards->addWidget(makeCard("welcome-lab", labWords_, {tr("Start a lab"), &Welcome::startLabAsked},
+                              {{tr("New lab\u2026"), &Welcome::newLabAsked},
+                               {tr("Saved labs\u2026"), &Welcome::labsAsked}}),
+                     1);
+    lab_ = findChild<QPushButton*>();
+    cards->addWidget(makeCard("welcome-connect",
+                              new QLabel(tr("Browse, edit and monitor an existing ZooKeeper ensemble.")),
+                              {tr("Connect\u2026"), &Welcome::connectAsked},
+                              {{tr("Open data directory\u2026"), &Welcome::directoryRequested}}),
+                     1);
+    cards->addWidget(makeCard("welcome-lesson",
+                              new QLabel(tr("Watch simulated servers elect a leader, one vote at a time.")),
+                              {tr("Take a lesson"), &Welcome::classroomAsked},
+                              {{tr("Open a recording\u2026"), &Welcome::openRecordingAsked}}),
+                     1);
     showLastLab({});
-    using Others = std::initializer_list<std::pair<QString, void (Welcome::*)()>>;
-    const auto others = [&](const Others& all) {
-        auto* more = new QHBoxLayout;
-        more->setSpacing(8);
-        for (const auto& [text, signal] : all) {
-            auto* button = new QPushButton(text, this);
-            button->setMinimumWidth(156);
-            connect(button, &QPushButton::clicked, this, signal);
-            more->addWidget(button);
-        }
-        column->addLayout(more);
-        column->setAlignment(more, Qt::AlignHCenter);
-        column->addSpacing(8);
-    };
-    others({{tr("&New lab\u2026"), &Welcome::newLabAsked}, {tr("&Saved labs\u2026"), &Welcome::labsAsked}});
-    choice(QStringLiteral("connect"), tr("&Connect\u2026"),
-           tr("Browse and edit an existing ZooKeeper ensemble"), &Welcome::connectAsked);
-    choice(QStringLiteral("present"), tr("&Watch an election"),
-           tr("Start the first lesson, on simulated servers"), &Welcome::classroomAsked);
-    others({{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked},
-            {tr("Open &data directory\u2026"), &Welcome::directoryRequested}});
+    recentGrid_->setHorizontalSpacing(16);
+    for (int each = 0; each < kRecentColumns; ++each)
+        recentGrid_->setColumnStretch(each, 1);
 
-    auto* whole = makeInnerColumn(this, 0);
-    whole->addStretch(2);
-    whole->addLayout(column);
-    whole->addStretch(3);
+    auto* content = new QWidget(this);
+    content->setMaximumWidth(kWelcomeWidth);
+    auto* column = makeInnerColumn(content, 6);
+    column->addStretch(2);
+    column->addWidget(title);
+    column->addWidget(words);
+    column->addSpacing(12);
+    column->addLayout(cards);
+    column->addSpacing(12);
+    column->addWidget(recentTitle_);
+    column->addLayout(recentGrid_);
+    column->addStretch(3);
+    (new QHBoxLayout(this))->addWidget(content);
+}
+
+QWidget* Welcome::makeCard(const char* picture, QLabel* sentence, const Choice& main,
+                           const QList<Choice>& others) {
+    auto* card = new QFrame(this);
+    card->setObjectName(QStringLiteral("card"));
+    auto* image = new QLabel(card);
+    image->setPixmap(icon(QLatin1String(picture)).pixmap(200, 100));
+    sentence->setWordWrap(true);
+    sentence->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
+    auto* button = new QPushButton(main.text, card);
+    button->setAccessibleDescription(sentence->text());
+    makePrimary(*button);
+    connect(button, &QPushButton::clicked, this, main.signal);
+    auto* links = new QHBoxLayout;
+    for (const Choice& other : others) {
+        auto* link = new QPushButton(other.text, card);
+        makeLink(*link);
+        connect(link, &QPushButton::clicked, this, other.signal);
+        links->addWidget(link);
+    }
+    auto* column = makeInnerColumn(card, 8);
+    column->setContentsMargins(16, 16, 16, 8);
+    column->addWidget(image, 0, Qt::AlignHCenter);
+    column->addWidget(sentence, 1);
+    column->addWidget(button);
+    column->addLayout(links);
+    return card;
 }
 
 void Welcome::follow(const Connections& saved) {
-    connect(&saved, &Connections::changed, this, [this, &saved] { fill(saved); });
-    fill(saved);
+    saved_ = &saved;
+    connect(&saved, &Connections::changed, this, &Welcome::fill);
+    fill();
 }
 
-void Welcome::fill(const Connections& saved) {
-    while (const QLayoutItem* item = saved_->takeAt(0)) {
-        if (item->widget() != nullptr) item->widget()->deleteLater();
+void Welcome::setRecent(const QStringList& connectStrings) {
+    recent_ = connectStrings;
+    fill();
+}
+
+void Welcome::fill() {
+    while (const QLayoutItem* item = recentGrid_->takeAt(0)) {
+        item->widget()->hide();
+        item->widget()->deleteLater();
         delete item;
     }
-    for (int row = 0; row < std::min(saved.rowCount(), kSavedAtMost); ++row) {
-        const Connection one = saved.at(row);
-        const QString kind = one.kind == Connection::Kind::Production
-                                 ? tr("%1 (production)").arg(withoutKeys(one.name))
-                                 : withoutKeys(one.name);
-        auto* button = new QPushButton(icon(QStringLiteral("connect")), kind, this);
+    std::vector<Connection> all;
+    for (int row = 0; saved_ != nullptr && row < saved_->rowCount(); ++row)
+        all.push_back(saved_->at(row));
+    for (const QString& hosts : std::as_const(recent_))
+        if (std::ranges::find(all, hosts, &Connection::hosts) == all.end()) all.emplace_back().hosts = hosts;
+    std::ranges::stable_sort(all, {}, [this](const Connection& one) {
+        return recent_.contains(one.hosts) ? recent_.indexOf(one.hosts) : recent_.size();
+    });
+    recentTitle_->setVisible(!all.empty());
+    for (int place = 0; place < std::min(int(all.size()), kRecentShown); ++place) {
+        const Connection& one = all[std::size_t(place)];
+        const QString name = withoutKeys(
+            fontMetrics().elidedText(one.name.isEmpty() ? one.hosts : one.name, Qt::ElideMiddle, 150));
+        auto* button = new QPushButton(
+            icon(QStringLiteral("connect")),
+            one.kind == Connection::Kind::Production ? tr("%1 (production)").arg(name) : name, this);
         button->setObjectName(QStringLiteral("openSaved"));
-        button->setMinimumWidth(kDoorWidth);
         button->setToolTip(one.hosts);
         button->setAccessibleDescription(one.hosts);
-        connect(button, &QPushButton::clicked, this, [this, one] { Q_EMIT openAsked(one); });
-        saved_->addWidget(button, 0, Qt::AlignHCenter);
+        connect(button, &QPushButton::clicked, this,
+                [this, one] { one.name.isEmpty() ? Q_EMIT dialogRequested(one) : Q_EMIT openAsked(one); });
+        recentGrid_->addWidget(button, place / kRecentColumns, place % kRecentColumns);
     }
-    if (saved.rowCount() > kSavedAtMost) {
-        auto* more =
-            new QLabel(tr("and %1 more (press Ctrl+K to search)").arg(saved.rowCount() - kSavedAtMost), this);
-        makeQuiet(*more);
-        saved_->addWidget(more, 0, Qt::AlignHCenter);
+    if (const int more = int(std::count_if(all.begin() + recentGrid_->count(), all.end(),
+                                           [](const Connection& one) { return !one.name.isEmpty(); }));
+        more > 0) {
+        auto* label = new QLabel(tr("and %1 more (press Ctrl+K to search)").arg(more), this);
+        makeQuiet(*label);
+        recentGrid_->addWidget(label, kRecentShown / kRecentColumns, 0, 1, -1);
     }
-    if (saved.rowCount() > 0) saved_->addSpacing(12);
 }
 
 void Welcome::showLastLab(const QString& name) {
-    labWords_->setText(name.isEmpty() ? tr("Three servers on this machine, on ports 2181, 2182 and 2183")
-                                      : tr("Reopen your last lab, “%1”").arg(name));
+    labWords_->setText(name.isEmpty() ? tr("Run three real servers on this machine, and crash them safely.")
+                                      : tr("Reopen your last lab, “%1”.").arg(name));
     lab_->setAccessibleDescription(labWords_->text());
 }
 

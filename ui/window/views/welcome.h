@@ -1,12 +1,12 @@
-// Welcome: what stands in the window while there is neither a lab nor a connection: the saved connections
-// first, then the doors to labs and to other ensembles.
+// Welcome is the page that appears while no lab or connection is open. It offers three starting points and
+// lists the recent connections.
 #pragma once
 
 #include <QWidget>
 
+class QGridLayout;
 class QLabel;
 class QPushButton;
-class QVBoxLayout;
 
 namespace viv {
 
@@ -22,11 +22,15 @@ class Welcome : public QWidget {
     // Which lab the first door leads to; empty: a first one, which is made.
     void showLastLab(const QString& name);
 
-    // A button for each of the first ones, as they are now and later.
+    // Lists the saved connections, the recently used ones first. `saved` must outlive the page.
     void follow(const Connections& saved);
+    // Sets the connect strings that were used last, the newest first.
+    void setRecent(const QStringList& connectStrings);
 
   Q_SIGNALS:
     void openAsked(const viv::Connection& connection);
+    // Requests the connection dialog for a connect string whose other settings were not saved.
+    void dialogRequested(const viv::Connection& connection);
     void startLabAsked();
     void newLabAsked();
     void labsAsked();
@@ -36,9 +40,17 @@ class Welcome : public QWidget {
     void directoryRequested();
 
   private:
-    void fill(const Connections& saved);
+    struct Choice {
+        QString text;
+        void (Welcome::*signal)();
+    };
+    QWidget* makeCard(const char* picture, QLabel* sentence, const Choice& main, const QList<Choice>& others);
+    void fill();
 
-    QVBoxLayout* saved_;
+    const Connections* saved_ = nullptr;
+    QStringList recent_;
+    QLabel* recentTitle_;
+    QGridLayout* recentGrid_;
     QPushButton* lab_;
     QLabel* labWords_;
 };

@@ -63,6 +63,27 @@ TEST(HistoryChart, ZxidProgressContinuesAcrossEpochs) {
               (std::vector<double>{100, 210, 250}));
 }
 
+TEST(HistoryChart, PollsProveOnlyTheLeaderAndALowerBoundOfTheLag) {
+    std::vector<Report> reports{reportAt(0, 3),
+                                withEvent(reportAt(5, 3), Event::Kind::Election, toSentence("x"))};
+    auto& members = reports[1].members;
+    freeze(members[0]);
+    members[1].state = State::Leading;
+    members[2].state = State::Following;
+    setZxid(members[1], Zxid(9, 50));
+    setZxid(members[2], Zxid(9, 30));
+    setValue(members[2], Metric::Lag, 12);
+    const MetricHistory history = historyFromReports(reports);
+    EXPECT_EQ(chartNotes(history).at(0).text, "Election · leader: server 2");
+    EXPECT_EQ(chartEnds(history).at(1).status, "≥ 12 behind");
+    EXPECT_EQ(chartEnds(history).at(2).status, "last seen");
+    EXPECT_EQ(chartLane(history, history.members[0]).back().state, memberShape(State::NotResponding));
+    EXPECT_FALSE(isIdle(history)) << "no poll has measured the writes";
+
+    const MetricHistory interrupted = historyFromReports({reportAt(0), reportAt(5), reportAt(100)});
+    EXPECT_EQ(chartLane(interrupted, interrupted.members[0]).size(), 2U);
+}
+
 TEST(HistoryChart, ClientsShowDipsAndLatencyShowsPeaks) {
     const auto line = [](Metric metric) {
         const MetricHistory history =
@@ -76,7 +97,7 @@ TEST(HistoryChart, ClientsShowDipsAndLatencyShowsPeaks) {
 TEST(HistoryChart, ValueAxesAreRoundAndDistinct) {
     const auto labels = [](Metric metric, const std::vector<double>& values) {
         const auto all = chartOf(historyFromReports(reportsWithValues(metric, values)), metric).labels;
-        return all[0] + " " + all[1] + " " + all[2];
+        return all[0].text + " " + all[1].text + " " + all[2].text;
     };
     EXPECT_EQ(labels(Metric::Latency, {1, 912}), "0 500 1,000");
     EXPECT_EQ(labels(Metric::Latency, {0.35}), "0 0.2 0.4");

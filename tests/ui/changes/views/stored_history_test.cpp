@@ -118,7 +118,7 @@ TEST_F(StoredHistory, AChangeFromAnEarlierRunIsUndoneOnlyAfterConfirmation) {
     startLab();
     ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
     console->window().undoChange();
-    ASSERT_TRUE(shows("heading", "Local lab: /app/b"));
+    ASSERT_TRUE(shows("heading", "lab: /app/b"));
     EXPECT_EQ(bytesOf("/app/b"), "new");
     click("act");
     EXPECT_TRUE(wait([this] { return bytesOf("/app/b") == "value of /app/b"; }));

@@ -12,6 +12,7 @@
 #include "ui/connections/views/identities_page.h"
 #include "ui/connections/views/tunnel_dialog.h"
 #include "ui/tree/views/browser.h"
+#include "ui/window/views/welcome.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>
@@ -210,6 +211,14 @@ TEST_F(Connecting, SavedConnectionsAreTheFirstDoors) {
     door->click();
     ASSERT_TRUE(wait([this] { return console->session() != nullptr && console->session()->connected(); }));
     EXPECT_EQ(console->window().connections().current().name(), one.name);
+}
+
+TEST_F(Connecting, ARecentUnsavedConnectionOpensTheDialog) {
+    console->window().findChild<Welcome*>()->setRecent({QStringLiteral("127.0.0.1:2999")});
+    child<QPushButton>(&console->window(), "openSaved")->click();
+    ASSERT_NE(dialog(), nullptr) << "its TLS settings and its lock are unknown";
+    EXPECT_EQ(console->session(), nullptr);
+    dialog()->reject();
 }
 
 TEST_F(Connecting, PasswordsGoToTheHostsOnlyThatTheyWereGivenFor) {

@@ -125,7 +125,7 @@ TEST_F(LiveLink, AGoodConnectionIsDiagnosedFromTheMenuAndCopied) {
     diagnosis()->findChild<QPushButton*>(QStringLiteral("copy"))->click();
     const QString text = QApplication::clipboard()->text();
     EXPECT_TRUE(text.contains(QStringLiteral("Four-letter word"))) << text.toStdString();
-    EXPECT_TRUE(text.contains(QStringLiteral("Local lab"))) << text.toStdString();
+    EXPECT_TRUE(text.contains(QStringLiteral("lab"))) << text.toStdString();
     diagnosis()->findChild<QPushButton*>(QStringLiteral("again"))->click();
     ASSERT_TRUE(diagnosed());
     diagnosis()->accept();

@@ -1,6 +1,5 @@
-// The models that are lists: servers, log, stat, ACL, rings.
+// The models that are lists: servers, log, stat, ACL.
 #include "ui/labs/models/log_model.h"
-#include "ui/labs/models/series_ring.h"
 #include "ui/labs/models/servers_model.h"
 #include "ui/znode/models/acl_model.h"
 #include "ui/znode/models/stat_model.h"
@@ -156,23 +155,6 @@ TEST(AclTable, HasACheckBoxForEachPermission) {
         EXPECT_FALSE(model.index(2, column).data(Qt::CheckStateRole).toBool());
     }
     EXPECT_EQ(model.index(2, AclModel::Scheme).data().toString().toStdString(), "ip");
-}
-
-TEST(Ring, KeepsTheNewestInOrder) {
-    SeriesRing ring(3);
-    EXPECT_TRUE(ring.empty());
-    EXPECT_TRUE(ring.from(0).isEmpty());
-    for (int i = 0; i < 5; ++i)
-        ring.push({double(i), double(i * i)});
-    ASSERT_EQ(ring.size(), 3U);
-    EXPECT_EQ(ring[0].x(), 2);
-    EXPECT_EQ(ring.last().y(), 16);
-    ring.replaceLast({9, 9});
-    EXPECT_EQ(ring.last().x(), 9);
-    EXPECT_EQ(ring.size(), 3U);
-    const auto tail = ring.from(3.5);
-    ASSERT_EQ(tail.size(), 2) << "and the point before, where the line comes from";
-    EXPECT_EQ(tail[0].x(), 3);
 }
 
 } // namespace

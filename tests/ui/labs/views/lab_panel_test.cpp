@@ -77,18 +77,26 @@ TEST_F(LabPanel, AStoppedLabIsCalledStoppedAndOffersToStart) {
     EXPECT_TRUE(wait([&] { return strip->sentence().isEmpty(); }));
 }
 
-TEST_F(LabPanel, NoButtonTakesThePlaceOfAnother) {
-    const auto places = [this] {
-        std::vector<QRect> all;
-        for (const auto* button : cards()[0]->findChildren<QToolButton*>())
-            if (button->isVisible()) all.push_back(button->geometry());
-        return all;
+TEST_F(LabPanel, ACardHasOneLabelledButtonAndAMenu) {
+    ServerCard& card = *cards()[0];
+    ASSERT_EQ(card.findChildren<QAbstractButton*>().size(), 2);
+    auto* button = card.findChild<QPushButton*>();
+    const auto offers = [&](const char* label) {
+        return wait([&] { return button->text() == QLatin1String(label); });
     };
-    const std::vector<QRect> running = places();
-    ASSERT_GE(running.size(), 5U);
-    console->ensemble()->act(Verb::Crash, 1);
-    ASSERT_TRUE(wait([this] { return count(ServerState::Crashed) == 1; }));
-    EXPECT_EQ(places(), running);
+    card.findChild<QAction*>(QStringLiteral("lab.server1.pause"))->trigger();
+    for (const char* label : {"Resume", "Stop", "Start"}) {
+        ASSERT_TRUE(offers(label)) << label;
+        button->click();
+    }
+    ASSERT_TRUE(offers("Stop"));
+    QTest::mouseDClick(button, Qt::LeftButton); // This sends only the second press.
+    EXPECT_FALSE(button->isDown()) << "a double click on Start must not stop the server";
+}
+
+TEST_F(LabPanel, ALabHasOneName) {
+    EXPECT_EQ(text("labTitle"), QStringLiteral("lab"));
+    EXPECT_EQ(console->window().connections().current().name(), text("labTitle"));
 }
 
 TEST_F(LabPanel, WhatAServerMoreMeansIsSaidBefore) {
@@ -118,7 +126,7 @@ TEST_F(LabPanel, AConnectionToElsewhereHasNoPanelsOfALab) {
     auto options = zk::client::Options();
     options.connect.servers = {{"10.0.0.1", 2181}};
     console->connectTo(options, production());
-    EXPECT_FALSE(shown("zxids") || shown("commits") || shown("log"));
+    EXPECT_FALSE(shown("zxids") || shown("log"));
     EXPECT_FALSE(shown("changes") || shown("shell")) << "empty panels start collapsed";
     EXPECT_FALSE(child<QToolButton>(&console->window(), "expand-log")->isVisible());
     child<QToolButton>(&console->window(), "expand-changes")->click();

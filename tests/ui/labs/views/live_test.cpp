@@ -96,10 +96,14 @@ class Live : public testing::Test {
     NodeTree& tree() { return console->window().tree(); }
     NodePage& page() { return console->window().page(); }
 
-    // Of the leader, as the chart shows it; 0 while there is none.
-    double height() const {
-        const auto line = console->progress().lines().find(leader());
-        return line == console->progress().lines().end() ? 0 : line->second.height;
+    zk::health::MetricHistory history() const {
+        return console->lab()->progress().history(LiveEnsemble::now(), 15min, 15min);
+    }
+    // Returns the leader's zxid as the chart shows it, or 0 while there is no leader.
+    std::int64_t height() const {
+        for (const auto& member : history().members)
+            if (member.id == leader()) return member.points.back().zxid.value_or(zk::Zxid()).value;
+        return 0;
     }
 
     Heartbeat heart;
@@ -158,10 +162,9 @@ TEST_F(Live, TheWholeMainJob) {
     heart.forget();
     console->ensemble()->act(Verb::Crash, old);
     ASSERT_TRUE(wait([&] { return count(ServerState::Crashed) == 1 && leader() != 0 && leader() != old; }));
-    ASSERT_TRUE(
-        wait([this] { return console->session()->connected() && !console->progress().elections().empty(); }));
-    ASSERT_TRUE(wait([this] { return console->progress().elections().back().to.has_value(); }));
-    const double before = height();
+    ASSERT_TRUE(wait([this] { return console->session()->connected() && !history().notes.empty(); }));
+    ASSERT_TRUE(wait([this] { return history().notes.back().text.english().ends_with("epoch 2"); }));
+    const auto before = height();
     setByOther("/config", "after");
     EXPECT_TRUE(wait([this] { return page().editor().text() == QStringLiteral("after"); }));
     EXPECT_TRUE(wait([&] { return height() > before; }));
@@ -209,7 +212,7 @@ TEST_F(Live, TheWindowStaysQuickUnderLoad) {
         return std::all_of(servers.begin(), servers.end(),
                            [](const auto& server) { return server.zxid.value != 0; });
     }));
-    const double before = height();
+    const auto before = height();
     int reads = 0;
     QObject::connect(&page(), &NodePage::statRead, &page(), [&reads] { ++reads; });
     heart.forget();

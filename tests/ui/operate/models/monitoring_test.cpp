@@ -4,7 +4,6 @@
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 
-#include "ui/labs/models/progress.h"
 #include "ui/operate/models/members_model.h"
 #include "ui/operate/models/monitored_ensembles.h"
 
@@ -192,33 +191,6 @@ TEST_F(Monitoring, DirectoriesThatAreUnusedForLongAreDeleted) {
     EXPECT_FALSE(old.exists());
     EXPECT_TRUE(recent.exists());
     EXPECT_TRUE(foreign.exists());
-}
-
-TEST_F(Monitoring, ReportsFeedTheChartsOfBrowse) {
-    using zk::health::Metric;
-    const Progress& progress = open("").progress();
-    zk::health::Report report = healthyThreeMembers();
-    service.publish(report);
-    report.time.ms += 5000;
-    report.members[0].state = zk::health::State::NotResponding;
-    report.members[0].zxid.reset();
-    report.members[0].values = {};
-    report.members[2].zxid = zk::Zxid(7, 918402 + 500);
-    setFigure(report.members[1], Metric::Lag, 12);
-    setFigure(report.members[2], Metric::Writes, 100);
-    service.publish(report);
-    EXPECT_EQ(progress.lines().at(1).points.last().y(), 500) << "a silent server falls behind";
-    EXPECT_EQ(progress.lines().at(1).phases.back().state, zk::trace::ServerState::Crashed);
-    EXPECT_EQ(progress.lines().at(2).points.last().y(), 12);
-    EXPECT_EQ(progress.commitsPerSecond().last().y(), 100);
-    EXPECT_TRUE(progress.elections().empty());
-
-    report.time.ms += 5000;
-    report.members[2].zxid = zk::Zxid(8, 0);
-    service.publish(report);
-    service.publish(report);
-    ASSERT_EQ(progress.elections().size(), 1U) << "an election between two polls";
-    EXPECT_EQ(progress.elections().front().epoch, 8);
 }
 
 TEST(HealthSummaries, NeverCallAnEnsembleHealthyWithoutEvidence) {

@@ -8,12 +8,13 @@
 #include "ui/common/views/quiet_message.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/labs/views/ensemble_panel.h"
-#include "ui/labs/views/progress_charts.h"
+#include "ui/labs/views/zxid_chart.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/finding_cards.h"
 #include "ui/operate/views/gaps_dialog.h"
 #include "ui/operate/views/history_charts.h"
+#include "ui/operate/views/history_plot.h"
 #include "ui/operate/views/member_cards.h"
 #include "ui/operate/views/monitor_settings_dialog.h"
 #include "ui/operate/views/operate_workspace.h"
@@ -117,7 +118,9 @@ TEST_F(OperateWindow, BrowseShowsTheServersAndProblemsOfAConnection) {
     auto* const expand = shownChild<QToolButton>(window(), "expand-zxids");
     ASSERT_NE(expand, nullptr);
     expand->click();
-    EXPECT_TRUE(wait([this] { return window().findChild<ZxidChart*>()->chart()->series().size() == 3; }));
+    const HistoryPlot& plot =
+        window().findChild<QWidget*>(QStringLiteral("zxids"))->findChild<ZxidChart*>()->plot();
+    EXPECT_TRUE(wait([&] { return plot.accessibleDescription().contains(QStringLiteral("7·918,402")); }));
 
     press("problems");
     EXPECT_TRUE(window().isInOperate());
@@ -319,14 +322,11 @@ TEST_F(OperateWindow, MonitoringAndThePageSurviveAChangeOfLanguage) {
     window().showOperate(OperatePage::Health);
     EXPECT_EQ(texts("findingTitle"), "Server 2 hangs|No failure is tolerated");
 
-    auto* chart = window().findChild<ZxidChart*>();
+    auto* chart = window().findChild<QWidget*>(QStringLiteral("zxids"))->findChild<ZxidChart*>();
     window().showPanel(chart);
     EXPECT_TRUE(wait([chart] {
-        return std::ranges::any_of(chart->scene()->items(), [](QGraphicsItem* item) {
-            const auto* label = dynamic_cast<QGraphicsTextItem*>(item);
-            return label != nullptr && label->toPlainText() == QStringLiteral("0 秒");
-        });
-    })) << "the time axis is in Chinese";
+        return chart->plot().accessibleDescription().contains(QStringLiteral("键"));
+    })) << "the chart is in Chinese";
 }
 
 } // namespace

@@ -55,10 +55,10 @@ class ShellWindow : public LabWindow {
 };
 
 TEST_F(ShellWindow, CommandsAreCarriedOutOnTheConnectionInFront) {
-    EXPECT_EQ(say("create /a 'two words'"), "Local lab › create /a 'two words'\nCreated /a");
+    EXPECT_EQ(say("create /a 'two words'"), "lab › create /a 'two words'\nCreated /a");
     EXPECT_EQ(bytesOf("/a"), "two words");
-    EXPECT_EQ(say("get /a"), "Local lab › get /a\ntwo words");
-    EXPECT_EQ(say("get /b"), "Local lab › get /b\nerror: Node does not exist: /b");
+    EXPECT_EQ(say("get /a"), "lab › get /a\ntwo words");
+    EXPECT_EQ(say("get /b"), "lab › get /b\nerror: Node does not exist: /b");
     connectAgain(true);
     EXPECT_NE(say("set /a x").find("error: "), std::string::npos) << "this one is locked";
     EXPECT_EQ(bytesOf("/a"), "two words");
@@ -72,7 +72,7 @@ TEST_F(ShellWindow, OnlyWhatWasTypedIsBold) {
         if (block.text().isEmpty()) continue;
         const auto formats = block.layout()->formats();
         const bool bold = !formats.isEmpty() && formats.constFirst().format.fontWeight() == QFont::Bold;
-        EXPECT_EQ(bold, block.text().startsWith(QStringLiteral("Local lab ›"))) << block.text().toStdString();
+        EXPECT_EQ(bold, block.text().startsWith(QStringLiteral("lab ›"))) << block.text().toStdString();
     }
 }
 
@@ -145,8 +145,8 @@ TEST_F(ShellWindow, WatchEventsArePrintedAsTheyCome) {
     say("get -w /a");
     setByOther("/a", "two");
     EXPECT_TRUE(wait([this] {
-        return text().contains(QStringLiteral(
-            "event: Local lab: WatchedEvent state:SyncConnected type:NodeDataChanged path:/a"));
+        return text().contains(
+            QStringLiteral("event: lab: WatchedEvent state:SyncConnected type:NodeDataChanged path:/a"));
     }));
 }
 
@@ -283,7 +283,7 @@ TEST_F(ShellWindow, WhatIsLeftWhileThereIsNoServerIsNotDoneLater) {
     EXPECT_TRUE(text().contains(QStringLiteral("error: ")));
     console->ensemble()->act(Verb::Start, 1);
     ASSERT_TRUE(wait([this] { return console->session()->connected(); }));
-    EXPECT_EQ(say("ls /"), "Local lab › ls /\n[zookeeper]");
+    EXPECT_EQ(say("ls /"), "lab › ls /\n[zookeeper]");
     EXPECT_FALSE(exists("/late"));
 }
 
@@ -329,7 +329,7 @@ TEST_F(ShellWindow, ConnectCloseAndQuitMeanWhatTheyDoInTheWindow) {
 TEST_F(ShellWindow, WhatWasPrintedIsCopiedAndCleared) {
     say("ls /");
     child<QAbstractButton>("copyShell")->click();
-    EXPECT_EQ(QGuiApplication::clipboard()->text(), QStringLiteral("Local lab › ls /\n[zookeeper]"));
+    EXPECT_EQ(QGuiApplication::clipboard()->text(), QStringLiteral("lab › ls /\n[zookeeper]"));
     child<QAbstractButton>("trashShell")->click();
     EXPECT_TRUE(text().isEmpty());
 }

@@ -141,13 +141,15 @@ TEST_F(WindowDetails, SearchSuggestsValuesAndHighlightsMatches) {
     EXPECT_EQ(highlight(0), QStringLiteral("base"));
 }
 
-TEST_F(WindowDetails, AnEmptyLabOffersItsConnectStringAndSampleZnodes) {
+TEST_F(WindowDetails, TheConnectStringOutlastsTheOfferOfSampleZnodes) {
     auto* bar = console->window().findChild<EmptyLabBar*>();
     ASSERT_TRUE(wait([&] { return bar->isVisible(); }));
-    child<QToolButton>(bar, "copyConnectString")->click();
-    EXPECT_EQ(QGuiApplication::clipboard()->text().toStdString(), console->ensemble()->view().connectString);
     make("/a");
     EXPECT_TRUE(wait([&] { return !bar->isVisible(); }));
+    auto* copy = child<QPushButton>(&console->window(), "copyConnectString");
+    EXPECT_TRUE(copy->isVisible());
+    copy->click();
+    EXPECT_EQ(QGuiApplication::clipboard()->text().toStdString(), console->ensemble()->view().connectString);
 }
 
 TEST_F(WindowDetails, AMessageCoversNothingAndMovesNothing) {

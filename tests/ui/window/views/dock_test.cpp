@@ -5,6 +5,7 @@
 
 #include <QLabel>
 #include <QLayout>
+#include <QTabBar>
 #include <QTest>
 #include <QToolButton>
 
@@ -57,6 +58,19 @@ TEST(DockTest, CollapsedPanelsStayCollapsedAndKeepTheirHeight) {
     EXPECT_TRUE(found.dock()->isVisible());
     EXPECT_FALSE(expand->isVisible());
     EXPECT_TRUE(QTest::qWaitFor([&] { return found.height() == 400; }, test::kPatienceMs)) << found.height();
+}
+
+TEST(DockTest, TheTitleBarHasTheTabsOfItsGroup) {
+    Panels panels;
+    auto* shell = new QLabel;
+    panels.area.add(shell, QStringLiteral("shell"), QStringLiteral("Shell"));
+    auto* tabs = panels.area.findChild<Dock*>(QStringLiteral("log"))->findChild<QTabBar*>();
+    panels.show();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return tabs->count() == 2; }, test::kPatienceMs));
+    QTest::keyClick(tabs, Qt::Key_Right);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return !shell->visibleRegion().isEmpty(); }, test::kPatienceMs));
+    panels.area.putAway(shell);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return tabs->count() == 1; }, test::kPatienceMs));
 }
 
 // Version 0.1.0 stored the result of QMainWindow::saveState().

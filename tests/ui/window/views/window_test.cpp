@@ -60,7 +60,7 @@ TEST_F(Window, EnterPressesAButton) {
 }
 
 TEST_F(Window, LeadsToTheClassroomFromItsFirstPage) {
-    auto* watch = button("Watch an election");
+    auto* watch = button("Take a lesson");
     ASSERT_NE(watch, nullptr);
     watch->click();
     EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
@@ -84,11 +84,11 @@ TEST_F(Window, ALabShowsOneLeaderItsFollowersAndTheTree) {
 TEST_F(Window, CrashingTheLeaderShowsItAndTheNextOne) {
     startLab();
     ASSERT_TRUE(wait([this] { return count(ServerState::Leading) == 1; }));
-    const int points = int(console->progress().lines().begin()->second.points.size());
+    const zk::Instant before = console->lab()->progress().lastChange();
     console->ensemble()->act(Verb::Crash, 3);
     EXPECT_TRUE(
         wait([this] { return count(ServerState::Crashed) == 1 && count(ServerState::Leading) == 1; }));
-    EXPECT_TRUE(wait([&] { return int(console->progress().commitsPerSecond().size()) > points + 3; }));
+    EXPECT_TRUE(wait([&] { return console->lab()->progress().lastChange() > before; }));
     EXPECT_GT(console->log().rowCount(), 0);
 }
 
@@ -296,18 +296,18 @@ TEST_F(Window, AThemeIsPutOnAtOnceAndRemembered) {
 TEST_F(Window, PanelsDetachAndAreFoundAsTheyWereLeft) {
     startLab();
     ASSERT_TRUE(wait([&] { return !panel("zxids")->visibleRegion().isEmpty(); }));
-    EXPECT_TRUE(panel("commits")->visibleRegion().isEmpty()); // behind its tab
+    EXPECT_TRUE(panel("changes")->visibleRegion().isEmpty()); // behind its tab
     child<QToolButton>(panel("log"), "detach")->click();
     EXPECT_TRUE(panel("log")->isFloating());
-    panel("commits")->close();
-    EXPECT_FALSE(panel("commits")->isVisible());
+    panel("changes")->close();
+    EXPECT_FALSE(panel("changes")->isVisible());
     reopen();
     startLab();
     EXPECT_TRUE(wait([&] { return panel("log")->isVisible() && panel("log")->isFloating(); }));
-    EXPECT_TRUE(panel("commits")->isHidden());
+    EXPECT_TRUE(panel("changes")->isHidden());
     // The menu brings a panel back, and all of them to their places.
-    panel("commits")->toggleViewAction()->trigger();
-    EXPECT_TRUE(panel("commits")->isVisible());
+    panel("changes")->toggleViewAction()->trigger();
+    EXPECT_TRUE(panel("changes")->isVisible());
     for (QAction* action : console->window().actions())
         if (action->objectName() == QStringLiteral("first-places")) action->trigger();
     EXPECT_FALSE(panel("log")->isFloating());
@@ -341,7 +341,7 @@ TEST_F(Window, FitsASmallScreenWithAllThatItShows) {
 
 TEST_F(Window, ALogWithoutAMatchSaysSoAndShowsAllAgain) {
     startLab();
-    EXPECT_EQ(console->window().windowTitle(), QStringLiteral("Local lab \u2013 Vivarium"));
+    EXPECT_EQ(console->window().windowTitle(), QStringLiteral("lab \u2013 Vivarium"));
     QWidget* const log = panel("log");
     auto* words = child<QLineEdit>(log, "logWords");
     words->setText(QStringLiteral("no line has this"));

@@ -1,0 +1,238 @@
+#include "health/zxid_recorder.h"
+
+#include "base/time_format.h"
+#include "health/chart.h"
+
+#include <algorithm>
+
+namespace zk::health {
+namespace {
+
+constexpr int kRecordedPoints = 200;
+constexpr double kSmallestCatchUp = 10; // In transactions. Every election causes smaller ones.
+
+WallTime recordedTime(Instant at) {
+    return {std::chrono::floor<std::chrono::milliseconds>(at.time_since_epoch()).count()};
+}
+
+template <class Value>
+std::optional<Value> recordedAt(const std::map<Instant, Value>& changes, Instant at) {
+    const auto next = changes.upper_bound(at);
+    return next == changes.begin() ? std::nullopt : std::optional(std::prev(next)->second);
+}
+
+template <class Value>
+void discardChangesBefore(std::map<Instant, Value>& changes, Instant at) {
+    const auto next = changes.upper_bound(at);
+    if (next != changes.begin()) changes.erase(changes.begin(), std::prev(next));
+}
+
+// Returns the cause of an election, given the state of the previous leader.
+Sentence electionCause(Sid leader, trace::ServerState state) {
+    switch (state) {
+    case trace::ServerState::Crashed: return Core::tr("Server %1 crashed", leader);
+    case trace::ServerState::Stopped: return Core::tr("Server %1 was stopped", leader);
+    case trace::ServerState::Paused: return Core::tr("Server %1 was paused", leader);
+    case trace::ServerState::Leading: return Core::tr("Server %1 became unreachable", leader);
+    default: return Core::tr("Server %1 stopped leading", leader);
+    }
+}
+
+} // namespace
+
+void ZxidRecorder::sample(const std::vector<ensemble::ServerView>& servers, Instant at, bool eventsMissed) {
+    const Instant oldest = at - kKept;
+    start_ = std::max(std::min(start_, at), oldest);
+    const auto wasRemoved = [&](const auto& entry) {
+        return std::ranges::find(servers, entry.first, &ensemble::ServerView::sid) == servers.end();
+    };
+    if (std::erase_if(servers_, wasRemoved) > 0) lastChange_ = at;
+    for (const ensemble::ServerView& view : servers) {
+        polled_ = polled_ || view.inferred;
+        Server& server = servers_[view.sid];
+        if (server.states.empty()) {
+            server.states[at] = view.state;
+            if (view.state == ServerState::Leading) leader_ = view.sid;
+            lastChange_ = at;
+        }
+        if (eventsMissed) setState(view.sid, view.state, at);
+        // A server reports zxid 0 until it has read its disk.
+        if (view.zxid.value != 0) setZxid(server, view.zxid, at);
+        discardChangesBefore(server.zxids, oldest);
+        discardChangesBefore(server.states, oldest);
+    }
+    std::erase_if(elections_, [&](const Election& election) { return election.to < oldest; });
+}
+
+void ZxidRecorder::take(const std::vector<trace::Event>& events) {
+    for (const trace::Event& event : events) {
+        const auto found = servers_.find(event.server);
+        if (found == servers_.end()) continue;
+        Server& server = found->second;
+        if (const auto* changed = event.as<trace::StateChanged>()) {
+            server.lastLogged = changed->zxid;
+            if (ensemble::isAwake(changed->state)) setZxid(server, changed->zxid, event.at);
+            setState(event.server, changed->state, event.at);
+        } else if (const auto* committed = event.as<trace::Committed>()) {
+            setZxid(server, committed->zxid, event.at);
+        } else if (const auto* truncated = event.as<trace::LogTruncated>()) {
+            setZxid(server, truncated->zxid, event.at);
+        } else if (const auto* synced = event.as<trace::SyncFinished>()) {
+            if (synced->learner == event.server) setZxid(server, synced->zxid, event.at);
+        } else if (const auto* serving = event.as<trace::Serving>()) {
+            if (server.state() == ServerState::Leading) beginEpoch(event.server, serving->epoch, event.at);
+        }
+    }
+}
+
+void ZxidRecorder::setZxid(Server& server, Zxid zxid, Instant at) {
+    if (recordedAt(server.zxids, at) == zxid) return;
+    server.zxids[at] = zxid;
+    lastChange_ = std::max(lastChange_, at);
+}
+
+// An election begins when a server is LOOKING and none is LEADING. It ends when a LOOKING server wins.
+void ZxidRecorder::setState(Sid sid, ServerState state, Instant at) {
+    const auto any = [this](auto matches) {
+        return std::ranges::any_of(servers_, [&](const auto& each) { return matches(each.second.state()); });
+    };
+    const auto [since, before] = *servers_.at(sid).states.rbegin();
+    if (state == before) return;
+    if (!any(ensemble::isRunning)) cause_ = Core::tr("Servers started");
+    at = std::max(at, since); // A sample can be ahead of the events.
+    servers_.at(sid).states[at] = state;
+    lastChange_ = std::max(lastChange_, at);
+    if (polled_) return;
+
+    if (sid == leader_ && before == ServerState::Leading) cause_ = electionCause(sid, state);
+    const bool inProgress = !elections_.empty() && elections_.back().to == kNever;
+    if (state == ServerState::Leading && before == ServerState::Looking) {
+        // An isolated leader can still be LEADING when its successor is elected.
+        if (!inProgress)
+            elections_.push_back({since, at, leader_ != 0 ? electionCause(leader_, state) : Sentence()});
+        elections_.back().to = at;
+        elections_.back().winner = leader_ = sid;
+    } else if (!any([](ServerState each) { return each == ServerState::Looking; })) {
+        if (inProgress) elections_.pop_back();
+    } else if (!inProgress && !any([](ServerState each) { return each == ServerState::Leading; })) {
+        elections_.push_back({at, kNever, cause_});
+    }
+}
+
+void ZxidRecorder::beginEpoch(Sid leader, std::int64_t epoch, Instant at) {
+    // Most elections start and end between two polls, so only the new epoch reveals them.
+    if (polled_ && epoch_ > 0 && epoch > epoch_) elections_.push_back({at, at, {}, leader});
+    epoch_ = std::max(epoch_, epoch);
+    if (elections_.empty() || elections_.back().winner != leader) return;
+    elections_.back().epoch = epoch;
+    const Zxid last = servers_.at(leader).lastLogged;
+    if (!polled_ && last.epoch() < epoch) beforeEpoch_[epoch] = last;
+}
+
+// Returns the number of transactions after `from` up to `to`, unless an epoch between them ended unobserved.
+std::optional<double> ZxidRecorder::distance(Zxid from, Zxid to) const {
+    double count = 0;
+    while (to.epoch() > from.epoch()) {
+        const auto before = beforeEpoch_.find(to.epoch());
+        if (before == beforeEpoch_.end()) return std::nullopt;
+        count += to.counter();
+        to = before->second;
+    }
+    return to > from ? count + double(to.value - from.value) : count;
+}
+
+// If there is no leader, or a deposed one is still LEADING, the highest zxid of the candidates counts.
+std::optional<Zxid> ZxidRecorder::leaderZxid(Instant at) const {
+    std::optional<Zxid> ofLeader, highest;
+    for (const auto& [sid, server] : servers_) {
+        const auto zxid = recordedAt(server.zxids, at);
+        highest = std::max(highest, zxid);
+        if (recordedAt(server.states, at) == ServerState::Leading) ofLeader = std::max(ofLeader, zxid);
+    }
+    return ofLeader ? ofLeader : highest;
+}
+
+void ZxidRecorder::addPoints(MetricHistory& history, Instant at) const {
+    const Duration period = std::max<Duration>(history.step, std::chrono::seconds(1));
+    const auto latest = leaderZxid(at), settled = leaderZxid(at - kSampleInterval),
+               earlier = leaderZxid(at - period);
+    auto member = history.members.begin();
+    for (const auto& [sid, server] : servers_) {
+        HistoryPoint& point = (member++)->points.emplace_back();
+        point.time = recordedTime(at);
+        const bool awake = ensemble::isAwake(recordedAt(server.states, at).value_or(ServerState::Stopped));
+        if (awake || !polled_) point.zxid = recordedAt(server.zxids, at);
+        const auto set = [&](Metric metric, std::optional<Zxid> from, std::optional<Zxid> to, double unit) {
+            if (const auto count = from && to ? distance(*from, *to) : std::nullopt)
+                point.values[std::size_t(metric)] = Extremes{*count / unit, *count / unit};
+        };
+        if (!polled_) set(Metric::Lag, point.zxid, awake ? std::min(settled, latest) : latest, 1);
+        // Older transactions that a server receives while it catches up are not new commits.
+        set(Metric::Writes, earlier, point.zxid, std::chrono::duration<double>(period).count());
+    }
+}
+
+// Adds the states of the history's last member, and a note for each time that it caught up.
+void ZxidRecorder::addPhases(MetricHistory& history, const Server& server, Instant to) const {
+    MemberHistory& member = history.members.back();
+    for (auto phase = server.states.begin(); phase != server.states.upper_bound(to); ++phase) {
+        const auto [from, state] = *phase;
+        const Instant end =
+            std::next(phase) == server.states.end() ? to : std::min(to, std::next(phase)->first);
+        if (recordedTime(end).ms < history.from.ms) continue;
+        member.phases.push_back({recordedTime(from), recordedTime(end), state});
+        if (polled_ || (state != ServerState::Following && state != ServerState::Observing)) continue;
+        const auto own = recordedAt(server.zxids, from - Duration(1)), target = leaderZxid(from);
+        if (!own || !target || recordedAt(server.zxids, end) < target) continue;
+        const double missed = distance(*own, *target).value_or(0);
+        if (missed >= kSmallestCatchUp && recordedTime(from).ms >= history.from.ms)
+            history.notes.push_back(
+                {recordedTime(from), recordedTime(from),
+                 Core::tr("Server %1 caught up %2 transactions", member.id.value_or(0), figureLabel(missed)),
+                 history.members.size() - 1});
+    }
+}
+
+void ZxidRecorder::addElections(MetricHistory& history, Instant to) const {
+    for (const Election& election : elections_) {
+        const WallTime end = recordedTime(std::min(election.to, to));
+        if (election.from > to || end.ms < history.from.ms) continue;
+        Sentence text;
+        if (election.to > to)
+            text = election.cause ? Core::tr("%1 · no leader yet", election.cause) : Core::tr("Election");
+        else if (!election.cause)
+            text = Core::tr("Election · leader: server %1", election.winner);
+        else
+            text = Core::tr("%1 · server %2 elected in %3", election.cause, election.winner,
+                            durationText(election.to - election.from));
+        if (election.to <= to && election.epoch != 0) text = Core::tr("%1 · epoch %2", text, election.epoch);
+        history.notes.push_back({recordedTime(election.from), end, text});
+    }
+}
+
+MetricHistory ZxidRecorder::history(Instant to, std::chrono::seconds range,
+                                    std::chrono::seconds shortest) const {
+    for (const int seconds : {2, 4, 8, 20, 40, 60, 300})
+        if (const std::chrono::seconds span(seconds); span >= shortest && to - span <= start_)
+            range = std::min(range, span);
+    MetricHistory result;
+    result.recorded = true;
+    result.polled = polled_;
+    result.from = recordedTime(to - range);
+    result.to = recordedTime(to);
+    result.step = std::chrono::milliseconds(range) / kRecordedPoints;
+    if (to < start_) return result;
+    for (const auto& [sid, server] : servers_) {
+        result.members.emplace_back().id = sid;
+        addPhases(result, server, to);
+    }
+    // The points are at fixed times, so that the lines keep their shape while they scroll.
+    const WallTime first = periodStart(recordedTime(std::max(start_, to - range)), result.step);
+    for (std::int64_t ms = first.ms; ms < result.to.ms; ms += result.step.count())
+        addPoints(result, Instant(std::chrono::milliseconds(ms)));
+    addPoints(result, to);
+    addElections(result, to);
+    return result;
+}
+
+} // namespace zk::health

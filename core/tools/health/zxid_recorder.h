@@ -1,0 +1,66 @@
+// ZxidRecorder records the zxids, states and elections of servers that report their own events: those of a
+// lab, a simulation or a recording. It produces the same MetricHistory as the archive of polled servers, so
+// one chart shows both. All times are on the clock of the events. Use each recorder on one thread.
+#pragma once
+
+#include "ensemble/ensemble.h"
+#include "health/history.h"
+
+namespace zk::health {
+
+class ZxidRecorder {
+  public:
+    // sample() discards what is older than this.
+    static constexpr std::chrono::minutes kKept{15};
+    // The interval at which a live ensemble should be sampled. A serving server does not count as behind for
+    // transactions that are younger than this, because they are normally still in flight.
+    static constexpr std::chrono::milliseconds kSampleInterval{100};
+
+    // Records the current members and their zxids. It records their states only if they are new or if
+    // `eventsMissed` is true, because events have the exact times.
+    void sample(const std::vector<ensemble::ServerView>& servers, Instant at, bool eventsMissed = false);
+    // Records events. It ignores those of servers that sample() has not seen.
+    void take(const std::vector<trace::Event>& events);
+
+    // Returns the zxids, lags and commit rates of at most `range` before `to`, and reveals nothing later. If
+    // the record is younger than that, the history covers a shorter round span of at least `shortest`.
+    MetricHistory history(Instant to, std::chrono::seconds range, std::chrono::seconds shortest) const;
+    // Returns when a zxid, a state or the list of members last changed.
+    Instant lastChange() const { return lastChange_; }
+
+  private:
+    using ServerState = trace::ServerState;
+    // Each entry of the maps is valid until the next one.
+    struct Server {
+        std::map<Instant, Zxid> zxids;
+        std::map<Instant, ServerState> states; // Never empty.
+        Zxid lastLogged;                       // At the latest change of state.
+        ServerState state() const { return states.rbegin()->second; }
+    };
+    struct Election {
+        Instant from, to = kNever;
+        Sentence cause = {}; // Empty if the election began before the record.
+        Sid winner = 0;
+        std::int64_t epoch = 0;
+    };
+
+    void setZxid(Server& server, Zxid zxid, Instant at);
+    void setState(Sid sid, ServerState state, Instant at);
+    void beginEpoch(Sid leader, std::int64_t epoch, Instant at);
+    std::optional<double> distance(Zxid from, Zxid to) const;
+    std::optional<Zxid> leaderZxid(Instant at) const;
+    void addPoints(MetricHistory& history, Instant at) const;
+    void addPhases(MetricHistory& history, const Server& server, Instant to) const;
+    void addElections(MetricHistory& history, Instant to) const;
+
+    std::map<Sid, Server> servers_;
+    std::vector<Election> elections_;
+    std::map<std::int64_t, Zxid> beforeEpoch_; // The last transaction before each epoch, if it is known.
+    Sid leader_ = 0;                           // The latest leader.
+    Sentence cause_;                           // The cause that the next election will have.
+    std::int64_t epoch_ = 0;
+    Instant start_ = kNever, lastChange_;
+    bool polled_ = false; // True if events are inferred from polls, so their times and causes are unknown.
+};
+
+} // namespace zk::health
