@@ -42,12 +42,6 @@ QString usualSettingsFile() {
     return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) +
            QStringLiteral("/vivarium.ini");
 }
-// Of its tab.
-QString titleOf(const OpenLab& lab) {
-    const std::string& name = lab.asked().name;
-    if (!lab.isKept()) return Console::tr("Lab %1").arg(lab.name());
-    return name.empty() || name == "lab" ? Console::tr("Local lab") : fromUtf8(name);
-}
 } // namespace
 
 Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choices choices,
@@ -89,7 +83,7 @@ Console::~Console() {
 void Console::makeWindow() {
     window_ = std::make_unique<ConsoleWindow>(*this, classroom_, viewChoices_);
     window_->connector().setPorts(ports_);
-    window_->connector().setRecent(settings_.file().value(QStringLiteral("recent")).toStringList());
+    window_->browse().setRecent(settings_.file().value(QStringLiteral("recent")).toStringList());
     window_->restoreGeometry(settings_.file().value(QStringLiteral("geometry")).toByteArray());
     window_->browse().docks().restore(settings_.file().value(QStringLiteral("docks")).toByteArray());
     labs_->join(*window_);
@@ -127,7 +121,7 @@ void Console::connectAsked(const zk::client::Options& options, const Connection&
         recent.prepend(connection.hosts);
         settings_.file().setValue(QStringLiteral("recent"), QStringList(recent.mid(0, kRecentAtMost)));
     });
-    window_->connector().setRecent(recent);
+    window_->browse().setRecent(recent);
     Connection named = connection;
     if (named.name.isEmpty()) named.name = saved_.recognised(connection).name;
     connectWithCare(options, named, known);
@@ -277,12 +271,12 @@ void Console::reopenLab(OpenLab& lab) {
 }
 
 void Console::renameLab(OpenLab& lab, const std::string& name) {
-    const QString former = titleOf(lab);
+    const QString former = lab.name();
     lab.rename(name);
     storeHistory(lab);
     std::vector<Session*> open;
     if (lab.session() != nullptr) open.push_back(lab.session());
-    window_->browse().rename(former, titleOf(lab), open);
+    window_->browse().rename(former, lab.name(), open);
 }
 
 void Console::forgetLab(OpenLab& lab) {
@@ -311,10 +305,6 @@ OpenLab* Console::labOf(const Session* session) const {
 
 EnsembleHealth* Console::health() {
     return monitored_ ? monitored_->of(session()) : nullptr;
-}
-
-const Progress& Console::progress() {
-    return lab() == nullptr && health() != nullptr ? health()->progress() : shown().progress();
 }
 
 void Console::showFront() {
@@ -347,7 +337,11 @@ void Console::browseLab(OpenLab& lab) {
     options.seed = QRandomGenerator::global()->generate64();
     Connection connection = newConnection(fromUtf8(lab.ensemble()->view().connectString));
     options.sessionTimeout = std::chrono::seconds(connection.timeoutSeconds);
-    connection.name = titleOf(lab);
+    connection.name = lab.name();
+    // Version 0.1.0 stored the bookmarks of such a lab under the translated title of its tab.
+    if (lab.isKept() && (lab.asked().name.empty() || lab.asked().name == "lab"))
+        for (const QString& former : {QStringLiteral("Local lab"), tr("Local lab")})
+            if (saved_.rowOf(former) < 0) window_->browse().rename(former, lab.name(), {});
     // The lab leads it to the servers that serve.
     sessions_.push_back(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed));
     lab.setSession(sessions_.back().get());

@@ -96,8 +96,6 @@ class Console : public QObject {
     LiveEnsemble* ensemble() { return shown().ensemble(); }
     ServersModel& servers() { return shown().servers(); }
     LogModel& log() { return shown().log(); }
-    // Returns what the charts show: the progress of lab(), or else of the monitored connection in front.
-    const Progress& progress();
     // Returns null if the ports have no monitor service.
     MonitoredEnsembles* monitored() { return monitored_.get(); }
     OpenDirectories& directories() { return directories_; }

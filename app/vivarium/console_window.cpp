@@ -13,7 +13,7 @@
 #include "ui/history/views/directory_pages.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/log_panel.h"
-#include "ui/labs/views/progress_charts.h"
+#include "ui/labs/views/zxid_chart.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/shell/views/shell_panel.h"
@@ -55,16 +55,13 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewCh
 void ConsoleWindow::addPanels() {
     using Of = BrowseWorkspace::PanelOf;
     auto* zxids = new ZxidChart;
-    auto* commits = new CommitsChart;
     auto* log = new LogPanel;
     auto* changes = new ChangesPanel;
     browse_->addPanel(zxids, QStringLiteral("zxids"), tr("Zxid progress"), Of::Servers);
-    browse_->addPanel(commits, QStringLiteral("commits"), tr("Commits per second"), Of::Servers);
     browse_->addPanel(log, QStringLiteral("log"), tr("Log"), Of::Lab);
     browse_->addPanel(changes, QStringLiteral("changes"), tr("Changes"));
     connect(this, &ConsoleWindow::frontChanged, this, [=, this] {
-        zxids->draw(console_.progress());
-        commits->draw(console_.progress());
+        zxids->follow(console_.lab(), console_.health());
         log->show(console_.log(), &console_.servers());
     });
     connect(&connections(), &ConnectionTabs::currentChanged, changes,

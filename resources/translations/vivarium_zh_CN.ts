@@ -13970,10 +13970,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>无法打开实验集群：%1</translation>
     </message>
     <message>
-        <source>Lab %1</source>
-        <translation>实验集群 %1</translation>
-    </message>
-    <message>
         <source>Local lab</source>
         <translation>本地实验集群</translation>
     </message>
@@ -14059,10 +14055,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Zxid progress</source>
         <translation>zxid 进度</translation>
-    </message>
-    <message>
-        <source>Commits per second</source>
-        <translation>每秒提交数</translation>
     </message>
     <message>
         <source>Log</source>
@@ -15104,14 +15096,6 @@ This lab runs in another process.</source>
     <message>
         <source>Cut, delay or restore network links…</source>
         <translation>切断、延迟或恢复网络链路…</translation>
-    </message>
-    <message>
-        <source>Isolate server %1</source>
-        <translation>隔离服务器 %1</translation>
-    </message>
-    <message>
-        <source>Reconnect server %1</source>
-        <translation>重新连通服务器 %1</translation>
     </message>
     <message>
         <source>Clear all faults</source>

@@ -54,7 +54,7 @@ std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId sessi
     return all;
 }
 
-std::vector<Command> serverFaultCommands(LabFaults& faults, zk::Sid server, QWidget& anchor) {
+std::vector<Command> serverFaultCommands(LabFaults& faults, QWidget& anchor) {
     if (!faults.isAvailable()) return {};
     std::vector<Command> all;
     const auto add = [&](const char* name, const char* iconName, const QString& text,
@@ -63,22 +63,13 @@ std::vector<Command> serverFaultCommands(LabFaults& faults, zk::Sid server, QWid
     };
     for (const zk::ensemble::FaultType& type : zk::ensemble::faultTypes()) {
         if (type.target != zk::ensemble::FaultTarget::Server) continue;
-        add(type.command, type.icon, fromCore(type.title) + u'\u2026',
-            [&type, server, &anchor](LabFaults& lab) {
-                (new ServerFaultDialog(lab, type, server, anchor.window()))->open();
-            });
+        add(type.command, type.icon, fromCore(type.title) + u'\u2026', [&type, &anchor](LabFaults& lab) {
+            (new ServerFaultDialog(lab, type, 0, anchor.window()))->open();
+        });
     }
     if (faults.view().servers.size() > 1) {
         add("links", "connect", FaultMenu::tr("Cut, delay or restore network links\u2026"),
-            [server, &anchor](LabFaults& lab) {
-                (new LinkFaultDialog(lab, server, anchor.window()))->open();
-            });
-        const bool cuts = !isIsolated(faults.view(), server);
-        if (server != 0)
-            add("isolate", cuts ? "isolate" : "heal",
-                (cuts ? FaultMenu::tr("Isolate server %1") : FaultMenu::tr("Reconnect server %1"))
-                    .arg(server),
-                [server, cuts](LabFaults& lab) { lab.cutLinks(linksOfServer(lab.view(), server), cuts); });
+            [&anchor](LabFaults& lab) { (new LinkFaultDialog(lab, 0, anchor.window()))->open(); });
     }
     add("clear", "heal", FaultMenu::tr("Clear all faults"), &LabFaults::clear);
     return all;
@@ -102,7 +93,7 @@ void registerFaultCommands(QWidget& owner, LabFaults* faults, zk::SessionId sess
         for (const Command& command : sessionFaultCommands(*faults, session, owner))
             update(command, FaultMenu::tr("Session faults"))
                 ->setWhatsThis(session != 0 ? fromUtf8(zk::hex(session)) : QString());
-        for (const Command& command : serverFaultCommands(*faults, 0, owner))
+        for (const Command& command : serverFaultCommands(*faults, owner))
             update(command, FaultMenu::tr("Lab faults"));
     }
     for (QAction* action : std::as_const(unused))

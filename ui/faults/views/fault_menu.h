@@ -14,9 +14,8 @@ namespace viv {
 
 // Returns the commands for a session. If `session` is 0, each command lets the user choose one.
 std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId session, QWidget& anchor);
-// Returns the commands for a server's disk and links. If `server` is 0, each command lets the user choose
-// one.
-std::vector<Command> serverFaultCommands(LabFaults& faults, zk::Sid server, QWidget& anchor);
+// Returns the commands for a server's disk and links. Each lets the user choose the server.
+std::vector<Command> serverFaultCommands(LabFaults& faults, QWidget& anchor);
 // Makes these commands the registered commands of `owner`, replacing earlier ones. `faults` may be null.
 void registerFaultCommands(QWidget& owner, LabFaults* faults, zk::SessionId session);
 

@@ -56,7 +56,6 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
     whole->addWidget(empty_, 1);
     whole->addWidget(scroll_, 1);
     connect(menu_, &LabMenu::addAsked, this, &EnsemblePanel::askToAdd);
-    connect(menu_, &LabMenu::removeAsked, this, &EnsemblePanel::askToRemove);
     connect(menu_, &LabMenu::clientSettingsRequested, this, [this] {
         if (lab() != nullptr) (new ClientSettingsDialog(lab_->ensemble()->view(), window()))->open();
     });
@@ -154,7 +153,9 @@ QLayout* EnsemblePanel::makeButtons() {
     });
     addButtonCommand(*crashLeader_,
                      {.id = "lab.crashLeader", .icon = "crash", .section = MenuSection::LabTools});
-    addButtonCommand(*load_, {.id = "lab.generateLoad", .section = MenuSection::LabTools});
+    addButtonCommand(*load_, {.id = "lab.generateLoad", .section = MenuSection::LabTools, .checked = [this] {
+                                  return lab_ && lab_->load().isRunning();
+                              }});
     auto* row = new QHBoxLayout;
     row->addWidget(crashLeader_, 1);
     row->addWidget(load_, 1);

@@ -37,7 +37,7 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
         [this](QMenu& menu) {
             if (!lab_) return;
             addFaultCommands(menu, sessionFaultCommands(lab_->faults(), 0, *parentWidget()));
-            addFaultCommands(menu, serverFaultCommands(lab_->faults(), 0, *parentWidget()));
+            addFaultCommands(menu, serverFaultCommands(lab_->faults(), *parentWidget()));
         },
         this);
     addMenu(faults_);

@@ -20,7 +20,6 @@ class LabMenu : public QMenu {
 
   Q_SIGNALS:
     void addAsked(bool observer);
-    void removeAsked(zk::Sid sid);
     void samplesAsked();
     void browseAsked();
     void clientSettingsRequested();

@@ -70,16 +70,10 @@ CommandAction* ServerMenu::add(const char* name, const QString& text, const char
     const auto enabled = [this, check = std::move(possible)] {
         return server() != nullptr && (!check || check());
     };
-    CommandAction* command = addCommand(
-        *parentWidget(), {.id = QStringLiteral("lab.server%1.%2").arg(sid_).arg(QLatin1String(name)),
-                          .text = text,
-                          .icon = iconName,
-                          .section = MenuSection::LabServers,
-                          .group = tr("Server %1").arg(sid_),
-                          .enabled = enabled,
-                          .run = [enabled, action = std::move(run)] {
-                              if (enabled()) action();
-                          }});
+    const CommandSet set{*parentWidget(), MenuSection::LabServers, CommandContext::Window,
+                         tr("Server %1").arg(sid_), enabled};
+    CommandAction* command = set.add(QStringLiteral("lab.server%1.%2").arg(sid_).arg(QLatin1String(name)),
+                                     text, iconName, {}, std::move(run));
     addAction(command);
     return command;
 }

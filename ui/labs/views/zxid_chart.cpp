@@ -46,6 +46,7 @@ QWidget* ZxidChart::makeTools() {
         if (lab_) lab_->load().setRunning(true);
     });
     row->addWidget(load_);
+    const CommandSet commands{*this, MenuSection::LabTools, CommandContext::Visible, tr("Zxid chart")};
     const auto addMetric = [&](Metric shown, const QString& id, const QString& text) {
         auto* button = new QToolButton(tools);
         button->setObjectName(QStringLiteral("chart-") + id);
@@ -54,18 +55,20 @@ QWidget* ZxidChart::makeTools() {
         button->setChecked(shown == Metric::Zxid);
         metrics_->addButton(button, int(shown));
         row->addWidget(button);
-        addChartCommand(id, text, [button] { return button->isChecked(); }, [button] { button->click(); });
+        commands.addChoice(
+            QStringLiteral("chart.%1").arg(id), text, [button] { button->click(); },
+            [button] { return button->isChecked(); });
     };
     addMetric(Metric::Zxid, QStringLiteral("progress"), tr("Progress"));
     addMetric(Metric::Lag, QStringLiteral("lag"), tr("Lag"));
     addMetric(Metric::Writes, QStringLiteral("commits"), tr("Commits/s"));
-    const auto addRange = [this](int seconds, const QString& text) {
+    const auto addRange = [&](int seconds, const QString& text) {
         const int index = ranges_->count();
         ranges_->addItem(text, seconds);
-        addChartCommand(
-            QStringLiteral("last%1Seconds").arg(seconds), text,
-            [this, index] { return ranges_->currentIndex() == index; },
-            [this, index] { ranges_->setCurrentIndex(index); });
+        commands.addChoice(
+            QStringLiteral("chart.last%1Seconds").arg(seconds), text,
+            [this, index] { ranges_->setCurrentIndex(index); },
+            [this, index] { return ranges_->currentIndex() == index; });
     };
     addRange(60, tr("Last minute"));
     addRange(5 * 60, tr("Last 5 minutes"));
@@ -76,17 +79,6 @@ QWidget* ZxidChart::makeTools() {
     connect(metrics_, &QButtonGroup::idClicked, this, &ZxidChart::reload);
     connect(ranges_, &QComboBox::currentIndexChanged, this, &ZxidChart::reload);
     return tools;
-}
-
-void ZxidChart::addChartCommand(const QString& id, const QString& text, std::function<bool()> checked,
-                                std::function<void()> run) {
-    addCommand(*this, {.id = QStringLiteral("chart.%1").arg(id),
-                       .text = text,
-                       .section = MenuSection::LabTools,
-                       .group = tr("Zxid chart"),
-                       .context = CommandContext::Visible,
-                       .checked = std::move(checked),
-                       .run = std::move(run)});
 }
 
 void ZxidChart::follow(OpenLab* lab, EnsembleHealth* health) {

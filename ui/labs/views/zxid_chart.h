@@ -37,8 +37,6 @@ class ZxidChart : public QWidget {
 
   private:
     QWidget* makeTools();
-    void addChartCommand(const QString& id, const QString& text, std::function<bool()> checked,
-                         std::function<void()> run);
     std::chrono::seconds range() const;
     void onSampled();
     void reload();

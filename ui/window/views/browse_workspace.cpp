@@ -105,6 +105,10 @@ void BrowseWorkspace::connectLabs() {
 
 void BrowseWorkspace::connectConnections() {
     connect(welcome_, &Welcome::connectAsked, this, &BrowseWorkspace::askToConnect);
+    connect(welcome_, &Welcome::dialogRequested, this, [this](Connection recent) {
+        recent.timeoutSeconds = settings_->value(Choice::SessionTimeout).toInt();
+        connector_->ask(recent);
+    });
     connect(welcome_, &Welcome::openAsked, connector_, &Connector::open);
     connect(savedPanel_, &ConnectionsPanel::addAsked, this, &BrowseWorkspace::askToConnect);
     connect(savedPanel_, &ConnectionsPanel::addLikeAsked, this,
@@ -271,6 +275,11 @@ void BrowseWorkspace::addPanel(QWidget* panel, const QString& name, const QStrin
 void BrowseWorkspace::showPanel(QWidget* panel) {
     window_.showWorkspace(nullptr);
     work_->bringToFront(panel);
+}
+
+void BrowseWorkspace::setRecent(const QStringList& connectStrings) {
+    connector_->setRecent(connectStrings);
+    welcome_->setRecent(connectStrings);
 }
 
 void BrowseWorkspace::askToConnect() {

@@ -60,6 +60,8 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     // Switches to this workspace and raises the panel.
     void showPanel(QWidget* panel);
     bool showsWelcome() const { return currentIndex() == 0; }
+    // Sets the connect strings that were used last, the newest first.
+    void setRecent(const QStringList& connectStrings);
 
     // These belong to the current connection. Without one, the session is null and the views are empty.
     Session* session();

@@ -14,6 +14,7 @@
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/labs/views/server_page.h"
+#include "ui/tree/models/bookmarks.h"
 #include "ui/window/views/dock.h"
 
 #include <QLabel>
@@ -99,6 +100,13 @@ TEST_F(LabPanel, ALabHasOneName) {
     EXPECT_EQ(console->window().connections().current().name(), text("labTitle"));
 }
 
+TEST_F(LabPanel, BookmarksUnderItsFormerTitleAreKept) {
+    Bookmarks(console->settings().file()).toggle(QStringLiteral("Local lab"), "/app");
+    reopen();
+    startLab();
+    EXPECT_TRUE(Bookmarks(console->settings().file()).has(QStringLiteral("lab"), "/app"));
+}
+
 TEST_F(LabPanel, WhatAServerMoreMeansIsSaidBefore) {
     Q_EMIT panel().menu().addAsked(false);
     EXPECT_TRUE(
@@ -110,7 +118,7 @@ TEST_F(LabPanel, WhatAServerMoreMeansIsSaidBefore) {
     Q_EMIT panel().menu().addAsked(false);
     press("questionYes");
     ASSERT_TRUE(wait([this] { return cards().size() == 4; }));
-    Q_EMIT panel().menu().removeAsked(2);
+    panel().findChild<QAction*>(QStringLiteral("lab.server2.remove"))->trigger();
     EXPECT_TRUE(
         text("questionText").startsWith(QStringLiteral("Server 2 and its directory will be deleted")));
     press("questionYes");

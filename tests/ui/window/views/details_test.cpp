@@ -61,11 +61,11 @@ class WindowDetails : public FakeWindow {
 };
 
 TEST_F(WindowDetails, ThePaletteRunsLabAndServerActions) {
-    EXPECT_EQ(runCommand("crash"), "Crash server 1");
+    EXPECT_EQ(runCommand("crash"), "Server 1: Crash");
     ASSERT_TRUE(wait([this] { return count(State::Crashed) == 1; }));
-    EXPECT_EQ(runCommand("pause server"), "Pause server 2") << "a crashed server cannot be paused";
+    EXPECT_EQ(runCommand("pause server"), "Server 2: Pause") << "a crashed server cannot be paused";
     ASSERT_TRUE(wait([this] { return count(State::Paused) == 1; }));
-    EXPECT_EQ(runCommand("resume"), "Resume all");
+    EXPECT_EQ(runCommand("resume all"), "Ensemble: Resume all");
     EXPECT_TRUE(wait([this] { return count(State::Paused) == 0; }));
 }
 
