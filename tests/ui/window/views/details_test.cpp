@@ -61,11 +61,11 @@ class WindowDetails : public FakeWindow {
 };
 
 TEST_F(WindowDetails, ThePaletteRunsLabAndServerActions) {
-    EXPECT_EQ(runCommand("crash"), "Crash server 1");
+    EXPECT_EQ(runCommand("crash"), "Server 1: Crash");
     ASSERT_TRUE(wait([this] { return count(State::Crashed) == 1; }));
-    EXPECT_EQ(runCommand("pause server"), "Pause server 2") << "a crashed server cannot be paused";
+    EXPECT_EQ(runCommand("pause server"), "Server 2: Pause") << "a crashed server cannot be paused";
     ASSERT_TRUE(wait([this] { return count(State::Paused) == 1; }));
-    EXPECT_EQ(runCommand("resume"), "Resume all");
+    EXPECT_EQ(runCommand("resume all"), "Ensemble: Resume all");
     EXPECT_TRUE(wait([this] { return count(State::Paused) == 0; }));
 }
 
@@ -141,13 +141,15 @@ TEST_F(WindowDetails, SearchSuggestsValuesAndHighlightsMatches) {
     EXPECT_EQ(highlight(0), QStringLiteral("base"));
 }
 
-TEST_F(WindowDetails, AnEmptyLabOffersItsConnectStringAndSampleZnodes) {
+TEST_F(WindowDetails, TheConnectStringOutlastsTheOfferOfSampleZnodes) {
     auto* bar = console->window().findChild<EmptyLabBar*>();
     ASSERT_TRUE(wait([&] { return bar->isVisible(); }));
-    child<QToolButton>(bar, "copyConnectString")->click();
-    EXPECT_EQ(QGuiApplication::clipboard()->text().toStdString(), console->ensemble()->view().connectString);
     make("/a");
     EXPECT_TRUE(wait([&] { return !bar->isVisible(); }));
+    auto* copy = child<QPushButton>(&console->window(), "copyConnectString");
+    EXPECT_TRUE(copy->isVisible());
+    copy->click();
+    EXPECT_EQ(QGuiApplication::clipboard()->text().toStdString(), console->ensemble()->view().connectString);
 }
 
 TEST_F(WindowDetails, AMessageCoversNothingAndMovesNothing) {
