@@ -7,7 +7,8 @@ namespace viv {
 
 static zk::health::ZxidRecorder replayedZxids(const Recording& recording) {
     std::vector<zk::ensemble::ServerView> servers;
-    for (const auto& [sid, first] : recording.sceneAt(recording.start()).servers) {
+    const ElectionScene scene = recording.contents(recording.start()).first;
+    for (const auto& [sid, first] : scene.servers) {
         zk::ensemble::ServerView& server = servers.emplace_back();
         server.sid = sid;
         server.inferred = first.inferred;

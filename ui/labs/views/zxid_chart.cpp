@@ -7,6 +7,7 @@
 
 #include <QButtonGroup>
 #include <QComboBox>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QToolButton>
@@ -24,7 +25,21 @@ ZxidChart::ZxidChart(QWidget* parent)
     auto* column = makeInnerColumn(this, 4);
     column->setContentsMargins(4, 6, 12, 2);
     column->addWidget(makeTools());
-    column->addWidget(plot_, 1);
+    // The offer covers the top left corner of the plot, which rising lines leave empty.
+    auto* offer = new QHBoxLayout;
+    offer->setContentsMargins(8 * fontMetrics().height(), 2 * fontMetrics().height(), 0, 0);
+    offer->setSpacing(8);
+    offer->addWidget(idle_);
+    offer->addWidget(load_);
+    auto* layers = new QGridLayout;
+    layers->addWidget(plot_, 0, 0);
+    layers->addLayout(offer, 0, 0, Qt::AlignLeft | Qt::AlignTop);
+    column->addLayout(layers, 1);
+    load_->setObjectName(QStringLiteral("chartLoad"));
+    load_->hide();
+    connect(load_, &QPushButton::clicked, this, [this] {
+        if (lab_) lab_->load().setRunning(true);
+    });
     pace_.setSingleShot(true);
     pace_.setInterval(150);
     connect(&pace_, &QTimer::timeout, this, &ZxidChart::reload);
@@ -36,16 +51,6 @@ QWidget* ZxidChart::makeTools() {
     tools->setObjectName(QStringLiteral("panelTools")); // A Dock moves this widget into its title bar.
     auto* row = makeInnerRow(tools, 4);
     row->addStretch(1);
-    idle_->setObjectName(QStringLiteral("chartIdle"));
-    makeQuiet(*idle_);
-    row->addWidget(idle_);
-    load_->setObjectName(QStringLiteral("chartLoad"));
-    makeLink(*load_);
-    load_->hide();
-    connect(load_, &QPushButton::clicked, this, [this] {
-        if (lab_) lab_->load().setRunning(true);
-    });
-    row->addWidget(load_);
     const CommandSet commands{*this, MenuSection::LabTools, CommandContext::Visible, tr("Zxid chart")};
     const auto addMetric = [&](Metric shown, const QString& id, const QString& text) {
         auto* button = new QToolButton(tools);

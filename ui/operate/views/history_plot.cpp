@@ -420,6 +420,7 @@ void HistoryPlot::drawSelection(QPainter& painter, const Theme& theme) const {
         0, 1.5,
         std::ceil(std::max(columnWidth * double(columns), metrics.horizontalAdvance(time) + 2 * kPadding)),
         std::ceil(double(rows + 1) * row + kPadding));
+    if (!lanes_.empty()) box.moveTop(std::max(box.top(), laneArea_.bottom() - box.height() + 0.5));
     const double x = std::floor(xOf(*selected_)) + 0.5;
     box.moveLeft(std::max(0.5, x > width() / 2.0 ? x - 8 - box.width()
                                                  : std::min(x + 8, width() - box.width() - 0.5)));

@@ -82,6 +82,7 @@ void Dock::setGroup(const QList<Dock*>& group) {
             tabs_->removeTab(0);
         for (const Dock* dock : group)
             tabs_->addTab(dock->windowTitle());
+        tabs_->updateGeometry(); // A hidden tab bar does not do this itself.
     }
     tabs_->setCurrentIndex(int(group.indexOf(this)));
 }

@@ -5,6 +5,7 @@
 #include "ui/operate/views/history_plot.h"
 
 #include <QRegularExpression>
+#include <QTabBar>
 
 namespace viv::test {
 namespace {
@@ -31,6 +32,8 @@ TEST_F(LabChart, OffersLoadAndFollowsItThroughACrashOfTheLeader) {
     auto* offer = child<QAbstractButton>("chartLoad", child<QWidget>("zxids"));
     ASSERT_TRUE(wait([&] { return offer->isVisible(); }));
     EXPECT_EQ(plot().visibleRegion().boundingRect(), plot().rect());
+    const auto* tabs = child<QWidget>("zxids")->findChild<QTabBar*>();
+    EXPECT_TRUE(wait([&] { return tabs->width() >= tabs->sizeHint().width(); }));
     offer->click();
     ASSERT_TRUE(states(R"(1, 2, 3 +1·\d\d)"));
     EXPECT_FALSE(offer->isVisible());

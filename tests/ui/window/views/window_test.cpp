@@ -321,7 +321,7 @@ TEST_F(Window, ADetachedPanelIsSeenToBeOneAndStaysWhereItIsPut) {
     child<QToolButton>(zxids, "detach")->click();
     EXPECT_NE(zxids->pos(), before);
     EXPECT_EQ(zxids->grab().toImage().pixelColor(0, 0), lightTheme().line) << "it has a frame";
-    const QRect place(100, 150, 400, 300);
+    const QRect place(100, 150, 560, 300);
     zxids->setGeometry(place);
     reopen();
     startLab();
