@@ -48,7 +48,7 @@ Chart chartOf(const MetricHistory& history, Metric metric);
 // Returns the state of a lab server whose shape and colour represent this polled state. Crashed then means
 // only that the server did not respond, and Stopped that its state is unknown.
 trace::ServerState memberShape(State state);
-// Returns the states of one of the history's members, oldest first, with gaps where it was not polled.
+// Returns the states of one of the history's members, oldest first, with gaps for times without polls.
 std::vector<StatePhase> chartLane(const MetricHistory& history, const MemberHistory& member);
 // Returns the history's notes and elections. Polls reveal neither the cause nor the duration of an election.
 std::vector<HistoryNote> chartNotes(const MetricHistory& history);

@@ -285,6 +285,8 @@ void EnsemblePanel::refreshHead() {
     name_->setText(lab_->name());
     QString address = fromUtf8(lab_->ensemble()->view().connectString);
     address_->setToolTip(address);
+    if (address.count(u',') > 2)
+        address = address.section(u',', 0, 0) + QStringLiteral(" \u2026 :") + address.section(u':', -1);
     const QString repeatedHost = QStringLiteral(",%1:").arg(address.section(u':', 0, 0));
     address_->setText(address.replace(repeatedHost, QStringLiteral(",\u2026:")));
     standing_->setText(lab_->standing().summary());

@@ -51,7 +51,7 @@ void StateSign::paintEvent(QPaintEvent*) {
 
 ServerCard::ServerCard(OpenLab& lab, zk::Sid sid, QWidget* parent)
     : QFrame(parent), sign_(new StateSign(this)), menu_(new ServerMenu(lab, sid, *this)),
-      word_(new CutLabel(this)), brief_(new CutLabel(this)), problem_(new QLabel(this)),
+      word_(new QLabel(this)), brief_(new CutLabel(this)), problem_(new QLabel(this)),
       faults_(new CutLabel(this)), button_(new QPushButton(this)) {
     setObjectName(QStringLiteral("card"));
     setFocusPolicy(Qt::StrongFocus);

@@ -35,6 +35,7 @@ ZxidChart::ZxidChart(QWidget* parent)
     layers->addWidget(plot_, 0, 0);
     layers->addLayout(offer, 0, 0, Qt::AlignLeft | Qt::AlignTop);
     column->addLayout(layers, 1);
+    idle_->setObjectName(QStringLiteral("panel")); // Its background hides the grid line.
     load_->setObjectName(QStringLiteral("chartLoad"));
     load_->hide();
     connect(load_, &QPushButton::clicked, this, [this] {

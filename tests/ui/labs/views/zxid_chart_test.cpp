@@ -31,7 +31,7 @@ TEST_F(LabChart, OffersLoadAndFollowsItThroughACrashOfTheLeader) {
     console->window().resize(1272, 680);
     auto* offer = child<QAbstractButton>("chartLoad", child<QWidget>("zxids"));
     ASSERT_TRUE(wait([&] { return offer->isVisible(); }));
-    EXPECT_EQ(plot().visibleRegion().boundingRect(), plot().rect());
+    EXPECT_EQ(plot().viewport()->visibleRegion().boundingRect(), plot().rect());
     const auto* tabs = child<QWidget>("zxids")->findChild<QTabBar*>();
     EXPECT_TRUE(wait([&] { return tabs->width() >= tabs->sizeHint().width(); }));
     offer->click();

@@ -308,7 +308,7 @@ TEST_F(HistoryChartsTest, ExportsPrivateFilesEvenWhileHidden) {
     ASSERT_EQ(image.width(), 2000);
     int slow = 0;
     for (int y = image.height() / 4; y < image.height(); ++y)
-        slow += image.pixel(image.width() * 9 / 10, y) == lightTheme().lineOf(2).rgb() ? 1 : 0;
+        slow += image.pixel(image.width() * 8 / 10, y) == lightTheme().lineOf(2).rgb() ? 1 : 0;
     EXPECT_GT(slow, 0);
 
     const QByteArray csv = historyFileBytes(save(&HistoryCharts::exportCsvTo, "history.csv"));

@@ -141,7 +141,7 @@ TEST_F(AtHand, TheChartFitsInASmallWindow) {
     console->window().fitInto({1024, 700});
     auto* chart = console->window().findChild<Dock*>(QStringLiteral("zxids"))->findChild<QGraphicsView*>();
     ASSERT_TRUE(wait([&] { return chart->isVisible(); }));
-    EXPECT_TRUE(wait([&] { return chart->visibleRegion().boundingRect() == chart->rect(); }));
+    EXPECT_TRUE(wait([&] { return chart->viewport()->visibleRegion().boundingRect() == chart->rect(); }));
     EXPECT_GE(chart->height(), 150);
 }
 
