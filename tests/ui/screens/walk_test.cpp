@@ -58,12 +58,13 @@ TEST_F(Walk, FindsNamesKeysAndTranslationsEverywhere) {
     }
 }
 
-// The words that the catalogue's translations write in Latin letters, and the units of the locale's sizes.
+// The words that the catalogue's translations write in Latin letters, the units of sizes, and key names.
 QSet<QString> latinWords() {
     QFile catalogue(QStringLiteral(VIV_TESTS_DIR "/../resources/translations/vivarium_zh_CN.ts"));
     EXPECT_TRUE(catalogue.open(QIODevice::ReadOnly)) << catalogue.errorString().toStdString();
     static const QRegularExpression kWord(QStringLiteral("[A-Za-z]{2,}"));
-    QSet<QString> words = {QStringLiteral("kB"), QStringLiteral("MB")};
+    QSet<QString> words = {QStringLiteral("kB"), QStringLiteral("MB"), QStringLiteral("PgUp"),
+                           QStringLiteral("PgDown")};
     QXmlStreamReader xml(&catalogue);
     while (!xml.atEnd())
         if (xml.readNext() == QXmlStreamReader::StartElement && xml.name() == QLatin1String("translation"))

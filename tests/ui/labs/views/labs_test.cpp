@@ -13,6 +13,7 @@
 #include "ui/labs/views/leave_dialog.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/window/views/command_palette.h"
+#include "ui/window/views/command_registry.h"
 #include "vivarium/lab_desk.h"
 
 #include <QAction>
@@ -65,7 +66,7 @@ class Labs : public LabWindow {
     }
     // Of the window's menu.
     void choose(const char* text) {
-        for (QAction* action : console->window().actions())
+        for (QAction* action : console->window().registry().commands())
             if (action->text().remove(QLatin1Char('&')).startsWith(QLatin1String(text)))
                 return action->trigger();
         ADD_FAILURE() << text << " is not offered";

@@ -19,6 +19,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMenuBar>
 #include <QTabBar>
 #include <QToolButton>
 
@@ -66,14 +67,13 @@ TEST_F(AtHand, OneShortcutCollapsesAndExpandsAllPanels) {
     EXPECT_EQ(panels(), all);
 }
 
-TEST_F(AtHand, TheMenuIsShort) {
-    constexpr int kRead = 16;
-    const auto buttons = console->window().findChildren<QToolButton*>();
-    const auto button = std::ranges::find_if(buttons, [](const QToolButton* each) {
-        return each->toolTip().startsWith(QStringLiteral("Menu ")) && each->menu() != nullptr;
-    });
-    ASSERT_NE(button, buttons.end());
-    EXPECT_LE((*button)->menu()->actions().size(), kRead);
+TEST_F(AtHand, EveryMenuFitsALowScreen) {
+    const QList<QAction*> titles = console->window().menuBar()->actions();
+    EXPECT_EQ(titles.size(), 7);
+    for (const QAction* title : titles) {
+        Q_EMIT title->menu()->aboutToShow();
+        EXPECT_LE(title->menu()->sizeHint().height(), 660) << qPrintable(title->text());
+    }
 }
 
 TEST_F(AtHand, AnOpenConnectionIsSavedFromItsTab) {
