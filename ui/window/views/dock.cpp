@@ -38,6 +38,7 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     tabs_->setDrawBase(false);
     tabs_->setElideMode(Qt::ElideRight);
     tabs_->setUsesScrollButtons(false);
+    tabs_->setMinimumWidth(kSmallestPanel.width() / 2); // Other panels' tabs must not widen a detached one.
     setGroup({this});
     connect(tabs_, &QTabBar::currentChanged, this, &Dock::switchTo);
     row->addWidget(tabs_, 0, Qt::AlignBottom);
