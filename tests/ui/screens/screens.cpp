@@ -24,6 +24,7 @@
 #include <QFile>
 #include <QImage>
 #include <QListView>
+#include <QMenuBar>
 #include <QProgressDialog>
 #include <QTabBar>
 #include <QTabWidget>
@@ -77,8 +78,8 @@ void tree(Tour& tour) {
         tour.tree().toggleColumn(column);
     model.clearMarks();
     tour.tree().findChild<TreeBar*>()->ask(
-        "/", NodeTree::tr("Deleting the source znodes: %1 of %2.").arg(3).arg(7), NodeTree::tr("Refresh"), {},
-        NodeTree::tr("Not now"), {});
+        "/", NodeTree::tr("Deleting the source znodes: %1 of %2.").arg(3).arg(7), MainWindow::tr("Refresh"),
+        {}, NodeTree::tr("Not now"), {});
     tour.look("tree-question", tour.tree());
     tour.tree().findChild<TreeBar*>()->end();
 }
@@ -229,6 +230,8 @@ void classroom(Tour& tour) {
 }
 
 void menus(Tour& tour) {
+    for (const QAction* title : tour.window().menuBar()->actions())
+        tour.look("menu-bar", *title->menu());
     for (QToolButton* button : tour.window().findChildren<QToolButton*>())
         if (button->menu() != nullptr && button->isVisible() && !tour.page().isAncestorOf(button))
             tour.look("menu", *button->menu());
@@ -242,8 +245,8 @@ void menus(Tour& tour) {
 
 void notices(Tour& tour) {
     tour.window().notices().offer(
-        MainWindow::tr("The saved connection “%1” was removed.").arg(tour.text("payments")),
-        MainWindow::tr("Restore"), [] {});
+        BrowseWorkspace::tr("The saved connection “%1” was removed.").arg(tour.text("payments")),
+        BrowseWorkspace::tr("Restore"), [] {});
     tour.look("notice", tour.window());
 }
 

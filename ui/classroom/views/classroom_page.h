@@ -4,6 +4,7 @@
 #pragma once
 
 #include "ui/classroom/models/classroom_model.h"
+#include "ui/window/views/workspace.h"
 
 #include <QWidget>
 
@@ -22,6 +23,7 @@ class Comparison;
 class FaultBar;
 class HappenedView;
 class LessonMenu;
+class ConnectionTabs;
 class LessonPanel;
 class OpenLab;
 class Presenter;
@@ -31,8 +33,9 @@ class StageActs;
 class DiagramView;
 class TimeBar;
 class ViewBar;
+class ZxidChart;
 
-class ClassroomPage : public QWidget {
+class ClassroomPage : public QWidget, public Workspace {
     Q_OBJECT
 
   public:
@@ -40,6 +43,9 @@ class ClassroomPage : public QWidget {
     explicit ClassroomPage(ClassroomModel& model, QWidget* parent = nullptr);
     ~ClassroomPage() override;
 
+    QWidget& content() override { return *this; }
+    // While a remote ensemble is shown, displays the banner with the problems of its connection.
+    void showProblemsOf(ConnectionTabs& tabs);
     ClassroomModel& model() { return model_; }
     // Copies the position in the list of lessons from the classroom page of a previous window.
     void takeOver(const ClassroomPage& former);
@@ -82,10 +88,12 @@ class ClassroomPage : public QWidget {
     void takeFocus();
     void setViewing(bool viewing);
     void present(StagedEnsemble* staged);
+    void showChartOf(StagedEnsemble* shown);
     void compare(const zk::recording::Recorded& other, const QString& name);
     void step(bool forwards);
 
     ClassroomModel& model_;
+    QWidget* banner_ = nullptr;
     QWidget* head_;
     QComboBox* which_;
     QSpinBox *voters_, *observers_;
@@ -102,6 +110,9 @@ class ClassroomPage : public QWidget {
     HappenedView* happened_;
     Comparison* comparison_; // Below the timeline.
     TimeBar* time_;
+    ZxidChart* chart_;
+    std::unique_ptr<QObject> chartLink_; // Owns the connections from the ensemble to the chart.
+    std::vector<OpenLab*> labs_;
     QWidget* faultArea_; // Visible only in presentation mode. The bar in it hides itself if it is empty.
     FaultBar* faults_;
     QuietMessage* done_;

@@ -76,6 +76,14 @@ QTabBar::tab:focus { background: %hover; }
 QSplitter::handle { background: %line; }
 QSplitter::handle:horizontal { width: 1px; }
 QSplitter::handle:vertical { height: 1px; }
+QMenuBar { background: %raised; border: 0; padding: 1px 6px; }
+QMenuBar::item { background: transparent; padding: 3px 10px; border-radius: 4px; }
+QMenuBar::item:selected { background: %selection; color: %text; }
+#workspaces QToolButton { color: %quiet; padding: 4px 8px; }
+#workspaces QToolButton:checked { color: %accent; background: %ground; }
+#workspaces QToolButton:focus { background: %selection; }
+#searchCommands { color: %quiet; text-align: left; min-width: 200px; }
+#searchCommands QLabel { padding-right: 8px; }
 QMenu { background: %ground; border: 1px solid %line; padding: 4px; }
 QMenu::item { padding: 5px 24px 5px 12px; border-radius: 4px; }
 QMenu::item:selected { background: %selection; color: %text; }
@@ -95,9 +103,16 @@ QProgressBar::chunk { background: %accent; border-radius: 3px; }
 #panel, #page { background: %ground; }
 #sidebar, #sidebar QScrollArea, #cards { background: %raised; border: 0; }
 #card { background: %ground; border: 1px solid %line; border-radius: 6px; }
-#card[leading="true"] { border-color: %leading; }
+#labRow { background: %selection; border-radius: 6px; }
+#cards QPushButton { padding: 5px 8px; min-width: 36px; }
 #card:focus { border-color: %accent; }
 #card QToolButton { padding: 2px; }
+#dockTitle { background: %ground; border-bottom: 1px solid %line; }
+viv--DockArea > QTabBar::tab { height: 0; padding: 0; border: 0; }
+#panelTools QToolButton { border-color: %line; padding: 3px 4px; }
+#panelTools QToolButton:checked { background: %accent; color: %onAccent; }
+#panelTools QToolButton:focus { border-color: %text; }
+#panelTools QComboBox { padding: 3px 8px; }
 #hairline { background: %line; }
 QLabel[caption="true"] { color: %quiet; font-weight: 600; }
 QLabel[quiet="true"] { color: %quiet; }

@@ -8,7 +8,6 @@
 #include <QChildEvent>
 #include <QFrame>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QScopedValueRollback>
 #include <QTabBar>
 #include <QToolButton>
@@ -18,9 +17,9 @@
 
 namespace viv {
 
-static constexpr int kShareOfDocks = 3; // of the height, a third
+static constexpr int kDockPercent = 48; // The panels' initial share of the height.
 static constexpr int kDetachedBy = 32;
-static constexpr int kUsefulDockHeight = 220;    // The chart of seven servers needs this much.
+static constexpr int kUsefulDockHeight = 270;    // The chart of seven servers needs this much.
 static constexpr int kCollapseBelowHeight = 580; // In a lower window, the panels start collapsed.
 static constexpr QSize kSmallestPanel(120, 56);
 // The version number of a saved layout records whether the user collapsed the panels.
@@ -31,13 +30,22 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     setObjectName(name);
     setAttribute(Qt::WA_StyledBackground); // with the frame of a detached one
     setWidget(new OverflowArea(panel, kSmallestPanel, this));
-    auto* bar = new QWidget(this);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 2, 4, 2);
-    row->setSpacing(4);
-    auto* label = new QLabel(title, bar);
-    makeCaption(*label);
-    row->addWidget(label, 1);
+    auto* bar = new QFrame(this);
+    bar->setObjectName(QStringLiteral("dockTitle"));
+    auto* row = makeInnerRow(bar, 0);
+    tabs_ = new QTabBar(bar);
+    tabs_->setAccessibleName(DockArea::tr("Panels"));
+    tabs_->setDrawBase(false);
+    tabs_->setElideMode(Qt::ElideRight);
+    tabs_->setUsesScrollButtons(false);
+    tabs_->setMinimumWidth(kSmallestPanel.width() / 2); // Other panels' tabs must not widen a detached one.
+    setGroup({this});
+    connect(tabs_, &QTabBar::currentChanged, this, &Dock::switchTo);
+    row->addWidget(tabs_, 0, Qt::AlignBottom);
+    row->addStrut(tabs_->fontMetrics().height() + 20);
+    row->addStretch(1);
+    if (auto* tools = panel->findChild<QWidget*>(QStringLiteral("panelTools"))) row->addWidget(tools);
+    row->addSpacing(4);
     const auto button = [&](const QString& tip) {
         auto* made = new QToolButton(bar);
         made->setIconSize(QSize(14, 14));
@@ -65,6 +73,27 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     });
     connect(close, &QToolButton::clicked, this, &QDockWidget::close);
     connect(this, &QDockWidget::topLevelChanged, this, &Dock::showFloating);
+}
+
+void Dock::setGroup(const QList<Dock*>& group) {
+    const QSignalBlocker blocker(tabs_);
+    if (group != group_) {
+        group_ = group;
+        while (tabs_->count() > 0)
+            tabs_->removeTab(0);
+        for (const Dock* dock : group)
+            tabs_->addTab(dock->windowTitle());
+        tabs_->updateGeometry(); // A hidden tab bar does not do this itself.
+    }
+    tabs_->setCurrentIndex(int(group.indexOf(this)));
+}
+
+void Dock::switchTo(int tab) {
+    Dock* const other = group_.at(tab);
+    const bool hadFocus = tabs_->hasFocus();
+    setGroup(group_);
+    other->raise();
+    if (hadFocus) other->tabs_->setFocus();
 }
 
 void Dock::setVisible(bool visible) {
@@ -101,11 +130,13 @@ DockArea::DockArea(QWidget* centre, QWidget* parent)
     setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
 }
 
-QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title) {
+void DockArea::add(QWidget* panel, const QString& name, const QString& title) {
     auto* dock = new Dock(panel, name, title, this);
     connect(dock, &Dock::wentWithFocus, this, &DockArea::focusLost);
     connect(dock, &Dock::opening, this, [this, dock] { onOpening(dock); });
     connect(dock, &Dock::collapseRequested, this, [this] { setCollapsed(true); });
+    connect(dock, &Dock::visibilityChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
+    connect(dock, &Dock::dockLocationChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
     addDockWidget(Qt::BottomDockWidgetArea, dock);
     const QList<Dock*> all = findChildren<Dock*>();
     if (all.size() > 1) tabifyDockWidget(all[all.size() - 2], dock);
@@ -117,7 +148,17 @@ QAction* DockArea::add(QWidget* panel, const QString& name, const QString& title
     connect(button, &QToolButton::clicked, this, [this, panel] { bringToFront(panel); });
     barRow_->insertWidget(barRow_->count() - 1, button);
     buttons_.append({dock, button});
-    return dock->toggleViewAction();
+}
+
+void DockArea::updateTabs() {
+    for (Dock* dock : findChildren<Dock*>()) {
+        QList<Dock*> group;
+        for (const auto& [other, button] : std::as_const(buttons_))
+            if (other == dock || (!dock->isFloating() && !other->isFloating() && !other->isHidden() &&
+                                  tabifiedDockWidgets(dock).contains(other)))
+                group += other;
+        dock->setGroup(group);
+    }
 }
 
 void DockArea::bringToFront(QWidget* panel) {
@@ -218,8 +259,7 @@ void DockArea::arrange() {
         if (hides && !dock->isHidden()) toHide += dock;
         if (!hides && hidden_.contains(dock)) toShow += dock;
     }
-    for (Dock* dock : std::as_const(toHide))
-        if (!dock->isFloating() && !dock->visibleRegion().isEmpty()) front_ = dock;
+    if (toHide.contains(frontDock()) && !hidden_.contains(front_)) front_ = frontDock();
     for (Dock* dock : std::as_const(toHide))
         dock->hide();
     hidden_ += toHide;
@@ -233,13 +273,22 @@ void DockArea::arrange() {
     bar_->setVisible(any);
 }
 
+// Qt moves the docks of the other tabs outside the window.
+Dock* DockArea::frontDock() const {
+    for (const auto& [dock, button] : buttons_)
+        if (!dock->isHidden() && isAtBottom(dock) && dock->geometry().right() > 0) return dock;
+    return nullptr;
+}
+
+// A dock that returns covers the one in front only if it was in front when it was hidden.
 void DockArea::reveal(const QList<Dock*>& docks) {
     if (docks.isEmpty()) return;
+    Dock* const front = docks.contains(front_) ? std::exchange(front_, nullptr) : frontDock();
     for (Dock* dock : docks) {
         hidden_.removeAll(dock);
         dock->show();
     }
-    (docks.contains(front_) ? front_ : docks.front())->raise();
+    (front != nullptr ? front : docks.front())->raise();
 }
 
 QByteArray DockArea::save() {
@@ -265,7 +314,7 @@ void DockArea::showEvent(QShowEvent* event) {
         } else {
             Dock* const first = findChildren<Dock*>().front();
             first->raise();
-            resizeDocks({first}, {std::max(height() / kShareOfDocks, kUsefulDockHeight)}, Qt::Vertical);
+            resizeDocks({first}, {std::max(height() * kDockPercent / 100, kUsefulDockHeight)}, Qt::Vertical);
         }
     }
     shown_ = true;
@@ -277,11 +326,13 @@ void DockArea::resizeEvent(QResizeEvent* event) {
     if (!arranging_ && shouldCollapse() != collapsed_) arrange();
 }
 
-// Qt makes the bars of tabs itself, when it first needs them.
+// The tabs are in the title bars. Qt's own tab bars have no height (see the style sheet) and take no input.
 void DockArea::childEvent(QChildEvent* event) {
     QMainWindow::childEvent(event);
-    if (auto* tabs = qobject_cast<QTabBar*>(event->child()); tabs != nullptr && event->polished())
-        tabs->setAccessibleName(tr("Panels"));
+    if (auto* tabs = qobject_cast<QTabBar*>(event->child()); tabs != nullptr && event->polished()) {
+        tabs->setFocusPolicy(Qt::NoFocus);
+        tabs->setEnabled(false);
+    }
 }
 
 } // namespace viv

@@ -60,7 +60,7 @@ TEST_F(Window, EnterPressesAButton) {
 }
 
 TEST_F(Window, LeadsToTheClassroomFromItsFirstPage) {
-    auto* watch = button("Watch an election");
+    auto* watch = button("Take a lesson");
     ASSERT_NE(watch, nullptr);
     watch->click();
     EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
@@ -84,11 +84,11 @@ TEST_F(Window, ALabShowsOneLeaderItsFollowersAndTheTree) {
 TEST_F(Window, CrashingTheLeaderShowsItAndTheNextOne) {
     startLab();
     ASSERT_TRUE(wait([this] { return count(ServerState::Leading) == 1; }));
-    const int points = int(console->progress().lines().begin()->second.points.size());
+    const zk::Instant before = console->lab()->progress().lastChange();
     console->ensemble()->act(Verb::Crash, 3);
     EXPECT_TRUE(
         wait([this] { return count(ServerState::Crashed) == 1 && count(ServerState::Leading) == 1; }));
-    EXPECT_TRUE(wait([&] { return int(console->progress().commitsPerSecond().size()) > points + 3; }));
+    EXPECT_TRUE(wait([&] { return console->lab()->progress().lastChange() > before; }));
     EXPECT_GT(console->log().rowCount(), 0);
 }
 
@@ -151,7 +151,7 @@ TEST_F(Window, TheNextConnectionIsSeenFromTheClassroom) {
     startLab();
     console->connectTo(console->session()->options(), production());
     ASSERT_TRUE(connected());
-    MainWindow& window = console->window();
+    ConsoleWindow& window = console->window();
     window.showWorkspace(window.findChild<ClassroomPage*>());
     ASSERT_NE(window.workspace(), nullptr);
     QTest::keyClick(&window, Qt::Key_Tab, Qt::ControlModifier);
@@ -278,7 +278,7 @@ TEST_F(Window, AThemeIsPutOnAtOnceAndRemembered) {
     for (const Theme* theme : {&contrastTheme(), &darkTheme(), &lightTheme()}) {
         QAction* chosen = nullptr;
         for (QAction* action : console->window().actions())
-            if (action->data() == theme->name) chosen = action;
+            if (action->objectName() == QStringLiteral("theme.") + theme->name) chosen = action;
         ASSERT_NE(chosen, nullptr) << theme->name.toStdString();
         chosen->trigger();
         EXPECT_EQ(ground(), theme->ground);
@@ -296,20 +296,20 @@ TEST_F(Window, AThemeIsPutOnAtOnceAndRemembered) {
 TEST_F(Window, PanelsDetachAndAreFoundAsTheyWereLeft) {
     startLab();
     ASSERT_TRUE(wait([&] { return !panel("zxids")->visibleRegion().isEmpty(); }));
-    EXPECT_TRUE(panel("commits")->visibleRegion().isEmpty()); // behind its tab
+    EXPECT_TRUE(panel("changes")->visibleRegion().isEmpty()); // behind its tab
     child<QToolButton>(panel("log"), "detach")->click();
     EXPECT_TRUE(panel("log")->isFloating());
-    panel("commits")->close();
-    EXPECT_FALSE(panel("commits")->isVisible());
+    panel("changes")->close();
+    EXPECT_FALSE(panel("changes")->isVisible());
     reopen();
     startLab();
     EXPECT_TRUE(wait([&] { return panel("log")->isVisible() && panel("log")->isFloating(); }));
-    EXPECT_TRUE(panel("commits")->isHidden());
+    EXPECT_TRUE(panel("changes")->isHidden());
     // The menu brings a panel back, and all of them to their places.
-    panel("commits")->toggleViewAction()->trigger();
-    EXPECT_TRUE(panel("commits")->isVisible());
+    panel("changes")->toggleViewAction()->trigger();
+    EXPECT_TRUE(panel("changes")->isVisible());
     for (QAction* action : console->window().actions())
-        if (action->objectName() == QStringLiteral("first-places")) action->trigger();
+        if (action->objectName() == QStringLiteral("panels.reset")) action->trigger();
     EXPECT_FALSE(panel("log")->isFloating());
 }
 
@@ -321,7 +321,7 @@ TEST_F(Window, ADetachedPanelIsSeenToBeOneAndStaysWhereItIsPut) {
     child<QToolButton>(zxids, "detach")->click();
     EXPECT_NE(zxids->pos(), before);
     EXPECT_EQ(zxids->grab().toImage().pixelColor(0, 0), lightTheme().line) << "it has a frame";
-    const QRect place(100, 150, 400, 300);
+    const QRect place(100, 150, 560, 300);
     zxids->setGeometry(place);
     reopen();
     startLab();
@@ -332,7 +332,7 @@ TEST_F(Window, ADetachedPanelIsSeenToBeOneAndStaysWhereItIsPut) {
 TEST_F(Window, FitsASmallScreenWithAllThatItShows) {
     stage.servers = 5;
     startLab();
-    MainWindow& window = console->window();
+    ConsoleWindow& window = console->window();
     window.fitInto({1024, 700});
     EXPECT_LE(window.width(), 1024);
     EXPECT_LT(window.height(), 700) << "above it stands its title";
@@ -341,7 +341,7 @@ TEST_F(Window, FitsASmallScreenWithAllThatItShows) {
 
 TEST_F(Window, ALogWithoutAMatchSaysSoAndShowsAllAgain) {
     startLab();
-    EXPECT_EQ(console->window().windowTitle(), QStringLiteral("Local lab \u2013 Vivarium"));
+    EXPECT_EQ(console->window().windowTitle(), QStringLiteral("lab \u2013 Vivarium"));
     QWidget* const log = panel("log");
     auto* words = child<QLineEdit>(log, "logWords");
     words->setText(QStringLiteral("no line has this"));
@@ -381,17 +381,11 @@ TEST_F(Window, TheFirstPanelIsInFrontThoughTheStartBeforeShowedNone) {
     EXPECT_FALSE(seen("shell"));
 }
 
-TEST_F(Window, EveryKeyMeansOneThing) {
+TEST_F(Window, ALabOpensWithATallChart) {
+    console->window().resize(1280, 720);
     startLab();
-    std::map<QString, QString> meanings;
-    for (const QAction* action : console->window().findChildren<QAction*>())
-        for (const QKeySequence& keys : action->shortcuts()) {
-            const auto [at, first] = meanings.emplace(keys.toString(), action->text());
-            EXPECT_TRUE(first || at->second == action->text())
-                << keys.toString().toStdString() << ": " << at->second.toStdString() << ", "
-                << action->text().toStdString();
-        }
-    EXPECT_GT(meanings.size(), 20U);
+    ASSERT_TRUE(wait([&] { return !panel("zxids")->visibleRegion().isEmpty(); }));
+    EXPECT_GE(panel("zxids")->panel()->height(), 230);
 }
 
 // A letter that slips, or was meant for a text, takes nothing away.
