@@ -163,6 +163,16 @@
     </message>
 </context>
 <context>
+    <name>viv::ChildrenModel</name>
+    <message numerus="yes">
+        <source>(%Ln children)</source>
+        <translation>
+            <numerusform>(%Ln child)</numerusform>
+            <numerusform>(%Ln children)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::CommitDialog</name>
     <message numerus="yes">
         <source>C&amp;ommit %Ln changes</source>

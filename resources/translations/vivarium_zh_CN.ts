@@ -2,17 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name>ActivityValueText</name>
-    <message>
-        <source>(empty)</source>
-        <translation>（空）</translation>
-    </message>
-    <message>
-        <source>(binary, %1)</source>
-        <translation>（二进制，%1）</translation>
-    </message>
-</context>
-<context>
     <name>ClientArrowTexts</name>
     <message>
         <source>data watch</source>
@@ -9148,6 +9137,26 @@
         <source>Link %1: delayed by %2 ms</source>
         <translation>链路 %1：延迟 %2 毫秒</translation>
     </message>
+    <message>
+        <source>%1 did not start, or is from another version of Vivarium.</source>
+        <translation>%1 未能启动，或者属于其他版本的 Vivarium。</translation>
+    </message>
+    <message>
+        <source>%1 exited unexpectedly.</source>
+        <translation>%1 意外退出。</translation>
+    </message>
+    <message>
+        <source>Only text in gzip, zlib or Snappy can be decoded unless the console, vivarium, is installed next to viv.</source>
+        <translation>如果 viv 所在目录中没有安装控制台 vivarium，则只能解码 gzip、zlib 或 Snappy 压缩的文本。</translation>
+    </message>
+    <message>
+        <source>Cannot decode %1. %2 To see its bytes, use get -x.</source>
+        <translation>无法解码 %1。%2 要查看其字节，请使用 get -x。</translation>
+    </message>
+    <message>
+        <source>--decode cannot be combined with -b or -x.</source>
+        <translation>--decode 不能与 -b 或 -x 同时使用。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -10010,6 +10019,109 @@
     </message>
 </context>
 <context>
+    <name>Operation</name>
+    <message>
+        <source>Heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Open session</source>
+        <translation>建立会话</translation>
+    </message>
+    <message>
+        <source>Close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Check existence</source>
+        <translation>检查是否存在</translation>
+    </message>
+    <message>
+        <source>Read value</source>
+        <translation>读取值</translation>
+    </message>
+    <message>
+        <source>Write value</source>
+        <translation>写入值</translation>
+    </message>
+    <message>
+        <source>List children</source>
+        <translation>列出子节点</translation>
+    </message>
+    <message>
+        <source>Count descendants</source>
+        <translation>统计后代节点</translation>
+    </message>
+    <message>
+        <source>List ephemerals</source>
+        <translation>列出临时节点</translation>
+    </message>
+    <message>
+        <source>Read ACL</source>
+        <translation>读取 ACL</translation>
+    </message>
+    <message>
+        <source>Write ACL</source>
+        <translation>写入 ACL</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>Batch read</source>
+        <translation>批量读取</translation>
+    </message>
+    <message>
+        <source>Check version</source>
+        <translation>检查版本</translation>
+    </message>
+    <message>
+        <source>Sync</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>Reconfigure</source>
+        <translation>重新配置</translation>
+    </message>
+    <message>
+        <source>Add watch</source>
+        <translation>添加监听</translation>
+    </message>
+    <message>
+        <source>Restore watches</source>
+        <translation>恢复监听</translation>
+    </message>
+    <message>
+        <source>Check watches</source>
+        <translation>检查监听</translation>
+    </message>
+    <message>
+        <source>Remove watches</source>
+        <translation>移除监听</translation>
+    </message>
+    <message>
+        <source>Authenticate</source>
+        <translation>认证</translation>
+    </message>
+    <message>
+        <source>List identities</source>
+        <translation>列出身份</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
+</context>
+<context>
     <name>QObject</name>
     <message>
         <source>this system has no keychain service</source>
@@ -10794,6 +10906,20 @@
     <message>
         <source>The codec rule for %1 was not applied. %2</source>
         <translation>未应用 %1 的编解码规则。%2</translation>
+    </message>
+    <message>
+        <source>
+The rest of the value cannot be shown. %1</source>
+        <translation>
+无法显示值的其余部分。%1</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>(%1, %2)</source>
+        <translation>（%1，%2）</translation>
     </message>
 </context>
 <context>
@@ -12497,6 +12623,94 @@
     </message>
 </context>
 <context>
+    <name>viv::ChildrenModel</name>
+    <message>
+        <source>(protected)</source>
+        <translation>（受保护）</translation>
+    </message>
+    <message>
+        <source>This znode has no children.</source>
+        <translation>此节点没有子节点。</translation>
+    </message>
+    <message>
+        <source>This znode has more than %1 children. Expand it in the tree to list them.</source>
+        <translation>此节点的子节点超过 %1 个。请在节点树中展开它以列出子节点。</translation>
+    </message>
+    <message>
+        <source>(deleted)</source>
+        <translation>（已删除）</translation>
+    </message>
+    <message>
+        <source>(too large to preview)</source>
+        <translation>（太大，无法预览）</translation>
+    </message>
+    <message numerus="yes">
+        <source>(%Ln children)</source>
+        <translation>
+            <numerusform>（%Ln 个子节点）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Modified</source>
+        <translation>修改时间</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ChildrenPage</name>
+    <message>
+        <source>Children</source>
+        <translation>子节点</translation>
+    </message>
+    <message>
+        <source>Reveal secrets</source>
+        <translation>显示敏感信息</translation>
+    </message>
+    <message>
+        <source>Edit the child&apos;s value</source>
+        <translation>编辑子节点的值</translation>
+    </message>
+    <message>
+        <source>Open znode</source>
+        <translation>打开节点</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. Unlock it to edit the value.</source>
+        <translation>此连接为只读。请先解锁再编辑值。</translation>
+    </message>
+    <message>
+        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
+        <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
+    </message>
+    <message>
+        <source>This value contains a secret. Click “Reveal secrets” to edit it.</source>
+        <translation>此值含有敏感信息。请先单击“显示敏感信息”再编辑。</translation>
+    </message>
+    <message>
+        <source>Value of %1</source>
+        <translation>%1 的值</translation>
+    </message>
+    <message>
+        <source>Enter saves the value. Esc discards the edit.</source>
+        <translation>按 Enter 保存值，按 Esc 放弃编辑。</translation>
+    </message>
+</context>
+<context>
     <name>viv::ClassroomPage</name>
     <message>
         <source>Votes</source>
@@ -12667,6 +12881,10 @@
     <message>
         <source>Reveal secrets</source>
         <translation>显示敏感信息</translation>
+    </message>
+    <message>
+        <source>Tab indents. Press Esc to leave the editor.</source>
+        <translation>Tab 用于缩进。按 Esc 可离开编辑器。</translation>
     </message>
 </context>
 <context>
@@ -13205,11 +13423,11 @@
     </message>
     <message>
         <source>Copy to l&amp;eft (%1)…</source>
-        <translation>复制到左侧（%1）(&amp;E)…</translation>
+        <translation>复制 %1 项到左侧(&amp;E)…</translation>
     </message>
     <message>
         <source>Copy to r&amp;ight (%1)…</source>
-        <translation>复制到右侧（%1）(&amp;I)…</translation>
+        <translation>复制 %1 项到右侧(&amp;I)…</translation>
     </message>
     <message>
         <source>Create or overwrite the selected znodes on that side. Nothing is deleted.</source>
@@ -13217,11 +13435,11 @@
     </message>
     <message>
         <source>Delete on left (%1)…</source>
-        <translation>在左侧删除（%1）…</translation>
+        <translation>在左侧删除 %1 项…</translation>
     </message>
     <message>
         <source>Delete on right (%1)…</source>
-        <translation>在右侧删除（%1）…</translation>
+        <translation>在右侧删除 %1 项…</translation>
     </message>
     <message>
         <source>Delete the selected znodes that exist only on that side.</source>
@@ -13519,7 +13737,7 @@
     </message>
     <message>
         <source>SSH t&amp;unnel (on)</source>
-        <translation>SSH 隧道（已启用）(&amp;U)</translation>
+        <translation>SSH 隧道(&amp;U)：已启用</translation>
     </message>
     <message>
         <source>SSH t&amp;unnel</source>
@@ -13655,7 +13873,7 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     </message>
     <message>
         <source>SASL/Ker&amp;beros (on)</source>
-        <translation>SASL/Kerberos（已启用）(&amp;B)</translation>
+        <translation>SASL/Kerberos(&amp;B)：已启用</translation>
     </message>
 </context>
 <context>
@@ -17994,10 +18212,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>路径</translation>
     </message>
     <message>
-        <source>Value, stat, ACL and quota</source>
-        <translation>值、Stat、ACL 和配额</translation>
-    </message>
-    <message>
         <source>Value</source>
         <translation>值</translation>
     </message>
@@ -18134,6 +18348,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>%1 cannot be read because authentication failed.</source>
         <translation>认证失败，无法读取 %1。</translation>
+    </message>
+    <message>
+        <source>Znode details</source>
+        <translation>节点详情</translation>
+    </message>
+    <message>
+        <source>Children</source>
+        <translation>子节点</translation>
     </message>
 </context>
 <context>
@@ -18484,6 +18706,22 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>%1 at %2</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1, from the session history of the connection %2</source>
+        <translation>%1，来自连接 %2 的会话历史</translation>
+    </message>
+    <message>
+        <source>Operate has not recorded this client&apos;s address.</source>
+        <translation>运维工作区没有记录此客户端的地址。</translation>
+    </message>
+    <message>
+        <source>Search the server&apos;s log or audit log for the session ID.</source>
+        <translation>请在服务器的日志或审计日志中搜索会话 ID。</translation>
+    </message>
+    <message>
+        <source>The session was opened on server %1. Search that server&apos;s log or audit log for the session ID.</source>
+        <translation>该会话建立于服务器 %1。请在该服务器的日志或审计日志中搜索会话 ID。</translation>
     </message>
 </context>
 <context>
@@ -21671,6 +21909,10 @@ A scan sends one read request per znode. It does not read values or change anyth
         <source>Last read</source>
         <translation>上次读取</translation>
     </message>
+    <message>
+        <source>This znode is not a known structure, such as a lock, a queue or a Kafka cluster.</source>
+        <translation>此节点不属于锁、队列或 Kafka 集群等已知结构。</translation>
+    </message>
 </context>
 <context>
     <name>viv::SummaryTab</name>
@@ -21725,10 +21967,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>显示会话</translation>
     </message>
     <message>
-        <source>Sort by</source>
-        <translation>排序方式</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -21746,6 +21984,10 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Copy row</source>
         <translation>复制整行</translation>
+    </message>
+    <message>
+        <source>Sort by</source>
+        <translation>排序方式</translation>
     </message>
 </context>
 <context>
@@ -21994,10 +22236,6 @@ Click or drag to choose a moment. Scroll to zoom.</source>
         <translation>筛选已取消。如需重新开始，请在筛选框中按 Enter。</translation>
     </message>
     <message>
-        <source>%1, from the session history of the connection %2</source>
-        <translation>%1，来自连接 %2 的会话历史</translation>
-    </message>
-    <message>
         <source>ZooKeeper&apos;s files do not contain client addresses.
 An address appears if Operate has recorded the session.</source>
         <translation>ZooKeeper 的文件不包含客户端地址。
@@ -22030,6 +22268,10 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>This multi failed, so all of its operations were rolled back.</source>
         <translation>此 multi 失败，其所有操作均已回滚。</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>未记录</translation>
     </message>
 </context>
 <context>
@@ -22493,12 +22735,6 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>No errors: this is valid %1.</source>
         <translation>没有错误：这是有效的 %1。</translation>
-    </message>
-    <message>
-        <source>
-The rest of the value cannot be shown. %1</source>
-        <translation>
-无法显示值的其余部分。%1</translation>
     </message>
     <message>
         <source>Show &amp;all</source>

@@ -23,6 +23,8 @@ LEFT_OUT = {
     "Texts.*": NO_SERVER,
     "DockTest.*": NO_SERVER,
     "HistoryPageTest.*": NO_SERVER,
+    "HistoryClients.*": NO_SERVER,
+    "ValuesEverywhere.InChildrenVersionsAndCompare": "reads the files of a lab",
     "Znodes.*": NO_SERVER,
     "Conflict.*": NO_SERVER,
     "CheckPageTest.*": NO_SERVER,

@@ -1,5 +1,6 @@
 #include "ui/bridge/search.h"
 
+#include "summary/secrets.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/text.h"
 
@@ -18,9 +19,10 @@ QRegularExpression expressionOf(const Search::Query& query) {
 }
 
 std::optional<std::string> excerptOf(std::string_view bytes, const QRegularExpression& expression) {
-    const QString text = fromUtf8(bytes);
+    if (!expression.match(fromUtf8(bytes)).hasMatch()) return {};
+    const QString text = fromUtf8(zk::summary::withoutSecrets(bytes));
     const QRegularExpressionMatch match = expression.match(text);
-    if (!match.hasMatch()) return {};
+    if (!match.hasMatch()) return std::string(zk::summary::kMask); // The match is in a secret.
     const qsizetype from = std::max<qsizetype>(0, match.capturedStart() - kAround);
     const qsizetype length =
         std::min<qsizetype>(match.capturedLength(), 4 * kAround) + match.capturedStart() - from + kAround;

@@ -7,6 +7,7 @@
 #include "viv/shell/shell_loop.h"
 
 #include "examine/ask.h"
+#include "launch/value_decoder.h"
 #include "monitor/service.h"
 #include "net/dialer.h"
 
@@ -85,6 +86,7 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         *dialer, *options, arguments.json, printer, shell::kConnectPatience,
         [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
     loop.setMonitors([] { return monitor::makeService(); });
+    loop.setDecoder(launch::consoleDecoder());
     if (!words.empty()) return loop.runWords(words);
     const auto reader =
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());

@@ -126,6 +126,7 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
         return tell(shell::notConnected(
             Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."),
             json_ || command.has("json")));
+    session_->setDecoder(decode_);
     shell::Outcome outcome = session_->run(command);
     const client::Status status = session_->status();
     const bool isLost = status.state == client::SessionState::Expired ||

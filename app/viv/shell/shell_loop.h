@@ -48,6 +48,8 @@ class ShellLoop {
     // when the first of them is run.
     using MakeMonitors = std::function<std::unique_ptr<health::MonitorService>()>;
     void setMonitors(MakeMonitors make) { makeMonitors_ = std::move(make); }
+    // Sets the decoder of `get --decode`. See shell::Environment::decode.
+    void setDecoder(shell::Decode decode) { decode_ = std::move(decode); }
 
     // One command; its exit status.
     int runWords(const std::vector<std::string>& words);
@@ -74,6 +76,7 @@ class ShellLoop {
     shell::Interpreter interpreter_;
     std::unique_ptr<ShellSession> session_; // null: closed
     MakeMonitors makeMonitors_;
+    shell::Decode decode_;
     std::unique_ptr<health::MonitorService> monitors_;
     std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.
     bool quit_ = false;

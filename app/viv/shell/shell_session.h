@@ -47,6 +47,8 @@ class ShellSession {
     // shell::kStatusNoConnection, and what was asked for is given up. Ctrl-C stops a subtree command, whose
     // files are read and written on the calling thread.
     shell::Outcome run(const shell::Command& command);
+    // Sets the decoder of `get --decode`, which runs on the thread that calls run().
+    void setDecoder(shell::Decode decode) { decode_ = std::move(decode); }
     // Waits for the first server, at most so long.
     void awaitServer(std::chrono::milliseconds most);
     // The children's names, for completion; none where they are not known within a second.
@@ -70,6 +72,7 @@ class ShellSession {
     const client::Watcher watched_;
     const std::chrono::milliseconds patience_;
     const Explain explain_;
+    shell::Decode decode_;
 };
 
 } // namespace zk::viv

@@ -38,10 +38,10 @@ constexpr Spec kSpecs[] = {
      "Remove a subtree's quota. To remove only one limit, use -n (znode count), -b (bytes), -N (hard count) "
      "or -B (hard bytes).",
      "n b N B", 1, 1, true},
-    {Verb::Get, "get", "[-s] [-w] [-b] [-x] path",
+    {Verb::Get, "get", "[-s] [-w] [-b] [-x] [--decode] path",
      "Print a znode's data. -s also prints the stat, -w sets a watch, -b prints Base64, -x prints a hex "
-     "dump.",
-     "s w b x", 1, 1, true},
+     "dump, --decode decompresses and decodes the data.",
+     "s w b x -decode", 1, 1, true},
     {Verb::GetAcl, "getAcl", "[-s] path", "Print a znode's ACL. -s also prints the stat.", "s", 1, 1, true},
     {Verb::GetAllChildrenNumber, "getAllChildrenNumber", "path",
      "Print the number of descendants of a znode.", "", 1, 1, true},

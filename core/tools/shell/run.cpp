@@ -5,6 +5,7 @@
 #include "shell/task.h"
 #include "shell/text.h"
 
+#include "formats/packing.h"
 #include "tree/path.h"
 
 #include <boost/json/array.hpp>
@@ -91,11 +92,41 @@ void Task::create() const {
                   std::move(done));
 }
 
+// Decodes a value with the codecs that every program has.
+static Result<std::string> decompressedText(const std::string& bytes) {
+    if (isPlainText(bytes)) return bytes;
+    for (const formats::Packing packing : formats::packings())
+        if (packing != formats::Packing::None && isPackedAs(bytes, packing))
+            if (auto text = unpacked(bytes, packing); !text || isPlainText(*text)) return text;
+    return Error{Errc::Malformed, Core::tr("Only text in gzip, zlib or Snappy can be decoded unless the "
+                                           "console, vivarium, is installed next to viv.")};
+}
+
+static void printDecoded(const Task& task, const std::string& bytes, const jute::Stat& stat, object out) {
+    const auto text = std::make_shared<Result<std::string>>();
+    auto print = [task, text, stat, fields = std::move(out)]() mutable {
+        if (!*text)
+            return task.fail("NotDecoded", Core::tr("Cannot decode %1. %2 To see its bytes, use get -x.",
+                                                    task.path, text->error()));
+        fields["decoded"] = **text;
+        task.print(**text + "\n" + (task.command.has("s") ? statText(stat) : ""), fields);
+    };
+    if (const Decode& decode = task.environment.decode)
+        return task.environment.background(
+            [text, decode, path = task.path, bytes] { *text = decode(path, bytes); }, print);
+    *text = decompressedText(bytes);
+    print();
+}
+
 void Task::get() const {
+    if (command.has("-decode") && (command.has("b") || command.has("x")))
+        return misuse(Core::tr("--decode cannot be combined with -b or -x."));
     client.getData(path, watcher(), answer<client::Data>([](const Task& task, const client::Data& data) {
                        object out{{"path", task.path}};
                        addDataJson(out, data.bytes);
                        out["stat"] = statJson(data.stat);
+                       if (task.command.has("-decode") && data.bytes)
+                           return printDecoded(task, *data.bytes, data.stat, std::move(out));
                        std::string text = data.bytes.value_or("null") + "\n";
                        if (task.command.has("b") && data.bytes) text = base64(*data.bytes) + "\n";
                        if (task.command.has("x") && data.bytes) text = hexDump(*data.bytes);

@@ -41,7 +41,10 @@ struct Outcome {
 };
 using Finish = std::function<void(Outcome)>;
 
-// What the subtree commands need from the program that runs them.
+// Returns the text that `get --decode` prints for a value. It may block.
+using Decode = std::function<Result<std::string>(const std::string& path, const std::string& bytes)>;
+
+// What the subtree commands and `get --decode` need from the program that runs them.
 struct Environment {
     // Runs `work` on a thread that may block. It then runs `then` on the client's thread, unless the client
     // has been destroyed. If this is null, no subtree command reads or writes a file.
@@ -51,6 +54,8 @@ struct Environment {
     bool console = false;
     // Returns the current time. If this is null, summary prints dates instead of ages.
     std::function<WallTime()> now = {};
+    // Runs in `background`. If it is null, only gzip, zlib and Snappy are decoded.
+    Decode decode = {};
 };
 
 struct Runner {

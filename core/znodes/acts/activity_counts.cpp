@@ -1,6 +1,7 @@
 #include "acts/activity_counts.h"
 
 #include <algorithm>
+#include <numeric>
 #include <tuple>
 #include <utility>
 
@@ -37,8 +38,13 @@ void ActivityCounts::add(jute::EventType type, const std::string& path) {
 }
 
 void ActivityCounts::endPeriod(double seconds) {
-    for (auto& [key, counts] : entries_)
-        counts.perSecond = static_cast<double>(std::exchange(counts.inPeriod, 0)) / seconds;
+    const std::size_t slot = periods_++ % kPeriodsAveraged;
+    seconds_[slot] = seconds;
+    const double duration = std::accumulate(seconds_.begin(), seconds_.end(), 0.0);
+    for (auto& [key, counts] : entries_) {
+        counts.recent[slot] = static_cast<double>(std::exchange(counts.inPeriod, 0));
+        counts.perSecond = std::accumulate(counts.recent.begin(), counts.recent.end(), 0.0) / duration;
+    }
 }
 
 std::vector<BusyPath> ActivityCounts::busiest(std::size_t limit) const {
@@ -81,6 +87,7 @@ void ActivityCounts::mergeQuietHalf() {
         group.changed += counts.changed;
         group.deleted += counts.deleted;
         group.inPeriod += counts.inPeriod;
+        std::ranges::transform(group.recent, counts.recent, group.recent.begin(), std::plus());
         group.perSecond += counts.perSecond;
     }
 }

@@ -69,8 +69,10 @@ void Search::refused(Deed deed, const std::string& path, const Error& error) {
 
 void Search::lookAtValue(const std::string& path, const std::string& value) {
     report_.bytes += static_cast<std::int64_t>(value.size());
-    if (auto excerpt = look_(std::string_view(value).substr(0, kOfAValue)))
-        hit({path, false, std::move(*excerpt)});
+    const auto text = query_.decode && !isStopped(stopped_) ? query_.decode(path, value) : std::nullopt;
+    auto excerpt = text ? look_(std::string_view(*text).substr(0, kOfAValue)) : std::nullopt;
+    if (!excerpt) excerpt = look_(std::string_view(value).substr(0, kOfAValue));
+    if (excerpt) hit({path, false, std::move(*excerpt)});
 }
 
 void Search::hit(Hit one) {

@@ -21,14 +21,17 @@ constexpr std::size_t kRequestsInFlight = 64;
 class Fetcher : public std::enable_shared_from_this<Fetcher> {
   public:
     Fetcher(client::Client& client, std::string path, acts::Stopped stopped,
-            client::Callback<Summarised> done)
-        : client_(client), path_(std::move(path)), stopped_(std::move(stopped)), done_(std::move(done)) {}
+            client::Callback<Summarised> done, Fallback fallback)
+        : client_(client), path_(std::move(path)), stopped_(std::move(stopped)), done_(std::move(done)),
+          fallback_(fallback) {}
 
     void proceed() {
         while (window_.fill([this] { return startNextZnode(); })) {
             if (acts::isStopped(stopped_))
                 return done_(acts::stoppedError(Core::tr("the summary is incomplete")));
             if (failure_) return done_(*failure_);
+            if (kStructures[structure_] == summariseChildren && fallback_ == Fallback::Empty)
+                return done_(Summarised{{}, requests_});
             std::optional<Summary> summary = kStructures[structure_](reader_, path_);
             std::vector<Sentence> gaps = reader_.takeGaps();
             if (!reader_.queue_.empty()) continue;
@@ -117,6 +120,7 @@ class Fetcher : public std::enable_shared_from_this<Fetcher> {
     const std::string path_;
     const acts::Stopped stopped_;
     const client::Callback<Summarised> done_;
+    const Fallback fallback_;
     Reader reader_;
     acts::Window window_{kRequestsInFlight};
     std::size_t structure_ = 0, requests_ = 0, bytes_ = 0;
@@ -124,8 +128,8 @@ class Fetcher : public std::enable_shared_from_this<Fetcher> {
 };
 
 void summarise(client::Client& client, const std::string& path, acts::Stopped stopped,
-               client::Callback<Summarised> done) {
-    std::make_shared<Fetcher>(client, path, std::move(stopped), std::move(done))->proceed();
+               client::Callback<Summarised> done, Fallback fallback) {
+    std::make_shared<Fetcher>(client, path, std::move(stopped), std::move(done), fallback)->proceed();
 }
 
 } // namespace zk::summary

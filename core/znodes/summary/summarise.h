@@ -13,10 +13,13 @@ struct Summarised {
     std::size_t requests = 0;
 };
 
-// Recognises the structure at `path` and summarises it. An unknown structure gets a table of its children.
+// The summary of an unknown structure: a table of its children, or an empty one without a kind.
+enum class Fallback { Children, Empty };
+
+// Recognises the structure at `path` and summarises it.
 // The function fails if `path` itself is missing or protected, if the connection is lost, or if it is
 // stopped. Other znodes that cannot be read are reported in Summary::gaps.
 void summarise(client::Client& client, const std::string& path, acts::Stopped stopped,
-               client::Callback<Summarised> done);
+               client::Callback<Summarised> done, Fallback fallback = Fallback::Children);
 
 } // namespace zk::summary

@@ -12,6 +12,7 @@
 #include <QAbstractSpinBox>
 #include <QAccessible>
 #include <QAction>
+#include <QApplication>
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QImageReader>
@@ -21,7 +22,10 @@
 #include <QPaintEngine>
 #include <QPainter>
 #include <QPlainTextEdit>
+#include <QPointer>
+#include <QPushButton>
 #include <QRegularExpression>
+#include <QStackedWidget>
 #include <QTabBar>
 #include <QToolButton>
 #include <algorithm>
@@ -245,6 +249,23 @@ bool isOfALesson(const QWidget& widget) {
     return widget.objectName() == name || (within != nullptr && within->objectName() == name);
 }
 
+// A symbol is not a name. Neither is the current item of a combo box, which Qt reports as its name on Linux.
+bool lacksName(QWidget& widget) {
+    if (isPart(widget) || (!isControl(widget) && widget.focusPolicy() == Qt::NoFocus)) return false;
+    const QAccessibleInterface* accessible = QAccessible::queryAccessibleInterface(&widget);
+    if (accessible == nullptr) return true;
+    if (widget.inherits("QComboBox"))
+        return widget.accessibleName().isEmpty() && accessible->relations(QAccessible::Label).isEmpty();
+    return std::ranges::none_of(accessible->text(QAccessible::Name),
+                                [](QChar each) { return each.isLetterOrNumber(); });
+}
+
+bool keepsTab(const QWidget& widget) {
+    if (widget.inherits("QAbstractItemView")) return widget.property("tabKeyNavigation").toBool();
+    return (widget.inherits("QPlainTextEdit") || widget.inherits("QTextEdit")) &&
+           !widget.property("readOnly").toBool() && !widget.property("tabChangesFocus").toBool();
+}
+
 void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings) {
     // While all panels are collapsed, Qt keeps their tab bar, without tabs and outside the window.
     if (const auto* tabs = qobject_cast<const QTabBar*>(&widget); tabs != nullptr && tabs->count() == 0)
@@ -255,11 +276,8 @@ void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings)
         if (!findings.contains(sentence)) findings += sentence;
     };
     const bool control = isControl(widget) && !isPart(widget) && widget.isEnabled();
-    if ((control || widget.focusPolicy() != Qt::NoFocus) && !isPart(widget)) {
-        QAccessibleInterface* told = QAccessible::queryAccessibleInterface(&widget);
-        if (told == nullptr || told->text(QAccessible::Name).trimmed().isEmpty())
-            find(QStringLiteral("has no accessible name"));
-    }
+    if (lacksName(widget)) find(QStringLiteral("has no accessible name"));
+    if (control && keepsTab(widget)) find(QStringLiteral("cannot be left with Tab"));
     if (control && !hasKeyboard(widget)) find(QStringLiteral("cannot be reached with the keyboard"));
     for (const QAction* action : widget.actions())
         if (!hasPath(*action))
@@ -303,6 +321,50 @@ QStringList findingsIn(QWidget& root, const QSet<QString>& latin) {
     inspect(root, latin, findings);
     for (QWidget* each : root.findChildren<QWidget*>())
         if (each->isVisible() && each->window() == root.window()) inspect(*each, latin, findings);
+    // The tour does not open every tab of a dialog.
+    if (root.inherits("QDialog"))
+        for (const QStackedWidget* stack : root.findChildren<QStackedWidget*>())
+            for (int page = 0; page < stack->count(); ++page)
+                for (QWidget* each : stack->widget(page)->findChildren<QWidget*>())
+                    if (each->isVisibleTo(stack->widget(page)) && !each->isWindow() && lacksName(*each))
+                        findings += called(*each) + QStringLiteral(": has no accessible name");
+    return findings;
+}
+
+QString enterFindingIn(QWidget& root) {
+    if (!root.inherits("QDialog") || root.inherits("QProgressDialog")) return {};
+    const auto* pressed = qobject_cast<const QPushButton*>(root.focusWidget());
+    bool hasPrimary = false;
+    for (const QPushButton* each : root.findChildren<QPushButton*>()) {
+        if (!each->isVisible() || each->window() != &root) continue;
+        if (pressed == nullptr && each->isDefault()) pressed = each;
+        hasPrimary = hasPrimary || each->property("primary").toBool();
+    }
+    if (pressed == nullptr) return {};
+    const QString text = plain(pressed->text()).remove(u'&');
+    const bool isWrong = text == u"Cancel" || (hasPrimary && !pressed->property("primary").toBool() &&
+                                               (text == u"Close" || !pressed->isDefault()));
+    return isWrong ? QStringLiteral("%1: Enter presses “%2”").arg(called(root), text) : QString();
+}
+
+QStringList focusFindingsIn(QWidget& root, QSet<QString>& checked) {
+    QStringList findings;
+    if (!root.isActiveWindow() || QApplication::activePopupWidget() != nullptr) return findings;
+    const QPointer<QWidget> focused = QApplication::focusWidget();
+    const QList<QWidget*> all = root.findChildren<QWidget*>();
+    for (const QPointer<QWidget>& each : QList<QPointer<QWidget>>(all.begin(), all.end())) {
+        if (!each || each->visibleRegion().isEmpty() || !each->isEnabled() ||
+            each->window() != root.window() || (each->focusPolicy() & Qt::TabFocus) == 0 ||
+            each->focusProxy() != nullptr || checked.contains(called(*each)))
+            continue;
+        checked += called(*each);
+        each->clearFocus();
+        const QImage without = each->grab().toImage();
+        each->setFocus(Qt::TabFocusReason);
+        if (each->hasFocus() && each->grab().toImage() == without)
+            findings += called(*each) + QStringLiteral(": does not show the focus");
+    }
+    if (focused) focused->setFocus();
     return findings;
 }
 

@@ -29,4 +29,12 @@ QStringList findingsIn(QWidget& root, const QSet<QString>& latin = {});
 // Labels and buttons whose text has less room than it needs, without a sign of it.
 QStringList cutOffIn(QWidget& root);
 
+// Returns what Enter does wrong in a dialog that has just opened, or an empty string. Enter may press the
+// primary button or do nothing, but it must not cancel.
+QString enterFindingIn(QWidget& root);
+
+// Gives each control the keyboard focus, and returns those that look the same as without it. Controls whose
+// descriptions are in `checked` are skipped, and the others are added.
+QStringList focusFindingsIn(QWidget& root, QSet<QString>& checked);
+
 } // namespace viv::test

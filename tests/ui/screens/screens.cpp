@@ -19,6 +19,7 @@
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/value_editor.h"
 #include "ui/window/views/dock.h"
+#include "ui/znode/views/children_page.h"
 
 #include <QBuffer>
 #include <QFile>
@@ -115,19 +116,27 @@ void faces(Tour& tour) {
 void pages(Tour& tour) {
     ASSERT_TRUE(tour.go("/app/locks/lock-0000000001"));
     QTabWidget& tabs = tour.page().tabs();
-    const char* names[] = {"value", "stat", "acl", "quota"};
+    const char* names[] = {"value", "no-children", "stat", "acl", "quota"};
     for (int each = 1; each < tabs.count(); ++each) {
         tabs.setCurrentIndex(each);
-        tour.look(each < 4 ? names[each] : "page", tour.window());
+        tour.look(each < 5 ? names[each] : "page", tour.window());
         for (QToolButton* button : tabs.currentWidget()->findChildren<QToolButton*>())
             if (button->menu() != nullptr) tour.look("menu-page", *button->menu());
     }
-    tabs.setCurrentIndex(1);
+    tabs.setCurrentWidget(&tour.page().statPage());
     tour.lookAtContextMenu("menu-table", *tabs.currentWidget()->findChild<QTreeView*>());
     tabs.setCurrentIndex(0);
-    ASSERT_TRUE(tour.go("/app/locks"));
+    // The contender's name must stay Latin, so that the election is recognised.
+    tour.create("/election");
+    tour.session().create(tour.word("/election") + "/n_", "1", zk::jute::CreateMode::EphemeralSequential,
+                          &tabs, [](const auto&) {});
+    ASSERT_TRUE(tour.go("/election"));
     ASSERT_TRUE(tour.wait([&] { return !tour.child<QLabel>("summaryTitle")->text().isEmpty(); }));
     tour.look("summary", tour.window());
+    ASSERT_TRUE(tour.go("/app/config"));
+    const ChildrenModel& rows = tour.page().childrenPage().model();
+    ASSERT_TRUE(tour.wait([&] { return !rows.index(0, ChildrenModel::Value).data().toString().isEmpty(); }));
+    tour.look("children", tour.window());
 }
 
 void panels(Tour& tour) {

@@ -237,13 +237,13 @@ void committing(Tour& tour) {
 
 void access(Tour& tour) {
     ASSERT_TRUE(tour.go("/brokers/ids/3"));
-    tour.page().tabs().setCurrentIndex(1);
+    tour.page().tabs().setCurrentWidget(&tour.page().statPage());
     tour.press("owned");
     auto* owned = tour.dialog<OwnedDialog>();
     ASSERT_TRUE(tour.wait([&] { return owned->finished(); }));
     tour.look("owned", *owned);
     tour.closeDialogs();
-    tour.page().tabs().setCurrentIndex(2);
+    tour.page().tabs().setCurrentWidget(&tour.page().aclPage());
     tour.press("aclDigest");
     auto* digest = tour.dialog<QDialog>("digest");
     tour.child<QLineEdit>("digestUser", digest)->setText(tour.text("jo"));

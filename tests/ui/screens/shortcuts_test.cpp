@@ -252,6 +252,10 @@ void valueShortcuts(Typist& user) {
     user.expectMenu("Alt+F");
     user.expect("Alt+2", [&] { return editor.hex().isVisible(); });
     user.expect("Alt+1", [&] { return editor.edit().isVisible(); });
+    for (const char* keys : {"Esc", "Shift+Esc"}) {
+        user.focus(editor.edit());
+        user.expect(keys, [&] { return !editor.edit().hasFocus(); });
+    }
 }
 
 // The image and Java views are offered only for values of their kind.
@@ -431,7 +435,8 @@ const ShortcutGroup kShortcutGroups[] = {
     {"Tree", treeShortcuts,
      "Alt+Left Alt+Right Ctrl+D Ctrl+B Ctrl+Shift+C Ctrl+Shift+B Ctrl+A Ctrl+Shift+U Ctrl+N F2 Del "
      "Ctrl+Shift+K Ctrl+X Ctrl+C Ctrl+V Ctrl+J Ctrl+L"},
-    {"Value", valueShortcuts, "Ctrl+F F3 Shift+F3 Ctrl+Shift+S Ctrl+S Ctrl+Z Ctrl+Shift+P Alt+F Alt+1 Alt+2"},
+    {"Value", valueShortcuts,
+     "Ctrl+F F3 Shift+F3 Ctrl+Shift+S Ctrl+S Ctrl+Z Ctrl+Shift+P Alt+F Alt+1 Alt+2 Shift+Esc"},
     {"Views", viewShortcuts, "Alt+3 Alt+4"},
     {"ReadAs", readAsShortcut, "Alt+R"},
     {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},

@@ -4,6 +4,7 @@
 #include "tests/ui/screens/tour.h"
 
 #include <QApplication>
+#include <QDialog>
 #include <QDirIterator>
 #include <QLocale>
 #include <QRegularExpression>
@@ -31,15 +32,20 @@ class Walk : public testing::Test {
 TEST_F(Walk, FindsNamesKeysAndTranslationsEverywhere) {
     std::set<QString> told;
     std::set<std::string> seen;
+    QSet<QString> focused;
     Tour tour(QStringLiteral("light"), Tour::Letters::Cyrillic, [&](const QString& name, QWidget& widget) {
         for (const QMetaObject* each = widget.metaObject(); each != nullptr; each = each->superClass())
             seen.insert(each->className());
-        for (const QString& finding : findingsIn(widget))
+        EXPECT_EQ(enterFindingIn(widget).toStdString(), "") << name.toStdString();
+        QStringList findings = findingsIn(widget);
+        findings += focusFindingsIn(widget, focused);
+        for (const QString& finding : findings)
             if (told.insert(finding).second)
                 ADD_FAILURE() << name.toStdString() << ": " << finding.toStdString();
     });
     goRound(tour);
     if (HasFatalFailure()) return;
+    EXPECT_GT(focused.size(), 200);
 
     // What is a dialog is called one: the file tells that there is something to open.
     QStringList headers;
@@ -73,6 +79,12 @@ QSet<QString> latinWords() {
                 words << word << word.mid(1); // the letter of its key is painted apart
             }
     return words;
+}
+
+TEST(Chinese, NoAccessKeyFollowsOtherBrackets) {
+    QFile catalogue(QStringLiteral(VIV_TESTS_DIR "/../resources/translations/vivarium_zh_CN.ts"));
+    ASSERT_TRUE(catalogue.open(QIODevice::ReadOnly));
+    EXPECT_FALSE(catalogue.readAll().contains("）(&amp;"));
 }
 
 // A text that has a translation can still miss it, where it is asked for by another context.
@@ -115,6 +127,15 @@ TEST_F(Walk, FaultsThatArePlantedAreFound) {
     EXPECT_NE(wrong().find("has neither a key nor a menu"), std::string::npos);
     action->setShortcut(QKeySequence(QStringLiteral("Ctrl+L")));
     EXPECT_EQ(wrong(), "");
+}
+
+TEST_F(Walk, ADefaultCancelButtonIsFound) {
+    QDialog dialog;
+    auto* button = new QPushButton(QObject::tr("Cancel"), &dialog);
+    dialog.show();
+    EXPECT_FALSE(enterFindingIn(dialog).isEmpty());
+    button->setText(QObject::tr("Save"));
+    EXPECT_TRUE(enterFindingIn(dialog).isEmpty());
 }
 
 } // namespace

@@ -154,7 +154,8 @@ QHBoxLayout* PreviewDialog::makeButtons() {
     makePrimary(*perform_);
     perform_->setAutoDefault(false);
     cancel_->setObjectName(QStringLiteral("cancel"));
-    cancel_->setDefault(true);
+    cancel_->setAutoDefault(false);
+    perform_->setDefault(!session_->isProduction() && !act_.careful); // Otherwise Enter does nothing.
     compare_->setAutoDefault(false);
     compare_->setObjectName(QStringLiteral("compare"));
     compare_->setToolTip(tr("Compare the selected znode with the version to be written"));
@@ -167,7 +168,10 @@ QHBoxLayout* PreviewDialog::makeButtons() {
                 compare_->setEnabled(row.siblingAtColumn(Special).data(Qt::UserRole).toBool());
             });
     connect(copy_, &QPushButton::clicked, this, &PreviewDialog::copy);
-    connect(perform_, &QPushButton::clicked, this, &PreviewDialog::confirm);
+    connect(perform_, &QPushButton::clicked, this, [this] {
+        list_->setFocus(); // The focus must not pass to Stop, which a second Enter would press.
+        confirm();
+    });
     connect(cancel_, &QPushButton::clicked, this, &PreviewDialog::reject);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);

@@ -1,6 +1,7 @@
 #include "ui/common/views/style.h"
 
 #include "ui/common/views/form_labels.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/number_fields.h"
 #include "ui/common/views/plain_text.h"
 
@@ -46,6 +47,7 @@ QToolButton { background: transparent; border: 1px solid transparent; border-rad
 QToolButton:hover { background: %hover; border-color: %line; }
 QToolButton:focus { border-color: %accent; }
 QToolButton:checked { background: %selection; border-color: %accent; }
+QToolButton:checked:focus, QPushButton[primary="true"][danger="true"]:enabled:focus { border-color: %text; }
 QToolButton::menu-indicator { image: none; }
 QLineEdit, QSpinBox, QComboBox { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 4px 8px;
   min-height: 18px; selection-background-color: %selection; selection-color: %text; }
@@ -60,6 +62,7 @@ QRadioButton::indicator { border-radius: 8px; }
 QCheckBox::indicator:checked { background: %accent; border-color: %accent; image: url(:/icons/check-%mode.svg); }
 QRadioButton::indicator:checked { border: 5px solid %accent; width: 6px; height: 6px; }
 QCheckBox:focus, QRadioButton:focus { color: %accent; }
+QCheckBox::indicator:focus { border-color: %text; }
 QLineEdit:read-only { background: %raised; }
 QPlainTextEdit { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 4px;
   selection-background-color: %selection; selection-color: %text; }
@@ -72,7 +75,7 @@ QTabBar::tab { background: transparent; color: %quiet; border: 0; border-bottom:
 QTabBar::tab:selected { color: %text; border-bottom-color: %accent; }
 QTabBar::tab:hover { color: %text; }
 QTabBar:focus { outline: 0; }
-QTabBar::tab:focus { background: %hover; }
+QTabBar::tab:focus { background: %selection; }
 QSplitter::handle { background: %line; }
 QSplitter::handle:horizontal { width: 1px; }
 QSplitter::handle:vertical { height: 1px; }
@@ -99,6 +102,7 @@ QProgressBar::chunk { background: %accent; border-radius: 3px; }
 #card:focus { border-color: %accent; }
 #card QToolButton { padding: 2px; }
 #hairline { background: %line; }
+#focusRing { background: %accent; }
 QLabel[caption="true"] { color: %quiet; font-weight: 600; }
 QLabel[quiet="true"] { color: %quiet; }
 QLabel[problem="true"] { color: %crashed; }
@@ -158,6 +162,7 @@ void applyTheme(QApplication& application, const Theme& theme, bool motion) {
     keepLabelsPlain(application);
     alignFormLabels(application);
     guardNumberFields(application);
+    installKeyboardRules(application);
     application.setStyle(new Fusion(motion));
     application.setPalette(paletteOf(theme));
     QString sheet = QString::fromLatin1(kSheet).replace(

@@ -49,7 +49,7 @@ class RowDelegate : public QStyledItemDelegate {
         painter->setPen(colour.isValid() ? colour.value<QColor>() : option.palette.color(QPalette::Text));
         const QRect room = option.rect.adjusted(kBefore, 0, -kBehind, 0);
         const QString text =
-            painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle, room.width());
+            painter->fontMetrics().elidedText(index.data().toString(), option.textElideMode, room.width());
         const QString match = index.data(Table::kHighlightRole).toString();
         if (const qsizetype at = match.isEmpty() ? -1 : text.lastIndexOf(match); at >= 0) {
             const QFontMetrics metrics = painter->fontMetrics();
@@ -140,10 +140,20 @@ void Table::focusInEvent(QFocusEvent* event) {
 }
 
 void Table::contextMenuEvent(QContextMenuEvent* event) {
-    const QModelIndex cell = indexAt(event->pos());
+    const QModelIndex cell =
+        event->reason() == QContextMenuEvent::Keyboard ? currentIndex() : indexAt(event->pos());
     if (!cell.isValid()) return;
     QMenu menu(this);
     if (menuEntries_) menuEntries_(menu, cell);
+    if (isSortingEnabled()) {
+        QMenu* const sorting = menu.addMenu(tr("Sort by"));
+        for (int column = 0; column < model()->columnCount(); ++column)
+            sorting->addAction(model()->headerData(column, Qt::Horizontal).toString(), this, [this, column] {
+                const bool reverses = header()->sortIndicatorSection() == column &&
+                                      header()->sortIndicatorOrder() == Qt::AscendingOrder;
+                sortByColumn(column, reverses ? Qt::DescendingOrder : Qt::AscendingOrder);
+            });
+    }
     if (!menu.isEmpty()) menu.addSeparator();
     menu.addAction(icon(QStringLiteral("copy")), tr("Copy “%1”").arg(cell.data().toString().left(60)),
                    [text = cell.data().toString()] { QGuiApplication::clipboard()->setText(text); });

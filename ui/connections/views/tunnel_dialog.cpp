@@ -29,7 +29,7 @@ TunnelDialog::TunnelDialog(const zk::TunnelQuestion& question, QWidget* parent) 
     column->addWidget(text);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* accept =
-        buttons->addButton(unknown ? tr("&Trust this key") : tr("Submit"), QDialogButtonBox::AcceptRole);
+        buttons->addButton(unknown ? tr("&Trust this key") : tr("Submit"), QDialogButtonBox::YesRole);
     accept->setObjectName(QStringLiteral("accept"));
     if (unknown) {
         auto* print = new QLabel(
@@ -40,8 +40,8 @@ TunnelDialog::TunnelDialog(const zk::TunnelQuestion& question, QWidget* parent) 
         print->setAccessibleName(tr("Host key fingerprint"));
         column->addWidget(print);
         accept->setAutoDefault(false);
-        buttons->button(QDialogButtonBox::Cancel)->setDefault(true);
-        buttons->button(QDialogButtonBox::Cancel)->setFocus();
+        buttons->button(QDialogButtonBox::Cancel)->setAutoDefault(false);
+        print->setFocus(); // Enter neither trusts the key nor cancels.
     } else {
         secret_ = new QLineEdit(this);
         secret_->setObjectName(QStringLiteral("secret"));

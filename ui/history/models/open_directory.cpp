@@ -13,6 +13,9 @@ namespace viv {
 
 // When this many sessions have been looked up, the results are forgotten.
 static constexpr std::size_t kRememberedClients = 100'000;
+// This many of the latest unknown sessions are looked up again at this interval.
+static constexpr std::size_t kRetriedClients = 1000;
+static constexpr int kClientRetryMs = 3000;
 
 OpenDirectory::OpenDirectory(zk::inspect::Location location, QObject* parent)
     : QObject(parent), location_(std::move(location)) {
@@ -81,7 +84,6 @@ void OpenDirectory::reload() {
 
 void OpenDirectory::takeDirectory(std::shared_ptr<const zk::inspect::DataDirectory> read) {
     BackgroundTask::release(std::exchange(directory_, std::move(read)));
-    std::erase_if(clients_, [](const auto& each) { return !each.second; }); // They may be known by now.
     const zk::Zxid former = std::exchange(zxid_, chosen_ ? zxid_ : directory_->lastZxid());
     buildTree();
     Q_EMIT directoryChanged();
@@ -146,15 +148,33 @@ std::optional<OpenDirectory::ClientAddress> OpenDirectory::clientOf(zk::SessionI
     const auto [known, added] = clients_.try_emplace(session);
     if (added) {
         wantedClients_.push_back(session);
-        clientLookup_.start();
+        clientLookup_.start(0);
     }
     return known->second;
 }
 
+QString OpenDirectory::clientHint(zk::SessionId session) {
+    if (session == 0) return {};
+    if (const auto client = clientOf(session))
+        return tr("%1, from the session history of the connection %2")
+            .arg(client->address, client->connection);
+    const auto server = int(std::uint64_t(session) >> 56); // The first byte of a session ID.
+    return oneAfterTheOther({tr("Operate has not recorded this client's address."),
+                             server == 0 ? tr("Search the server's log or audit log for the session ID.")
+                                         : tr("The session was opened on server %1. Search that server's log "
+                                              "or audit log for the session ID.")
+                                               .arg(server)});
+}
+
 void OpenDirectory::lookUpClients() {
-    findClients_(std::exchange(wantedClients_, {}), guarded(this, [this](const Clients& found) {
+    std::erase_if(wantedClients_, [this](zk::SessionId id) { return clients_[id].has_value(); });
+    for (; wantedClients_.size() > kRetriedClients; wantedClients_.pop_front())
+        clients_.erase(wantedClients_.front()); // It is requested again when it is next displayed.
+    if (wantedClients_.empty()) return;
+    findClients_({wantedClients_.begin(), wantedClients_.end()}, guarded(this, [this](const Clients& found) {
                      for (const auto& [id, client] : found)
                          clients_[id] = client;
+                     if (!clientLookup_.isActive()) clientLookup_.start(kClientRetryMs);
                      if (!found.empty()) Q_EMIT clientsFound();
                  }));
 }

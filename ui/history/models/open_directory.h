@@ -8,6 +8,7 @@
 #include "inspect/past_tree.h"
 #include "ui/bridge/background_task.h"
 
+#include <deque>
 #include <map>
 
 namespace zk::ensemble {
@@ -56,8 +57,11 @@ class OpenDirectory : public QObject {
     struct ClientAddress {
         QString address, connection;
     };
-    // Returns nothing if it is not known yet. It is then looked up, and clientsFound() may follow.
+    // Returns nothing if it is not known yet. It is then looked up repeatedly, because Operate may record
+    // the session later, and clientsFound() may follow.
     std::optional<ClientAddress> clientOf(zk::SessionId session);
+    // Returns the address and its source, or else advice on how to find the client.
+    QString clientHint(zk::SessionId session);
     // Sets the function that looks up addresses. It calls `done` once, on the GUI thread, with those that it
     // has found. Without one, no address is ever known.
     using Clients = std::map<zk::SessionId, ClientAddress>;
@@ -93,7 +97,7 @@ class OpenDirectory : public QObject {
 
     FindClients findClients_;
     std::map<zk::SessionId, std::optional<ClientAddress>> clients_;
-    std::vector<zk::SessionId> wantedClients_;
+    std::deque<zk::SessionId> wantedClients_;
     QTimer clientLookup_;
 };
 

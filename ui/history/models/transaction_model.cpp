@@ -182,7 +182,9 @@ QString TransactionModel::textOf(const zk::inspect::Operation& operation, int co
     case Op: return fromUtf8(operation.op);
     case Path: return singleLineText(operation.path);
     case Author: return operation.session == 0 ? QString() : fromUtf8(zk::hex(operation.session));
-    case Address: return open_.clientOf(operation.session).value_or(OpenDirectory::ClientAddress()).address;
+    case Address:
+        if (const auto client = open_.clientOf(operation.session)) return client->address;
+        return operation.session == 0 ? QString() : tr("not recorded");
     default: return singleLineText(operation.details);
     }
 }
@@ -209,12 +211,9 @@ QVariant TransactionModel::data(const QModelIndex& index, int role) const {
     if (role != Qt::ToolTipRole) return {};
     if (column == Time) return fullTimeText(operation->time, true);
     if (column == Number) return fromUtf8(zk::hex(operation->zxid));
-    if (column != Address && operation->rolledBack)
-        return tr("This multi failed, so all of its operations were rolled back.");
-    if (column != Address) return {};
-    const auto client = open_.clientOf(operation->session);
-    if (!client) return {};
-    return tr("%1, from the session history of the connection %2").arg(client->address, client->connection);
+    if (column == Author || column == Address) return open_.clientHint(operation->session);
+    if (operation->rolledBack) return tr("This multi failed, so all of its operations were rolled back.");
+    return {};
 }
 
 QVariant TransactionModel::headerData(int section, Qt::Orientation orientation, int role) const {

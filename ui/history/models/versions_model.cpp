@@ -4,7 +4,6 @@
 #include "ui/common/models/theme.h"
 #include "ui/history/models/history_moments.h"
 #include "ui/operate/models/compare_text.h"
-#include "ui/value/models/value_document.h"
 #include "ui/znode/models/acl_model.h"
 #include "ui/znode/models/stat_model.h"
 
@@ -32,15 +31,16 @@ VersionTexts versionAclTexts(const std::optional<zk::inspect::Version>& previous
 }
 
 VersionTexts versionValueTexts(const std::optional<zk::inspect::Version>& previous,
-                               const zk::inspect::Version& version, const std::string& path) {
+                               const zk::inspect::Version& version, const std::string& path,
+                               const ValueDecoder& decode) {
     const bool deleted = isDeletion(version), created = version.change == VersionChange::Created;
     const auto old = previous && !created && !isDeletion(*previous) ? previous->value : nullptr;
     const auto shown = deleted ? old : version.value;
     if (!shown) return {VersionsModel::tr("The value is unknown."), {}, {}};
-    const ValueDocument document = documentOf(*shown, path, std::nullopt);
+    const ValueDocument document = decode(*shown, path);
     const QString summary = versionValueSummary(document);
     if (old && *old != *shown) {
-        auto texts = textsForComparison({documentOf(*old, path, std::nullopt), document});
+        auto texts = textsForComparison({decode(*old, path), document});
         return {summary, std::move(texts.left), std::move(texts.right)};
     }
     const std::string text = textsForComparison({document, document}).left;
@@ -60,9 +60,10 @@ bool isDeletion(const zk::inspect::Version& version) {
 }
 
 VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,
-                            const zk::inspect::Version& version, const std::string& path) {
+                            const zk::inspect::Version& version, const std::string& path,
+                            const ValueDecoder& decode) {
     return version.change == VersionChange::AclSet ? versionAclTexts(previous, version)
-                                                   : versionValueTexts(previous, version, path);
+                                                   : versionValueTexts(previous, version, path, decode);
 }
 
 zk::Result<zk::Zxid> momentOfVersion(const zk::inspect::DataDirectory& directory, const std::string& path,

@@ -4,6 +4,7 @@
 
 #include "inspect/versions.h"
 #include "ui/common/models/table_model.h"
+#include "ui/value/models/value_display.h"
 
 namespace viv {
 
@@ -47,7 +48,8 @@ struct VersionTexts {
 };
 // Decodes the values as the editor does, which can take long. `previous` is empty for the oldest version.
 VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,
-                            const zk::inspect::Version& version, const std::string& path);
+                            const zk::inspect::Version& version, const std::string& path,
+                            const ValueDecoder& decode = decoderFor(nullptr));
 
 // Returns the moment at which the tree has this version. For a deletion, it returns the last moment at which
 // the subtree was complete, which can be many transactions earlier. It may read the logs.

@@ -132,11 +132,14 @@ void DeletedDialog::display(std::vector<zk::inspect::Deletion> deletions) {
 
 void DeletedDialog::showClients() {
     bool anyKnown = false;
-    for (int row = 0; row < rows_->rowCount(); ++row)
-        if (const auto client = open_.clientOf(deletions_[std::size_t(row)].session)) {
+    for (int row = 0; row < rows_->rowCount(); ++row) {
+        const zk::SessionId session = deletions_[std::size_t(row)].session;
+        rows_->item(row, DeletedSession)->setToolTip(open_.clientHint(session));
+        if (const auto client = open_.clientOf(session)) {
             rows_->item(row, DeletedClient)->setText(client->address);
             anyKnown = true;
         }
+    }
     list_->setColumnHidden(DeletedClient, !anyKnown);
     for (int column = DeletedCount; column <= DeletedNote; ++column) {
         if (list_->isColumnHidden(column)) continue;

@@ -16,6 +16,7 @@
 #include "ui/history/views/timeline_chart.h"
 #include "ui/history/views/transaction_panel.h"
 #include "ui/tree/views/search_panel.h"
+#include "ui/value/models/znode_edits.h"
 #include "ui/value/views/value_editor.h"
 
 #include <QDialog>
@@ -337,6 +338,7 @@ void HistoryPage::search() {
     }
     search_->show();
     search_->activateWindow();
+    ZnodeEdits::of(*open_.session()).setChoices(znode_->viewChoices());
     search_->findChild<SearchPanel*>()->prepare(open_.session(), "/");
 }
 

@@ -21,6 +21,7 @@ LabHistoryTab::LabHistoryTab(Browser& browser, OpenLab& lab)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(versions_);
+    versions_->setViewChoices(browser.page().viewChoices());
     pause_.setSingleShot(true);
     pause_.setInterval(kLabHistoryPauseMs);
     connect(&pause_, &QTimer::timeout, this, &LabHistoryTab::readFiles);

@@ -117,6 +117,7 @@ void PastZnodePane::makePages() {
 void PastZnodePane::setViewChoices(ViewChoices* choices) {
     choices_ = choices;
     editor_->setChoices(choices);
+    versions_->setViewChoices(choices);
 }
 
 void PastZnodePane::open(const std::string& path) {

@@ -37,6 +37,7 @@ class PastZnodePane : public QWidget {
     QPushButton& restoreButton() { return *restore_; }
     ValueEditor& editor() { return *editor_; }
     void setViewChoices(ViewChoices* choices);
+    ViewChoices* viewChoices() const { return choices_; }
 
   Q_SIGNALS:
     void restoreRequested(const std::string& path);

@@ -177,8 +177,8 @@ void VersionsPage::compare() {
     using Shown = std::pair<QString, Differences>;
     compareTask_.start(
         [previous = older != nullptr ? std::optional(*older) : std::nullopt, selected = *version,
-         path = path_](const zk::inspect::OnProgress&) {
-            VersionTexts texts = versionTextsOf(previous, selected, path);
+         path = path_, decode = decoderFor(choices_)](const zk::inspect::OnProgress&) {
+            VersionTexts texts = versionTextsOf(previous, selected, path, decode);
             return zk::Result<Shown>(Shown(texts.summary, texts.before
                                                               ? differencesOf(*texts.before, texts.after)
                                                               : Differences{0, std::move(texts.after), {}}));

@@ -17,12 +17,16 @@ namespace viv {
 class CodeEditor;
 class Table;
 class VersionsModel;
+class ViewChoices;
 
 class VersionsPage : public QWidget {
     Q_OBJECT
 
   public:
     explicit VersionsPage(QWidget* parent = nullptr);
+
+    // Sets the codec rules and "Read as" choices. Without them, the codecs are detected.
+    void setViewChoices(const ViewChoices* choices) { choices_ = choices; }
 
     // Lists the versions of this znode. It does nothing if both arguments are unchanged. If only the
     // directory is new, the list and its selection remain until the new versions have been read.
@@ -53,6 +57,7 @@ class VersionsPage : public QWidget {
     std::string path_;
     std::optional<zk::Zxid> moment_;
     bool outdated_ = false; // True if the list must be read when the page is next visible.
+    const ViewChoices* choices_ = nullptr;
     VersionsModel* model_;
     QSplitter* splitter_;
     Table* list_;

@@ -70,7 +70,8 @@ LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, 
     perform_->setAutoDefault(false);
     perform_->setEnabled(false);
     auto* cancel = new QPushButton(tr("Cancel"), this);
-    cancel->setDefault(true);
+    cancel->setAutoDefault(false);
+    setFocus(); // This cannot be undone, so Enter does nothing until the user chooses a button.
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(perform_, &QPushButton::clicked, this, [this] {
         perform_->setEnabled(false);

@@ -1,31 +1,17 @@
-// Prepares the values of the Activity feed for display. The functions may run on any thread.
+// Prepares the values of the Activity feed for display. In the results, the old value is on the left and the
+// new one on the right, and an unknown value is empty. The functions may run on any thread.
 #pragma once
 
-#include <QString>
-
 #include "acts/activity.h"
-
-#include <vector>
+#include "ui/operate/models/compare_text.h"
 
 namespace viv {
 
-// Returns a part of a value on one line, or its size if it is not text. The part starts shortly before the
-// first difference from `other`, or at the beginning if `other` is null.
-QString valuePreview(const zk::acts::ObservedValue& value, const zk::acts::SharedValue& other);
-
-// The old and the new value of a change, divided into the parts that differ and those that do not. A binary
-// value becomes a hex dump. A long value is cut to kShownBytes around its first difference.
-struct ActivityDifference {
-    static constexpr std::size_t kShownBytes = 32 * 1024;
-
-    struct Part {
-        QString text;
-        bool differs = false;
-    };
-    std::vector<Part> before, after;
-};
-// Either value may be null. Nothing is then marked as different.
-ActivityDifference activityDifference(const zk::acts::SharedValue& before,
-                                      const zk::acts::SharedValue& after);
+// Returns the size to pass to BackgroundTask::run() for the functions below.
+std::size_t decodingCostOf(const zk::acts::ActivityEntry& entry);
+// Returns a part of each value on one line. The parts start shortly before the first difference.
+PerSide<QString> activityPreviews(const zk::acts::ActivityEntry& entry, const ValueDecoder& decode);
+// Returns the values side by side. If one is unknown, nothing is marked as different.
+PerSide<AlignedText> activityDifference(const zk::acts::ActivityEntry& entry, const ValueDecoder& decode);
 
 } // namespace viv

@@ -1,7 +1,7 @@
 #include "ui/operate/models/activity_tables.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/operate/models/activity_difference.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -20,7 +20,7 @@ std::size_t activityEntryBytes(const zk::acts::ActivityEntry& entry) {
 
 void ActivityTable::Entries::push(const zk::acts::ActivityEntry& entry) {
     bytes += activityEntryBytes(entry);
-    all.push_back(entry);
+    all.push_back({entry, nullptr});
 }
 
 void ActivityTable::Entries::pop() {
@@ -45,7 +45,7 @@ void ActivityTable::append(const std::vector<zk::acts::ActivityEntry>& entries) 
         }
         return;
     }
-    std::vector<const zk::acts::ActivityEntry*> added;
+    std::vector<const Row*> added;
     for (const zk::acts::ActivityEntry& entry : entries) {
         shown_.push(entry);
         if (accepts(entry)) added.push_back(&shown_.all.back());
@@ -79,7 +79,7 @@ void ActivityTable::setFilter(const QString& text) {
     beginResetModel();
     filter_ = text.trimmed();
     rows_.clear();
-    for (const zk::acts::ActivityEntry& entry : shown_.all)
+    for (const Row& entry : shown_.all)
         if (accepts(entry)) rows_.push_front(&entry);
     endResetModel();
 }
@@ -102,7 +102,31 @@ const zk::acts::ActivityEntry* ActivityTable::at(const QModelIndex& index) const
     return index.isValid() && index.row() < rowCount() ? rows_[std::size_t(index.row())] : nullptr;
 }
 
-QString ActivityTable::cell(const zk::acts::ActivityEntry& entry, int column) const {
+void ActivityTable::setDecoder(ValueDecoder decoder) {
+    decoder_ = std::move(decoder);
+    for (const Row& row : shown_.all)
+        row.previews.reset();
+}
+
+// The previews of large values are empty until they have been decoded in the background.
+const PerSide<QString>& ActivityTable::previewsOf(const Row& row) const {
+    if (row.previews) return *row.previews;
+    constexpr std::size_t kRowsPerScreen = 16;
+    const std::size_t cost = decodingCostOf(row) * kRowsPerScreen;
+    auto* const self = const_cast<ActivityTable*>(this);
+    row.previews = std::make_shared<PerSide<QString>>();
+    BackgroundTask::run(
+        cost, self, [row, decode = decoder_] { return activityPreviews(row, decode); },
+        [self, cost, previews = row.previews](PerSide<QString> made) {
+            *previews = std::move(made);
+            if (cost > BackgroundTask::kInlineBytes && self->rowCount() > 0)
+                Q_EMIT self->dataChanged(self->index(0, OldValue),
+                                         self->index(self->rowCount() - 1, NewValue));
+        });
+    return *row.previews;
+}
+
+QString ActivityTable::cell(const Row& entry, int column) const {
     using Type = zk::acts::ActivityEntry::Kind;
     switch (column) {
     case Time: return QDateTime::fromMSecsSinceEpoch(entry.time.ms).toString(QStringLiteral("HH:mm:ss.zzz"));
@@ -117,18 +141,17 @@ QString ActivityTable::cell(const zk::acts::ActivityEntry& entry, int column) co
     case OldValue:
         if (entry.kind != Type::Changed && entry.kind != Type::Deleted) return {};
         if (!entry.before) return tr("(unknown)");
-        return entry.beforeIsExact ? valuePreview(*entry.before, entry.after)
-                                   : tr("(earlier) %1").arg(valuePreview(*entry.before, entry.after));
+        return entry.beforeIsExact ? previewsOf(entry).left : tr("(earlier) %1").arg(previewsOf(entry).left);
     case NewValue:
         if (entry.kind != Type::Created && entry.kind != Type::Changed) return {};
-        return entry.after ? valuePreview(*entry.after, entry.before) : tr("(unknown)");
+        return entry.after ? previewsOf(entry).right : tr("(unknown)");
     default: return entry.owner() != 0 ? fromUtf8(zk::hex(entry.owner())) : QString();
     }
 }
 
 QVariant ActivityTable::data(const QModelIndex& index, int role) const {
-    const zk::acts::ActivityEntry* const entry = at(index);
-    return entry != nullptr && role == Qt::DisplayRole ? QVariant(cell(*entry, index.column())) : QVariant();
+    if (at(index) == nullptr || role != Qt::DisplayRole) return {};
+    return cell(*rows_[std::size_t(index.row())], index.column());
 }
 
 QVariant ActivityTable::headerData(int section, Qt::Orientation orientation, int role) const {
@@ -169,7 +192,7 @@ QVariant BusiestTable::data(const QModelIndex& index, int role) const {
             .arg(countText(std::size_t(busy->created)), countText(std::size_t(busy->changed)),
                  countText(std::size_t(busy->deleted)));
     if (role != Qt::DisplayRole) return {};
-    if (index.column() == Rate) return QLocale().toString(busy->perSecond, 'f', 0);
+    if (index.column() == Rate) return QLocale().toString(busy->perSecond, 'f', 1);
     if (index.column() == Total) return countText(std::size_t(busy->total()));
     return fromUtf8(!busy->isGroup ? busy->path : busy->path == "/" ? "/*" : busy->path + "/*");
 }

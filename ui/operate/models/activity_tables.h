@@ -1,8 +1,8 @@
 // The two tables of the Activity page: the feed of changes and the busiest paths. GUI thread only.
 #pragma once
 
-#include "acts/activity.h"
 #include "ui/common/models/table_model.h"
+#include "ui/operate/models/activity_difference.h"
 
 #include <deque>
 
@@ -22,8 +22,11 @@ class ActivityTable : public TableModel {
     // Adds entries, which are given oldest first.
     void append(const std::vector<zk::acts::ActivityEntry>& entries);
     void clear();
+    // Sets the decoder of the values, and discards the previews that were made with the previous one.
+    void setDecoder(ValueDecoder decoder);
     // Lists only the changes whose path contains the text, ignoring case. Gaps are always listed.
     void setFilter(const QString& text);
+    const QString& filter() const { return filter_; }
     // While the table is paused, its rows do not change. New entries are held back, within the same limits.
     void setPaused(bool paused);
     // Returns the entry in a row, or null. The pointer is valid until the rows change.
@@ -35,6 +38,9 @@ class ActivityTable : public TableModel {
   private:
     int countRows() const override { return int(rows_.size()); }
 
+    struct Row : zk::acts::ActivityEntry {
+        mutable std::shared_ptr<PerSide<QString>> previews; // Null until the row is first displayed.
+    };
     // Entries, oldest first, with their total size.
     struct Entries {
         void push(const zk::acts::ActivityEntry& entry);
@@ -42,15 +48,17 @@ class ActivityTable : public TableModel {
         // Returns the number of old entries that exceed the limits.
         std::size_t excess() const;
 
-        std::deque<zk::acts::ActivityEntry> all;
+        std::deque<Row> all;
         std::size_t bytes = 0;
     };
 
     bool accepts(const zk::acts::ActivityEntry& entry) const;
-    QString cell(const zk::acts::ActivityEntry& entry, int column) const;
+    const PerSide<QString>& previewsOf(const Row& row) const;
+    QString cell(const Row& entry, int column) const;
 
     Entries shown_, held_;
-    std::deque<const zk::acts::ActivityEntry*> rows_; // They point into `shown_`.
+    std::deque<const Row*> rows_; // They point into `shown_`.
+    ValueDecoder decoder_ = decoderFor(nullptr);
     QString filter_;
     bool paused_ = false, heldOverflowed_ = false;
 };

@@ -1,9 +1,7 @@
 #include "ui/operate/models/compare_text.h"
 
 #include "ui/value/models/hex_text.h"
-#include "ui/value/models/java_stream.h"
 #include "ui/value/models/line_diff.h"
-#include "ui/value/models/value_document.h"
 #include "ui/znode/models/acl_model.h"
 #include "ui/znode/models/stat_model.h"
 
@@ -79,6 +77,9 @@ class LineAligner {
                 else if (character != '\n')
                     aligned.text += character;
             }
+            const std::string_view other = row[otherSide(side)];
+            if (row[side].ends_with('\n') && !other.empty() && !other.ends_with('\n'))
+                aligned.text += "\u21b5";
         }
     }
 
@@ -86,17 +87,6 @@ class LineAligner {
     PerSide<AlignedText> texts_;
     int rows_ = 0;
 };
-
-// Returns null if the value can be shown only as bytes.
-std::optional<std::string> decodedForComparison(const ValueDocument& document) {
-    if (document.content().empty()) return std::string();
-    if (document.reading().face == Face::Text) return document.text();
-    if (document.reading().face != Face::Java) return std::nullopt;
-    std::string text;
-    for (const OutlineLine& line : outlineOf(document.content()).lines)
-        text += std::string(std::size_t(line.depth) * 2, ' ') + line.text.toStdString() + '\n';
-    return text;
-}
 
 QString summaryForComparison(const ZnodeReply& reply, const ValueDocument& document) {
     switch (reply.status) {
@@ -128,7 +118,7 @@ PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const Per
 
 PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents) {
     const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
-    auto left = decodedForComparison(documents.left), right = decodedForComparison(documents.right);
+    auto left = readableText(documents.left), right = readableText(documents.right);
     if (left && right && (sameBytes || *left != *right)) return {std::move(*left), std::move(*right)};
     const bool onlyCompressionDiffers = !sameBytes && documents.left.content() == documents.right.content();
     PerSide<std::string> dumps;
@@ -147,11 +137,11 @@ PerSide<AlignedText> alignLines(std::string_view left, std::string_view right) {
 }
 
 PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
-                                         const PerSide<std::string>& paths) {
+                                         const PerSide<std::string>& paths, const ValueDecoder& decode) {
     PerSide<ValueDocument> documents;
     PerSide<std::string> entries;
     for (const WhichSide side : kBothSides) {
-        documents[side] = documentOf(values[side].value, paths[side], std::nullopt);
+        documents[side] = decode(values[side].value, paths[side]);
         entries[side] = aclLines(normalisedAcl(acls[side].acl));
     }
     PerSide<AlignedText> valueRows = alignReadable(values, textsForComparison(documents));

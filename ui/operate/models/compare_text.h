@@ -6,10 +6,9 @@
 
 #include "acts/compare.h"
 #include "ui/bridge/acts.h"
+#include "ui/value/models/value_display.h"
 
 namespace viv {
-
-class ValueDocument;
 
 // Returns two values as text. If either is not text, or if they would look the same although their bytes
 // differ, it returns hex dumps of both.
@@ -36,6 +35,7 @@ struct ComparedZnode {
 // Returns the display of both znodes from the replies to their Value and Acl queries. If the decoded values
 // would look the same although their bytes differ, both are shown as hex dumps.
 PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
-                                         const PerSide<std::string>& paths);
+                                         const PerSide<std::string>& paths,
+                                         const ValueDecoder& decode = decoderFor(nullptr));
 
 } // namespace viv

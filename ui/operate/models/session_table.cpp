@@ -13,6 +13,42 @@
 
 namespace viv {
 
+// Returns the words for a server's abbreviation. Other names, such as those of ClickHouse Keeper, are kept.
+static QString lastOperationText(const zk::health::SessionInfo& session) {
+    static constexpr std::pair<std::string_view, const char*> kWords[] = {
+        {"PING", QT_TRANSLATE_NOOP("Operation", "Heartbeat")},
+        {"SESS", QT_TRANSLATE_NOOP("Operation", "Open session")},
+        {"CLOS", QT_TRANSLATE_NOOP("Operation", "Close session")},
+        {"CREA", QT_TRANSLATE_NOOP("Operation", "Create")},
+        {"DELE", QT_TRANSLATE_NOOP("Operation", "Delete")},
+        {"EXIS", QT_TRANSLATE_NOOP("Operation", "Check existence")},
+        {"GETD", QT_TRANSLATE_NOOP("Operation", "Read value")},
+        {"SETD", QT_TRANSLATE_NOOP("Operation", "Write value")},
+        {"GETC", QT_TRANSLATE_NOOP("Operation", "List children")},
+        {"GETACN", QT_TRANSLATE_NOOP("Operation", "Count descendants")},
+        {"GETE", QT_TRANSLATE_NOOP("Operation", "List ephemerals")},
+        {"GETA", QT_TRANSLATE_NOOP("Operation", "Read ACL")},
+        {"SETA", QT_TRANSLATE_NOOP("Operation", "Write ACL")},
+        {"MULT", QT_TRANSLATE_NOOP("Operation", "Transaction")},
+        {"MLTR", QT_TRANSLATE_NOOP("Operation", "Batch read")},
+        {"CHEC", QT_TRANSLATE_NOOP("Operation", "Check version")},
+        {"SYNC", QT_TRANSLATE_NOOP("Operation", "Sync")},
+        {"RECO", QT_TRANSLATE_NOOP("Operation", "Reconfigure")},
+        {"ADDW", QT_TRANSLATE_NOOP("Operation", "Add watch")},
+        {"SETW", QT_TRANSLATE_NOOP("Operation", "Restore watches")},
+        {"STW2", QT_TRANSLATE_NOOP("Operation", "Restore watches")},
+        {"CHKW", QT_TRANSLATE_NOOP("Operation", "Check watches")},
+        {"REMW", QT_TRANSLATE_NOOP("Operation", "Remove watches")},
+        {"REMO", QT_TRANSLATE_NOOP("Operation", "Remove watches")},
+        {"AUTH", QT_TRANSLATE_NOOP("Operation", "Authenticate")},
+        {"SASL", QT_TRANSLATE_NOOP("Operation", "Authenticate")},
+        {"HOMI", QT_TRANSLATE_NOOP("Operation", "List identities")},
+        {"NA", QT_TRANSLATE_NOOP("Operation", "None")}};
+    for (const auto& [abbreviation, words] : kWords)
+        if (session.lastOperation == abbreviation) return QCoreApplication::translate("Operation", words);
+    return fromUtf8(zk::withoutControls(session.lastOperation));
+}
+
 QString clientAddressText(const zk::health::SessionInfo& session) {
     return fromUtf8(zk::withoutControls(zk::client::toString({session.host, session.port})));
 }
@@ -78,7 +114,7 @@ SessionTable::Rows SessionTable::matching(Rows rows) const {
 }
 
 SessionTable::SortKey SessionTable::sortKey(const zk::health::SessionInfo& session) const {
-    const auto number = [](auto value) { return SortKey(0.0, std::string_view(), std::int64_t(value)); };
+    const auto number = [](auto value) { return SortKey(0.0, std::string(), std::int64_t(value)); };
     // Shorter hosts go first, so that 10.0.0.9 precedes 10.0.0.10.
     const auto address = [](const std::string& host, std::uint16_t port) {
         return SortKey(double(host.size()), host, port);
@@ -88,9 +124,9 @@ SessionTable::SortKey SessionTable::sortKey(const zk::health::SessionInfo& sessi
     case Client: return address(session.host, session.port);
     case Server: return address(session.server.host, session.server.port);
     case Timeout: return number(session.timeoutMs);
-    case Rate: return {session.requestsPerSecond.value_or(-1), std::string_view(), session.queued};
+    case Rate: return {session.requestsPerSecond.value_or(-1), std::string(), session.queued};
     case Queued: return number(session.queued);
-    case Operation: return {0.0, session.lastOperation, 0};
+    case Operation: return {0.0, lastOperationText(session).toStdString(), 0};
     case Ephemerals:
     case Watches: return number(owned(session, sortColumn_).value_or(0));
     case Status: return number(isConnected ? 0 : session.lastSeen.ms);
@@ -150,7 +186,7 @@ QString SessionTable::cell(const zk::health::SessionInfo& session, int column) c
     case Queued:
         if (session.status != zk::health::SessionInfo::Status::Connected) return unknown;
         return QLocale().toString(qlonglong(session.queued));
-    case Operation: return fromUtf8(zk::withoutControls(session.lastOperation));
+    case Operation: return lastOperationText(session);
     case Status: return statusText(session);
     default: {
         const std::optional<std::size_t> count = owned(session, column);

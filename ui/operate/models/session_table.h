@@ -60,7 +60,7 @@ class SessionTable : public TableModel {
     int countRows() const override { return int(rows_.size()); }
 
     using Rows = std::vector<const zk::health::SessionInfo*>;
-    using SortKey = std::tuple<double, std::string_view, std::int64_t>;
+    using SortKey = std::tuple<double, std::string, std::int64_t>;
 
     Rows listed() const;
     Rows matching(Rows rows) const;

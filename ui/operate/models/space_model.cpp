@@ -53,11 +53,13 @@ std::int64_t spaceSortKey(const SpaceRow& row, SpaceModel::Column column) {
 
 void SpaceModel::setContents(Contents contents) {
     beginResetModel();
-    const bool sameView = contents.view == contents_.view;
+    orders_[contents_.view] = {sortColumn_, sortOrder_};
     contents_ = std::move(contents);
     rows_ = contents_.view == View::Subtrees ? rowsBelow(contents_.parent) : largestRows();
     columns_ = chooseColumns();
-    if (!sameView || sectionOf(sortColumn_) < 0) {
+    const bool wasShown = orders_.contains(contents_.view);
+    if (wasShown) std::tie(sortColumn_, sortOrder_) = orders_[contents_.view];
+    if (!wasShown || sectionOf(sortColumn_) < 0) {
         sortColumn_ = contents_.view == View::Subtrees ? Column::Count : Column::Bytes;
         sortOrder_ = Qt::DescendingOrder;
     }

@@ -6,6 +6,8 @@
 
 #include "ui/bridge/space_store.h"
 
+#include <map>
+
 namespace viv {
 
 // A row of the table, or a tile of the treemap.
@@ -48,7 +50,7 @@ class SpaceModel : public QAbstractTableModel {
     using QAbstractTableModel::QAbstractTableModel;
 
     const Contents& contents() const { return contents_; }
-    // Replaces the rows. The sort order is kept, unless the view changes or loses the sorted column.
+    // Replaces the rows. Each view keeps its sort order, unless it loses the sorted column.
     void setContents(Contents contents);
 
     const std::vector<SpaceRow>& rows() const { return rows_; }
@@ -90,6 +92,7 @@ class SpaceModel : public QAbstractTableModel {
     std::vector<Column> columns_{Column::Name, Column::Count, Column::Bytes};
     Column sortColumn_ = Column::Count;
     Qt::SortOrder sortOrder_ = Qt::DescendingOrder;
+    std::map<View, std::pair<Column, Qt::SortOrder>> orders_; // Of the views that have been shown.
 };
 
 } // namespace viv

@@ -4,45 +4,24 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
+#include "ui/operate/views/compare_details.h"
+#include "ui/value/views/code_editor.h"
 #include "ui/znode/models/stat_model.h"
 
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTextCursor>
 
 namespace viv {
-namespace {
 
-// Replaces the text of the view, and scrolls to the first difference.
-void showDifferenceParts(QPlainTextEdit& view, const std::vector<ActivityDifference::Part>& parts,
-                         const QColor& mark) {
-    view.clear();
-    QTextCharFormat marked;
-    marked.setBackground(mark);
-    marked.setFontUnderline(true);
-    QTextCursor cursor(view.document());
-    std::optional<int> first;
-    cursor.beginEditBlock();
-    for (const ActivityDifference::Part& part : parts) {
-        if (part.differs && !first) first = cursor.position();
-        cursor.insertText(part.text, part.differs ? marked : QTextCharFormat());
-    }
-    cursor.endEditBlock();
-    cursor.setPosition(first.value_or(0));
-    view.setTextCursor(cursor);
-}
-
-} // namespace
-
-ActivityDetails::ActivityDetails(QWidget* parent)
-    : QWidget(parent), title_(new CutLabel(this)), oldCaption_(new CutLabel(this)),
+ActivityDetails::ActivityDetails(const ViewChoices* choices, QWidget* parent)
+    : QWidget(parent), choices_(choices), title_(new CutLabel(this)), oldCaption_(new CutLabel(this)),
       newCaption_(new CutLabel(this)), explanation_(new QLabel(this)),
       session_(new QPushButton(tr("Show session"), this)), open_(new QPushButton(tr("Open in Browse"), this)),
-      old_(new QPlainTextEdit(this)), new_(new QPlainTextEdit(this)) {
+      old_(new CodeEditor(tr("Old value"), this)), new_(new CodeEditor(tr("New value"), this)) {
     title_->setFont(fixedFont());
     makeCaption(*oldCaption_);
     makeCaption(*newCaption_);
@@ -52,14 +31,11 @@ ActivityDetails::ActivityDetails(QWidget* parent)
     session_->setObjectName(QStringLiteral("activitySession"));
     open_->setObjectName(QStringLiteral("activityOpen"));
     old_->setObjectName(QStringLiteral("activityOld"));
-    old_->setAccessibleName(tr("Old value"));
     new_->setObjectName(QStringLiteral("activityNew"));
-    new_->setAccessibleName(tr("New value"));
-    for (QPlainTextEdit* view : {old_, new_}) {
+    scrollEditorsTogether(*old_, *new_);
+    for (CodeEditor* view : {old_, new_}) {
         view->setReadOnly(true);
-        view->setUndoRedoEnabled(false);
-        view->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-        view->setFont(fixedFont());
+        view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         view->setMinimumHeight(48);
     }
     connect(session_, &QPushButton::clicked, this, [this] {
@@ -99,18 +75,15 @@ void ActivityDetails::setEntry(const zk::acts::ActivityEntry* entry) {
     session_->setEnabled(entry_ && entry_->owner() != 0);
     session_->setVisible(session_->isEnabled());
     open_->setEnabled(entry_ && entry_->isChange() && entry_->kind != zk::acts::ActivityEntry::Kind::Deleted);
-    difference_ = {};
-    display();
+    display({});
     const int current = ++shown_;
     if (!entry_) return;
-    const zk::acts::SharedValue before = entry_->before, after = entry_->after;
-    BackgroundTask::run((before ? before->bytes.size() : 0) + (after ? after->bytes.size() : 0), this,
-                        [before, after] { return activityDifference(before, after); },
-                        [this, current](ActivityDifference found) {
-                            if (current != shown_) return;
-                            difference_ = std::move(found);
-                            display();
-                        });
+    BackgroundTask::run(
+        decodingCostOf(*entry_), this,
+        [change = *entry_, decode = decoderFor(choices_)] { return activityDifference(change, decode); },
+        [this, current](const PerSide<AlignedText>& texts) {
+            if (current == shown_) display(texts);
+        });
 }
 
 QString ActivityDetails::oldCaption() const {
@@ -164,15 +137,9 @@ QString ActivityDetails::whyUnread() const {
     return tr("The new value could not be read.");
 }
 
-void ActivityDetails::display() {
-    const Theme& theme = themeOf(*this);
-    showDifferenceParts(*old_, difference_.before, mixed(theme.ground, theme.crashed, 0.25));
-    showDifferenceParts(*new_, difference_.after, mixed(theme.ground, theme.leading, 0.25));
-}
-
-void ActivityDetails::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange) display();
+void ActivityDetails::display(const PerSide<AlignedText>& texts) {
+    showAlignedText(*old_, texts.left, texts.right, WhichSide::Left);
+    showAlignedText(*new_, texts.right, texts.left, WhichSide::Right);
 }
 
 } // namespace viv

@@ -8,16 +8,18 @@
 #include "ui/operate/models/activity_difference.h"
 
 class QLabel;
-class QPlainTextEdit;
 class QPushButton;
 
 namespace viv {
+
+class CodeEditor;
 
 class ActivityDetails : public QWidget {
     Q_OBJECT
 
   public:
-    explicit ActivityDetails(QWidget* parent = nullptr);
+    // `choices` selects the codecs, and may be null.
+    explicit ActivityDetails(const ViewChoices* choices, QWidget* parent = nullptr);
 
     // Shows a copy of the entry, or a hint if it is null.
     void setEntry(const zk::acts::ActivityEntry* entry);
@@ -26,22 +28,19 @@ class ActivityDetails : public QWidget {
     void znodeRequested(const std::string& path);
     void sessionRequested(zk::SessionId id);
 
-  protected:
-    void changeEvent(QEvent* event) override;
-
   private:
     QString oldCaption() const;
     QString newCaption() const;
     QString explanation() const;
     QString whyUnread() const;
-    void display();
+    void display(const PerSide<AlignedText>& texts);
 
     std::optional<zk::acts::ActivityEntry> entry_;
-    ActivityDifference difference_;
+    const ViewChoices* choices_;
     int shown_ = 0; // Counts the entries, so that the late comparison of an earlier one is ignored.
     QLabel *title_, *oldCaption_, *newCaption_, *explanation_;
     QPushButton *session_, *open_;
-    QPlainTextEdit *old_, *new_;
+    CodeEditor *old_, *new_;
 };
 
 } // namespace viv

@@ -11,6 +11,7 @@
 #include "ui/operate/models/activity_tables.h"
 #include "ui/operate/views/activity_details.h"
 #include "ui/operate/views/session_notice.h"
+#include "ui/value/models/znode_edits.h"
 
 #include <QFontMetrics>
 #include <QHBoxLayout>
@@ -37,8 +38,30 @@ zk::client::Options activityFeedOptions(const Session& connection) {
 
 } // namespace
 
+// The feed and its results belong to the connection, so they survive when the window is recreated.
+struct ActivityPage::State : QObject {
+    using QObject::QObject;
+
+    static State& of(EnsembleHealth& health) {
+        for (QObject* each : health.children())
+            if (auto* state = dynamic_cast<State*>(each)) return *state;
+        return *new State(&health);
+    }
+    void record(const zk::acts::Activity::Update& update) const {
+        changes->append(update.entries);
+        if (update.busiest && !paused) busiest->setPaths(*update.busiest);
+    }
+
+    QPointer<ActivityPage> page;
+    ActivityFeed* feed = nullptr; // Null unless a path is being followed.
+    std::string root;
+    bool paused = false;
+    ActivityTable* changes = new ActivityTable(this);
+    BusiestTable* busiest = new BusiestTable(this);
+};
+
 ActivityPage::ActivityPage(EnsembleHealth& health, QWidget* parent)
-    : QWidget(parent), health_(health), changes_(new ActivityTable(this)), busiest_(new BusiestTable(this)),
+    : QWidget(parent), health_(health), state_(State::of(health)),
       path_(new QLineEdit(QStringLiteral("/"), this)), filter_(new QLineEdit(this)),
       start_(new QPushButton(this)), pause_(new QPushButton(this)),
       clear_(new QPushButton(tr("Clear"), this)), status_(new CutLabel(this)),
@@ -48,11 +71,20 @@ ActivityPage::ActivityPage(EnsembleHealth& health, QWidget* parent)
                               ActivityTable::NewValue, ActivityTable::Owner},
                              this)),
       busiestView_(new Table(tr("Busiest paths"), {BusiestTable::Path}, this)),
-      details_(new ActivityDetails(this)) {
+      details_(new ActivityDetails(ZnodeEdits::of(health.session()).choices(), this)) {
     setUpControls();
     setUpTables();
     arrange();
-    stop();
+    state_.page = this;
+    if (!state_.root.empty()) path_->setText(fromUtf8(state_.root));
+    filter_->setText(state_.changes->filter());
+    state_.feed != nullptr ? refreshControls() : stop();
+}
+
+// The codec rules or the language may have changed.
+void ActivityPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    state_.changes->setDecoder(decoderFor(ZnodeEdits::of(health_.session()).choices()));
 }
 
 void ActivityPage::setUpControls() {
@@ -73,16 +105,16 @@ void ActivityPage::setUpControls() {
     status_->setObjectName(QStringLiteral("activityStatus"));
     makeQuiet(*status_);
     connect(path_, &QLineEdit::returnPressed, this, &ActivityPage::start);
-    connect(start_, &QPushButton::clicked, this, [this] { feed_ != nullptr ? stop() : start(); });
-    connect(pause_, &QPushButton::clicked, this, [this] { setPaused(!paused_); });
+    connect(start_, &QPushButton::clicked, this, [this] { state_.feed != nullptr ? stop() : start(); });
+    connect(pause_, &QPushButton::clicked, this, [this] { setPaused(!state_.paused); });
     connect(clear_, &QPushButton::clicked, this, &ActivityPage::clear);
-    connect(filter_, &QLineEdit::textChanged, changes_, &ActivityTable::setFilter);
+    connect(filter_, &QLineEdit::textChanged, state_.changes, &ActivityTable::setFilter);
     connect(filter_, &QLineEdit::textChanged, this, &ActivityPage::refreshControls);
 }
 
 void ActivityPage::setUpTables() {
     changesView_->setObjectName(QStringLiteral("activityTable"));
-    changesView_->setModel(changes_);
+    changesView_->setModel(state_.changes);
     QHeaderView& header = *changesView_->header();
     const int digit = QFontMetrics(fixedFont()).horizontalAdvance(QLatin1Char('0'));
     header.setStretchLastSection(false);
@@ -93,23 +125,23 @@ void ActivityPage::setUpTables() {
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     changesView_->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     busiestView_->setObjectName(QStringLiteral("busiestTable"));
-    busiestView_->setModel(busiest_);
+    busiestView_->setModel(state_.busiest);
     busiestView_->setEmptyText(tr("The paths that change most often appear here."));
     busiestView_->header()->setStretchLastSection(false);
     busiestView_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     busiestView_->header()->setSectionResizeMode(BusiestTable::Path, QHeaderView::Stretch);
 
     connect(changesView_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            [this](const QModelIndex& index) { details_->setEntry(changes_->at(index)); });
-    connect(changes_, &ActivityTable::modelReset, this, [this] { details_->setEntry(nullptr); });
+            [this](const QModelIndex& index) { details_->setEntry(state_.changes->at(index)); });
+    connect(state_.changes, &ActivityTable::modelReset, this, [this] { details_->setEntry(nullptr); });
     connect(changesView_, &Table::activated, this, [this](const QModelIndex& index) {
-        const zk::acts::ActivityEntry* entry = changes_->at(index);
+        const zk::acts::ActivityEntry* entry = state_.changes->at(index);
         if (entry == nullptr || !entry->isChange()) return;
         const bool isDeleted = entry->kind == zk::acts::ActivityEntry::Kind::Deleted && entry->path != "/";
         Q_EMIT znodeRequested(std::string(isDeleted ? zk::tree::parentOf(entry->path) : entry->path));
     });
     connect(busiestView_, &Table::activated, this, [this](const QModelIndex& index) {
-        if (const zk::acts::BusyPath* busy = busiest_->at(index))
+        if (const zk::acts::BusyPath* busy = state_.busiest->at(index))
             Q_EMIT znodeRequested(std::string(busy->path));
     });
     connect(details_, &ActivityDetails::znodeRequested, this, &ActivityPage::znodeRequested);
@@ -154,7 +186,7 @@ void ActivityPage::arrange() {
 
 void ActivityPage::follow(const std::string& path) {
     path_->setText(fromUtf8(path));
-    if (feed_ == nullptr || path != root_) start();
+    if (state_.feed == nullptr || path != state_.root) start();
 }
 
 void ActivityPage::start() {
@@ -165,41 +197,44 @@ void ActivityPage::start() {
     stop();
     clear();
     notice_->setText({});
-    root_ = std::move(root);
-    feed_ = new ActivityFeed(health_.session(), health_.dialer(), activityFeedOptions(health_.session()),
-                             root_, this);
-    connect(feed_, &ActivityFeed::updated, this, &ActivityPage::take);
+    state_.root = std::move(root);
+    state_.feed = new ActivityFeed(health_.session(), health_.dialer(),
+                                   activityFeedOptions(health_.session()), state_.root, &state_);
+    connect(state_.feed, &ActivityFeed::updated, &state_,
+            [&state = state_](const zk::acts::Activity::Update& update) {
+                state.page ? state.page->take(update) : state.record(update);
+            });
     status_->setText(statusText({}));
     refreshControls();
 }
 
 void ActivityPage::stop() {
-    if (feed_ != nullptr) {
-        feed_->disconnect(this);
-        std::exchange(feed_, nullptr)->deleteLater(); // This may run within one of its signals.
+    if (state_.feed != nullptr) {
+        state_.feed->disconnect(&state_);
+        std::exchange(state_.feed, nullptr)->deleteLater(); // This may run within one of its signals.
     }
-    status_->setText(root_.empty() ? tr("The feed uses one recursive watch, in a session of its own.")
-                                   : tr("Stopped following %1.").arg(fromUtf8(root_)));
+    status_->setText(state_.root.empty() ? tr("The feed uses one recursive watch, in a session of its own.")
+                                         : tr("Stopped following %1.").arg(fromUtf8(state_.root)));
     setPaused(false);
 }
 
 void ActivityPage::setPaused(bool paused) {
-    paused_ = paused;
-    changes_->setPaused(paused);
+    state_.paused = paused;
+    state_.changes->setPaused(paused);
     refreshControls();
 }
 
 void ActivityPage::clear() {
-    changes_->clear();
-    busiest_->setPaths({});
-    if (feed_ != nullptr) feed_->resetCounts();
+    state_.changes->clear();
+    state_.busiest->setPaths({});
+    if (state_.feed != nullptr) state_.feed->resetCounts();
 }
 
 void ActivityPage::refreshControls() {
-    const bool running = feed_ != nullptr;
+    const bool running = state_.feed != nullptr;
     start_->setText(running ? tr("Stop") : tr("Start"));
-    pause_->setText(paused_ ? tr("Resume") : tr("Pause"));
-    pause_->setIcon(icon(paused_ ? QStringLiteral("play") : QStringLiteral("pause")));
+    pause_->setText(state_.paused ? tr("Resume") : tr("Pause"));
+    pause_->setIcon(icon(state_.paused ? QStringLiteral("play") : QStringLiteral("pause")));
     pause_->setEnabled(running);
     changesView_->setEmptyText(!filter_->text().isEmpty() ? tr("No change matches the filter.")
                                : running
@@ -211,9 +246,8 @@ void ActivityPage::take(const zk::acts::Activity::Update& update) {
     // If the user has scrolled down, the rows in view stay there while new ones are added above.
     const bool isScrolled = changesView_->verticalScrollBar()->value() > 0 && !update.entries.empty();
     const QPersistentModelIndex top = isScrolled ? changesView_->indexAt({0, 0}) : QModelIndex();
-    changes_->append(update.entries);
+    state_.record(update);
     if (top.isValid()) changesView_->scrollTo(top, QAbstractItemView::PositionAtTop);
-    if (update.busiest && !paused_) busiest_->setPaths(*update.busiest);
     if (update.status.stage != zk::acts::Activity::Stage::Failed)
         return status_->setText(statusText(update.status));
     stop();
@@ -223,13 +257,13 @@ void ActivityPage::take(const zk::acts::Activity::Update& update) {
 QString ActivityPage::statusText(const zk::acts::Activity::Status& status) const {
     using Stage = zk::acts::Activity::Stage;
     if (status.stage == Stage::Starting)
-        return oneAfterTheOther({tr("Connecting\u2026"), feed_->connectionError()});
+        return oneAfterTheOther({tr("Connecting\u2026"), state_.feed->connectionError()});
     if (status.stage == Stage::Disconnected)
         return oneAfterTheOther(
-            {tr("The connection was lost. Reconnecting\u2026"), feed_->connectionError()});
+            {tr("The connection was lost. Reconnecting\u2026"), state_.feed->connectionError()});
     return oneAfterTheOther(
-        {paused_ ? tr("Paused.") : QString(),
-         tr("Following %1. Changes: %2.").arg(fromUtf8(root_), countText(std::size_t(status.changes))),
+        {state_.paused ? tr("Paused.") : QString(),
+         tr("Following %1. Changes: %2.").arg(fromUtf8(state_.root), countText(std::size_t(status.changes))),
          status.perSecond >= 0.5 ? tr("Per second: %1.").arg(countText(std::size_t(status.perSecond + 0.5)))
                                  : QString(),
          status.preloading ? tr("Reading the current values\u2026") : QString(),

@@ -13,9 +13,6 @@ class QPushButton;
 namespace viv {
 
 class ActivityDetails;
-class ActivityFeed;
-class ActivityTable;
-class BusiestTable;
 class SessionNotice;
 class Table;
 
@@ -33,7 +30,12 @@ class ActivityPage : public QWidget {
     void znodeRequested(const std::string& path);
     void sessionRequested(zk::SessionId id);
 
+  protected:
+    void showEvent(QShowEvent* event) override;
+
   private:
+    struct State;
+
     void setUpControls();
     void setUpTables();
     void arrange();
@@ -46,11 +48,7 @@ class ActivityPage : public QWidget {
     QString statusText(const zk::acts::Activity::Status& status) const;
 
     EnsembleHealth& health_;
-    ActivityFeed* feed_ = nullptr; // Null unless the page is following a path.
-    std::string root_;
-    bool paused_ = false;
-    ActivityTable* changes_;
-    BusiestTable* busiest_;
+    State& state_;
     QLineEdit *path_, *filter_;
     QPushButton *start_, *pause_, *clear_;
     QLabel* status_;

@@ -13,9 +13,8 @@
 #include <QToolButton>
 
 namespace viv {
-namespace {
 
-constexpr int kCompareDetailsDelayMs = 50;
+static constexpr int kCompareDetailsDelayMs = 50;
 
 void scrollEditorsTogether(const CodeEditor& left, const CodeEditor& right) {
     QScrollBar* const first = left.findChild<QAbstractScrollArea*>()->verticalScrollBar();
@@ -30,17 +29,17 @@ void scrollEditorsTogether(const CodeEditor& left, const CodeEditor& right) {
     link(second, first);
 }
 
-void showAlignedText(CodeEditor& editor, const AlignedText& aligned, WhichSide side) {
+void showAlignedText(CodeEditor& editor, const AlignedText& aligned, const AlignedText& other,
+                     WhichSide side) {
     std::vector<std::pair<int, CodeEditor::Mark>> marks;
     for (const int row : aligned.changedRows)
         marks.emplace_back(row,
                            side == WhichSide::Left ? CodeEditor::Mark::Removed : CodeEditor::Mark::Added);
-    editor.showMasked(aligned.text, marks);
+    editor.showMasked(aligned.text, marks, other.text);
 }
 
-} // namespace
-
-CompareDetails::CompareDetails(QWidget* parent) : QWidget(parent), problem_(new QLabel(this)) {
+CompareDetails::CompareDetails(const ViewChoices* choices, QWidget* parent)
+    : QWidget(parent), choices_(choices), problem_(new QLabel(this)) {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(12, 6, 0, 0);
     grid->setHorizontalSpacing(8);
@@ -145,8 +144,8 @@ void CompareDetails::read() {
             if (--replies->awaited > 0) return;
             BackgroundTask::run(
                 self,
-                [replies, paths = self->paths_] {
-                    return compareForDisplay(replies->values, replies->acls, paths);
+                [replies, paths = self->paths_, decode = decoderFor(self->choices_)] {
+                    return compareForDisplay(replies->values, replies->acls, paths, decode);
                 },
                 [self, mine](const PerSide<ComparedZnode>& znodes) {
                     if (mine == self->generation_) self->display(znodes);
@@ -163,8 +162,8 @@ void CompareDetails::display(const PerSide<ComparedZnode>& znodes) {
         const Pane& pane = panes_[side];
         pane.summary->setText(znodes[side].summary);
         pane.open->setEnabled(znodes[side].exists && comparison_ && comparison_->session(side) != nullptr);
-        showAlignedText(*pane.value, znodes[side].value, side);
-        showAlignedText(*pane.acl, znodes[side].acl, side);
+        showAlignedText(*pane.value, znodes[side].value, znodes[otherSide(side)].value, side);
+        showAlignedText(*pane.acl, znodes[side].acl, znodes[otherSide(side)].acl, side);
     }
 }
 

@@ -15,11 +15,18 @@ namespace viv {
 
 class CodeEditor;
 
+// Makes each of the two editors follow the other's vertical scrolling.
+void scrollEditorsTogether(const CodeEditor& left, const CodeEditor& right);
+// Shows one side of a comparison, with its secrets masked and its differences from `other` marked.
+void showAlignedText(CodeEditor& editor, const AlignedText& aligned, const AlignedText& other,
+                     WhichSide side);
+
 class CompareDetails : public QWidget {
     Q_OBJECT
 
   public:
-    explicit CompareDetails(QWidget* parent = nullptr);
+    // `choices` selects the codecs, and may be null.
+    explicit CompareDetails(const ViewChoices* choices, QWidget* parent = nullptr);
 
     // Reads and shows both znodes of a difference that this comparison found.
     void showDifference(ComparisonJob& comparison, const Difference& difference);
@@ -40,6 +47,7 @@ class CompareDetails : public QWidget {
     void display(const PerSide<ComparedZnode>& znodes);
     void showProblem(const QString& problem);
 
+    const ViewChoices* choices_;
     PerSide<Pane> panes_;
     QLabel* problem_;
     QPointer<ComparisonJob> comparison_; // Null if nothing is selected.

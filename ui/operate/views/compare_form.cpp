@@ -6,6 +6,7 @@
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/connections/views/lock_button.h"
 #include "ui/tree/views/browser.h"
 
 #include <QComboBox>
@@ -23,7 +24,7 @@ CompareForm::CompareForm(Session& left, ConnectionTabs& tabs, QWidget* parent)
       paths_{new QLineEdit(this), new QLineEdit(this)}, source_(new QComboBox(this)),
       file_(new FileField(tr("Export file"), tr("Export file"), tr("Exported subtrees (*.txt *.json *.gz)"),
                           this)),
-      button_(new QPushButton(this)) {
+      button_(new QPushButton(this)), lock_(new LockButton(this)) {
     paths_.left->setObjectName(QStringLiteral("leftPath"));
     paths_.left->setAccessibleName(tr("Path on the left"));
     paths_.left->setPlaceholderText(tr("Path, such as /app"));
@@ -61,6 +62,7 @@ void CompareForm::makeLayout() {
     leftName_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     leftName_->setContentsMargins(9, 0, 0, 0); // Aligns it with the text of the combo box.
     auto* right = new QHBoxLayout;
+    right->addWidget(lock_);
     right->addWidget(file_, 1);
     right->addWidget(paths_.right, 1);
     auto* grid = new QGridLayout(this);
@@ -76,7 +78,8 @@ void CompareForm::makeLayout() {
     grid->setColumnStretch(2, 1);
     grid->setColumnMinimumWidth(3, 100);
     setTabOrder(paths_.left, source_);
-    QWidget* previous = source_;
+    setTabOrder(source_, lock_);
+    QWidget* previous = lock_;
     for (QWidget* next : file_->findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
         setTabOrder(std::exchange(previous, next), next);
     setTabOrder(previous, paths_.right);
@@ -109,7 +112,10 @@ bool CompareForm::comparesWithFile() const {
 
 void CompareForm::showSource() {
     file_->setVisible(comparesWithFile());
-    const bool isLeft = !comparesWithFile() && listed_[std::size_t(source_->currentIndex())] == left_;
+    Session* const right =
+        comparesWithFile() ? nullptr : listed_[std::size_t(source_->currentIndex())].data();
+    const bool isLeft = right == left_;
+    lock_->setSession(right);
     paths_.right->setPlaceholderText(comparesWithFile() ? tr("Path in the file (optional)")
                                      : isLeft           ? tr("Another path")
                                                         : tr("Same path"));

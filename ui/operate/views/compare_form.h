@@ -15,6 +15,7 @@ namespace viv {
 
 class ConnectionTabs;
 class FileField;
+class LockButton;
 
 class CompareForm : public QWidget {
     Q_OBJECT
@@ -47,6 +48,7 @@ class CompareForm : public QWidget {
     QComboBox* source_;
     FileField* file_;
     QPushButton* button_;
+    LockButton* lock_; // For the right side. The window shows the lock of the left side.
     bool running_ = false, fileChosen_ = false;
 };
 

@@ -45,7 +45,7 @@ ComparePage::ComparePage(Session& left, ConnectionTabs& tabs, QWidget* parent)
     splitter->setChildrenCollapsible(false);
     splitter->setHandleWidth(1);
     list_ = new CompareList(*model_, splitter);
-    details_ = new CompareDetails(splitter);
+    details_ = new CompareDetails(tabs.viewChoices(), splitter);
     splitter->setSizes({400, 620});
 
     auto* column = new QVBoxLayout(this);

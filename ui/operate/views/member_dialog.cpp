@@ -92,7 +92,8 @@ QLayout* MemberDialog::makeButtons() {
     apply_ = buttons->addButton(QString(), QDialogButtonBox::ApplyRole);
     apply_->setObjectName(QStringLiteral("applyMembers"));
     makePrimary(*apply_);
-    if (choice_ != nullptr) cancel_->setDefault(true);
+    for (QPushButton* button : {authenticate_, cancel_, apply_})
+        button->setAutoDefault(false);
     connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
     connect(apply_, &QPushButton::clicked, this, &MemberDialog::confirm);
     auto* row = new QHBoxLayout;

@@ -9,6 +9,8 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/recording_client.h"
+#include "ui/value/models/value_display.h"
+#include "ui/value/models/znode_edits.h"
 #include "ui/znode/models/acl_model.h"
 
 #include <algorithm>
@@ -202,6 +204,29 @@ void Shell::begin(const zk::shell::Command& command) {
     }
 }
 
+zk::shell::Environment Shell::makeEnvironment() {
+    // A renewed session ends the command, so `then` never runs after its client has been replaced.
+    const auto resume = whileUnderWay(
+        [this](const std::function<void()>& then) { spoken_->use([then](zk::client::Client&) { then(); }); });
+    zk::shell::Environment environment;
+    environment.readOnly = spoken_->readOnly();
+    environment.console = true;
+    environment.now = [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; };
+    environment.background =
+        guarded(this, [this, resume](const std::function<void()>& work, const std::function<void()>& then) {
+            const auto perform = [work, then] {
+                work();
+                return then;
+            };
+            BackgroundTask::run(this, perform, resume);
+        });
+    environment.decode = [decode = decoderFor(ZnodeEdits::of(*spoken_).choices())](const std::string& path,
+                                                                                   const std::string& bytes) {
+        return shellText(decode(bytes, path));
+    };
+    return environment;
+}
+
 void Shell::run(const zk::shell::Command& command, const std::function<void()>& changed) {
     const auto ended = guarded(this, whileUnderWay([=, this](const QString& out, const QString& err,
                                                              std::vector<RecordedChange> changes,
@@ -227,9 +252,10 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
         if (box->put({name, text})) post();
     });
     asked_ = spoken_->ask(
-        [command, watched, ended](zk::client::Client& client, const Session::GivenUp& givenUp) {
+        [command, watched, ended, environment = makeEnvironment()](zk::client::Client& client,
+                                                                   const Session::GivenUp& givenUp) {
             const auto recording = std::make_shared<RecordingClient>(client);
-            const zk::shell::Runner runner{*recording, false, watched, givenUp};
+            const zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
             runner.run(command, [ended, recording](const Outcome& outcome) {
                 ended(shownText(outcome.out), shownText(outcome.err), recording->take(),
                       recording->takeSights());
@@ -254,28 +280,14 @@ void Shell::runOnSubtree(const zk::shell::Command& command) {
             if (!err.isNull()) Q_EMIT printed(errKind, err);
             setBusy(false);
         }));
-    // A renewed session ends the command, so `then` never runs after its client has been replaced.
-    const auto resume = whileUnderWay(
-        [this](const std::function<void()>& then) { spoken_->use([then](zk::client::Client&) { then(); }); });
-    zk::shell::Environment environment;
-    environment.readOnly = spoken_->readOnly();
-    environment.console = true;
-    environment.now = [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; };
-    environment.background =
-        guarded(this, [this, resume](const std::function<void()>& work, const std::function<void()>& then) {
-            const auto perform = [work, then] {
-                work();
-                return then;
-            };
-            BackgroundTask::run(this, perform, resume);
-        });
     const zk::shell::Finish finish = [ended](const Outcome& outcome) {
         const bool failed = outcome.status != zk::shell::kStatusOk && outcome.out.empty();
         ended(shownText(outcome.out), shownText(outcome.err), failed ? Kind::Error : Kind::Note,
               outcome.plan);
     };
     asked_ = spoken_->ask(
-        [command, environment, finish](zk::client::Client& client, const Session::GivenUp& givenUp) {
+        [command, environment = makeEnvironment(), finish](zk::client::Client& client,
+                                                           const Session::GivenUp& givenUp) {
             zk::shell::Runner{client, false, {}, givenUp, environment}.run(command, finish);
         },
         [finish] { finish(zk::shell::interrupted(false)); });

@@ -82,6 +82,7 @@ class Shell : public QObject {
     void begin(const zk::shell::Command& command);
     // `changed`: told when it has ended, while the session is there.
     void run(const zk::shell::Command& command, const std::function<void()>& changed = {});
+    zk::shell::Environment makeEnvironment();
     void runOnSubtree(const zk::shell::Command& command);
     void askServers(const zk::shell::Command& command, bool confirmed);
     void runOnQuota(const zk::shell::Command& command);

@@ -36,9 +36,9 @@ class SummaryLoader : public QObject {
     void reload();
 
     const std::string& path() const { return path_; }
-    // Returns null until the first read has succeeded, and after a read has failed.
+    // Returns null until the first read has succeeded, after a read has failed, and for an unknown structure.
     const zk::summary::Summary* summary() const { return summary_ ? &*summary_ : nullptr; }
-    // Returns the reason why the last read failed, or an empty string.
+    // Returns the reason why there is no summary, or an empty string.
     const QString& problem() const { return problem_; }
 
   Q_SIGNALS:

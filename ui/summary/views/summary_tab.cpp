@@ -1,6 +1,7 @@
 #include "ui/summary/views/summary_tab.h"
 
 #include "ui/common/views/style.h"
+#include "ui/znode/views/children_page.h"
 #include "ui/znode/views/node_page.h"
 
 #include <QCoreApplication>
@@ -38,7 +39,8 @@ SummaryTab::SummaryTab(NodePage& page)
     // An edit that starts elsewhere, such as loading a file, must not stay hidden.
     connect(&page, &NodePage::unsavedChanged, this, [this] {
         const bool wasModified = std::exchange(modified_, page_.editor().modified());
-        if (modified_ && !wasModified && page_.tabs().currentWidget() == this)
+        const QWidget* const current = page_.tabs().currentWidget();
+        if (modified_ && !wasModified && (current == this || current == &page_.childrenPage()))
             page_.tabs().setCurrentWidget(&page_.editor());
     });
     page.tabs().addTab(this, tr("Summary"));
@@ -55,13 +57,25 @@ void SummaryTab::follow(const std::string& path, const zk::jute::Stat& stat) {
     QTabWidget& tabs = page_.tabs();
     QWidget* const editor = &page_.editor();
     const bool replacesValue = stat.dataLength == 0 && stat.numChildren > 0 && !page_.edit()->modified();
-    if (tabs.currentWidget() == this || tabs.currentWidget() == editor)
-        tabs.setCurrentWidget(replacesValue ? this : editor);
+    QWidget *const list = &page_.childrenPage(), *const current = tabs.currentWidget();
+    // If the user has selected Children, it stays in front for every parent.
+    const bool chooses = current == this || current == editor ||
+                         (current == list && (chosen_ == list || stat.numChildren == 0));
+    chosen_ = !chooses ? nullptr : replacesValue ? list : editor;
+    if (chooses) tabs.setCurrentWidget(chosen_);
     revealed_ = false;
     loader_.open(path);
+    recognising_ = chosen_ == list;
+    loader_.setActive(recognising_ || isVisible());
 }
 
 void SummaryTab::showLoaded() {
+    if (std::exchange(recognising_, false)) {
+        if (loader_.summary() != nullptr && page_.tabs().currentWidget() == chosen_ &&
+            page_.childrenPage().edit() == nullptr)
+            page_.tabs().setCurrentWidget(chosen_ = this);
+        loader_.setActive(isVisible());
+    }
     if (loader_.summary() == nullptr) {
         reveal_->hide();
         return showMessage(loader_.problem().isEmpty() ? tr("Reading the summary\u2026") : loader_.problem());

@@ -1,5 +1,6 @@
-// SummaryTab is the Summary page of the open znode. It comes to the front in place of the Value page when the
-// user opens a parent with an empty value. It reads only while it is visible. GUI thread only.
+// SummaryTab is the Summary page of the open znode. If the user opens a parent with an empty value, it brings
+// Children to the front, or itself for a known structure. After that, it reads only while it is visible.
+// GUI thread only.
 #pragma once
 
 #include <QWidget>
@@ -36,8 +37,10 @@ class SummaryTab : public SummaryView {
     NodePage& page_;
     SummaryLoader loader_;
     QPushButton* reveal_;
-    bool revealed_ = false; // True if the user has revealed the secrets of this znode's summary.
-    bool modified_ = false; // True if the value had unsaved edits when it was last checked.
+    QWidget* chosen_ = nullptr; // The tab that follow() has last brought to the front.
+    bool recognising_ = false;  // True until it is known whether this tab replaces Children.
+    bool revealed_ = false;     // True if the user has revealed the secrets of this znode's summary.
+    bool modified_ = false;     // True if the value had unsaved edits when it was last checked.
 };
 
 } // namespace viv

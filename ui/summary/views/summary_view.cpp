@@ -185,7 +185,7 @@ void SummaryView::addTable(const zk::summary::Table& content) {
         Q_EMIT openRequested(std::string(model->rowAt(cell.row()).path));
     };
     connect(table, &Table::doubleClicked, this, open);
-    table->setMenuEntries([this, table, model](QMenu& menu, const QModelIndex& cell) {
+    table->setMenuEntries([this, model](QMenu& menu, const QModelIndex& cell) {
         const zk::summary::Row& row = model->rowAt(cell.row());
         menu.addAction(tr("Open znode"), this, [this, path = row.path] { Q_EMIT openRequested(path); });
         const auto session =
@@ -193,15 +193,6 @@ void SummaryView::addTable(const zk::summary::Table& content) {
         if (session != row.cells.end())
             menu.addAction(tr("Show session"), this,
                            [this, id = session->number] { Q_EMIT sessionRequested(id); });
-        QMenu* const sorting = menu.addMenu(tr("Sort by"));
-        for (int column = 0; column < model->columnCount(); ++column)
-            sorting->addAction(
-                model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString(), table,
-                [table, column] {
-                    const bool reverses = table->header()->sortIndicatorSection() == column &&
-                                          table->header()->sortIndicatorOrder() == Qt::AscendingOrder;
-                    table->sortByColumn(column, reverses ? Qt::DescendingOrder : Qt::AscendingOrder);
-                });
     });
     models_.push_back(model);
     tables_->addWidget(table);

@@ -6,6 +6,8 @@
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
+#include "ui/value/models/value_display.h"
+#include "ui/value/models/znode_edits.h"
 #include "ui/znode/models/stat_model.h"
 
 #include <QCheckBox>
@@ -146,6 +148,12 @@ void SearchPanel::startOrStop() {
     if (const zk::Sentence fault = zk::tree::pathFault(query.root); !fault.empty())
         return state_->setText(tr("“%1” is not a valid path: %2").arg(root_->text(), fromCore(fault)));
     if (const QString fault = Search::faultOf(query); !fault.isEmpty()) return state_->setText(fault);
+    query.decode = [decode = decoderFor(ZnodeEdits::of(*session_).choices())](
+                       const std::string& path, const std::string& bytes) -> std::optional<std::string> {
+        if (isPlainText(bytes)) return {};
+        const ValueDocument document = decode(bytes, path);
+        return document.storedText(readableText(document).value_or(document.content()));
+    };
     rows_->removeRows(0, rows_->rowCount());
     list_->setEmptyText({});
     searched_ = session_;

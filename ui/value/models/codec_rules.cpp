@@ -149,8 +149,8 @@ CodecRules::CodecRules(QSettings& settings) : settings_(settings) {
     readSettings();
 }
 
-std::shared_ptr<const LoadedRule> CodecRules::ruleFor(std::string_view path) const {
-    for (const auto& loaded : loaded_)
+std::shared_ptr<const LoadedRule> matchingRule(const LoadedRules& rules, std::string_view path) {
+    for (const auto& loaded : rules)
         if (zk::codecs::matchesPattern(loaded->rule.pattern.toStdString(), path)) return loaded;
     return nullptr;
 }

@@ -41,6 +41,10 @@ struct LoadedRule {
     QStringList files{};        // The .proto files that were read, including imported ones.
 };
 
+using LoadedRules = std::vector<std::shared_ptr<const LoadedRule>>;
+// Returns the first rule that matches the path, or null. It may be called on any thread.
+std::shared_ptr<const LoadedRule> matchingRule(const LoadedRules& rules, std::string_view path);
+
 // Checks a rule and loads its .proto files. It blocks, and may be called on any thread.
 LoadedRule loadRule(const CodecRule& rule);
 // Passes the loaded rules to `then` on the GUI thread. It does so immediately if no rule has a schema.
@@ -58,7 +62,10 @@ class CodecRules : public QObject {
 
     const std::vector<CodecRule>& all() const { return rules_; }
     // Returns the first loaded rule that matches the path, or null.
-    std::shared_ptr<const LoadedRule> ruleFor(std::string_view path) const;
+    std::shared_ptr<const LoadedRule> ruleFor(std::string_view path) const {
+        return matchingRule(loaded_, path);
+    }
+    const LoadedRules& loaded() const { return loaded_; }
     // Replaces all rules and loads them. Returns an error message, or an empty string. Rules that a newer
     // version has written are never replaced.
     QString save(const std::vector<CodecRule>& rules);
@@ -74,7 +81,7 @@ class CodecRules : public QObject {
 
     QSettings& settings_;
     std::vector<CodecRule> rules_;
-    std::vector<std::shared_ptr<const LoadedRule>> loaded_;
+    LoadedRules loaded_;
     int generation_ = 0; // Identifies the latest load, so that earlier results are ignored.
     QFileSystemWatcher watcher_;
     QTimer reload_; // Editors save a file in several steps.

@@ -383,4 +383,15 @@ JavaOutline outlineOf(std::string_view bytes) {
     return Reader(bytes).run();
 }
 
+QString outlineText(std::string_view bytes) {
+    const JavaOutline outline = outlineOf(bytes);
+    QString text;
+    for (const OutlineLine& line : outline.lines)
+        text += QString(line.depth * 2, QLatin1Char(' ')) + line.text + QLatin1Char('\n');
+    if (!outline.problem.isEmpty())
+        text += QCoreApplication::translate("Value", "\nThe rest of the value cannot be shown. %1")
+                    .arg(outline.problem);
+    return text;
+}
+
 } // namespace viv

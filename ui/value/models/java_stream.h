@@ -27,5 +27,7 @@ inline constexpr int kOutlineDepth = 64;
 
 bool isJavaStream(std::string_view bytes);
 JavaOutline outlineOf(std::string_view bytes);
+// Returns the outline as indented lines, followed by its problem if it has one.
+QString outlineText(std::string_view bytes);
 
 } // namespace viv

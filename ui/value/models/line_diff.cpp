@@ -1,6 +1,7 @@
 #include "ui/value/models/line_diff.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace viv {
 namespace {
@@ -96,6 +97,30 @@ std::vector<Change> changesBetween(const Lines& a, const Lines& b) {
             ++i, ++j;
     }
     return changes;
+}
+
+// Splits UTF-8 text into runs of ASCII letters and digits, and single other characters. An empty last word
+// marks the end.
+static std::vector<std::string_view> splitIntoWords(std::string_view text) {
+    const auto byte = [text](std::size_t at) { return static_cast<unsigned char>(text[at]); };
+    const auto isInWord = [&](std::size_t at) { return byte(at) < 0x80 && std::isalnum(byte(at)) != 0; };
+    std::vector<std::string_view> words;
+    for (std::size_t start = 0, end = 1; end <= text.size(); ++end) {
+        if (end < text.size() && ((isInWord(start) && isInWord(end)) || (byte(end) & 0xC0) == 0x80)) continue;
+        words.push_back(text.substr(start, end - start));
+        start = end;
+    }
+    words.push_back(text.substr(text.size()));
+    return words;
+}
+
+std::vector<std::string_view> changedWords(std::string_view line, std::string_view other) {
+    const std::vector<std::string_view> words = splitIntoWords(line);
+    std::vector<std::string_view> parts;
+    for (const Change& change : changesBetween(words, splitIntoWords(other)))
+        if (change.aFrom < change.aTo)
+            parts.emplace_back(words[change.aFrom].data(), words[change.aTo].data());
+    return parts;
 }
 
 } // namespace viv

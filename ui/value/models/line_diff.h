@@ -23,4 +23,7 @@ struct Change {
 std::vector<Change> changesBetween(const std::vector<std::string_view>& a,
                                    const std::vector<std::string_view>& b);
 
+// Returns the parts of `line` that differ from `other`, in whole words. They point into `line`.
+std::vector<std::string_view> changedWords(std::string_view line, std::string_view other);
+
 } // namespace viv

@@ -86,6 +86,14 @@ std::optional<Reading> ViewChoices::choiceFor(std::string_view path) const {
     return {};
 }
 
+ValueDecoder ViewChoices::decoder() const {
+    return [all = all_, loaded = rules_.loaded()](const zk::Buffer& bytes, std::string_view path) {
+        const auto chosen = std::ranges::find(all, patternOf(path), &Choice::pattern);
+        return documentOf(bytes, path, chosen != all.end() ? std::optional(chosen->reading) : std::nullopt,
+                          matchingRule(loaded, path).get());
+    };
+}
+
 void ViewChoices::remember(std::string_view path, const Reading& reading) {
     change(patternOf(path), &reading);
 }

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "ui/value/models/codec_rules.h"
-#include "ui/value/models/value_document.h"
+#include "ui/value/models/value_display.h"
 
 #include <QSettings>
 
@@ -27,6 +27,8 @@ class ViewChoices {
     int count() const { return int(all_.size()); }
     // Returns the codec rules, which override the remembered codecs.
     CodecRules& rules() { return rules_; }
+    // Returns a decoder with a copy of the choices and rules, for use on any thread.
+    ValueDecoder decoder() const;
 
   private:
     struct Choice {

@@ -19,14 +19,6 @@ static std::size_t sizeOf(const zk::Buffer& bytes) {
     return bytes ? bytes->size() : 0;
 }
 
-// Returns the size to pass to BackgroundTask::run() for decoding these bytes.
-static std::size_t decodingCostOf(const zk::Buffer& bytes) {
-    constexpr std::size_t assumedRatio = 256;
-    const std::size_t size = sizeOf(bytes);
-    if (size == 0 || size > BackgroundTask::kInlineBytes || isPlainText(*bytes)) return size;
-    return zk::codecs::mayExpandGreatly(*bytes) ? zk::codecs::kMaxDecodedBytes : size * assumedRatio;
-}
-
 // Returns the bytes to write if the document's text is replaced with `typed`.
 static BytesOrWhy bytesOf(const ValueDocument& document, const ZnodeEdit::Text& typed) {
     if (!typed) return {document.raw().value_or(""), {}};
@@ -106,11 +98,9 @@ void ZnodeEdit::take(zk::client::Data read) {
 }
 
 void ZnodeEdit::decodeBase() {
-    decode(decodingCostOf(base_.bytes),
-           [bytes = base_.bytes, path = path_,
-            chosen = choices_ != nullptr ? choices_->choiceFor(path_) : std::nullopt,
-            rule = choices_ != nullptr ? choices_->rules().ruleFor(path_) : nullptr]() -> Decoded {
-               return {std::make_shared<ValueDocument>(documentOf(bytes, path, chosen, rule.get())), {}};
+    decode(base_.bytes ? decodingCostOf(*base_.bytes) : 0,
+           [bytes = base_.bytes, path = path_, decoder = decoderFor(choices_)]() -> Decoded {
+               return {std::make_shared<ValueDocument>(decoder(bytes, path)), {}};
            });
 }
 

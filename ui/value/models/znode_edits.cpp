@@ -37,13 +37,24 @@ void ZnodeEdits::close() {
     if (open_ != nullptr) dropIfDone(std::exchange(open_, nullptr));
 }
 
+ZnodeEdit& ZnodeEdits::openChild(const std::string& path) {
+    closeChild();
+    child_ = all_.contains(path) ? all_[path] : &add(path);
+    child_->reload();
+    return *child_;
+}
+
+void ZnodeEdits::closeChild() {
+    if (child_ != nullptr) dropIfDone(std::exchange(child_, nullptr));
+}
+
 ZnodeEdit& ZnodeEdits::add(const std::string& path) {
     auto* edit = new ZnodeEdit(session_, path, choices_, this);
     all_[path] = edit;
     connect(edit, &ZnodeEdit::refused, this, &ZnodeEdits::refused);
     connect(edit, &ZnodeEdit::overtaken, this, [this, edit] {
         // The edit is not displayed, so the conflict dialog waits for the next save.
-        if (edit != open_)
+        if (edit != open_ && edit != child_)
             Q_EMIT refused(
                 failureSentence(Deed::Write, edit->path(),
                                 zk::Error{zk::client::toErrorCode(zk::jute::ErrorCode::BadVersion), {}}));
@@ -53,7 +64,7 @@ ZnodeEdit& ZnodeEdits::add(const std::string& path) {
 }
 
 void ZnodeEdits::dropIfDone(ZnodeEdit* edit) {
-    if (edit == open_ || edit->modified() || edit->isWriting()) return;
+    if (edit == open_ || edit == child_ || edit->modified() || edit->isWriting()) return;
     if (all_.erase(edit->path()) > 0) edit->deleteLater(); // This call may come from a signal of `edit`.
 }
 

@@ -24,9 +24,13 @@ class ZnodeEdits : public QObject {
 
     // Sets the "Read as" settings for edits that are created later.
     void setChoices(ViewChoices* choices) { choices_ = choices; }
+    ViewChoices* choices() const { return choices_; }
     // Opens and reads the znode. The edit is deleted when another znode is opened, unless it is unsaved.
     ZnodeEdit& open(const std::string& path);
     void close();
+    // Like open() and close(), but for a second znode: the child that is edited in place.
+    ZnodeEdit& openChild(const std::string& path);
+    void closeChild();
     int unsaved() const;
     // Returns the unapplied ACL edits, by path.
     std::map<std::string, AclDraft>& aclDrafts() { return aclDrafts_; }
@@ -40,7 +44,7 @@ class ZnodeEdits : public QObject {
 
     Session& session_;
     ViewChoices* choices_ = nullptr;
-    ZnodeEdit* open_ = nullptr;
+    ZnodeEdit *open_ = nullptr, *child_ = nullptr;
     std::map<std::string, ZnodeEdit*> all_; // by path
     std::map<std::string, AclDraft> aclDrafts_;
 };

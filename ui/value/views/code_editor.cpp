@@ -2,10 +2,12 @@
 
 #include "summary/secrets.h"
 #include "ui/common/views/style.h"
+#include "ui/value/models/line_diff.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/views/scintilla.h"
 
 #include <QAccessibleWidget>
+#include <QDeadlineTimer>
 #include <QKeyEvent>
 #include <QPushButton>
 #include <QToolTip>
@@ -58,6 +60,12 @@ class TextView : public QsciScintilla {
             (key >= Qt::Key_A && key <= Qt::Key_Z) || (key >= Qt::Key_0 && key <= Qt::Key_9);
         if (event->modifiers() == Qt::AltModifier && letterOrDigit && event->text().toUpper() == QChar(key))
             return event->ignore();
+        if (isReadOnly() && (key == Qt::Key_Escape || key == Qt::Key_Return || key == Qt::Key_Enter))
+            return event->ignore(); // These keys belong to the dialog.
+        // Tab indents, so Escape moves the focus. QScintilla's override of this function would refuse.
+        // NOLINTNEXTLINE(bugprone-parent-virtual-call)
+        if (key == Qt::Key_Escape && QWidget::focusNextPrevChild(event->modifiers() != Qt::ShiftModifier))
+            return;
         QsciScintilla::keyPressEvent(event);
     }
 
@@ -93,6 +101,7 @@ CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
     sci_->indicatorDefine(QsciScintilla::SquiggleIndicator, kFaultIndicator);
     sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kFoundIndicator);
     sci_->setIndicatorDrawUnder(true, kFoundIndicator);
+    sci_->indicatorDefine(QsciScintilla::StraightBoxIndicator, kChangeIndicator);
     for (int mark = 0; mark < 3; ++mark)
         sci_->markerDefine(QsciScintilla::Background, mark);
     freeKeys();
@@ -180,26 +189,45 @@ void CodeEditor::setText(std::string_view utf8) {
     isWhole() ? finish() : fillOn_.start();
 }
 
-void CodeEditor::showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks) {
-    const auto display = [this, marks](const std::string& shown) {
+void CodeEditor::showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks,
+                            const std::string& counterpart) {
+    const auto display = [this, marks](const std::string& shown, const std::string& other) {
         if (reveal_ != nullptr) reveal_->hide();
         clearMarks();
         setText(shown);
         for (const auto& [line, mark] : marks)
             markLine(line, mark);
+        if (!other.empty() && isWhole()) markChangedWords(shown, other);
     };
     const std::string masked = zk::summary::withoutSecrets(text);
-    display(masked);
+    display(masked, zk::summary::withoutSecrets(counterpart));
     if (masked == text) return;
     if (reveal_ == nullptr) {
         reveal_ = new QPushButton(tr("Reveal secrets"), this);
         reveal_->setAutoDefault(false);
         makeLink(*reveal_);
-        static_cast<QVBoxLayout*>(layout())->insertWidget(0, reveal_, 0, Qt::AlignRight);
+        static_cast<QVBoxLayout*>(layout())->addWidget(reveal_, 0, Qt::AlignRight);
     }
     disconnect(reveal_, &QPushButton::clicked, this, nullptr);
-    connect(reveal_, &QPushButton::clicked, this, [display, text] { display(text); });
+    connect(reveal_, &QPushButton::clicked, this,
+            [display, text, counterpart] { display(text, counterpart); });
     reveal_->show();
+}
+
+// Scrolls to the first difference. If the comparison takes long, the remaining lines get no marks for words.
+void CodeEditor::markChangedWords(std::string_view text, std::string_view counterpart) {
+    const QDeadlineTimer deadline(200);
+    const auto lines = linesOf(text), others = linesOf(counterpart);
+    bool isFirst = true;
+    sci_->SendScintilla(QsciScintilla::SCI_SETINDICATORCURRENT, kChangeIndicator);
+    for (std::size_t row = 0; row < std::min(lines.size(), others.size()) && !deadline.hasExpired(); ++row) {
+        if (lines[row] == others[row] || others[row] == "\n") continue;
+        for (const std::string_view part : changedWords(lines[row], others[row])) {
+            const auto start = static_cast<unsigned long>(part.data() - text.data());
+            sci_->SendScintilla(QsciScintilla::SCI_INDICATORFILLRANGE, start, long(part.size()));
+            if (std::exchange(isFirst, false)) sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, start);
+        }
+    }
 }
 
 void CodeEditor::append(std::string_view utf8) {
@@ -277,6 +305,7 @@ std::string_view CodeEditor::view() const {
 
 void CodeEditor::setReadOnly(bool readOnly) {
     isReadOnly_ = readOnly;
+    sci_->setAccessibleDescription(readOnly ? QString() : tr("Tab indents. Press Esc to leave the editor."));
     if (isWhole()) sci_->setReadOnly(readOnly);
 }
 bool CodeEditor::isReadOnly() const {

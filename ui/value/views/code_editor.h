@@ -54,8 +54,10 @@ class CodeEditor : public QWidget {
     void markLine(int line, Mark mark);
     void clearMarks();
     // Shows a text that is only to be read, with these lines marked. Its secrets are masked until the user
-    // clicks a button, which appears above the text.
-    void showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks);
+    // clicks a button, which appears above the text. If `counterpart` has the aligned lines of another
+    // text, the words that differ from it are marked too.
+    void showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks,
+                    const std::string& counterpart = {});
     QString selectedText() const;
     // Marks all places where these words stand; none for no words. In the beginning of the text that is done
     // at once, in the rest of a large one stretch by stretch, and foundMore() tells.
@@ -76,9 +78,10 @@ class CodeEditor : public QWidget {
     void changeEvent(QEvent* event) override;
 
   private:
-    static constexpr int kFaultIndicator = 8, kFoundIndicator = 9;
+    static constexpr int kFaultIndicator = 8, kFoundIndicator = 9, kChangeIndicator = 10;
 
     void colour();
+    void markChangedWords(std::string_view text, std::string_view counterpart);
     void freeKeys();
     void fitMargin();
     std::string_view view() const;

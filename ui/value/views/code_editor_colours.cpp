@@ -110,6 +110,8 @@ void CodeEditor::colour() {
     match.setAlpha(64); // QScintilla fills the box with the colour's own opacity.
     sci_->setIndicatorForegroundColor(match, kFoundIndicator);
     sci_->setIndicatorOutlineColor(theme.looking, kFoundIndicator);
+    sci_->setIndicatorForegroundColor(match, kChangeIndicator);
+    sci_->setIndicatorOutlineColor(theme.looking, kChangeIndicator);
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.leading, 0.18), int(Mark::Added));
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.crashed, 0.18), int(Mark::Removed));
     sci_->setMarkerBackgroundColor(mixed(theme.ground, theme.looking, 0.18), int(Mark::Conflict));

@@ -1,12 +1,11 @@
 #include "ui/value/views/value_editor.h"
 
-#include "codecs/bookkeeper.h"
-#include "summary/secrets.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/java_stream.h"
 #include "ui/value/models/timestamp_text.h"
+#include "ui/value/models/value_display.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/find_bar.h"
@@ -32,16 +31,6 @@ namespace viv {
 namespace {
 
 constexpr int kPauseMs = 300;
-
-QString javaText(std::string_view bytes) {
-    const JavaOutline outline = outlineOf(bytes);
-    QString text;
-    for (const OutlineLine& line : outline.lines)
-        text += QString(line.depth * 2, QLatin1Char(' ')) + line.text + QLatin1Char('\n');
-    if (!outline.problem.isEmpty())
-        text += ValueEditor::tr("\nThe rest of the value cannot be shown. %1").arg(outline.problem);
-    return text;
-}
 
 // Shows the date of the timestamp under the mouse pointer.
 class JavaOutlineView : public QPlainTextEdit {
@@ -191,8 +180,7 @@ void ValueEditor::freeze() {
 // Returns the text to display, and records whether it hides anything.
 std::string ValueEditor::masked(std::string_view text) {
     if (revealed_) return std::string(text);
-    const bool hidesAll = zk::codecs::hasUnnamedLedgerPassword(document().content(), reading().codecs);
-    std::string shown = hidesAll ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
+    std::string shown = maskedText(document(), text);
     isMasked_ = isMasked_ || shown != text;
     return shown;
 }
@@ -213,7 +201,7 @@ void ValueEditor::showDocument() {
             reading().face == Face::Hex && !isMasked_ && masked(document.content()) == document.content();
         hex_->setBytes(hasHex ? document.content() : std::string());
         if (reading().face == Face::Java)
-            java_->setPlainText(fromUtf8(masked(javaText(document.content()).toStdString())));
+            java_->setPlainText(fromUtf8(masked(outlineText(document.content()).toStdString())));
         if (reading().face == Face::Image) image_->show(document.content());
         if (edit_ && edit_->isTyped())
             reading().face == Face::Hex ? hex_->setBytes(*edit_->shown())

@@ -10,6 +10,7 @@
 #include "ui/summary/views/summary_tab.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/znode/models/stat_model.h"
+#include "ui/znode/views/children_page.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -37,6 +38,7 @@ NodePage::NodePage(QWidget* parent)
     auto* page = new QWidget(this);
     tabs_ = new QTabWidget(page);
     makeTabs();
+    addChildrenTab();
     makeSaving();
 
     auto* column = makeInnerColumn(page, 0);
@@ -142,7 +144,7 @@ QWidget* NodePage::makeHead() {
 void NodePage::makeTabs() {
     tabs_->setDocumentMode(true);
     tabs_->tabBar()->setDrawBase(false);
-    tabs_->setAccessibleName(tr("Value, stat, ACL and quota"));
+    tabs_->setAccessibleName(tr("Znode details"));
     tabs_->addTab(editor_, tr("Value"));
     tabs_->addTab(stats_, tr("Stat"));
     tabs_->addTab(acl_, tr("ACL"));
@@ -159,6 +161,30 @@ void NodePage::makeTabs() {
     connect(acl_, &AclPage::changed, this, [this](const std::string& path) {
         if (edit_ && path == edit_->path()) edit_->readAcl(); // the server words some of it otherwise
     });
+}
+
+void NodePage::addChildrenTab() {
+    children_ = new ChildrenPage(this);
+    tabs_->insertTab(1, children_, tr("Children"));
+    connect(children_, &ChildrenPage::openRequested, this, &NodePage::openAsked);
+    connect(children_, &ChildrenPage::saveRequested, this, &NodePage::save);
+    connect(children_, &ChildrenPage::failed, this, &NodePage::said);
+    connect(children_, &ChildrenPage::editorRequested, this, [this](const std::string& child) {
+        tabs_->setCurrentWidget(editor_);
+        Q_EMIT openAsked(child);
+    });
+    // ChildrenPage ends these connections when it closes the field.
+    connect(children_, &ChildrenPage::editStarted, this, [this](ZnodeEdit* child) {
+        connect(child, &ZnodeEdit::changed, children_, [this] { Q_EMIT unsavedChanged(); });
+        connect(child, &ZnodeEdit::overtaken, children_, [child] { child->compare(); });
+        connect(child, &ZnodeEdit::conflicted, children_,
+                [this, child](const ZnodeEdit::Conflict& conflict) { compare(*child, conflict); });
+    });
+}
+
+ZnodeEdit* NodePage::activeEdit() const {
+    return tabs_->currentWidget() == children_ && children_->edit() != nullptr ? children_->edit()
+                                                                               : edit_.data();
 }
 
 void NodePage::setSession(Session* session) {
@@ -203,6 +229,7 @@ void NodePage::leave() {
     shownPath_.clear();
     editor_->freeze();
     acl_->freeze();
+    children_->open(nullptr, {});
 }
 
 void NodePage::open(const std::string& path) {
@@ -226,12 +253,14 @@ void NodePage::connectEdit() {
         showStat(edit_->base().stat);
     });
     connect(edit_, &ZnodeEdit::overtaken, this, [this] { edit_->compare(); });
-    connect(edit_, &ZnodeEdit::conflicted, this, &NodePage::compare);
+    connect(edit_, &ZnodeEdit::conflicted, this,
+            [this](const ZnodeEdit::Conflict& conflict) { compare(*edit_, conflict); });
 }
 
 void NodePage::reload() {
     if (!edit_) return;
     edit_->reload();
+    if (children_->isVisible()) children_->model().reload();
     if (auto* summary = findChild<SummaryTab*>()) summary->loader().reload();
     if (tabs_->currentWidget() == quota_) quota_->open(path());
 }
@@ -250,6 +279,7 @@ void NodePage::display(const zk::jute::Stat& now) {
 void NodePage::showStat(const zk::jute::Stat& stat) {
     stats_->show(stat);
     Q_EMIT statRead(path(), stat);
+    children_->open(session_, path());
 }
 
 void NodePage::showWhyNot(const zk::Error& error) {

@@ -21,6 +21,7 @@ class QToolButton;
 
 namespace viv {
 
+class ChildrenPage;
 class LockButton;
 class Settings;
 class ViewChoices;
@@ -49,6 +50,7 @@ class NodePage : public QWidget {
     // Likewise that this znode is to be deleted.
     void collectDeletion();
     void setViewChoices(ViewChoices* choices);
+    ViewChoices* viewChoices() const { return choices_; }
     void follow(Settings& settings);
     std::string path() const { return edit_ ? edit_->path() : std::string(); }
     // path() once its value and its ACL stand there; empty until then.
@@ -57,6 +59,9 @@ class NodePage : public QWidget {
     // Values and ACLs that were edited and not saved.
     int unsaved() const;
     ZnodeEdit* edit() { return edit_; } // of the znode that is open; null: none is
+    // Returns the edit that saving applies to: that of a child which is edited in place, or else edit().
+    ZnodeEdit* activeEdit() const;
+    ChildrenPage& childrenPage() { return *children_; }
     ValueEditor& editor() { return *editor_; }
     AclPage& aclPage() { return *acl_; }
     StatPage& statPage() { return *stats_; }
@@ -80,14 +85,15 @@ class NodePage : public QWidget {
     void showNothing(const QString& sentence, bool isProtected = false);
     void leave();
     void connectEdit();
+    void addChildrenTab();
     void display(const zk::jute::Stat& now);
     void showStat(const zk::jute::Stat& stat);
     void showWhyNot(const zk::Error& error);
-    void compare(const ZnodeEdit::Conflict& conflict);
+    void compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict);
     void showChanges(const QString& title, const zk::Buffer& before, const zk::Buffer& after,
                      const QString& act, std::function<void()> accepted);
     // Keeps it among the pending changes; false, and said why, where it could not be.
-    bool keep(zk::client::Op op);
+    bool keep(const ZnodeEdit& edit, zk::client::Op op);
     QString protectedSentence(const std::string& path) const;
     QString lock() const; // why nothing may be written; empty: it may
     void refreshHead();
@@ -109,6 +115,7 @@ class NodePage : public QWidget {
     StatPage* stats_;
     AclPage* acl_;
     QuotaPage* quota_;
+    ChildrenPage* children_ = nullptr;
 };
 
 } // namespace viv

@@ -10,6 +10,7 @@
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/models/stat_model.h"
+#include "ui/znode/views/children_page.h"
 #include "ui/znode/views/write_confirmation.h"
 
 #include <QDir>
@@ -61,10 +62,11 @@ void NodePage::readFile(const QString& file) {
 
 void NodePage::save() {
     if (settings_ != nullptr && settings_->value(Choice::Review).toBool()) return reviewAndSave();
-    if (!edit_ || edit_->isMerging()) return;
+    const QPointer<ZnodeEdit> edit = activeEdit();
+    if (!edit || edit->isMerging()) return;
     // A locked connection refuses the write, so there is nothing to confirm.
-    if (!session_->isProduction() || session_->readOnly()) return edit_->save();
-    edit_->prepare(this, [this, edit = edit_](const ZnodeEdit::Ready& ready) {
+    if (!session_->isProduction() || session_->readOnly()) return edit->save();
+    edit->prepare(this, [this, edit](const ZnodeEdit::Ready& ready) {
         if (!edit || !session_) return;
         confirmZnodeWrite(*this, *session_, edit->path(), tr("Save your changes to this value?"),
                           tr("Save value"), [edit, ready] {
@@ -74,13 +76,15 @@ void NodePage::save() {
 }
 
 void NodePage::reviewAndSave() {
-    if (!edit_) return;
-    edit_->prepare(this, [this, edit = edit_](const ZnodeEdit::Ready& ready) {
-        if (edit != edit_) return; // Another znode has been opened.
-        showChanges(tr("Changes to %1, version %2").arg(fromUtf8(path())).arg(version()), edit->base().bytes,
-                    ready->bytes, tr("&Save these changes"), [edit, ready] {
-                        if (edit) edit->write(ready);
-                    });
+    const QPointer<ZnodeEdit> edit = activeEdit();
+    if (!edit) return;
+    edit->prepare(this, [this, edit](const ZnodeEdit::Ready& ready) {
+        if (!edit || edit != activeEdit()) return; // Another znode has been opened.
+        showChanges(
+            tr("Changes to %1, version %2").arg(fromUtf8(edit->path())).arg(edit->base().stat.version),
+            edit->base().bytes, ready->bytes, tr("&Save these changes"), [edit, ready] {
+                if (edit) edit->write(ready);
+            });
     });
 }
 
@@ -89,8 +93,10 @@ void NodePage::showChanges(const QString& title, const zk::Buffer& before, const
                            const QString& act, std::function<void()> accepted) {
     BackgroundTask::run(
         (before ? before->size() : 0) + (after ? after->size() : 0), this,
-        [before, after, wording = edit_->wording()] { return std::pair(wording(before), wording(after)); },
-        [this, title, act, path = path(), accepted = std::move(accepted)](const auto& texts) {
+        [before, after, wording = activeEdit()->wording()] {
+            return std::pair(wording(before), wording(after));
+        },
+        [this, title, act, path = activeEdit()->path(), accepted = std::move(accepted)](const auto& texts) {
             auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);
             dialog->setAttribute(Qt::WA_DeleteOnClose);
             if (session_) addWriteTarget(*dialog, *session_, path);
@@ -100,31 +106,36 @@ void NodePage::showChanges(const QString& title, const zk::Buffer& before, const
 }
 
 void NodePage::collect() {
-    if (!edit_) return;
-    edit_->prepare(this, [this, edit = edit_](const ZnodeEdit::Ready& ready) {
-        if (edit != edit_) return;
+    const QPointer<ZnodeEdit> edit = activeEdit();
+    if (!edit) return;
+    edit->prepare(this, [this, edit](const ZnodeEdit::Ready& ready) {
+        if (!edit || edit != activeEdit()) return;
         const auto take = [this, edit, bytes = ready->bytes] {
-            if (edit == edit_ && keep(zk::client::SetDataOp{path(), bytes, version()})) edit->discard();
+            if (!edit || edit != activeEdit()) return;
+            if (!keep(*edit, zk::client::SetDataOp{edit->path(), bytes, edit->base().stat.version})) return;
+            edit->discard();
+            children_->closeField();
         };
         const PendingChanges& pending = PendingChanges::of(*session_);
-        const int row = pending.rowOf(path());
+        const int row = pending.rowOf(edit->path());
         const zk::Buffer first = row < 0 ? ready->bytes : pending.values(row).second;
         if (first == ready->bytes) return take();
         // This edit is based on the server's value, so it does not include the pending one.
-        showChanges(tr("Replace the pending value of %1?").arg(fromUtf8(path())), first, ready->bytes,
+        showChanges(tr("Replace the pending value of %1?").arg(fromUtf8(edit->path())), first, ready->bytes,
                     tr("&Replace pending value"), take);
     });
 }
 
 void NodePage::collectDeletion() {
     if (session_ && !shownPath_.empty() && shownPath_ != "/")
-        keep(zk::client::DeleteOp{shownPath_, version()});
+        keep(*edit_, zk::client::DeleteOp{shownPath_, version()});
 }
 
-bool NodePage::keep(zk::client::Op op) {
+bool NodePage::keep(const ZnodeEdit& edit, zk::client::Op op) {
     PendingChanges& pending = PendingChanges::of(*session_);
-    const zk::client::Data& base = edit_->base();
-    const QString why = pending.add(std::move(op), {path(), base.bytes, acl_->readAcl(), base.stat});
+    const zk::client::Data& base = edit.base();
+    const auto acl = &edit == edit_ ? acl_->readAcl() : children_->editedAcl();
+    const QString why = pending.add(std::move(op), {edit.path(), base.bytes, acl, base.stat});
     if (!why.isEmpty()) {
         Q_EMIT said(why);
         return false;
@@ -135,19 +146,19 @@ bool NodePage::keep(zk::client::Op op) {
 }
 
 // Shows the three versions after a conflict. Nothing is written until the user chooses.
-void NodePage::compare(const ZnodeEdit::Conflict& conflict) {
+void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     const auto& [current, isText, baseText, mineText, theirText] = conflict;
-    auto* dialog = new ConflictDialog(fromUtf8(path()), {baseText, mineText, theirText, isText},
-                                      edit_->base().stat, current.stat, this);
+    auto* dialog = new ConflictDialog(fromUtf8(edit.path()), {baseText, mineText, theirText, isText},
+                                      edit.base().stat, current.stat, this);
     dialog->setObjectName(QStringLiteral("conflict"));
-    addWriteTarget(*dialog, *session_, path());
-    connect(dialog, &ConflictDialog::chosen, edit_.data(),
-            [edit = edit_.data(), dialog, theirs = conflict.theirs](ConflictDialog::Choice choice) {
+    addWriteTarget(*dialog, *session_, edit.path());
+    connect(dialog, &ConflictDialog::chosen, &edit,
+            [&edit, dialog, theirs = conflict.theirs](ConflictDialog::Choice choice) {
                 switch (choice) {
-                case ConflictDialog::Choice::Discard: return edit->giveWayTo(theirs);
-                case ConflictDialog::Choice::TakeMerged: return edit->takeMerged(theirs, dialog->merged());
-                case ConflictDialog::Choice::SaveMerged: return edit->mergeAndSave(theirs, dialog->merged());
-                case ConflictDialog::Choice::Overwrite: edit->rebase(theirs); return edit->save();
+                case ConflictDialog::Choice::Discard: return edit.giveWayTo(theirs);
+                case ConflictDialog::Choice::TakeMerged: return edit.takeMerged(theirs, dialog->merged());
+                case ConflictDialog::Choice::SaveMerged: return edit.mergeAndSave(theirs, dialog->merged());
+                case ConflictDialog::Choice::Overwrite: edit.rebase(theirs); return edit.save();
                 }
             });
     dialog->open();

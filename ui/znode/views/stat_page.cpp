@@ -44,6 +44,8 @@ StatPage::StatPage(QWidget* parent)
     column->setSpacing(8);
     column->addWidget(table_, 1);
     column->addLayout(row);
+    ageTimer_.setSingleShot(true);
+    connect(&ageTimer_, &QTimer::timeout, this, [this] { show(stat_); });
     show({});
 }
 
@@ -53,6 +55,7 @@ void StatPage::setSession(Session* session) {
 
 void StatPage::show(const zk::jute::Stat& stat) {
     stat_ = stat;
+    if (isVisible()) ageTimer_.start(1000);
     if (stat.czxid.value != 0 || stat.ctime != 0 || stat.numChildren != 0)
         model_->setStat(stat, QDateTime::currentMSecsSinceEpoch());
     showSession_->setVisible(isEphemeral(stat));

@@ -33,9 +33,13 @@ class StatPage : public QWidget {
     // Emitted when the user wants to see the session that owns the ephemeral znode.
     void sessionRequested(zk::SessionId id);
 
+  protected:
+    void showEvent(QShowEvent*) override { show(stat_); }
+
   private:
     QPointer<Session> session_;
     zk::jute::Stat stat_;
+    QTimer ageTimer_;
     StatModel* model_;
     Table* table_;
     QPushButton *showSession_, *owned_, *copyAll_;

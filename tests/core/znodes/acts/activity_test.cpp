@@ -262,5 +262,18 @@ TEST(ActivityLimits, TheOldestValuesAreDropped) {
     EXPECT_TRUE(values.invalidate("/large32").value);
 }
 
+TEST(ActivityRates, AreAveragedOverSeveralPeriods) {
+    ActivityCounts counts;
+    for (int second = 0; second < 30; ++second) {
+        if (second % 4 == 0) counts.add(jute::EventType::DataChanged, "/slow");
+        counts.endPeriod(1);
+        EXPECT_GE(counts.busiest(1)[0].perSecond, 0.2);
+    }
+    EXPECT_DOUBLE_EQ(counts.busiest(1)[0].perSecond, 0.3);
+    for (std::size_t second = 0; second < ActivityCounts::kPeriodsAveraged; ++second)
+        counts.endPeriod(1);
+    EXPECT_EQ(counts.busiest(1)[0].perSecond, 0);
+}
+
 } // namespace
 } // namespace zk::acts

@@ -351,7 +351,7 @@ TEST_F(SaslWindow, TheAclEditorOffersTheSaslNameAndWarnsOfALockOut) {
     ASSERT_TRUE(wait([&] { return created; }));
     ASSERT_TRUE(go("/mine"));
     AclPage& acl = page().aclPage();
-    page().tabs().setCurrentIndex(2);
+    page().tabs().setCurrentWidget(&page().aclPage());
     EXPECT_NE(textOf("mayDo").find("sasl:jo"), std::string::npos) << textOf("mayDo");
     acl.model().setAcl({{zk::jute::kPermRead, {"sasl", "ann"}}});
     EXPECT_NE(textOf("aclLockOut"), "");

@@ -22,6 +22,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QTabBar>
 #include <QTest>
 #include <QTimer>
@@ -291,6 +292,24 @@ TEST_F(HistoryPageTest, AGapAndAnIncompleteTreeAreLabelled) {
     cancelOrRetry.click();
     ASSERT_TRUE(wait([&] { return tree().isAttached(); }));
     EXPECT_FALSE(child<QLabel>("historyAccuracy").isVisible());
+}
+
+TEST(HistoryClients, AreExplainedUntilTheyAreRecorded) {
+    constexpr zk::SessionId kOnServer3 = 0x300000b5d0d0003;
+    zk::inspect::DirectoryBuilder files;
+    files.create("/a");
+    {
+        OpenDirectory open(files.location());
+        open.setClientSource([lookups = 0](const std::vector<zk::SessionId>& ids, const auto& done) mutable {
+            OpenDirectory::Clients found;
+            if (++lookups > 1) found[ids.front()].address = QStringLiteral("10.2.0.31");
+            done(found);
+        });
+        EXPECT_TRUE(open.clientHint(kOnServer3).contains(u"opened on server 3"));
+        ASSERT_TRUE(QSignalSpy(&open, &OpenDirectory::clientsFound).wait(kPatienceMs));
+        EXPECT_TRUE(open.clientHint(kOnServer3).startsWith(u"10.2.0.31"));
+    }
+    BackgroundTask::waitForAll();
 }
 
 } // namespace

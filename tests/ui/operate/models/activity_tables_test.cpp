@@ -1,5 +1,6 @@
 #include "ui/operate/models/activity_difference.h"
 #include "ui/operate/models/activity_tables.h"
+#include "ui/value/models/line_diff.h"
 
 #include <gtest/gtest.h>
 
@@ -15,32 +16,33 @@ zk::acts::SharedValue activityValue(const std::string& bytes) {
     return std::make_shared<const zk::acts::ObservedValue>(std::move(value));
 }
 
-// Returns the text, with the parts that differ in brackets.
-std::string withDifferencesInBrackets(const std::vector<ActivityDifference::Part>& parts) {
-    std::string text;
-    for (const ActivityDifference::Part& part : parts)
-        text += part.differs ? '[' + part.text.toStdString() + ']' : part.text.toStdString();
-    return text;
+zk::acts::ActivityEntry activityChange(const zk::Buffer& before, const zk::Buffer& after) {
+    zk::acts::ActivityEntry entry;
+    if (before) entry.before = activityValue(*before);
+    if (after) entry.after = activityValue(*after);
+    return entry;
 }
 
-TEST(ActivityValuesShown, OnlyWholeCharactersThatDifferAreMarked) {
-    const ActivityDifference found =
-        activityDifference(activityValue("a=1\nb=中\nc=é"), activityValue("a=1\nb=丰\nc=ĩ"));
-    EXPECT_EQ(withDifferencesInBrackets(found.before), "a=1\nb=[中\nc=é]");
-    EXPECT_EQ(withDifferencesInBrackets(found.after), "a=1\nb=[丰\nc=ĩ]");
-    EXPECT_EQ(withDifferencesInBrackets(activityDifference(nullptr, activityValue("new")).after), "new");
+TEST(ActivityValuesShown, OnlyWholeWordsAndCharactersThatDifferAreMarked) {
+    using Parts = std::vector<std::string_view>;
+    EXPECT_EQ(changedWords("a=20 b=中文 c=é", "a=10 b=丰文 c=ĩ"), (Parts{"20", "中", "é"}));
+    EXPECT_EQ(changedWords("on ", "on"), Parts{" "});
+    EXPECT_EQ(changedWords("", "on"), Parts());
+    const auto created = activityDifference(activityChange({}, "new"), decoderFor(nullptr));
+    EXPECT_EQ(created.left.text + '|' + created.right.text, "|new");
+    EXPECT_TRUE(created.right.changedRows.empty());
 }
 
 TEST(ActivityValuesShown, ALongValueIsCutAroundItsDifferenceAndABinaryOneIsHex) {
-    const std::string filler(200'000, 'x');
-    const std::string shown = withDifferencesInBrackets(
-        activityDifference(activityValue(filler + "1" + filler), activityValue(filler + "2" + filler)).after);
-    EXPECT_NE(shown.find("x[2]x"), std::string::npos);
-    EXPECT_LE(shown.size(), ActivityDifference::kShownBytes + 8);
-    EXPECT_TRUE(activityDifference(activityValue("\x01"), nullptr)
-                    .before[0]
-                    .text.startsWith(QLatin1String("00000000")));
-    EXPECT_EQ(valuePreview(*activityValue("\x01\x02"), nullptr), QStringLiteral("(binary, 2 B)"));
+    const ValueDecoder decode = decoderFor(nullptr);
+    const std::string filler(200'000, '\n');
+    const std::string shown =
+        activityDifference(activityChange(filler + "1" + filler, filler + "2" + filler), decode).right.text;
+    EXPECT_NE(shown.find("\n2\n"), std::string::npos);
+    EXPECT_LT(shown.size(), 200U);
+    EXPECT_TRUE(activityDifference(activityChange("\x01", {}), decode).left.text.starts_with("00000000"));
+    EXPECT_EQ(activityPreviews(activityChange({}, "\x01\x02"), decode).right,
+              QStringLiteral("(binary, 2 B)"));
 }
 
 TEST(ActivityRows, DoNotPresentTheOwnerAsTheAuthor) {

@@ -77,5 +77,10 @@ TEST(ComparedTexts, AnAclIsNotMarkedIfTheOtherSideSpecifiesNone) {
     EXPECT_FALSE(compareForDisplay(replies, replies, {"/a", "/b"}).left.acl.changedRows.empty());
 }
 
+TEST(ComparedTexts, ShowALineBreakThatOnlyOneSideHas) {
+    EXPECT_EQ(alignLines("on\n", "on").left.text, "on↵");
+    EXPECT_EQ(alignLines("on\n", "on").right.text, "on");
+}
+
 } // namespace
 } // namespace viv

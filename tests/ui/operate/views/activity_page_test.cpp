@@ -8,7 +8,6 @@
 
 #include <QLabel>
 #include <QLineEdit>
-#include <QPlainTextEdit>
 
 namespace viv::test {
 namespace {
@@ -50,7 +49,7 @@ TEST_F(ActivityLive, ListsChangesWithTheirValuesAndLeavesTheTreesWatchesAlone) {
     make("/app/lock", "me", zk::jute::CreateMode::Ephemeral);
     ASSERT_TRUE(newestIs("Created|/app/lock||me|" + zk::hex(second->status().session) + '|')) << row(0);
     EXPECT_EQ(changes->model()->rowCount(), 2);
-    EXPECT_TRUE(child<QPlainTextEdit>("activityOld", activity)->toPlainText().contains(QLatin1String("0.7")));
+    EXPECT_TRUE(child<CodeEditor>("activityOld", activity)->toPlainText().contains(QLatin1String("0.7")));
 
     // The watch on Browse's session still fires after the feed has stopped.
     Session& browse = *console->session();
@@ -105,6 +104,25 @@ TEST_F(ActivityLive, MarksTheGapAndContinuesInANewSession) {
     EXPECT_TRUE(newestIs("Changed|/a|one|two||")) << row(0);
     activity->follow("no/slash");
     EXPECT_TRUE(child<QLabel>("pageNotice", activity)->text().contains(QLatin1String("no/slash")));
+}
+
+TEST_F(ActivityLive, SurvivesAChangeOfLanguage) {
+    make("/a", "one");
+    follow("/a");
+    child<QLineEdit>("activityFilter", activity)->setText(QStringLiteral("a"));
+    setByOther("/a", "two");
+    ASSERT_TRUE(newestIs("Changed|/a|one|two||"));
+    for (const char* language : {"zh_CN", "en"}) {
+        const QPointer<ActivityPage> old = activity;
+        console->settings().set(Choice::Language, QString::fromLatin1(language));
+        ASSERT_TRUE(wait([&] { return old.isNull(); }));
+        activity = &operate<ActivityPage>(OperatePage::Activity);
+    }
+    changes = child<Table>("activityTable", activity);
+    EXPECT_EQ(child<QLineEdit>("activityFilter", activity)->text(), u"a");
+    setByOther("/a", "three");
+    EXPECT_TRUE(newestIs("Changed|/a|two|three||"));
+    EXPECT_EQ(row(1), "Changed|/a|one|two||");
 }
 
 } // namespace

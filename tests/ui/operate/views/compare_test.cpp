@@ -11,6 +11,8 @@
 #include <QComboBox>
 #include <QDateTime>
 #include <QFile>
+#include <QMenu>
+#include <QToolButton>
 
 namespace viv::test {
 namespace {
@@ -275,6 +277,21 @@ TEST_F(CompareRecovery, FinishingADeletionKeepsToTheSelectedZnodes) {
     ASSERT_TRUE(wait([this] { return !journal().interruption(); }));
     EXPECT_FALSE(exists("/app/a/x"));
     EXPECT_TRUE(exists("/app/a/later"));
+}
+
+TEST_F(CompareWindow, UnlocksTheRightSide) {
+    console->session()->setReadOnly(true);
+    connectAgain(false);
+    open();
+    start();
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    toggle("/config");
+    EXPECT_FALSE(part<QPushButton>("copyToRight").isEnabled());
+    const auto& lock = part<QToolButton>("lock");
+    ASSERT_TRUE(lock.isVisible());
+    Q_EMIT lock.menu()->aboutToShow();
+    lock.menu()->actions().front()->trigger();
+    EXPECT_TRUE(part<QPushButton>("copyToRight").isEnabled());
 }
 
 } // namespace

@@ -353,5 +353,15 @@ TEST_F(SessionsLive, AnEphemeralsStatLeadsToItsSessionAndItsAddress) {
     }));
 }
 
+TEST_F(SessionsPageTest, NameTheLastOperationInWords) {
+    sessions[0].lastOperation = "GETC";
+    sessions[1].lastOperation = "FilteredList";
+    publish();
+    table.sortByColumn(SessionTable::Operation, Qt::AscendingOrder);
+    EXPECT_TRUE(QTest::qWaitFor([this] {
+        return column(SessionTable::Operation) == Cells{"FilteredList", "Heartbeat", "List children"};
+    }));
+}
+
 } // namespace
 } // namespace viv::test

@@ -373,5 +373,16 @@ TEST_F(SpaceOnAServer, TheSizesAreThoseOfTheResponses) {
     EXPECT_TRUE(canRead(zk::acts::valueResponseBytes(queue.ownBytes)));
 }
 
+TEST_F(SpacePages, EachViewKeepsItsOrder) {
+    scan();
+    const Lines byCount = lines();
+    part<QComboBox>("spaceArea").setCurrentIndex(1);
+    const Lines bySize = lines();
+    ASSERT_NE(bySize, byCount);
+    part<QTabBar>("spaceViews").setCurrentIndex(1);
+    part<QTabBar>("spaceViews").setCurrentIndex(0);
+    EXPECT_EQ(lines(), bySize);
+}
+
 } // namespace
 } // namespace viv::test

@@ -123,8 +123,8 @@ TEST_F(Summaries, DropTheResultForThePreviousZnode) {
     });
     loader.open("/job");
     loader.open("/");
-    ASSERT_TRUE(wait([&] { return !kinds.isEmpty(); }));
-    EXPECT_EQ(kinds.front(), u"children");
+    ASSERT_TRUE(wait([&] { return loader.problem().contains(u"not a known structure"); }));
+    EXPECT_TRUE(kinds.isEmpty());
     EXPECT_EQ(SummaryLoader::pauseMs(1000, false, true), 10'000);
     EXPECT_EQ(SummaryLoader::pauseMs(1000, true, true), 100'000);
 }

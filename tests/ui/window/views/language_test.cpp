@@ -36,7 +36,7 @@ TEST_F(LanguageTest, ChangesAtOnceAndLeavesWhatIsOpen) {
     AclPage& acl = page().aclPage();
     ASSERT_TRUE(wait([&] { return acl.path() == "/app/config"; }));
     acl.model().setAcl(std::vector{zk::jute::Acl{1, {"world", "anyone"}}});
-    page().tabs().setCurrentIndex(2);
+    page().tabs().setCurrentWidget(&page().aclPage());
     ASSERT_EQ(page().unsaved(), 2);
     const QStringList titles = console->window().connections().titles();
     Session* const session = console->session();
@@ -53,7 +53,7 @@ TEST_F(LanguageTest, ChangesAtOnceAndLeavesWhatIsOpen) {
     EXPECT_EQ(page().editor().edit().text(), "two");
     EXPECT_TRUE(wait([&] { return page().aclPage().path() == "/app/config"; }));
     EXPECT_EQ(page().aclPage().model().acl().front().perms, 1);
-    EXPECT_EQ(page().tabs().currentIndex(), 2);
+    EXPECT_EQ(page().tabs().currentWidget(), &page().aclPage());
     page().save();
     press("confirmAction"); // It is a production connection.
     EXPECT_TRUE(wait([&] { return bytesOf("/app/config") == "two"; }));

@@ -1,0 +1,57 @@
+// What Enter does in a preview.
+#include "tests/ui/support/lab_window.h"
+
+#include "ui/changes/views/preview_dialog.h"
+
+#include <QLineEdit>
+#include <QSignalSpy>
+
+namespace viv::test {
+namespace {
+
+class EnterInAPreview : public LabWindow {
+  protected:
+    void previewDeletion() {
+        make("/a");
+        make("/a/b");
+        ASSERT_TRUE(go("/a"));
+        tree().remove();
+        dialog = shown<PreviewDialog>();
+        child<QLineEdit>("name", dialog)->setText(QStringLiteral("a"));
+        ASSERT_TRUE(wait([this] { return isWaiting() && dialog->focusWidget() != nullptr; }));
+    }
+    bool isWaiting() {
+        return dialog && dialog->isVisible() && child<QPushButton>("delete", dialog)->isEnabled();
+    }
+
+    QPointer<PreviewDialog> dialog;
+};
+
+TEST_F(EnterInAPreview, ConfirmsUnlessTheKeyIsStillHeld) {
+    ASSERT_NO_FATAL_FAILURE(previewDeletion());
+    QKeyEvent held(QEvent::KeyPress, Qt::Key_Return, {}, {}, true);
+    QApplication::sendEvent(dialog->focusWidget(), &held);
+    ASSERT_TRUE(isWaiting());
+    QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+    EXPECT_TRUE(wait([this] { return !exists("/a"); }));
+}
+
+TEST_F(EnterInAPreview, PressesCancelIfThatHasTheFocus) {
+    ASSERT_NO_FATAL_FAILURE(previewDeletion());
+    const QSignalSpy rejected(dialog.data(), &QDialog::rejected);
+    QTest::keyClick(child<QPushButton>("cancel", dialog), Qt::Key_Return);
+    EXPECT_EQ(rejected.count(), 1);
+    EXPECT_TRUE(exists("/a/b"));
+}
+
+TEST_F(EnterInAPreview, DoesNothingOnProduction) {
+    connectToProduction();
+    ASSERT_NO_FATAL_FAILURE(previewDeletion());
+    QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+    QTest::keyClick(child<QLineEdit>("name", dialog), Qt::Key_Return);
+    ASSERT_TRUE(isWaiting());
+    dialog->reject();
+}
+
+} // namespace
+} // namespace viv::test

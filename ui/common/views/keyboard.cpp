@@ -1,0 +1,72 @@
+#include "ui/common/views/keyboard.h"
+
+#include <QApplication>
+#include <QFrame>
+#include <QKeyEvent>
+#include <QPointer>
+#include <QPushButton>
+
+namespace viv {
+namespace {
+
+class KeyboardRules : public QObject {
+  public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        if (!watched->isWidgetType()) return false;
+        auto& widget = static_cast<QWidget&>(*watched);
+        const QEvent::Type type = event->type();
+        if (type == QEvent::KeyPress) return handleEnter(widget, static_cast<QKeyEvent&>(*event));
+        if (ring_ && (type == QEvent::FocusIn || type == QEvent::FocusOut)) {
+            ring_->hide();
+            std::exchange(ring_, nullptr)->deleteLater();
+        }
+        if (type == QEvent::FocusIn && needsRing(widget, static_cast<QFocusEvent*>(event)->reason())) {
+            ring_ = new QFrame(&widget);
+            ring_->setObjectName(QStringLiteral("focusRing"));
+            ring_->setAttribute(Qt::WA_TransparentForMouseEvents);
+            ring_->show();
+        }
+        if ((type == QEvent::FocusIn || type == QEvent::Resize) && ring_ && ring_->parent() == watched) {
+            ring_->setGeometry(widget.rect());
+            ring_->setMask(QRegion(widget.rect()) - widget.rect().adjusted(1, 1, -1, -1));
+        }
+        return false;
+    }
+
+  private:
+    static bool handleEnter(QWidget& widget, const QKeyEvent& key) {
+        if ((key.key() != Qt::Key_Return && key.key() != Qt::Key_Enter) ||
+            !widget.window()->inherits("QDialog"))
+            return false;
+        auto* button = qobject_cast<QPushButton*>(&widget);
+        if (button == nullptr) return widget.isWindow() && key.isAutoRepeat();
+        if (!key.isAutoRepeat()) button->click();
+        return true;
+    }
+
+    static bool needsRing(const QWidget& widget, Qt::FocusReason reason) {
+        // The style sheet shows the focus of these.
+        for (const char* type :
+             {"QAbstractButton", "QLineEdit", "QComboBox", "QSpinBox", "QTabBar", "QPlainTextEdit"})
+            if (widget.inherits(type)) return false;
+        const QWidget& window = *widget.window();
+        if (widget.isWindow() || window.windowType() == Qt::Popup || reason == Qt::MouseFocusReason)
+            return false;
+        return reason == Qt::TabFocusReason || reason == Qt::ShortcutFocusReason ||
+               window.testAttribute(Qt::WA_KeyboardFocusChange);
+    }
+
+    QPointer<QFrame> ring_;
+};
+
+} // namespace
+
+void installKeyboardRules(QApplication& application) {
+    static QPointer<KeyboardRules> rules;
+    if (!rules) rules = new KeyboardRules(&application);
+    application.installEventFilter(rules);
+}
+
+} // namespace viv

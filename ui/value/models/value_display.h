@@ -1,0 +1,37 @@
+// Displays values outside the editor, with the editor's codecs. Except for decoderFor(), the functions may be
+// called on any thread. They can take long for a large value.
+#pragma once
+
+#include "ui/value/models/value_document.h"
+
+#include <functional>
+
+namespace viv {
+
+class ViewChoices;
+
+// Decodes the value of the znode at `path`.
+using ValueDecoder = std::function<ValueDocument(const zk::Buffer& bytes, std::string_view path)>;
+// Returns a decoder with a copy of the user's codec rules and "Read as" choices. If `choices` is null, the
+// decoder detects the codecs. Call this on the GUI thread.
+ValueDecoder decoderFor(const ViewChoices* choices);
+
+// Returns the size to pass to BackgroundTask::run() for decoding these bytes.
+std::size_t decodingCostOf(std::string_view bytes);
+
+// Returns the text in the editor's layout, or nothing if the value can be shown only as bytes.
+std::optional<std::string> readableText(const ValueDocument& document);
+// Replaces the secrets in `text`, which is a form of the document's value.
+std::string maskedText(const ValueDocument& document, std::string_view text);
+
+enum class SecretDisplay { Masked, Revealed };
+// Returns at most `length` characters of the value on one line, after the names of its compression and
+// framing: "gzip · a=1 ↵ b=2". A value without text is described instead: "(binary, 2 B)".
+QString valueLine(const ValueDocument& document, qsizetype length,
+                  SecretDisplay secrets = SecretDisplay::Masked);
+
+// Returns the output of `get --decode`: the unmasked text in its stored layout, or else a hex dump. Fails if
+// a codec that a rule or a magic number calls for cannot decode the value.
+zk::Result<std::string> shellText(const ValueDocument& document);
+
+} // namespace viv
