@@ -21,6 +21,7 @@
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/node_tree.h"
+#include "vivarium/home.h"
 
 #include <QApplication>
 #include <QDir>
@@ -42,10 +43,6 @@ namespace {
 constexpr int kRecentAtMost = 10;
 constexpr int kCameraEveryMs = 100, kSettledAfter = 25; // looks; the chart has something to show by then
 
-QString usualSettingsFile() {
-    return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) +
-           QStringLiteral("/vivarium.ini");
-}
 // Of its tab.
 QString titleOf(const OpenLab& lab) {
     const std::string& name = lab.asked().name;

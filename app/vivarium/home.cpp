@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QStandardPaths>
 
 namespace viv {
 
@@ -28,6 +29,11 @@ QString programFolder() {
     if (folder.path().endsWith(QLatin1String(".app/Contents/MacOS"))) folder.cd(QStringLiteral("../../.."));
 #endif
     return folder.path();
+}
+
+QString usualSettingsFile() {
+    return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) +
+           QStringLiteral("/vivarium.ini");
 }
 
 } // namespace viv

@@ -21,4 +21,7 @@ Home homeOf(const QString& program, bool portable, const QString& wanted);
 // Where this program stands for who started it: outside of a macOS bundle, or of the image that it runs from.
 QString programFolder();
 
+// Returns the settings file to use if Home names none.
+QString usualSettingsFile();
+
 } // namespace viv

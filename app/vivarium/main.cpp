@@ -12,14 +12,18 @@
 #include "lab/layout.h"
 #include "launch/askpass.h"
 #include "launch/tunnel.h"
+#include "launch/value_decoder.h"
 #include "local/lab.h"
 #include "monitor/service.h"
 #include "net/dialer.h"
 #include "net/open_files.h"
 #include "sim/sim_ensemble.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/system_keychain.h"
+#include "ui/common/models/settings_file.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/icons.h"
+#include "ui/value/models/view_choices.h"
 #include "ui/window/views/main_window.h"
 
 #include <QApplication>
@@ -128,6 +132,21 @@ int runWithoutDisplay(int argc, char** argv) {
                                    "desktop session, or run an ensemble without a window: viv ensemble up"));
 }
 
+// Decodes a value for `viv shell get --decode`. It needs no display, and only reads the settings.
+zk::Result<std::string> decodeForShell(int argc, char** argv, const std::string& path,
+                                       const std::string& bytes) {
+    qInstallMessageHandler(
+        [](QtMsgType, const QMessageLogContext&, const QString&) {}); // Qt warns about the C locale.
+    const QCoreApplication application(argc, argv);
+    nameApplication();
+    const QString portable = viv::homeOf(viv::programFolder(), false, {}).settingsFile;
+    QSettings settings(portable.isEmpty() ? viv::usualSettingsFile() : portable, viv::settingsFormat());
+    const viv::ViewChoices choices(settings);
+    viv::BackgroundTask::waitForAll(); // The rules load their .proto files in the background.
+    QCoreApplication::processEvents();
+    return viv::shellText(choices.decoder()(bytes, path));
+}
+
 // Applies the SASL login that the environment sets to --connect. Returns an error message if the settings are
 // invalid, or if they ask for TLS, which --connect does not support.
 QString applyClientEnvironment(viv::Console::Choices& choices) {
@@ -218,6 +237,9 @@ QString findViv() {
 int main(int argc, char** argv) {
     if (const auto status = zk::launch::answerAsAskpass(argc, argv))
         return *status; // ssh has started this to ask
+    if (const auto status =
+            zk::launch::serveAsDecoder(argc, argv, std::bind_front(decodeForShell, argc, argv)))
+        return *status;
     zk::net::raiseOpenFileLimit();
     viv::avoidDisplayForExport(argc, argv);
     if (displayMissing()) return runWithoutDisplay(argc, argv);

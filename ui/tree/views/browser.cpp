@@ -14,6 +14,7 @@
 #include "ui/summary/views/summary_tab.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
+#include "ui/znode/views/children_page.h"
 #include "ui/znode/views/node_page.h"
 
 #include <QClipboard>
@@ -69,7 +70,9 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
     connect(page_, &NodePage::statRead, &tree_->model(), &TreeModel::takeStat);
     connect(tree_, &NodeTree::admitted, page_, [this] { page_->reload(); });
     auto* summary = new SummaryTab(*page_);
-    summary->loader().setLiveCondition([model] { return model->live() == TreeModel::Live::Visible; });
+    const auto isLive = [model] { return model->live() == TreeModel::Live::Visible; };
+    summary->loader().setLiveCondition(isLive);
+    page_->childrenPage().model().setLiveCondition(isLive);
     connect(tree_, &NodeTree::opened, summary, &SummaryTab::select);
     connect(page_, &NodePage::openAsked, this,
             [this](const std::string& path) { tree_->go(fromUtf8(path)); });
