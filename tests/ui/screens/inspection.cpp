@@ -254,6 +254,8 @@ bool lacksName(QWidget& widget) {
     if (isPart(widget) || (!isControl(widget) && widget.focusPolicy() == Qt::NoFocus)) return false;
     const QAccessibleInterface* accessible = QAccessible::queryAccessibleInterface(&widget);
     if (accessible == nullptr) return true;
+    if (widget.inherits("QLabel")) // It may display data that is only a symbol.
+        return accessible->text(QAccessible::Name).trimmed().isEmpty();
     if (widget.inherits("QComboBox"))
         return widget.accessibleName().isEmpty() && accessible->relations(QAccessible::Label).isEmpty();
     return std::ranges::none_of(accessible->text(QAccessible::Name),

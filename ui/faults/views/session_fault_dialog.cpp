@@ -25,9 +25,9 @@ SessionFaultDialog::SessionFaultDialog(LabFaults& faults, const zk::ensemble::Fa
     applyButton().setProperty("danger", type != nullptr && type->isDestructive);
     applyButton().style()->polish(&applyButton());
     refresh();
-    if (choosing_)
+    if (choosing_ || latency == nullptr)
         table_->setFocus();
-    else if (latency != nullptr)
+    else
         latency->setFocus(Qt::TabFocusReason);
 }
 

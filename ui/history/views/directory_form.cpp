@@ -81,7 +81,7 @@ void DirectoryForm::showProblem(const QString& problem) {
 
 void DirectoryForm::showTask() {
     const bool running = task_.isRunning();
-    if (running && fields_->isEnabled()) buttons_->button(QDialogButtonBox::Cancel)->setFocus();
+    if (running && fields_->isEnabled()) setFocus(); // A second Enter must not press Cancel.
     if (!running && !fields_->isEnabled()) {
         fields_->setEnabled(true);
         firstField().setFocus();

@@ -4,6 +4,7 @@
 #include "ui/changes/views/preview_dialog.h"
 
 #include <QLineEdit>
+#include <QPushButton>
 #include <QSignalSpy>
 
 namespace viv::test {

@@ -6,6 +6,7 @@
 #include "ui/znode/views/children_page.h"
 
 #include <QAbstractItemModelTester>
+#include <QLabel>
 #include <QLineEdit>
 
 namespace viv::test {
