@@ -54,7 +54,7 @@ class CodeEditor : public QWidget {
     void markLine(int line, Mark mark);
     void clearMarks();
     // Shows a text that is only to be read, with these lines marked. Its secrets are masked until the user
-    // clicks a button, which appears above the text. If `counterpart` has the aligned lines of another
+    // clicks a button, which appears below the text. If `counterpart` has the aligned lines of another
     // text, the words that differ from it are marked too.
     void showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks,
                     const std::string& counterpart = {});
