@@ -17,6 +17,7 @@
 #include "ui/tree/views/node_tree.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/welcome.h"
+#include "vivarium/home.h"
 
 #include <QApplication>
 #include <QDir>
@@ -37,11 +38,6 @@ using zk::trace::ServerState;
 namespace {
 constexpr int kRecentAtMost = 10;
 constexpr int kCameraEveryMs = 100, kSettledAfter = 25; // looks; the chart has something to show by then
-
-QString usualSettingsFile() {
-    return QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) +
-           QStringLiteral("/vivarium.ini");
-}
 } // namespace
 
 Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choices choices,
