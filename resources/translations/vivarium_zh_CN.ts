@@ -5365,10 +5365,6 @@
         <translation>%1 未响应就关闭了连接</translation>
     </message>
     <message>
-        <source>the SSH tunnel is not open yet</source>
-        <translation>SSH 隧道尚未建立</translation>
-    </message>
-    <message>
         <source>cannot connect to %1 within %2 ms</source>
         <translation>无法在 %2 毫秒内连接到 %1</translation>
     </message>
@@ -9148,6 +9144,134 @@
         <source>Link %1: delayed by %2 ms</source>
         <translation>链路 %1：延迟 %2 毫秒</translation>
     </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid target. Use kubernetes:NAME.NAMESPACE@CONTEXT, docker:NAME or podman:NAME.</source>
+        <translation>“%1”不是有效的目标。请使用 kubernetes:NAME.NAMESPACE@CONTEXT、docker:NAME 或 podman:NAME。</translation>
+    </message>
+    <message>
+        <source>%1 lists no running ZooKeeper or ClickHouse Keeper container. Start the containers first</source>
+        <translation>%1 未列出正在运行的 ZooKeeper 或 ClickHouse Keeper 容器。请先启动容器</translation>
+    </message>
+    <message>
+        <source>no ZooKeeper or ClickHouse Keeper pods were found in context %1. Choose another context</source>
+        <translation>在上下文 %1 中未找到 ZooKeeper 或 ClickHouse Keeper 的 Pod。请选择其他上下文</translation>
+    </message>
+    <message>
+        <source>no ZooKeeper or ClickHouse Keeper pods were found in namespace %1. Choose another namespace or context</source>
+        <translation>在命名空间 %1 中未找到 ZooKeeper 或 ClickHouse Keeper 的 Pod。请选择其他命名空间或上下文</translation>
+    </message>
+    <message>
+        <source>kubectl has no contexts. Log in to a cluster, or set KUBECONFIG</source>
+        <translation>kubectl 没有任何上下文。请登录 Kubernetes 集群，或设置 KUBECONFIG</translation>
+    </message>
+    <message>
+        <source>ensemble %1 was not found. Use one of these: %2</source>
+        <translation>未找到集群 %1。请使用以下目标之一：%2</translation>
+    </message>
+    <message>
+        <source>the output of %1 is not valid JSON. Check that it works in a terminal</source>
+        <translation>%1 的输出不是有效的 JSON。请检查它能否在终端中正常运行</translation>
+    </message>
+    <message>
+        <source>several ensembles are named %1. Use one of these: %2</source>
+        <translation>有多个集群名为 %1。请使用以下目标之一：%2</translation>
+    </message>
+    <message>
+        <source>%1 was not found. Install it, or add its directory to PATH</source>
+        <translation>未找到 %1。请安装它，或将其所在目录加入 PATH</translation>
+    </message>
+    <message>
+        <source>there are too many pods to search. Choose a namespace</source>
+        <translation>Pod 过多，无法搜索。请选择一个命名空间</translation>
+    </message>
+    <message>
+        <source>%1 failed (%2). Check that its service is running and that you may use it</source>
+        <translation>%1 运行失败（%2）。请检查其服务是否在运行，以及您是否有权使用</translation>
+    </message>
+    <message>
+        <source>the login for context %1 has expired or failed (%2). Log in to the cluster again in a terminal</source>
+        <translation>上下文 %1 的登录已过期或失败（%2）。请在终端中重新登录集群</translation>
+    </message>
+    <message>
+        <source>you may not forward ports in namespace %1. Ask the cluster&apos;s administrator for the verbs get and create on pods/portforward</source>
+        <translation>您无权在命名空间 %1 中转发端口。请向集群管理员申请 pods/portforward 的 get 和 create 权限</translation>
+    </message>
+    <message>
+        <source>you may not list the pods of all namespaces. Enter a namespace</source>
+        <translation>您无权列出所有命名空间的 Pod。请输入一个命名空间</translation>
+    </message>
+    <message>
+        <source>you may not read the pods in namespace %1. Choose another namespace, or ask the cluster&apos;s administrator for the verbs get and list on pods</source>
+        <translation>您无权读取命名空间 %1 中的 Pod。请选择其他命名空间，或向集群管理员申请 pods 的 get 和 list 权限</translation>
+    </message>
+    <message>
+        <source>kubectl failed (%1). Check that it can reach the cluster from a terminal</source>
+        <translation>kubectl 运行失败（%1）。请在终端中检查它能否访问集群</translation>
+    </message>
+    <message>
+        <source>pod %1 refused the connection to port %2</source>
+        <translation>Pod %1 拒绝了到端口 %2 的连接</translation>
+    </message>
+    <message>
+        <source>kubectl lost its connection to pod %1</source>
+        <translation>kubectl 与 Pod %1 的连接已断开</translation>
+    </message>
+    <message>
+        <source>%1 is not a member of %2</source>
+        <translation>%1 不是 %2 的成员</translation>
+    </message>
+    <message>
+        <source>%1 has been deleted</source>
+        <translation>%1 已被删除</translation>
+    </message>
+    <message>
+        <source>pod %1 is not running (%2)</source>
+        <translation>Pod %1 未在运行（%2）</translation>
+    </message>
+    <message>
+        <source>container %1 does not publish port %2. Add &quot;127.0.0.1::%2&quot; to its ports in the Compose file, or run it with -p 127.0.0.1::%2</source>
+        <translation>容器 %1 未发布端口 %2。请在 Compose 文件的 ports 中添加“127.0.0.1::%2”，或使用 -p 127.0.0.1::%2 运行它</translation>
+    </message>
+    <message>
+        <source>container %1 is not running (%2)</source>
+        <translation>容器 %1 未在运行（%2）</translation>
+    </message>
+    <message>
+        <source>the tunnel could not be opened</source>
+        <translation>无法建立隧道</translation>
+    </message>
+    <message>
+        <source>the name belongs to a pod or a container</source>
+        <translation>该名称属于 Pod 或容器</translation>
+    </message>
+    <message>
+        <source>Check the status and the log of the pod.</source>
+        <translation>请检查 Pod 的状态和日志。</translation>
+    </message>
+    <message>
+        <source>This connection has no access to the servers</source>
+        <translation>此连接无法访问服务器</translation>
+    </message>
+    <message>
+        <source>Correct the connection&apos;s settings or permissions. The servers may be healthy.</source>
+        <translation>请更正连接的设置或权限。服务器本身可能是正常的。</translation>
+    </message>
+    <message>
+        <source>inaccessible</source>
+        <translation>访问受阻</translation>
+    </message>
+    <message>
+        <source>The list of members may be outdated: %1.</source>
+        <translation>成员列表可能已过时：%1。</translation>
+    </message>
+    <message>
+        <source>Check whether pods or containers are missing, or are listed as another ensemble.</source>
+        <translation>请检查是否缺少 Pod 或容器，或者它们是否被列为另一个集群。</translation>
+    </message>
+    <message>
+        <source>the tunnel is not open yet</source>
+        <translation>隧道尚未建立</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -9412,6 +9536,10 @@
     <message>
         <source>Added in the monitoring settings</source>
         <translation>在监控设置中添加</translation>
+    </message>
+    <message>
+        <source>NO ACCESS</source>
+        <translation>访问受阻</translation>
     </message>
 </context>
 <context>
@@ -13657,6 +13785,14 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>SASL/Ker&amp;beros (on)</source>
         <translation>SASL/Kerberos（已启用）(&amp;B)</translation>
     </message>
+    <message>
+        <source>Containers</source>
+        <translation>容器</translation>
+    </message>
+    <message>
+        <source>Find an ensemble in Kubernetes, Docker or Podman</source>
+        <translation>在 Kubernetes、Docker 或 Podman 中查找集群</translation>
+    </message>
 </context>
 <context>
     <name>viv::ConnectionTabs</name>
@@ -13790,6 +13926,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Enter the user name on the SASL/Kerberos tab.</source>
         <translation>请在“SASL/Kerberos”标签页中输入用户名。</translation>
+    </message>
+    <message>
+        <source>An SSH tunnel cannot be combined with Kubernetes, Docker or Podman. Turn the tunnel off.</source>
+        <translation>SSH 隧道不能与 Kubernetes、Docker 或 Podman 同时使用。请关闭隧道。</translation>
     </message>
 </context>
 <context>
@@ -13961,6 +14101,77 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Lab “%1” already exists without the protection that --tls or --sasl requests. Create a secured lab under another name with --lab NAME.</source>
         <translation>实验集群“%1”已存在，但没有 --tls 或 --sasl 所要求的保护。请用 --lab NAME 以其他名称创建安全的实验集群。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ContainersPage</name>
+    <message>
+        <source>Ensembles</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>all namespaces</source>
+        <translation>所有命名空间</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>&amp;Look in</source>
+        <translation>查找范围(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Namespace</source>
+        <translation>命名空间(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Search again</source>
+        <translation>重新搜索</translation>
+    </message>
+    <message>
+        <source>Ensemble</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Kubernetes: %1</source>
+        <translation>Kubernetes：%1</translation>
+    </message>
+    <message>
+        <source>Kubernetes</source>
+        <translation>Kubernetes</translation>
+    </message>
+    <message>
+        <source>Docker</source>
+        <translation>Docker</translation>
+    </message>
+    <message>
+        <source>Podman</source>
+        <translation>Podman</translation>
+    </message>
+    <message>
+        <source>The search failed: %1.</source>
+        <translation>搜索失败：%1。</translation>
+    </message>
+    <message>
+        <source>Ensemble %1: %2.</source>
+        <translation>集群 %1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2</translation>
     </message>
 </context>
 <context>
@@ -14283,10 +14494,6 @@ What to do: %2</source>
 <context>
     <name>viv::DiagnosisModel</name>
     <message>
-        <source>SSH tunnel</source>
-        <translation>SSH 隧道</translation>
-    </message>
-    <message>
         <source>TCP</source>
         <translation>TCP</translation>
     </message>
@@ -14357,6 +14564,10 @@ What to do: %2</source>
     <message>
         <source>Details</source>
         <translation>详情</translation>
+    </message>
+    <message>
+        <source>Tunnel</source>
+        <translation>隧道</translation>
     </message>
 </context>
 <context>
@@ -16893,6 +17104,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>In the console, this setting is “Trusted CAs” on the connection&apos;s TLS tab.</source>
         <translation>在控制台中，此设置对应连接的“TLS”标签页中的“受信任的 CA”。</translation>
     </message>
+    <message>
+        <source>In the console, this setting is “Certificate” on the connection&apos;s TLS tab.</source>
+        <translation>在控制台中，此设置是连接的 TLS 标签页中的“证书”。</translation>
+    </message>
+    <message>
+        <source>In the console, this setting is a check box on the connection&apos;s TLS tab.</source>
+        <translation>在控制台中，此设置是连接的 TLS 标签页中的一个复选框。</translation>
+    </message>
 </context>
 <context>
     <name>viv::LockButton</name>
@@ -17815,6 +18034,30 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>The uptime that the server reports</source>
         <translation>服务器报告的运行时间</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>The readiness of the server&apos;s pod or container</source>
+        <translation>服务器所在 Pod 或容器的就绪状态</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>重启次数</translation>
+    </message>
+    <message>
+        <source>The number of times that the server&apos;s container has restarted</source>
+        <translation>服务器所在容器的重启次数</translation>
     </message>
 </context>
 <context>

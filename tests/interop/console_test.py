@@ -18,6 +18,7 @@ NO_SERVER = "takes no server"
 LEFT_OUT = {
     "Window.*": NO_SERVER,
     "AtHand.*": NO_SERVER,
+    "ContainersWindow.*": "runs on Apache's servers in tests/container",
     "Language*.*": NO_SERVER,
     "Notices.*": NO_SERVER,
     "Texts.*": NO_SERVER,

@@ -7,6 +7,7 @@
 
 #include "health/html.h"
 #include "host/quit.h"
+#include "launch/containers.h"
 #include "monitor/service.h"
 #include "storage/disk.h"
 
@@ -71,7 +72,7 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
         return std::chrono::round<std::chrono::milliseconds>(std::chrono::duration<double>(seconds));
     };
     health::MonitorOptions options;
-    auto connect = client::parseConnectString(arguments.servers);
+    auto connect = client::parseServers(arguments.servers, true);
     if (!connect) return connect.error();
     options.connection.connect = std::move(*connect);
     options.connection.seed = std::random_device()();
@@ -109,7 +110,12 @@ int checkStatus(const health::Report& report) {
     };
     const auto isWarning = [](const health::Finding& each) { return each.severity > health::Severity::Info; };
     if (std::ranges::all_of(report.members, isUnreachable)) {
-        std::cerr << "No server is reachable. Check the addresses in -server, and whether the servers run.\n";
+        const auto denied = std::ranges::find_if(report.members, &health::Member::noAccess);
+        if (denied != report.members.end())
+            std::cerr << "No server is reachable: " << withoutControls(denied->problem.english()) << ".\n";
+        else
+            std::cerr
+                << "No server is reachable. Check the addresses in -server, and whether the servers run.\n";
         return kHealthUnreachable;
     }
     return !report.quorum.exists || std::ranges::any_of(report.findings, isWarning) ? kHealthFindings : 0;
@@ -123,7 +129,7 @@ bool saveHtmlReport(const std::string& file, const health::HtmlReportInput& inpu
 }
 
 int runHealth(const HealthArguments& arguments) {
-    const auto options = monitorOptionsOf(arguments);
+    auto options = monitorOptionsOf(arguments);
     if (!options) {
         std::cerr << options.error().message() << "\n";
         return kHealthUsage;
@@ -132,11 +138,16 @@ int runHealth(const HealthArguments& arguments) {
         std::cerr << usable.error().message() << "\n";
         return kHealthUnreachable;
     }
+    if (const auto found = launch::completeTarget(options->connection.connect, *launch::makeFinder());
+        !found) {
+        std::cerr << "Cannot connect to " << arguments.servers << ": " << found.error().message() << ".\n";
+        return kHealthUnreachable;
+    }
     ReportQueue queue;
     std::optional<host::EndSignals> signals;
     if (arguments.watch) signals.emplace([&queue](int) { queue.put(nullptr); });
     const auto started = std::chrono::steady_clock::now();
-    const auto service = monitor::makeService();
+    const auto service = monitor::makeService(launch::makeContainerTunnels());
     const auto running =
         service->start(*options, [&queue](SharedReport report) { queue.put(std::move(report)); });
     health::HtmlReportInput page;
@@ -190,7 +201,8 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
         "health", "Check an ensemble, and report its problems with causes and remedies");
     command
         .add_option("--server", arguments->servers,
-                    "Servers to check, as HOST:PORT,...[/chroot]; -server is also accepted")
+                    "Servers to check, as HOST:PORT,...[/chroot], kubernetes:NAME[.NAMESPACE][@CONTEXT], "
+                    "docker:NAME or podman:NAME; -server is also accepted")
         ->capture_default_str();
     command.add_flag("--watch", arguments->watch, "Print a report after every poll, until Ctrl+C is pressed");
     command.add_flag("--json", arguments->json, "Print each report as one line of JSON");

@@ -40,7 +40,8 @@ std::string_view productName(health::Product product) {
 
 std::vector<std::string> memberCells(const health::Member& member) {
     std::vector<std::string> cells{
-        member.id ? std::to_string(*member.id) : "-", withoutControls(client::toString(member.address)),
+        member.id ? std::to_string(*member.id) : "-",
+        withoutControls(member.pod ? member.pod->name : client::toString(member.address)),
         std::string(health::name(member.state)), member.zxid ? hex(*member.zxid) : "-"};
     for (const HealthColumn& column : kHealthColumns) {
         const auto value = member.value(column.metric);
@@ -62,8 +63,20 @@ std::string memberTable(const std::vector<health::Member>& members) {
     for (const HealthColumn& column : kHealthColumns)
         rows[0].emplace_back(column.title);
     rows[0].emplace_back("VERSION");
-    for (const health::Member& member : members)
-        rows.push_back(memberCells(member));
+    const bool hasPods = std::ranges::any_of(members, [](const auto& each) { return each.pod.has_value(); });
+    if (hasPods) {
+        rows[0][1] = "NAME";
+        rows[0].insert(rows[0].end() - 1, {"READY", "RESTARTS"});
+    }
+    for (const health::Member& member : members) {
+        auto& row = rows.emplace_back(memberCells(member));
+        const health::Pod pod = member.pod.value_or(health::Pod());
+        if (hasPods)
+            row.insert(row.end() - 1, {!pod.ready   ? "-"
+                                       : *pod.ready ? "yes"
+                                                    : "no",
+                                       pod.restarts ? std::to_string(*pod.restarts) : "-"});
+    }
     std::vector<std::size_t> widths(rows[0].size());
     for (const auto& row : rows)
         for (std::size_t column = 0; column < row.size(); ++column)
@@ -110,6 +123,10 @@ boost::json::object memberJson(const health::Member& member) {
     object["product"] = textOrNull(productName(member.product));
     object["version"] = textOrNull(member.version);
     object["problem"] = textOrNull(member.problem.english());
+    if (const auto& pod = member.pod)
+        object["pod"] = boost::json::object{{"name", pod->name},
+                                            {"ready", pod->ready ? boost::json::value(*pod->ready) : nullptr},
+                                            {"restarts", figureJson(pod->restarts)}};
     for (std::size_t index = 0; index < health::kMetrics; ++index)
         object[health::name(static_cast<health::Metric>(index))] = figureJson(member.values[index]);
     return object;

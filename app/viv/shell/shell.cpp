@@ -7,6 +7,7 @@
 #include "viv/shell/shell_loop.h"
 
 #include "examine/ask.h"
+#include "launch/containers.h"
 #include "monitor/service.h"
 #include "net/dialer.h"
 
@@ -35,7 +36,7 @@ std::string historyFile() {
 
 Result<client::Options> toOptions(const ShellArguments& arguments) {
     client::Options options;
-    auto connect = client::parseConnectString(arguments.servers);
+    auto connect = client::parseServers(arguments.servers, true);
     if (!connect) return connect.error();
     options.connect = std::move(*connect);
     options.sessionTimeout = std::chrono::milliseconds(arguments.timeoutMs);
@@ -53,6 +54,7 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
 
 // What the first server that tells anything answers to another question.
 Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls) {
+    if (client::targetOf(connect.servers)) return {};
     for (const client::Address& server : connect.servers) {
         const Sentence why = examine::whyNoSession(examine::ask(server, tls ? &*tls : nullptr, kAskPatience));
         if (why) return connect.servers.size() == 1 ? why : Core::tr("%1: %2", toString(server), why);
@@ -61,7 +63,7 @@ Sentence whyNoServer(const client::ConnectString& connect, const std::optional<T
 }
 
 int runShell(const ShellArguments& arguments, const std::vector<std::string>& words) {
-    const auto options = toOptions(arguments);
+    auto options = toOptions(arguments);
     if (!options) {
         std::cerr << options.error().message() << "\n";
         return shell::kStatusUsage;
@@ -80,11 +82,16 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         }
     }
     Printer printer(std::cout, std::cerr, terminals());
-    const auto dialer = net::makeDialer();
+    if (const auto found = launch::completeTarget(options->connect, *launch::makeFinder()); !found) {
+        const auto outcome = shell::notConnected(options->connect, found.error().sentence(), arguments.json);
+        printer.print(outcome.out, outcome.err);
+        return outcome.status;
+    }
+    const auto dialer = net::makeDialer(launch::makeContainerTunnels());
     ShellLoop loop(
         *dialer, *options, arguments.json, printer, shell::kConnectPatience,
         [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
-    loop.setMonitors([] { return monitor::makeService(); });
+    loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
     if (!words.empty()) return loop.runWords(words);
     const auto reader =
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());
@@ -100,8 +107,10 @@ void addShellCommand(CLI::App& program, Action& chosen) {
     CLI::App* const shell =
         program.add_subcommand("shell", "Open an interactive ZooKeeper shell, or run a single shell command");
     shell
-        ->add_option("--server", arguments->servers,
-                     "Servers to connect to, as HOST:PORT,...[/chroot]; -server is also accepted")
+        ->add_option(
+            "--server", arguments->servers,
+            "Servers to connect to, as HOST:PORT,...[/chroot], kubernetes:NAME[.NAMESPACE][@CONTEXT], "
+            "docker:NAME or podman:NAME; -server is also accepted")
         ->capture_default_str();
     shell
         ->add_option("--timeout", arguments->timeoutMs,

@@ -1,5 +1,6 @@
 #include "viv/shell/shell_loop.h"
 
+#include "client/target.h"
 #include "shell/complete.h"
 #include "shell/print.h"
 #include "shell/servers.h"
@@ -169,7 +170,7 @@ shell::Outcome ShellLoop::askServers(const shell::Command& command) {
 int ShellLoop::connect(const shell::Command& command) {
     std::string remark;
     if (!command.arguments.empty()) {
-        client::ConnectString next = *client::parseConnectString(command.arguments[0]);
+        client::ConnectString next = *client::parseServers(command.arguments[0]);
         const auto& known = options_.connect.servers;
         const bool elsewhere =
             std::any_of(next.servers.begin(), next.servers.end(), [&](const client::Address& server) {

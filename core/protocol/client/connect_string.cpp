@@ -4,6 +4,7 @@
 #include "client/client.h"
 
 #include "base/characters.h"
+#include "client/target.h"
 
 namespace zk::client {
 
@@ -127,6 +128,7 @@ std::string chrootOnce(const ConnectString& connect) {
 }
 
 std::string toString(const Address& address) {
+    if (address.port == 0 && targetOf({address})) return address.host;
     return hostAndPort(address.host, address.port);
 }
 

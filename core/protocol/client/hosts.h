@@ -32,6 +32,7 @@ class Hosts {
     void worked() { failures_ = 0; }
 
     std::size_t size() const { return servers_.size(); }
+    std::chrono::milliseconds longestPause() const { return longest_; }
 
   private:
     std::vector<Address> servers_;

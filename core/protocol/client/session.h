@@ -40,6 +40,9 @@ class SessionClient : public Client {
     // Call connectFailed() instead if `why` already names the server.
     virtual void disconnected(Instant now, const Sentence& why) = 0;
     virtual void connectFailed(Instant now, const Sentence& why) = 0;
+    // Answers `connect` by replacing the servers with the members of a target (target.h). The session then
+    // dials one of those. Precondition: there is at least one.
+    virtual void redirect(Instant now, std::vector<Address> members) = 0;
     // Does that server take writes? One `sound` is answered by one of these at most.
     virtual void sounded(Instant now, const Address& server, bool takesWrites) = 0;
     // Reports the result of SessionReady::step, and Exchange::isComplete() after it.

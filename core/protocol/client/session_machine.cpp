@@ -47,6 +47,14 @@ void SessionMachine::dialNext() {
     deadline_ = ready_.connectAt + dialTime();
 }
 
+void SessionMachine::redirect(Instant now, std::vector<Address> members) {
+    now_ = now;
+    options_.connect.servers = members;
+    if (options_.sasl) options_.sasl->canonicalizeHost = false; // This machine's DNS lacks these names.
+    hosts_ = Hosts(std::move(members), hosts_.longestPause(), options_.seed);
+    if (phase_ == Phase::Dialing) dialNext();
+}
+
 void SessionMachine::connected(Instant now) {
     now_ = now;
     if (phase_ != Phase::Dialing) return;

@@ -8,17 +8,14 @@
 #include "base/path.h"
 #include "lab/pass.h"
 #include "launch/askpass.h"
-#include "launch/boost_process.h"
+#include "launch/program.h"
 #include "launch/ssh_words.h"
-#include "launch/unseen.h"
 #include "storage/disk.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/read.hpp>
 
 #include <algorithm>
-#include <array>
 #include <deque>
 #include <filesystem>
 
@@ -27,7 +24,6 @@ namespace zk::launch {
 namespace {
 
 namespace asio = boost::asio;
-using boost::system::error_code;
 
 constexpr std::string_view kOpen = "vivarium-tunnel-open";
 constexpr int kPortAttempts = 3; // another program may take a port before ssh does
@@ -53,30 +49,9 @@ std::string placeForSockets() {
 
 // Runs "ssh -V", which takes a few milliseconds and reads no configuration.
 int askVersion(const std::string& program) {
-    asio::io_context context;
-    process::async_pipe pipe(context);
-    std::error_code error;
-    process::child child(process::exe = program, process::args = "-V",
-                         process::std_in<process::null, process::std_out> process::null,
-                         process::std_err > pipe, kUnseen, error);
-    if (error) return 0;
-    std::array<char, 256> printed{};
-    asio::async_read(pipe, asio::buffer(printed.data(), printed.size() - 1),
-                     [](const error_code&, std::size_t) {});
-    context.run_for(std::chrono::seconds(2));
-    child.terminate(error);
-    return sshVersionOf(printed.data());
+    const auto output = runProgram(program, {"-V"}, std::chrono::seconds(2));
+    return output ? sshVersionOf(output->err) : 0;
 }
-
-// One ssh that runs.
-struct Run {
-    explicit Run(asio::io_context& context) : out(context), err(context) {}
-    process::async_pipe out, err;
-    process::child child;
-    std::array<char, 4096> outRoom{}, errRoom{};
-    std::string lines, printed, rest;
-    int ended = 0; // of the two outputs
-};
 
 class Tunnel : public net::Route {
   public:
@@ -86,7 +61,7 @@ class Tunnel : public net::Route {
     }
     ~Tunnel() override {
         *alive_ = false;
-        stop();
+        run_.reset();
         std::error_code ignored;
         if (!directory_.empty()) std::filesystem::remove_all(pathOf(directory_), ignored);
     }
@@ -94,9 +69,10 @@ class Tunnel : public net::Route {
     void find(const client::Address& server, Found found) override {
         const auto at = std::find(servers_.begin(), servers_.end(), server);
         if (at == servers_.end())
-            return found(refusal(Core::tr("the tunnel forwards at most %1 servers, and %2 is not one of them",
-                                          kForwardsMax, client::toString(server))));
-        if (!final_.empty()) return found(refusal(final_));
+            return found(
+                net::noAccess(Core::tr("the tunnel forwards at most %1 servers, and %2 is not one of them",
+                                       kForwardsMax, client::toString(server))));
+        if (!final_.empty()) return found(net::noAccess(final_));
         const auto index = std::size_t(at - servers_.begin());
         if (open_) return found(ends_[index]);
         if (waiting_.size() >= kWaitingMax) waiting_.pop_front(); // its session has given it up long ago
@@ -107,8 +83,6 @@ class Tunnel : public net::Route {
     Sentence trouble(const client::Address&) override { return std::exchange(trouble_, {}); }
 
   private:
-    static Error refusal(Sentence why) { return {make_error_code(Errc::Malformed), std::move(why)}; }
-
     // Where our end is a port, every user of this machine has the way to the servers: so it is a socket in a
     // directory of this user's alone, where the system has such.
     Result<void> makeEnds() {
@@ -195,63 +169,41 @@ class Tunnel : public net::Route {
         attempts_ = attempts;
         refused_ = false;
         openDesk();
-        const auto program = process::search_path(ssh_.program);
-        const std::string path =
-            ssh_.program.find('/') == std::string::npos ? program.string() : ssh_.program;
-        if (path.empty())
-            return fail(Core::tr(
-                "the ssh program was not found: install the OpenSSH client, or connect without a tunnel"));
         if (const auto made = makeEnds(); !made) return fail(made.error().sentence());
-        if (version_ == 0) version_ = askVersion(path);
-        process::environment environment = boost::this_process::environment();
-        environment["LC_ALL"] = "C";
-        if (desk_)
-            for (const auto& [name, value] : desk_->environment(ssh_.self))
-                environment[name] = value;
-        auto run = std::make_shared<Run>(loop_.context());
-        // What else is open here ssh closes itself, first of all.
-        std::error_code error;
-        run->child = process::child(process::exe = path, process::args = arguments(), environment,
-                                    process::std_in<process::null, process::std_out> run->out,
-                                    process::std_err > run->err, kUnseen, error);
-        if (error)
-            return fail(
+        if (version_ == 0) version_ = askVersion(ssh_.program);
+        auto variables = desk_ ? desk_->environment(ssh_.self) : std::map<std::string, std::string>();
+        variables["LC_ALL"] = "C";
+        out_ = err_ = partialLine_ = {};
+        auto run =
+            Program::start(loop_, ssh_.program, arguments(),
+                           {[this](std::string_view bytes) { readOut(bytes); },
+                            [this](std::string_view bytes) { readErr(bytes); }, [this](int) { ended(); }},
+                           variables);
+        if (run)
+            run_ = std::move(*run);
+        else if (run.error().code == boost::system::errc::no_such_file_or_directory &&
+                 ssh_.program.find('/') == std::string::npos)
+            fail(Core::tr(
+                "the ssh program was not found: install the OpenSSH client, or connect without a tunnel"));
+        else
+            fail(
                 Core::tr("cannot start ssh (%1): %2. Install the OpenSSH client, or connect without a tunnel",
-                         path, error));
-        run_ = run;
-        readOut(run);
-        readErr(run);
+                         ssh_.program, run.error()));
     }
 
-    void readOut(const std::shared_ptr<Run>& run) {
-        run->out.async_read_some(asio::buffer(run->outRoom),
-                                 [this, alive = alive_, run](const error_code& error, std::size_t size) {
-                                     if (!*alive || run != run_) return;
-                                     if (error) return ended(run);
-                                     run->lines.append(run->outRoom.data(), size);
-                                     if (!open_ && run->lines.find(kOpen) != std::string::npos) opened();
-                                     if (run->lines.size() > kPrintedMax)
-                                         run->lines.erase(0, run->lines.size() - kPrintedMax);
-                                     readOut(run);
-                                 });
+    void readOut(std::string_view bytes) {
+        appendTail(out_, bytes);
+        if (!open_ && out_.find(kOpen) != std::string::npos) opened();
     }
 
-    void readErr(const std::shared_ptr<Run>& run) {
-        run->err.async_read_some(asio::buffer(run->errRoom), [this, alive = alive_, run](
-                                                                 const error_code& error, std::size_t size) {
-            if (!*alive || run != run_) return;
-            if (error) return ended(run);
-            run->printed.append(run->errRoom.data(), size);
-            run->rest.append(run->errRoom.data(), size);
-            if (run->printed.size() > kPrintedMax) run->printed.erase(0, run->printed.size() - kPrintedMax);
-            for (auto at = run->rest.find('\n'); at != std::string::npos; at = run->rest.find('\n')) {
-                if (Sentence why = refusedForward(run->rest.substr(0, at), options_); !why.empty())
-                    trouble_ = std::move(why);
-                run->rest.erase(0, at + 1);
-            }
-            if (run->rest.size() > kPrintedMax) run->rest.clear();
-            readErr(run);
-        });
+    void readErr(std::string_view bytes) {
+        appendTail(err_, bytes);
+        appendTail(partialLine_, bytes);
+        for (auto at = partialLine_.find('\n'); at != std::string::npos; at = partialLine_.find('\n')) {
+            if (Sentence why = refusedForward(partialLine_.substr(0, at), options_))
+                trouble_ = std::move(why);
+            partialLine_.erase(0, at + 1);
+        }
     }
 
     void opened() {
@@ -263,10 +215,9 @@ class Tunnel : public net::Route {
             found(ends[index]); // one of them may destroy this
     }
 
-    void ended(const std::shared_ptr<Run>& run) {
-        if (++run->ended < 2) return;
-        stop();
-        const Ending ending = endingOf(run->printed, options_);
+    void ended() {
+        run_.reset();
+        const Ending ending = endingOf(err_, options_);
         if (ending.kind == Ending::Kind::Port && !open_ && attempts_ > 1) return start(attempts_ - 1);
         if (refused_ || ending.isFinal()) final_ = ending.sentence;
         if (open_) trouble_ = ending.sentence;
@@ -277,18 +228,7 @@ class Tunnel : public net::Route {
     void fail(const Sentence& why) {
         auto waiting = std::exchange(waiting_, {});
         for (auto& [index, found] : waiting)
-            found(refusal(why)); // one of them may destroy this
-    }
-
-    // Ends ssh, where it runs, and waits for that: it is killed.
-    void stop() {
-        if (!run_) return;
-        std::error_code ignored;
-        run_->child.terminate(ignored);
-        error_code closing;
-        run_->out.close(closing);
-        run_->err.close(closing);
-        run_.reset();
+            found(net::noAccess(why)); // one of them may destroy this
     }
 
     net::Loop& loop_;
@@ -298,7 +238,8 @@ class Tunnel : public net::Route {
     std::vector<client::Address> ends_; // ours, in the order of servers_
     std::string directory_;             // of the sockets among them
     std::unique_ptr<AskpassDesk> desk_;
-    std::shared_ptr<Run> run_;
+    std::shared_ptr<Program> run_;
+    std::string out_, err_, partialLine_;
     bool open_ = false, refused_ = false;
     int attempts_ = 0, version_ = 0;
     Sentence trouble_, final_;

@@ -21,8 +21,7 @@ struct Ssh {
 
 net::Tunnels makeTunnels(Ssh ssh);
 
-inline constexpr std::size_t kForwardsMax = 64;       // servers of one connection
-inline constexpr std::size_t kWaitingMax = 64;        // calls of find() that wait for a tunnel
-inline constexpr std::size_t kPrintedMax = 16 * 1024; // bytes kept of what ssh prints
+inline constexpr std::size_t kForwardsMax = 64; // servers of one connection
+inline constexpr std::size_t kWaitingMax = 64;  // calls of find() that wait for a tunnel
 
 } // namespace zk::launch

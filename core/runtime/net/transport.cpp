@@ -9,18 +9,15 @@ namespace {
 // The session's own deadline ends an attempt to connect much sooner; this only bounds it.
 constexpr Duration kDialBound = std::chrono::minutes(1);
 
-std::shared_ptr<Route> routeFor(Loop& loop, const client::Options& options, const Tunnels& tunnels) {
-    if (!options.tunnel || !tunnels) return nullptr;
-    return tunnels(loop, *options.tunnel, options.connect.servers);
-}
-
 } // namespace
 
 Transport::Transport(Loop& loop, client::Options options, std::function<void(const client::Status&)> onStatus,
                      const Tunnels& tunnels)
     : loop_(loop), tlsOptions_(options.tls), route_(routeFor(loop, options, tunnels)),
-      lost_(options.tunnel && !route_), session_(client::makeSession(std::move(options))), wake_(loop),
-      dialLater_(loop), closing_(loop) {
+      lost_(needsRoute(options) && !route_),
+      members_(client::targetOf(options.connect.servers) ? options.connect.servers
+                                                         : std::vector<client::Address>()),
+      session_(client::makeSession(std::move(options))), wake_(loop), dialLater_(loop), closing_(loop) {
     if (onStatus) session_->onStatus(std::move(onStatus));
     session_->start(now());
     pump();
@@ -116,11 +113,21 @@ void Transport::find(const client::Address& server, Found found) {
     if (!route_) return found(server);
     route_->find(server, [this, alive = std::weak_ptr(alive_), attempt = attempt_,
                           found = std::move(found)](Result<client::Address> at) {
-        if (alive.expired() || attempt != attempt_) return;
+        if (alive.expired() || attempt != attempt_ || followMembers()) return;
         if (at) return found(*at);
         session_->disconnected(now(), at.error().sentence());
         pump();
     });
+}
+
+// Returns true if the target's members have changed. The session then starts another attempt.
+bool Transport::followMembers() {
+    if (members_.empty() || route_->deployment() == nullptr) return false;
+    const auto current = route_->deployment()->addresses(tlsOptions_.has_value());
+    if (std::exchange(members_, current) == current) return false;
+    session_->redirect(now(), current);
+    pump();
+    return true;
 }
 
 void Transport::sound(const client::Address& server, const client::Address& at) {

@@ -37,6 +37,7 @@ class Transport : private StreamUser {
     void runStep(client::LoginStep step);
     using Found = std::function<void(const client::Address& at)>;
     void find(const client::Address& server, Found found);
+    bool followMembers();
     void dial(const client::Address& server, const client::Address& at);
     void sound(const client::Address& server, const client::Address& at);
     void dialled(const client::Address& address, std::unique_ptr<Stream> stream);
@@ -44,9 +45,10 @@ class Transport : private StreamUser {
 
     Loop& loop_;
     const std::optional<TlsOptions> tlsOptions_;
-    std::unique_ptr<TlsSource> tls_;     // null: plain, or its files could not be read yet
-    const std::shared_ptr<Route> route_; // null: the servers are called directly
-    const bool lost_;                    // a tunnel is asked for and nobody makes one
+    std::unique_ptr<TlsSource> tls_;       // null: plain, or its files could not be read yet
+    const std::shared_ptr<Route> route_;   // null: the servers are called directly
+    const bool lost_;                      // a tunnel is asked for and nobody makes one
+    std::vector<client::Address> members_; // Of a target, as the session knows them. Otherwise empty.
     std::unique_ptr<client::SessionClient> session_;
     std::unique_ptr<ClientDial> dial_;
     std::unique_ptr<Stream> stream_;

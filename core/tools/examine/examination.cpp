@@ -34,11 +34,14 @@ class Walk {
 
     void start() {
         begin();
-        if (!options_.tunnel) return nextServer();
+        if (!net::needsRoute(options_)) return nextServer();
         if (!tunnels_)
             return tell(failedTunnel(Core::tr("this program does not support SSH tunnels"))),
                    rest(Core::tr("the SSH tunnel could not be opened"));
-        route_ = tunnels_(loop_, *options_.tunnel, options_.connect.servers);
+        route_ = net::routeFor(loop_, options_, tunnels_);
+        if (isTarget_)
+            return route_->refresh(
+                [this](const Sentence& problem) { later([this, problem] { listed(problem); }); });
         route_->find(options_.connect.servers.front(), [this](Result<client::Address> at) {
             later([this, at = std::move(at)] {
                 if (!at)
@@ -55,10 +58,22 @@ class Walk {
     }
 
   private:
-    static Finding failedTunnel(const Sentence& why) {
+    // From here on, the members of a target are examined like servers behind any other tunnel.
+    void listed(const Sentence& problem) {
+        if (problem) {
+            tell(failedTunnel(problem));
+            return rest(Core::tr("the tunnel could not be opened"));
+        }
+        options_.connect.servers = route_->deployment()->addresses(options_.tls.has_value());
+        options_.tunnel.emplace();
+        nextServer();
+    }
+
+    Finding failedTunnel(const Sentence& why) const {
         Finding made = skipped(Step::Tunnel, why);
         made.outcome = Outcome::Failed;
-        made.advice = Core::tr("Connect to the same host with ssh in a terminal to see the full error.");
+        if (!isTarget_)
+            made.advice = Core::tr("Connect to the same host with ssh in a terminal to see the full error.");
         return made;
     }
 
@@ -83,11 +98,13 @@ class Walk {
         if (at_ == options_.connect.servers.size()) return openSession();
         begin();
         if (options_.tunnel) {
-            tell(skipped(Step::Name, Core::tr("the SSH host resolves the name")));
+            tell(skipped(Step::Name, isTarget_ ? Core::tr("the name belongs to a pod or a container")
+                                               : Core::tr("the SSH host resolves the name")));
             return route_->find(server(), [this](Result<client::Address> at) {
                 later([this, at = std::move(at)] {
                     if (at) return connect(at->host, at->port);
                     tell(failedTunnel(at.error().sentence()));
+                    if (isTarget_) return skipServer(Core::tr("the tunnel could not be opened"));
                     rest(Core::tr("the SSH tunnel could not be opened"));
                 });
             });
@@ -96,16 +113,14 @@ class Walk {
             tell(skipped(Step::Name, Core::tr("the system proxy %1 resolves the name", toString(*proxy))));
             return connect(server().host, server().port);
         }
-        lookup_ = std::make_unique<net::Lookup>(loop_, server().host, patience_,
-                                                [this](Result<std::vector<std::string>> addresses) {
-                                                    tell(ofLookup(addresses, server().host));
-                                                    later([this, known = addresses.has_value()] {
-                                                        if (known)
-                                                            return connect(server().host, server().port);
-                                                        skipServer(
-                                                            Core::tr("the host name could not be resolved"));
-                                                    });
-                                                });
+        lookup_ = std::make_unique<net::Lookup>(
+            loop_, server().host, patience_, [this](Result<std::vector<std::string>> addresses) {
+                tell(ofLookup(addresses, server().host));
+                later([this, known = addresses.has_value()] {
+                    if (known) return connect(server().host, server().port);
+                    skipServer(Core::tr("the host name could not be resolved"));
+                });
+            });
     }
 
     void skipServer(const Sentence& why, Step from = Step::Tcp) {
@@ -172,6 +187,8 @@ class Walk {
     void worded(const Probe::Outcome& seen, const Probe::Outcome* securely) {
         const Sentence trouble = route_ ? route_->trouble(server()) : Sentence();
         Finding made = ofWord(seen, securely, trouble, patience_);
+        if (isTarget_ && made.result == trouble)
+            made.advice = Core::tr("Check the status and the log of the pod.");
         made.took = seen.answered;
         tell(made);
         ++at_;
@@ -311,7 +328,8 @@ class Walk {
     // First, so that it is still valid if the destructor of another member calls later().
     const std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
     net::Loop& loop_;
-    const client::Options options_;
+    client::Options options_;
+    const bool isTarget_ = client::targetOf(options_.connect.servers).has_value();
     const net::Tunnels tunnels_;
     const Duration patience_;
     const std::function<void(const Finding&)> found_;

@@ -20,7 +20,8 @@ struct MonitorOptions {
     // The time between polls. If it is zero, the members are only discovered, for use with send().
     Duration interval = std::chrono::seconds(5);
     Duration timeout = std::chrono::seconds(4); // After this time, a silent member is NotResponding.
-    // The port of the members' AdminServers. It is never guessed: without it, no HTTP request is sent.
+    // The port of the members' AdminServers. It is never guessed: no HTTP request is sent unless it is set,
+    // or the pods or containers of a target declare it.
     std::optional<std::uint16_t> adminPort;
     AdminTransport adminTransport;
     std::int64_t packetLimit = kDefaultPacketLimit; // The ensemble's jute.maxbuffer, in bytes.

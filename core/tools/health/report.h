@@ -32,6 +32,13 @@ constexpr std::string_view name(Metric metric) {
     return kNames[static_cast<int>(metric)];
 }
 
+// The pod or container in which a member runs.
+struct Pod {
+    std::string name;
+    std::optional<bool> ready; // These two are empty while the pods cannot be listed.
+    std::optional<std::int64_t> restarts;
+};
+
 struct Member : MemberInfo {
     // The state as the whole ensemble shows it. For example, a leader with leaderServes=no is Leading.
     State state = State::Unknown;
@@ -39,6 +46,8 @@ struct Member : MemberInfo {
     WallTime since;        // When the monitor first saw this state.
     WallTime polled;       // When the latest poll ended; 0 before the first one.
     Sentence problem;      // The cause, if the state is Unknown, Down or NotResponding.
+    bool noAccess = false; // See Sample::noAccess.
+    std::optional<Pod> pod;
     Product product = Product::Unknown;
     std::string version;
     Sources sources;
@@ -113,7 +122,8 @@ struct Report {
     std::vector<Finding> findings; // The most severe one is first.
     std::vector<Event> events;     // The events since the previous report, oldest first.
     std::vector<Gap> gaps;
-    SessionList sessions; // Never null in a report from a Tracker.
+    std::optional<std::uint16_t> adminPort; // The AdminServer port in use, which a pod may have declared.
+    SessionList sessions;                   // Never null in a report from a Tracker.
 
     // Returns true if there is no finding, and all members are known to be in a quorum. An empty list of
     // findings alone may only mean that the servers cannot be seen.

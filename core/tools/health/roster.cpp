@@ -113,6 +113,11 @@ void Roster::setAddresses(std::vector<client::Address> connectString, std::vecto
     tls_ = tls;
 }
 
+void Roster::setPods(std::vector<client::Address> pods) {
+    setAddresses(std::move(pods), {}, false);
+    podsOnly_ = true;
+}
+
 void Roster::setConfiguration(std::vector<ConfiguredServer> servers, const client::Address& source,
                               std::optional<Sid> creator) {
     if (servers.empty()) return;
@@ -199,7 +204,7 @@ std::vector<Roster::Candidate> Roster::configuredCandidates(std::vector<client::
     });
     std::vector<Candidate> all;
     for (const ConfiguredServer& server : servers_) {
-        if (server.host.empty()) continue;
+        if (server.host.empty() || podsOnly_) continue;
         const bool hasPort = server.clientPort && portsApply;
         const bool remoteLoopback = isLoopback(server.host) && !isLoopback(source_.host);
         all.push_back(candidate(
@@ -247,6 +252,10 @@ std::vector<Roster::Candidate> Roster::givenCandidates(const std::vector<Candida
         Candidate given = candidate(address);
         given.info.addedByUser = std::ranges::find(added_, address) != added_.end();
         std::optional<Sid> namedId;
+        // A configuration names a pod with or without its domain, or by a service of its own.
+        for (const ConfiguredServer& server : servers_)
+            if (podsOnly_ && ("." + address.host + ".").find("." + server.host + ".") != std::string::npos)
+                namedId = server.id;
         for (const Candidate& server : configured) {
             if (server.key == given.key) namedId = server.info.id;
             if (server.isSameAs(given)) given.facts->matchedId = server.info.id;

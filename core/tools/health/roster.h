@@ -42,6 +42,9 @@ class Roster {
     // Sets the addresses that the user gave. `tls` is true if the connection uses TLS.
     void setAddresses(std::vector<client::Address> connectString, std::vector<client::Address> added,
                       bool tls);
+    // Sets the addresses of a target's pods or containers instead. They are the only members, and the
+    // configuration supplies only their IDs and roles.
+    void setPods(std::vector<client::Address> pods);
     // Records the configuration znode as read from `source`. `creator` is the top byte of the id of a session
     // that `source` created, which is that server's id.
     void setConfiguration(std::vector<ConfiguredServer> servers, const client::Address& source,
@@ -98,7 +101,7 @@ class Roster {
                         const std::vector<Candidate>& listed);
 
     std::vector<client::Address> connectString_, added_;
-    bool tls_ = false;
+    bool tls_ = false, podsOnly_ = false;
     std::vector<ConfiguredServer> servers_;
     client::Address source_; // The server that reported `servers_`.
     bool fromZnode_ = false;

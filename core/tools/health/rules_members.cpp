@@ -68,6 +68,11 @@ void checkQuorum(const Situation& situation, Alarm& alarm) {
 void checkVisibility(const Situation& situation, Alarm& alarm) {
     if (situation.voting.loss != Voting::Loss::Unknown) {
         if (!situation.voting.quorum.exists) alarm.withdraw(kEnsemble);
+    } else if (std::ranges::all_of(situation.members, &Member::noAccess, &MemberTrend::member)) {
+        Finding& finding = alarm.raise(kEnsemble, Core::tr("This connection has no access to the servers"),
+                                       describeProblem(situation.members.front().member));
+        finding.remedy =
+            Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
     } else if (std::ranges::all_of(situation.members, &MemberTrend::fails)) {
         alarm.raise(
             kEnsemble, Core::tr("No monitored server responds"),
@@ -140,6 +145,8 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
 }
 
 void checkDown(const Situation& situation, Alarm& alarm) {
+    const bool noneAccessible =
+        std::ranges::all_of(situation.members, &Member::noAccess, &MemberTrend::member);
     const Voting& voting = situation.voting;
     for (const MemberTrend& each : situation.members) {
         if (situation.isOnlyUnreachable(each)) {
@@ -154,7 +161,7 @@ void checkDown(const Situation& situation, Alarm& alarm) {
             alarm.raise(each, Core::tr("Server %1 is down", fullName(each.member)),
                         followedBy(Core::tr("The leader does not count it as a follower."),
                                    describeProblem(each.member)));
-        } else if (each.member.state == State::Down) {
+        } else if (each.member.state == State::Down && !noneAccessible) {
             alarm.raise(
                 each,
                 Core::tr("Server %1 is down or cannot be reached from this machine", fullName(each.member)),

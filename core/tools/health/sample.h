@@ -67,6 +67,7 @@ struct Sample {
     // The cause, if the state is Unknown, Down or NotResponding. It starts in lower case and has no full
     // stop.
     Sentence problem;
+    bool noAccess = false; // True if the state is Down only because of a certificate or a tunnel.
     Product product = Product::Unknown;
     std::string version; // The product's own version, such as "3.9.3". Empty if it is unknown.
     std::optional<Zxid> zxid;

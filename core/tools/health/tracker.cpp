@@ -150,7 +150,8 @@ class Tracker::Impl {
         const Member member = situation.describe(trend);
         const State before = std::exchange(trend.reportedState, member.state);
         if (trend.polls <= 1 || before == member.state || member.shared) return;
-        const auto stateText = [](State state) {
+        const auto stateText = [&member](State state) {
+            if (state == State::Down && member.noAccess) return Core::tr("inaccessible");
             return state == State::Down            ? Core::tr("down")
                    : state == State::NotResponding ? Core::tr("not responding")
                    : state == State::Unknown       ? Core::tr("unknown")

@@ -87,6 +87,7 @@ void MemberTrend::takeState(const Sample& sample) {
     member.polled = sample.time;
     member.reachable = !fails();
     member.problem = sample.problem;
+    member.noAccess = sample.noAccess;
     member.sources = sample.sources;
     member.zxid = sample.zxid;
     if (sample.product != Product::Unknown) member.product = sample.product;

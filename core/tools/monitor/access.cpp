@@ -27,7 +27,9 @@ struct Access::Secrets {
 
 Access::Access(net::Loop& loop, client::Options connection, net::Tunnels tunnels)
     : loop_(loop), connection_(std::move(connection)), tunnels_(std::move(tunnels)),
-      secrets_(std::make_shared<Secrets>()) {}
+      secrets_(std::make_shared<Secrets>()) {
+    if (isTarget()) route_ = net::routeFor(loop_, connection_, tunnels_);
+}
 
 bool Access::isFor(const client::Options& other) const {
     const auto basics = [](const client::Options& of) {

@@ -29,6 +29,13 @@ class Access {
 
     // Returns the tunnel, or null if the connection has none or the program does not support tunnels.
     const std::shared_ptr<net::Route>& route() const { return route_; }
+    // Returns the tunnel for the monitor's session. A target gets a new one, because a poll can end a
+    // forward.
+    std::shared_ptr<net::Route> sessionRoute() const {
+        return isTarget() ? net::routeFor(loop_, connection_, tunnels_) : route_;
+    }
+    // Returns true if the connection names an ensemble in Kubernetes, Docker or Podman.
+    bool isTarget() const { return client::targetOf(connection_.connect.servers).has_value(); }
     // Returns the TLS context for an AdminServer, or for a client port if `admin` is null. The context is
     // null for a plain connection. Fails if the key or trust store cannot be read.
     Result<std::shared_ptr<const net::TlsContext>> tls(const health::AdminTransport* admin);

@@ -25,7 +25,7 @@ Sentence notAMember(const client::Address& address, const health::Membership& me
 EnsembleMonitor::EnsembleMonitor(net::Loop& loop, net::Tunnels tunnels, ClosingSessions& closing,
                                  health::MonitorOptions options, health::MonitorService::OnReport onReport)
     : loop_(loop), tunnels_(std::move(tunnels)), closing_(closing), onReport_(std::move(onReport)),
-      tick_(loop), report_(loop), discovery_(loop) {
+      tick_(loop), report_(loop), discovery_(loop), listing_(loop) {
     configure(std::move(options));
 }
 
@@ -43,23 +43,65 @@ void EnsembleMonitor::configure(health::MonitorOptions options) {
         session_.reset();
         access_ = std::make_shared<Access>(loop_, options_.connection, tunnels_);
         roster_ = {};
-        configurationKnown_ = discovered_ = false;
-        firstReportAt_ = net::now() + (isPolling() ? kStragglerWait : options_.timeout);
-        discoveryEndsAt_ = net::now() + options_.timeout;
-        discovery_.at(discoveryEndsAt_, [this] { endDiscovery(); });
+        configurationKnown_ = discovered_ = podsListed_ = false;
+        beginDiscovery();
+    }
+    if (followsPods() && !podsListed_) { // Nothing is polled or reported until the members are known.
+        tick_.cancel();
+        discovery_.cancel();
+        return listPods();
     }
     // The same options may work now, for example after kinit.
     if (session_ && session_->hasFailedAuthentication()) session_.reset();
     access_->timeout = options_.timeout;
     access_->adminTransport = options_.adminTransport;
-    roster_.setAddresses(options_.connection.connect.servers, options_.addedMembers,
-                         options_.connection.tls.has_value());
-    applyPlan();
+    updateRoster();
     if (!session_ || !options_.survey || !isPolling()) takeSurvey({});
     ticks_ = 0;
     nextTick_ = net::now();
     tick();
     if (options_.membership || !session_) endDiscovery();
+}
+
+void EnsembleMonitor::beginDiscovery() {
+    firstReportAt_ = net::now() + (isPolling() ? kStragglerWait : options_.timeout);
+    discoveryEndsAt_ = net::now() + options_.timeout;
+    discovery_.at(discoveryEndsAt_, [this] { endDiscovery(); });
+}
+
+void EnsembleMonitor::listPods() {
+    access_->route()->refresh([this](const Sentence& problem) {
+        podsProblem_ = problem;
+        listing_.at(net::now(), [this] {
+            if (std::exchange(podsListed_, true)) return updateRoster();
+            beginDiscovery();
+            configure(options_);
+        });
+    });
+}
+
+// Until a target can be listed, it is its own only member, and its polls report the cause.
+void EnsembleMonitor::updateRoster() {
+    const bool tls = options_.connection.tls.has_value();
+    roster_.setAddresses(options_.connection.connect.servers, options_.addedMembers, tls);
+    if (const auto* deployment = followsPods() ? access_->route()->deployment() : nullptr) {
+        roster_.setPods(deployment->addresses(tls));
+        if (!options_.adminPort) options_.adminPort = deployment->instances.front().adminPort;
+    }
+    applyPlan();
+}
+
+void EnsembleMonitor::describePods(health::Report& report) const {
+    const ensemble::Deployment* deployment = access_->route()->deployment();
+    if (deployment == nullptr) return;
+    for (health::Member& member : report.members)
+        for (const ensemble::Instance& each : deployment->instances)
+            if (each.host == member.address.host)
+                member.pod = podsProblem_ ? health::Pod{each.name, {}, {}}
+                                          : health::Pod{each.name, each.ready, each.restarts};
+    if (podsProblem_)
+        report.gaps.push_back(
+            {Core::tr("The list of members may be outdated: %1.", podsProblem_), {}, {}, false});
 }
 
 void EnsembleMonitor::applyPlan() {
@@ -130,6 +172,7 @@ void EnsembleMonitor::tick() {
         roundOpen_ = false;
         return reportBy(now);
     }
+    if (followsPods()) listPods();
     for (auto& [name, target] : targets_)
         if (target.isMember || ticks_ % kProbePeriod == 0) poll(target);
     if (ticks_ % kSurveyPeriod == 0) survey();
@@ -241,6 +284,8 @@ void EnsembleMonitor::publish() {
     if (session_ && session_->id() != 0) tracker_->setMonitorSession(session_->id());
     tracker_->setLoginProblem(isLoginRejected() ? session_->problem() : Sentence());
     health::Report report = tracker_->report(net::now(), net::wallNow());
+    report.adminPort = options_.adminPort;
+    if (followsPods()) describePods(report);
     if (isPolling() && discovered_) addGaps(report);
     onReport_(std::make_shared<const health::Report>(std::move(report)));
 }
@@ -253,7 +298,10 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
         add(Core::tr("Only %1 of the %2 servers in the ensemble's configuration can be monitored. The client "
                      "addresses of the others are unknown, or do not lead to them from this machine.",
                      plan_.membership.members.size(), plan_.configured),
-            Core::tr("Add the client address of every server to the connect string."), true);
+            followsPods()
+                ? Core::tr("Check whether pods or containers are missing, or are listed as another ensemble.")
+                : Core::tr("Add the client address of every server to the connect string."),
+            true);
     const auto failed = std::ranges::find_if(targets_, [](const auto& each) {
         return each.second.isMember && !each.second.poller->adminProblem().empty();
     });

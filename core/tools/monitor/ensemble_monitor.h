@@ -34,6 +34,11 @@ class EnsembleMonitor {
     };
 
     bool isPolling() const { return options_.interval > Duration::zero(); }
+    bool followsPods() const { return access_->isTarget() && access_->route() && !options_.membership; }
+    void beginDiscovery();
+    void listPods();
+    void updateRoster();
+    void describePods(health::Report& report) const;
     void applyPlan();
     void updateAccess(std::optional<std::uint16_t> adminPort);
     void updateTargets();
@@ -73,10 +78,12 @@ class EnsembleMonitor {
     // deadline.
     bool configurationKnown_ = false, discovered_ = false;
     bool surveyed_ = false;
-    bool roundOpen_ = false; // True from a tick until the next report.
+    bool podsListed_ = false; // True once the first listing of a target has succeeded or failed.
+    Sentence podsProblem_;    // Why the latest listing failed.
+    bool roundOpen_ = false;  // True from a tick until the next report.
     std::uint64_t ticks_ = 0;
     Instant nextTick_{}, reportAt_ = kNever, firstReportAt_{}, discoveryEndsAt_{};
-    net::Timer tick_, report_, discovery_;
+    net::Timer tick_, report_, discovery_, listing_;
 };
 
 } // namespace zk::monitor

@@ -23,16 +23,14 @@ Exchange::Exchange(Access& access, client::Address server, const health::AdminTr
     if (auto tls = access.tls(admin); tls) {
         tls_ = std::move(*tls);
     } else {
+        response_.noAccess = true;
         finish(Response::Outcome::Failed, tls.error().sentence());
         return;
     }
     if (route_) {
-        route_->find(server_, [this, alive = std::weak_ptr(alive_)](const Result<client::Address>& at) {
-            if (alive.expired()) return;
-            if (!at) return finish(Response::Outcome::Failed, at.error().sentence());
-            dial(*at, {}, false);
-        });
-    } else if (access.connection().tunnel) {
+        if (access.isTarget() && admin == nullptr) repeatable_ = out_;
+        findRoute();
+    } else if (net::needsRoute(access.connection())) {
         finish(
             Response::Outcome::Failed,
             Core::tr(
@@ -45,10 +43,39 @@ Exchange::Exchange(Access& access, client::Address server, const health::AdminTr
     }
 }
 
+void Exchange::findRoute() {
+    route_->find(server_, [this, alive = std::weak_ptr(alive_)](const Result<client::Address>& at) {
+        if (alive.expired()) return;
+        // The time to open the tunnel does not count against the server.
+        timer_.at(net::now() + access_.timeout, [this] { timedOut(); });
+        if (at) return dial(*at, {}, false);
+        response_.noAccess = net::isNoAccess(at.error());
+        finish(Response::Outcome::Failed, at.error().sentence());
+    });
+}
+
+// Another connection may have ended kubectl's forward, so a four-letter word is sent once more.
+bool Exchange::retry() {
+    if (repeatable_.empty()) return false;
+    timer_.at(net::now() + kTunnelReasonDelay, [this] {
+        dial_.reset();
+        stream_.reset();
+        out_ = std::exchange(repeatable_, {});
+        timer_.at(net::now() + access_.timeout, [this] { timedOut(); });
+        findRoute();
+    });
+    return true;
+}
+
+void Exchange::handshakeFailed(net::TlsFault fault) {
+    response_.noAccess = fault != net::TlsFault::Other && fault != net::TlsFault::Closed;
+}
+
 // The dial and the handshake get a longer timeout than timer_, so that timedOut() reports every silence.
 void Exchange::dial(const client::Address& at, const net::ProxySettings& proxies, bool direct) {
     const Duration longer = 2 * access_.timeout;
     const auto dialled = [this, direct, longer](Result<std::unique_ptr<net::Stream>> stream) {
+        if (!stream && retry()) return;
         if (!stream) return finish(Response::Outcome::Failed, stream.error().sentence());
         stream_ = std::move(*stream);
         if (direct) response_.ip = stream_->address();
@@ -83,6 +110,7 @@ void Exchange::lost(const Sentence& why) {
     if (!route_) return finish(outcome, cause);
     timer_.at(net::now() + kTunnelReasonDelay, [this, outcome, cause] {
         const Sentence trouble = route_->trouble(server_);
+        if (trouble && retry()) return;
         trouble ? finish(Response::Outcome::Failed, trouble) : finish(outcome, cause);
     });
 }
@@ -91,7 +119,7 @@ void Exchange::timedOut() {
     const std::string name = client::toString(server_);
     const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(access_.timeout).count();
     if (!dial_)
-        finish(Response::Outcome::NoTunnel, Core::tr("the SSH tunnel is not open yet"));
+        finish(Response::Outcome::NoTunnel, Core::tr("the tunnel is not open yet"));
     else if (!stream_)
         finish(Response::Outcome::TimedOut, Core::tr("cannot connect to %1 within %2 ms", name, ms));
     else if (!responded_)

@@ -20,6 +20,7 @@ struct Response {
     std::string text;
     Sentence problem; // Set unless the outcome is Received. It starts in lower case and has no full stop.
     std::string ip;   // The server's IP address, if it was contacted directly.
+    bool noAccess = false; // See health::Sample::noAccess.
 };
 
 // The limit of a response, in MiB. It is enough for `cons` with about 80,000 clients.
@@ -38,9 +39,12 @@ class Exchange : private net::StreamUser {
              const std::string& ip, std::string request, Done done, Sink sink = {});
 
   private:
+    void findRoute();
+    bool retry();
     void dial(const client::Address& at, const net::ProxySettings& proxies, bool direct);
     void received(std::string_view bytes) override;
     void secured(const net::TlsPeer&) override { securing_ = false; }
+    void handshakeFailed(net::TlsFault fault) override;
     void lost(const Sentence& why) override;
     void timedOut();
     void finish(Response::Outcome outcome, Sentence problem = {});
@@ -53,6 +57,7 @@ class Exchange : private net::StreamUser {
     const Sink sink_;
     std::shared_ptr<const net::TlsContext> tls_;
     std::string out_;
+    std::string repeatable_; // The request, while it may be sent once more.
     Response response_;
     bool securing_ = false, responded_ = false;
     net::Timer timer_;

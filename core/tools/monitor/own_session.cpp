@@ -60,9 +60,8 @@ void OwnSession::open() {
     transport_ = std::make_unique<net::Transport>(
         access_.loop(), std::move(options),
         deferred([this](const client::Status& status) { statusChanged(status); }),
-        [route = access_.route()](net::Loop&, const TunnelOptions&, const std::vector<client::Address>&) {
-            return route;
-        });
+        [route = access_.sessionRoute()](net::Loop&, const TunnelOptions&,
+                                         const std::vector<client::Address>&) { return route; });
 }
 
 void OwnSession::close() {

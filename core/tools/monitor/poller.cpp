@@ -43,6 +43,7 @@ void Poller::statusReceived(const Response& response) {
     sample_.at = net::now();
     sample_.time = net::wallNow();
     sample_.problem = response.problem;
+    sample_.noAccess = response.noAccess;
     switch (response.outcome) {
     case Response::Outcome::Received: break;
     case Response::Outcome::Closed: closed_ = true; return askAdmin(Topic::Status);

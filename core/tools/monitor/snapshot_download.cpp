@@ -170,7 +170,7 @@ Result<void> downloadSnapshot(const health::SnapshotRequest& request, const net:
     if (auto valid = checkSnapshotRequest(request); !valid) return valid;
     net::Loop loop;
     client::Options connection = request.connection;
-    connection.connect.servers = {request.server}; // The tunnel needs no other port.
+    if (connection.tunnel) connection.connect.servers = {request.server}; // The tunnel needs no other port.
     const auto access = std::make_shared<Access>(loop, std::move(connection), tunnels);
     access->timeout = request.timeout;
     access->adminTransport = request.transport;

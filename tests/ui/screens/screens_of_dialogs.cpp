@@ -73,10 +73,14 @@ void connecting(Tour& tour) {
     auto* pages = tour.child<QTabWidget>("pages", dialog);
     const char* names[] = {"connect-general", "connect-identities", "connect-kerberos", "connect-tls",
                            "connect-tunnel"};
-    for (int page = 0; page < pages->count(); ++page) {
+    for (int page = 0; page < pages->count() - 1; ++page) {
         pages->setCurrentIndex(page);
         tour.look(page < 5 ? names[page] : "connect-page", *dialog);
     }
+    pages->setCurrentIndex(pages->count() - 1);
+    ASSERT_TRUE(
+        tour.wait([&] { return tour.child<QTreeView>("deployments", dialog)->model()->rowCount() > 0; }));
+    tour.look("connect-containers", *dialog);
 }
 
 // The tour's lab has no SASL, so a login to it fails.

@@ -14,6 +14,28 @@ using zk::ensemble::Verb;
 using zk::jute::CreateMode;
 using zk::trace::ServerState;
 
+namespace {
+
+// Lists one ensemble, in which everything has the same name.
+struct TourFinder : zk::ensemble::DeploymentFinder {
+    explicit TourFinder(const std::string& name) : target{.name = name, .space = name, .context = name} {}
+    zk::Result<std::vector<zk::client::Target>> contexts(const Proceed&) const override {
+        return std::vector{target};
+    }
+    zk::Result<std::vector<std::string>> namespaces(const std::string&, const Proceed&) const override {
+        return std::vector{target.space};
+    }
+    zk::Result<std::vector<zk::ensemble::Deployment>> find(const zk::client::Target&, const std::string&,
+                                                           const Proceed&) const override {
+        zk::ensemble::Instance pod;
+        pod.name = target.name + "-0";
+        return std::vector{zk::ensemble::Deployment{target, {pod}, {}}};
+    }
+    zk::client::Target target;
+};
+
+} // namespace
+
 Tour::Tour(const QString& theme, Letters letters, Look look, const QString& language)
     : letters_(letters), look_(std::move(look)) {
     Console::Choices choices;
@@ -23,8 +45,9 @@ Tour::Tour(const QString& theme, Letters letters, Look look, const QString& lang
     choices.lab.clientPort = qEnvironmentVariableIsSet("VIV_PICTURES") ? 2181 : 0; // as people will see it
     choices.labsFolder = folder_.path();
     choices.lab.name = word("first steps");
-    console = std::make_unique<Console>(*stage_, *dialer_, choices,
-                                        Connector::Ports{&keychain_, examiner.get(), &monitors});
+    console = std::make_unique<Console>(
+        *stage_, *dialer_, choices,
+        Connector::Ports{&keychain_, examiner.get(), &monitors, std::make_shared<TourFinder>(word("shop"))});
     console->open();
 }
 

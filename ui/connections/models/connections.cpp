@@ -2,6 +2,7 @@
 
 #include "base/address.h"
 #include "client/client.h"
+#include "client/target.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings_file.h"
 #include "ui/common/models/shared_file.h"
@@ -158,7 +159,7 @@ struct Place {
 
 // Nothing where the hosts are no connect string.
 Place placeOf(const Connection& connection, const HostNames& names) {
-    const auto parsed = zk::client::parseConnectString(connection.hosts.toStdString());
+    const auto parsed = zk::client::parseServers(connection.hosts.toStdString());
     if (!parsed) return {};
     Place place{{}, parsed->chroot};
     for (zk::client::Address server : parsed->servers) {

@@ -21,7 +21,7 @@ QString timeOf(const Finding& finding) {
 QString stepWord(zk::ensemble::Step step) {
     using zk::ensemble::Step;
     switch (step) {
-    case Step::Tunnel: return DiagnosisModel::tr("SSH tunnel");
+    case Step::Tunnel: return DiagnosisModel::tr("Tunnel");
     case Step::Name: return DiagnosisModel::tr("Name lookup");
     case Step::Tcp: return DiagnosisModel::tr("TCP");
     case Step::Tls: return DiagnosisModel::tr("TLS");

@@ -1,6 +1,7 @@
 #include "ui/connections/models/secrets.h"
 
 #include "base/text_file.h"
+#include "client/target.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/models/ssh_secrets.h"
 
@@ -131,8 +132,24 @@ Connection withCredentialsOf(Connection connection, const zk::client::Options& o
     return connection;
 }
 
+Secrets secretsOf(const zk::client::Options& options) {
+    Secrets secrets;
+    const auto add = [&secrets](const QString& name, std::string_view secret) {
+        if (!secret.empty()) secrets.byName[name] = fromUtf8(secret);
+    };
+    for (const auto& [scheme, auth] : options.identities)
+        if (const auto colon = auth.find(':'); scheme == "digest" && colon != auth.npos)
+            add(passwordOf(fromUtf8(auth.substr(0, colon))), auth.substr(colon + 1));
+    if (options.sasl) add(saslPasswordOf(fromUtf8(options.sasl->login.user)), options.sasl->login.password);
+    if (options.tls) {
+        add(keyPassword(), options.tls->keyStore.password);
+        add(trustStorePassword(), options.tls->trustStore.password);
+    }
+    return secrets;
+}
+
 zk::Result<zk::client::Options> optionsOf(const Connection& connection, const Secrets& secrets) {
-    auto parsed = zk::client::parseConnectString(connection.hosts.trimmed().toStdString());
+    auto parsed = zk::client::parseServers(connection.hosts.trimmed().toStdString());
     if (!parsed) return parsed.error();
     zk::client::Options options;
     options.connect = *parsed;
@@ -152,6 +169,9 @@ zk::Result<zk::client::Options> optionsOf(const Connection& connection, const Se
         options.tls = tlsOf(connection.tls, secrets);
     }
     if (connection.tunnel.on) {
+        if (zk::client::targetOf(options.connect.servers))
+            return wrong(Connections::tr(
+                "An SSH tunnel cannot be combined with Kubernetes, Docker or Podman. Turn the tunnel off."));
         if (connection.tunnel.host.isEmpty())
             return wrong(Connections::tr("Enter the SSH host for the tunnel."));
         options.tunnel.emplace();

@@ -39,6 +39,8 @@ Connection::Sasl saslSettingsOf(const zk::SaslOptions& options);
 // Returns the connection with the TLS files and the SASL login that a session uses. For a lab, and for
 // --connect, they do not come from the connection's own settings.
 Connection withCredentialsOf(Connection connection, const zk::client::Options& options);
+// Returns the passwords that a session uses.
+Secrets secretsOf(const zk::client::Options& options);
 
 // Who is asked on the way is for the caller to add (Options::tunnel). Error: a sentence that says what is
 // wrong with it.

@@ -7,6 +7,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
+#include "ui/connections/views/containers_page.h"
 #include "ui/connections/views/identities_page.h"
 #include "ui/connections/views/sasl_page.h"
 #include "ui/connections/views/tls_page.h"
@@ -103,7 +104,7 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
       pages_(new QTabWidget(this)), identities_(new IdentitiesPage(this)), sasl_(new SaslPage(this)),
       tls_(new TlsPage(this)), tunnel_(new TunnelPage(this)) {
     setWindowTitle(tr("Connect to ZooKeeper"));
-    setMinimumWidth(620);
+    setMinimumWidth(660);
     pages_->setObjectName(QStringLiteral("pages"));
     pages_->setDocumentMode(true);
     pages_->tabBar()->setDrawBase(false);
@@ -141,6 +142,22 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     makeButtons();
     listen();
     judge();
+}
+
+void ConnectDialog::addContainers(std::shared_ptr<const zk::ensemble::DeploymentFinder> finder) {
+    containers_ = new ContainersPage(std::move(finder), this);
+    pages_->setTabToolTip(pages_->addTab(containers_, tr("Containers")),
+                          tr("Find an ensemble in Kubernetes, Docker or Podman"));
+    const auto takeTarget = [this] {
+        const QString target = containers_->target();
+        if (!target.isEmpty() && hosts_->currentText().section(u'/', 0, 0) != target)
+            hosts_->setCurrentText(target);
+        judge();
+    };
+    connect(pages_, &QTabWidget::currentChanged, this, &ConnectDialog::judge);
+    connect(containers_, &ContainersPage::targetChanged, this, takeTarget);
+    connect(containers_, &ContainersPage::connectRequested, this, takeTarget);
+    connect(containers_, &ContainersPage::connectRequested, connect_, &QPushButton::click);
 }
 
 void ConnectDialog::makeButtons() {
@@ -340,7 +357,7 @@ void ConnectDialog::showLogin(zk::client::AuthProblem problem) {
 // While the hosts are half typed, what was known of them stands.
 void ConnectDialog::recognise() {
     const Connection entered = connection();
-    if (saved_ == nullptr || !zk::client::parseConnectString(entered.hosts.toStdString())) return;
+    if (saved_ == nullptr || !zk::client::parseServers(entered.hosts.toStdString())) return;
     const Connection* found = saved_->sharingServers(entered);
     const QString name = found != nullptr ? found->name : QString();
     if (name == known_.name) return;
@@ -432,13 +449,16 @@ void ConnectDialog::judge() {
     pages_->setTabText(TunnelTab, entered.tunnel.on ? tr("SSH t&unnel (on)") : tr("SSH t&unnel"));
     problem_->setText(problem);
     problem_->setVisible(!problem.isEmpty());
-    connect_->setEnabled(problem.isEmpty());
+    // The Containers tab does not show the Hosts field, so it connects only to its own current row.
+    const bool hostsShown =
+        pages_->currentWidget() != containers_ || containers_->target() == entered.hosts.section(u'/', 0, 0);
+    connect_->setEnabled(problem.isEmpty() && hostsShown);
     // Passwords may be given when it is opened.
     const std::string chroot = chroot_->text().trimmed().toStdString();
     save_->setEnabled(!entered.name.isEmpty() && !sasl_->lacksKeyTab() &&
                       (chroot.empty() || zk::tree::isValidPath(chroot)) &&
-                      zk::client::parseConnectString(entered.hosts.toStdString()));
-    diagnose_->setEnabled(problem.isEmpty());
+                      zk::client::parseServers(entered.hosts.toStdString()));
+    diagnose_->setEnabled(connect_->isEnabled());
 }
 
 } // namespace viv

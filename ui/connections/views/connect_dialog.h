@@ -8,6 +8,7 @@
 #include <QDialog>
 
 #include "client/client.h"
+#include "ensemble/deployment.h"
 #include "ui/connections/models/secrets.h"
 
 #include <optional>
@@ -23,6 +24,7 @@ class QTabWidget;
 
 namespace viv {
 
+class ContainersPage;
 class IdentitiesPage;
 class SaslPage;
 class TlsPage;
@@ -36,6 +38,8 @@ class ConnectDialog : public QDialog {
     explicit ConnectDialog(const QStringList& recent, const Connections* saved = nullptr,
                            QWidget* parent = nullptr);
 
+    // Adds the tab that lists the ensembles in Kubernetes, Docker and Podman.
+    void addContainers(std::shared_ptr<const zk::ensemble::DeploymentFinder> finder);
     zk::client::Options options() const { return options_; }
     // What was entered; the name is empty where it is not to be saved.
     Connection connection() const;
@@ -82,6 +86,7 @@ class ConnectDialog : public QDialog {
     SaslPage* sasl_;
     TlsPage* tls_;
     TunnelPage* tunnel_;
+    ContainersPage* containers_ = nullptr;
     bool readOnlyChosen_ = false; // by the user: only production changes it any more
     Connection known_;            // the saved one that has these servers, too; without a name there is none
     std::optional<Connection> before_; // what stood here before it was known, until a person chooses

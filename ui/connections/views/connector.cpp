@@ -111,22 +111,24 @@ void Connector::change(const Connection& connection, const Session& session, std
         });
     };
     // A tab can have the name of a saved connection without its login, so the saved settings are edited.
-    if (const int row = saved_ != nullptr ? saved_->rowOf(connection.name) : -1; row >= 0)
-        return withSecrets(saved_->at(row),
-                           [open, saved = saved_->at(row)](const Secrets& secrets, const QString& note) {
-                               open(saved, secrets, note, saved.name);
-                           });
-    const Connection unsaved = withCredentialsOf(connection, session.options());
-    Secrets secrets;
-    if (const auto& sasl = session.options().sasl)
-        secrets.byName[saslPasswordOf(unsaved.sasl.user)] = fromUtf8(sasl->login.password);
-    open(unsaved, secrets, {}, {});
+    const int row = saved_ != nullptr ? saved_->rowOf(connection.name) : -1;
+    if (row < 0)
+        return open(withCredentialsOf(connection, session.options()), secretsOf(session.options()), {}, {});
+    const Connection saved = saved_->at(row);
+    const bool sameServers = saved.hosts == connection.hosts && saved.tunnel == connection.tunnel;
+    withSecrets(saved, [open, saved, used = sameServers ? secretsOf(session.options()) : Secrets()](
+                           const Secrets& stored, const QString& note) {
+        Secrets secrets = used;
+        secrets.byName.insert(stored.byName);
+        open(saved, secrets, note, saved.name);
+    });
 }
 
 ConnectDialog* Connector::ask(const Connection& connection, const Secrets& secrets, const QString& note,
                               const QString& replaces) {
     auto* dialog = new ConnectDialog(recent_, saved_, &window_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    if (ports_.finder) dialog->addContainers(ports_.finder);
     dialog->setConnection(connection, secrets);
     dialog->say(note);
     connect(dialog, &QDialog::accepted, this, [this, dialog, replaces] {

@@ -2,6 +2,7 @@
 // or from a person; passwords go nowhere but into the Options and, where that is wanted, the keychain.
 #pragma once
 
+#include "ensemble/deployment.h"
 #include "ensemble/examiner.h"
 #include "ui/bridge/keychain.h"
 #include "ui/connections/models/secrets.h"
@@ -34,6 +35,7 @@ class Connector : public QObject {
         Keychain* keychain = nullptr;
         zk::ensemble::Examiner* examiner = nullptr;
         zk::health::MonitorService* monitors = nullptr; // Without it, there is no Operate workspace.
+        std::shared_ptr<const zk::ensemble::DeploymentFinder> finder = {}; // For the Containers tab.
     };
 
     explicit Connector(QWidget& window);

@@ -1,6 +1,7 @@
 #include "ui/operate/models/ensemble_health.h"
 
 #include "base/assert.h"
+#include "client/target.h"
 #include "storage/disk.h"
 #include "ui/connections/models/ssh_asker.h"
 #include "ui/labs/models/open_lab.h"
@@ -173,6 +174,8 @@ void EnsembleHealth::configure() {
 
 void EnsembleHealth::take(std::shared_ptr<const zk::health::Report> report) {
     report_ = std::move(report);
+    if (!settings().adminPort && zk::client::targetOf(options_.connection.connect.servers))
+        options_.adminPort = report_->adminPort;
     const bool records = *std::ranges::find_if(shared_->users, &EnsembleHealth::isStarted) == this;
     const zk::Sentence& problem = archive().problem();
     const bool changed = records && std::exchange(shared_->saving, problem.empty()) != problem.empty();

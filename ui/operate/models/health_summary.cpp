@@ -153,16 +153,18 @@ zk::trace::ServerState memberShape(zk::health::State state) {
 }
 
 // ZooKeeper's own states are never translated.
-QString memberStateText(zk::health::State state) {
-    switch (state) {
+QString memberStateText(const zk::health::Member& member) {
+    if (member.noAccess) return HealthSummaryText::tr("NO ACCESS");
+    switch (member.state) {
     case zk::health::State::Unknown: return HealthSummaryText::tr("UNKNOWN");
     case zk::health::State::Down: return HealthSummaryText::tr("DOWN");
     case zk::health::State::NotResponding: return HealthSummaryText::tr("NOT RESPONDING");
-    default: return fromUtf8(zk::health::name(state));
+    default: return fromUtf8(zk::health::name(member.state));
     }
 }
 
-QString memberAddressText(const zk::health::MemberInfo& member) {
+QString memberAddressText(const zk::health::Member& member) {
+    if (member.pod) return fromUtf8(member.pod->name);
     return fromUtf8(member.address.port == zk::client::Address().port ? member.address.host
                                                                       : zk::client::toString(member.address));
 }
@@ -170,8 +172,7 @@ QString memberAddressText(const zk::health::MemberInfo& member) {
 QString memberToolTip(const zk::health::Member& member) {
     QStringList lines{fromUtf8(zk::client::toString(member.address))};
     if (member.since.ms != 0)
-        lines +=
-            HealthSummaryText::tr("%1 since %2").arg(memberStateText(member.state), momentText(member.since));
+        lines += HealthSummaryText::tr("%1 since %2").arg(memberStateText(member), momentText(member.since));
     if (member.problem) lines += fromCore(member.problem);
     if (member.addedByUser) lines += HealthSummaryText::tr("Added in the monitoring settings");
     return lines.join(QLatin1Char('\n'));

@@ -35,9 +35,10 @@ void paintHealthLevel(QPainter& painter, const QRectF& rect, HealthLevel level, 
 
 // Returns the state of a lab server whose shape and colour represent this state.
 zk::trace::ServerState memberShape(zk::health::State state);
-QString memberStateText(zk::health::State state);
-// Returns the member's host, and its port unless that is the default.
-QString memberAddressText(const zk::health::MemberInfo& member);
+QString memberStateText(const zk::health::Member& member);
+// Returns the name of the member's pod. Without one, returns its host, and its port unless that is the
+// default.
+QString memberAddressText(const zk::health::Member& member);
 // Returns the member's full address and state, and the cause of a failure, on several lines.
 QString memberToolTip(const zk::health::Member& member);
 // Returns the number that selects a member's line colour: its id, or else its row, counted from 1.

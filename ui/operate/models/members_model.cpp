@@ -40,7 +40,11 @@ QString MembersModel::text(const zk::health::Member& member, int column) {
     case Server:
         return member.id ? QStringLiteral("%1 %2").arg(*member.id).arg(memberAddressText(member))
                          : memberAddressText(member);
-    case State: return memberStateText(member.state);
+    case State: return memberStateText(member);
+    case Ready:
+        return !member.pod || !member.pod->ready ? QString() : *member.pod->ready ? tr("yes") : tr("no");
+    case Restarts:
+        return member.pod && member.pod->restarts ? QString::number(*member.pod->restarts) : QString();
     case Zxid: return member.zxid ? zxidText(*member.zxid) : QString();
     case Version: return fromUtf8(member.version);
     case Uptime: return member.uptime ? fromCore(zk::durationText(*member.uptime)) : QString();
@@ -89,6 +93,8 @@ QVariant MembersModel::headerData(int section, Qt::Orientation orientation, int 
     const std::pair<QString, QString> titles[Columns] = {
         {tr("Server"), tr("The server's line colour in the charts, its ID and its client address")},
         {tr("State"), tr("The server's role in the ensemble")},
+        {tr("Ready"), tr("The readiness of the server's pod or container")},
+        {tr("Restarts"), tr("The number of times that the server's container has restarted")},
         {tr("Zxid"), tr("The server's latest transaction, as epoch·counter")},
         {tr("Lag"), tr("The number of transactions by which the server is behind the leader")},
         {tr("Latency"), tr("The mean request latency since the previous poll")},

@@ -13,6 +13,8 @@ class MembersModel : public TableModel {
     enum Column {
         Server,
         State,
+        Ready, // This column and the next apply only to pods and containers.
+        Restarts,
         Zxid,
         Lag,
         Latency,

@@ -44,7 +44,7 @@ void MemberCard::setMember(const zk::health::Member& member) {
     sign_->setState(shape, false);
     id_->setText(member.id ? QString::number(*member.id) : QString());
     id_->setVisible(member.id.has_value());
-    state_->setText(memberStateText(member.state));
+    state_->setText(memberStateText(member));
     setTextColour(*state_, themeOf(*this).state(shape));
     address_->setText(memberAddressText(member));
     zxid_->setText(member.zxid             ? tr("zxid %1").arg(zxidText(*member.zxid))

@@ -91,13 +91,17 @@ MembersTable::MembersTable(QWidget* parent)
 void MembersTable::setReport(std::shared_ptr<const zk::health::Report> report) {
     model_->setReport(std::move(report));
     ensurePolished();
+    const bool hasPods =
+        std::ranges::any_of(model_->report().members, [](const auto& each) { return each.pod.has_value(); });
+    for (const int column : {MembersModel::Ready, MembersModel::Restarts})
+        setColumnHidden(column, !hasPods);
     for (int column = 0; column < MembersModel::Columns; ++column) {
         int wanted = header()->sectionSizeHint(column);
         for (int row = 0; row < model_->rowCount(); ++row)
             wanted = std::max(wanted, sizeHintForIndex(model_->index(row, column)).width());
         const int limit = column == MembersModel::Version ? kWidestVersionColumn : kWidestMemberColumn;
         int& needed = needed_[std::size_t(column)];
-        needed = std::max(needed, std::min(wanted, limit));
+        needed = isColumnHidden(column) ? 0 : std::max(needed, std::min(wanted, limit));
     }
     fitColumns();
 }
@@ -138,10 +142,10 @@ void MembersTable::resizeEvent(QResizeEvent* event) {
 // Shares the spare width equally. If there is none, the table gets room for a scroll bar.
 void MembersTable::fitColumns() {
     const int spare = viewport()->width() - std::accumulate(needed_.begin(), needed_.end(), 0);
-    const int extra = std::max(spare, 0);
+    const int extra = std::max(spare, 0), shown = MembersModel::Columns - header()->hiddenSectionCount();
     for (int column = 0; column < MembersModel::Columns; ++column)
-        setColumnWidth(column, needed_[std::size_t(column)] + extra / MembersModel::Columns +
-                                   (column == 0 ? extra % MembersModel::Columns : 0));
+        setColumnWidth(column,
+                       needed_[std::size_t(column)] + extra / shown + (column == 0 ? extra % shown : 0));
     setFixedHeight(header()->sizeHint().height() + std::max(model_->rowCount(), 1) * kMemberRowHeight +
                    2 * frameWidth() + (spare < 0 ? horizontalScrollBar()->sizeHint().height() : 0));
 }

@@ -7,6 +7,7 @@ if(TARGET viv)
 endif()
 zk_test(launch
   SOURCES main.cpp askpass_test.cpp ${processes} sshd.cpp ssh_words_test.cpp tunnel_test.cpp
+          containers_test.cpp listings_test.cpp ../net/certificates.cpp
   DEPENDS examine launch)
 if(TARGET viv)
   target_compile_definitions(launch_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:viv>")

@@ -12,6 +12,7 @@
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/tunnel_dialog.h"
+#include "ui/operate/models/health_summary.h"
 #include "ui/value/views/value_editor.h"
 
 #include <QCheckBox>
@@ -41,15 +42,15 @@ class RealConnection : public LabWindow {
         console.reset(); // before what it works with
     }
     // The server, then the window with an empty dialog.
-    void start(zk::net::Tunnels tunnels = {}) {
+    void start(zk::net::Tunnels tunnels = {}, zk::health::MonitorService* service = nullptr) {
         ASSERT_EQ(zk::host::outcome([&](auto done) { host.start(server, done); }), "");
         dialer = zk::net::makeDialer(tunnels);
         examiner = zk::examine::makeExaminer(tunnels);
         Console::Choices choices;
         choices.theme = QStringLiteral("light");
         choices.settingsFile = folder.filePath(QStringLiteral("vivarium.ini"));
-        console =
-            std::make_unique<Console>(*stage, *dialer, choices, Connector::Ports{nullptr, examiner.get()});
+        console = std::make_unique<Console>(*stage, *dialer, choices,
+                                            Connector::Ports{nullptr, examiner.get(), service});
         console->open();
         console->window().askToConnect();
         ASSERT_NE(shown<ConnectDialog>(), nullptr);
@@ -159,6 +160,23 @@ TEST_F(RealConnection, TlsIsSpokenWithPemFilesAndTheServersCertificateIsShown) {
     ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
     QTest::keyClick(&console->window(), Qt::Key_R, Qt::ControlModifier | Qt::ShiftModifier);
     shows({"Subject=CN=zk1.example"});
+}
+
+TEST_F(RealConnection, AnUntrustedCertificateIsNotReportedAsAServerThatIsDown) {
+    const zk::net::Authority authority;
+    server.secureClient = {"127.0.0.1", 0};
+    server.tls.keyStore.location = file("server.pem", authority.issue({}).both());
+    server.tls.trustStore.location = file("trust.pem", authority.certificate());
+    start({}, monitors.get());
+    typeHost(host.view().secureClientPort);
+    click("tlsOn");
+    click("connect");
+    ASSERT_TRUE(
+        wait([this] { return console->session() != nullptr && !health().report()->findings.empty(); }));
+    EXPECT_EQ(memberStateText(health().report()->members.at(0)), QStringLiteral("NO ACCESS"));
+    for (const auto& finding : health().report()->findings)
+        EXPECT_EQ(finding.title, "This connection has no access to the servers");
+    EXPECT_TRUE(wait([this] { return child<QLabel>("linkState")->text().contains(u"Trusted CAs"); }));
 }
 
 TEST_F(RealConnection, AnSshTunnelIsOpenedOnceItsMachinesKeyIsTrusted) {

@@ -257,6 +257,22 @@ TEST_F(SaslWindow, ChangingASavedConnectionThatNeverWorkedReplacesItsTab) {
     EXPECT_EQ(console->sessions().size(), 1U);
 }
 
+TEST_F(SaslWindow, ChangeKeepsAPasswordThatIsNotInTheKeychain) {
+    startServer();
+    console->window().askToConnectTo(plain());
+    typeLogin(secret);
+    field<QLineEdit>("saveAs")->setText(QStringLiteral("shop"));
+    field<QCheckBox>("tlsOn")->setChecked(true);
+    press("connect");
+    ASSERT_TRUE(wait([this] { return visible<QPushButton>("changeLink") != nullptr; }));
+    press("changeLink");
+    ASSERT_EQ(field<QLineEdit>("saslPassword")->text(), secret);
+    field<QCheckBox>("tlsOn")->setChecked(false);
+    press("connect");
+    ASSERT_TRUE(connected()) << whyNot();
+    EXPECT_TRUE(keychain.secrets.isEmpty());
+}
+
 class RecreatedServer : public SaslWindow {
   protected:
     // Connects, lets the session see more writes than a new server will have, and recreates the server.

@@ -1,0 +1,262 @@
+#include "launch/listings.h"
+
+#include "base/address.h"
+#include "base/parse.h"
+#include "net/route.h"
+
+#include <algorithm>
+#include <set>
+#include <span>
+
+namespace zk::launch {
+
+namespace {
+
+using ensemble::Deployment;
+using ensemble::Instance;
+using Json = boost::json::value;
+
+// The next three functions take a JSON pointer, in which "~1" means "/". A missing value counts as empty.
+std::string textAt(const Json& json, const std::string& pointer) {
+    boost::system::error_code error;
+    const Json* found = json.find_pointer(pointer, error);
+    if (found != nullptr && found->is_int64()) return std::to_string(found->get_int64());
+    return found != nullptr && found->is_string() ? found->get_string().c_str() : "";
+}
+
+std::span<const Json> itemsAt(const Json& json, const std::string& pointer) {
+    boost::system::error_code error;
+    const Json* found = json.find_pointer(pointer, error);
+    if (found == nullptr || !found->is_array()) return {};
+    return {found->get_array().data(), found->get_array().size()};
+}
+
+std::uint16_t portAt(const Json& json, const std::string& pointer) {
+    return parseInteger<std::uint16_t>(textAt(json, pointer)).value_or(0);
+}
+
+bool isOneOf(std::string_view text, std::initializer_list<std::string_view> choices) {
+    return std::ranges::count(choices, text) != 0;
+}
+
+// Returns true for an image or container name such as "bitnami/zookeeper:3.9", but not "zookeeper-exporter".
+bool namesServer(std::string_view name) {
+    name.remove_prefix(name.rfind('/') + 1);
+    name = name.substr(0, name.find_first_of(":@"));
+    return name.ends_with("zookeeper") || isOneOf(name, {"clickhouse-keeper", "vivarium"});
+}
+
+// A selector is kept only if all members have it.
+void addInstance(std::vector<Deployment>& all, const client::Target& target, Instance instance,
+                 const std::string& selector) {
+    if (!std::ranges::all_of(std::vector{target.name, instance.name, instance.host}, client::isPlainName))
+        return;
+    auto group =
+        std::ranges::find(all, toString(target), [](const auto& each) { return toString(each.target); });
+    if (group == all.end()) group = all.insert(group, {target, {}, selector});
+    if (group->selector != selector) group->selector.clear();
+    auto& members = group->instances;
+    if (std::ranges::count(members, instance.host, &Instance::host) != 0) instance.host = instance.name;
+    members.push_back(std::move(instance));
+    std::ranges::sort(members, {}, &Instance::name);
+}
+
+std::string podLabel(const Json& pod, std::string name) {
+    if (const auto slash = name.find('/'); slash != name.npos) name.replace(slash, 1, "~1");
+    return textAt(pod, "/metadata/labels/" + name);
+}
+
+// Altinity's and Stackable's operators spread one ensemble over several StatefulSets.
+std::string ensembleNameOf(const Json& pod) {
+    if (auto name = podLabel(pod, "clickhouse-keeper.altinity.com/chk"); !name.empty()) return name;
+    if (!podLabel(pod, "app.kubernetes.io/role-group").empty())
+        return podLabel(pod, "app.kubernetes.io/instance");
+    const std::string owner = textAt(pod, "/metadata/ownerReferences/0/name");
+    if (owner.empty()) return textAt(pod, "/metadata/name");
+    return podLabel(pod, "pod-template-hash").empty() ? owner : owner.substr(0, owner.rfind('-'));
+}
+
+std::string selectorOf(const Json& pod) {
+    for (const char* name : {"clickhouse-keeper.altinity.com/chk", "app.kubernetes.io/name", "app"})
+        if (const std::string value = podLabel(pod, name); client::isPlainName(value))
+            return name + ("=" + value);
+    return {};
+}
+
+// A pod does not state the cluster's domain, but many charts put it in a variable.
+std::string podHostOf(const Json& pod, const Json& container) {
+    const std::string host = textAt(pod, "/spec/hostname"), service = textAt(pod, "/spec/subdomain");
+    if (host.empty() || service.empty()) return textAt(pod, "/metadata/name");
+    const std::string zone = service + "." + textAt(pod, "/metadata/namespace") + ".svc.";
+    for (const Json& variable : itemsAt(container, "/env")) {
+        std::string value = textAt(variable, "/value");
+        value.erase(0, value.find(zone));
+        value = value.substr(0, value.find_first_of(":,; "));
+        if (client::isPlainName(value)) return host + "." + value;
+    }
+    return host + "." + zone + "cluster.local";
+}
+
+// Returns an instance with the container's ports, or nothing if the container is not a server.
+std::optional<Instance> serverIn(const Json& pod, const Json& container) {
+    const bool named = namesServer(textAt(container, "/name")) || namesServer(textAt(container, "/image"));
+    Instance instance;
+    for (const Json& declared : itemsAt(container, "/ports")) {
+        const std::string name = textAt(declared, "/name");
+        const std::uint16_t port = portAt(declared, "/containerPort");
+        if (named && isOneOf(name, {"client-tls", "secure-client", "zk-secure"}))
+            instance.tlsPort = port;
+        else if (port == 2181 || (named && (port == 9181 || isOneOf(name, {"client", "zk"}))))
+            instance.port = port;
+        else if (isOneOf(name, {"admin", "admin-server", "http-admin"}))
+            instance.adminPort = port;
+    }
+    // Declaring ports is optional, but a pod without a service is more likely to be a client.
+    if (named && itemsAt(container, "/ports").empty() && !textAt(pod, "/spec/subdomain").empty())
+        instance.port = 2181;
+    if (instance.port == 0 && instance.tlsPort == 0) return std::nullopt;
+    // Strimzi does not declare its plain port, nor Stackable its AdminServer.
+    if (!podLabel(pod, "strimzi.io/name").empty())
+        instance.tlsPort = std::exchange(instance.port, std::uint16_t{12181});
+    if (!podLabel(pod, "app.kubernetes.io/role-group").empty() && !instance.adminPort)
+        instance.adminPort = 8080;
+    return instance;
+}
+
+void readPodStatus(const Json& pod, const Json& container, Instance& instance) {
+    std::string phase = textAt(pod, "/status/phase");
+    for (const Json& condition : itemsAt(pod, "/status/conditions"))
+        if (textAt(condition, "/type") == "Ready") instance.ready = textAt(condition, "/status") == "True";
+    for (const Json& status : itemsAt(pod, "/status/containerStatuses")) {
+        if (textAt(status, "/name") != textAt(container, "/name")) continue;
+        instance.restarts = parseInteger(textAt(status, "/restartCount")).value_or(0);
+        if (auto reason = textAt(status, "/state/waiting/reason"); !reason.empty()) phase = reason;
+    }
+    if (phase != "Running")
+        instance.problem = net::serverAbsent(Core::tr("pod %1 is not running (%2)", instance.name, phase));
+}
+
+std::uint16_t portVariable(const Json& container, std::initializer_list<std::string_view> names,
+                           std::uint16_t otherwise) {
+    for (const Json& variable : itemsAt(container, "/Config/Env")) {
+        const std::string text = textAt(variable, "");
+        std::string_view value = text;
+        if (isOneOf(takeUntil(value, '='), names))
+            return parseInteger<std::uint16_t>(value).value_or(otherwise);
+    }
+    return otherwise;
+}
+
+// Returns the host in "tcp://HOST:PORT" or "ssh://USER@HOST". Other engines run on this machine.
+std::string engineHostOf(std::string_view endpoint) {
+    if (!endpoint.starts_with("tcp://") && !endpoint.starts_with("ssh://")) return "127.0.0.1";
+    endpoint.remove_prefix(6);
+    const std::string_view authority = takeUntil(endpoint, '/');
+    const auto parsed = client::parseConnectString(authority.substr(authority.rfind('@') + 1));
+    return parsed ? parsed->servers.front().host : std::string(authority);
+}
+
+void readContainerPorts(const Json& container, const std::string& engine, Instance& instance) {
+    const bool sharesNetwork = textAt(container, "/HostConfig/NetworkMode") == "host";
+    const auto publish = [&](std::uint16_t port) {
+        if (sharesNetwork && port != 0) instance.published[port] = {engine, port};
+        for (const Json& binding :
+             itemsAt(container, "/NetworkSettings/Ports/" + std::to_string(port) + "~1tcp")) {
+            const std::string host = textAt(binding, "/HostIp");
+            if (isLoopback(engine) || !isLoopback(host))
+                instance.published.insert(
+                    {port, {isWildcard(host) ? engine : host, portAt(binding, "/HostPort")}});
+        }
+        return instance.published.contains(port);
+    };
+    instance.port = portVariable(container, {"ZOOKEEPER_CLIENT_PORT", "ZOO_PORT_NUMBER", "ZOO_PORT"}, 2181);
+    // ClickHouse Keeper listens on 9181, unless it is configured like ZooKeeper.
+    const bool isKeeper = textAt(container, "/Config/Image").find("clickhouse-keeper") != std::string::npos;
+    if (isKeeper && (publish(9181) || !publish(instance.port))) instance.port = 9181;
+    const auto tls = portVariable(container, {"ZOOKEEPER_SECURE_CLIENT_PORT", "ZOO_TLS_PORT_NUMBER"},
+                                  publish(2281) ? 2281 : 3181);
+    if (publish(tls)) instance.tlsPort = tls;
+    const auto admin =
+        portVariable(container, {"ZOOKEEPER_ADMIN_SERVER_PORT", "ZOO_ADMIN_SERVER_PORT_NUMBER"}, 8080);
+    if (publish(admin) && !sharesNetwork) instance.adminPort = admin;
+    if (!publish(instance.port) && instance.tlsPort == 0)
+        instance.problem = unpublishedPort(instance.name, instance.port);
+}
+
+} // namespace
+
+Error unpublishedPort(const std::string& container, std::uint16_t port) {
+    return net::noAccess(Core::tr("container %1 does not publish port %2. Add \"127.0.0.1::%2\" to its ports "
+                                  "in the Compose file, or run it with -p 127.0.0.1::%2",
+                                  container, port));
+}
+
+std::vector<client::Target> contextsIn(const Json& config) {
+    std::vector<client::Target> all;
+    for (const Json& each : itemsAt(config, "/contexts")) {
+        const client::Target scope{.space = textAt(each, "/context/namespace"),
+                                   .context = textAt(each, "/name")};
+        all.insert(scope.context == textAt(config, "/current-context") ? all.begin() : all.end(), scope);
+    }
+    return all;
+}
+
+std::vector<Deployment> ensemblesInPods(const Json& pods, const std::string& context) {
+    std::vector<Deployment> all;
+    for (const Json& pod : itemsAt(pods, "/items")) {
+        if (isOneOf(textAt(pod, "/status/phase"), {"Succeeded", "Failed"})) continue;
+        for (const Json& container : itemsAt(pod, "/spec/containers")) {
+            auto instance = serverIn(pod, container);
+            if (!instance) continue;
+            instance->name = textAt(pod, "/metadata/name");
+            instance->uid = textAt(pod, "/metadata/uid");
+            instance->host = podHostOf(pod, container);
+            readPodStatus(pod, container, *instance);
+            addInstance(all,
+                        {.name = ensembleNameOf(pod),
+                         .space = textAt(pod, "/metadata/namespace"),
+                         .context = context},
+                        *instance, selectorOf(pod));
+            break;
+        }
+    }
+    return all;
+}
+
+std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Target::Platform platform,
+                                              std::string_view endpoint) {
+    std::vector<Deployment> all;
+    std::set<std::string> running;
+    for (const Json& container : itemsAt(containers, "")) {
+        const auto compose = [&](const std::string& key) {
+            return textAt(container, "/Config/Labels/com.docker.compose." + key);
+        };
+        const bool isServer = namesServer(textAt(container, "/Config/Image")) ||
+                              compose("service") == "zookeeper" ||
+                              !itemsAt(container, "/HostConfig/PortBindings/2181~1tcp").empty();
+        if (!isServer || compose("oneoff") == "True") continue;
+        Instance instance;
+        instance.name = textAt(container, "/Name");
+        if (instance.name.starts_with('/')) instance.name.erase(0, 1);
+        instance.host = textAt(container, "/Config/Hostname");
+        if (textAt(container, "/Id").starts_with(instance.host)) // The user has not chosen a host name.
+            instance.host = compose("container-number") == "1" ? compose("service") : instance.name;
+        instance.restarts = parseInteger(textAt(container, "/RestartCount")).value_or(0);
+        readContainerPorts(container, engineHostOf(endpoint), instance);
+        const std::string state = textAt(container, "/State/Status"), project = compose("project");
+        const std::string name = project.empty() ? instance.name : project;
+        instance.ready =
+            state == "running" && isOneOf(textAt(container, "/State/Health/Status"), {"", "healthy"});
+        if (state == "running")
+            running.insert(name);
+        else
+            instance.problem =
+                net::serverAbsent(Core::tr("container %1 is not running (%2)", instance.name, state));
+        addInstance(all, {platform, name}, instance,
+                    (project.empty() ? "name=" : "label=com.docker.compose.project=") + name);
+    }
+    std::erase_if(all, [&](const Deployment& each) { return !running.contains(each.target.name); });
+    return all;
+}
+
+} // namespace zk::launch

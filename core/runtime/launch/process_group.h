@@ -1,0 +1,30 @@
+// ProcessGroup runs a program so that it and its children end with this process, even if this process is
+// killed. The program does not receive the terminal's Ctrl+C. Use each object on one thread.
+#pragma once
+
+#include "launch/boost_process.h"
+
+#include <memory>
+
+namespace zk::launch {
+
+class ProcessGroup {
+  public:
+    // Starts the program without input, or sets `error`.
+    ProcessGroup(const std::string& path, const std::vector<std::string>& arguments,
+                 process::environment environment, process::async_pipe& out, process::async_pipe& err,
+                 std::error_code& error);
+    // If the program is still running, kills it and its children.
+    ~ProcessGroup();
+
+    process::child& child() { return child_; }
+    // Returns the path of an installed program, or an empty string.
+    static std::string locate(const std::string& name);
+
+  private:
+    struct Guard;
+    std::unique_ptr<Guard> guard_;
+    process::child child_;
+};
+
+} // namespace zk::launch

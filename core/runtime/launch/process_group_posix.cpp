@@ -1,0 +1,79 @@
+// The group's leader is a shell that waits for the end of a pipe from this process, and then kills the group.
+// Unlike Linux's parent-death signal, this works on macOS and reaches login plug-ins and wrapper scripts.
+#include "launch/process_group.h"
+
+#include "base/parse.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <sys/ioctl.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+namespace zk::launch {
+
+namespace {
+
+// Makes a child join the group of `leader`, or a new one if that is 0. The child must not keep our sockets
+// and pipes open.
+auto joiningGroup(pid_t leader) {
+    return process::extend::on_exec_setup = [leader, limit = ::sysconf(_SC_OPEN_MAX)](auto&) {
+        ::setpgid(0, leader);
+        // A prompt on the terminal would stop a background group, so the child gives up the terminal.
+        if (const int terminal = ::open("/dev/tty", O_RDWR); terminal >= 0) ::ioctl(terminal, TIOCNOTTY);
+#ifdef SYS_close_range
+        constexpr unsigned kCloseOnExec = 4;
+        if (::syscall(SYS_close_range, 3U, ~0U, kCloseOnExec) == 0) return;
+#endif
+        for (int descriptor = 3; descriptor < limit; ++descriptor)
+            ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+    };
+}
+
+std::string programSearchPath(process::environment environment) {
+    std::string path = environment.count("PATH") != 0 ? environment["PATH"].to_string() : "/usr/bin:/bin";
+#ifdef __APPLE__
+    path += ":/usr/local/bin:/opt/homebrew/bin"; // The Finder starts programs without the shell's PATH.
+#endif
+    return path;
+}
+
+} // namespace
+
+struct ProcessGroup::Guard {
+    process::pipe lifeline;
+    process::child leader;
+};
+
+ProcessGroup::ProcessGroup(const std::string& path, const std::vector<std::string>& arguments,
+                           process::environment environment, process::async_pipe& out,
+                           process::async_pipe& err, std::error_code& error)
+    : guard_(std::make_unique<Guard>()) {
+    ::fcntl(guard_->lifeline.native_sink(), F_SETFD, FD_CLOEXEC);
+    const std::vector<std::string> script{"-c", "read line; kill -s KILL -- -$$"};
+    guard_->leader = process::child(process::exe = "/bin/sh", process::args = script,
+                                    (process::std_in < guard_->lifeline), joiningGroup(0), error);
+    if (error) return;
+    environment["PATH"] = programSearchPath(environment);
+    child_ = process::child(process::exe = path, process::args = arguments, environment,
+                            (process::std_in < process::null), (process::std_out > out),
+                            (process::std_err > err), joiningGroup(guard_->leader.id()), error);
+}
+
+ProcessGroup::~ProcessGroup() {
+    std::error_code ignored;
+    if (child_.valid() && child_.running(ignored)) ::kill(-guard_->leader.id(), SIGKILL);
+    for (process::child* each : {&child_, &guard_->leader}) {
+        if (!each->valid() || !each->running(ignored)) continue;
+        ::kill(each->id(), SIGKILL);
+        each->wait(ignored);
+    }
+}
+
+std::string ProcessGroup::locate(const std::string& name) {
+    const std::string path = programSearchPath(boost::this_process::environment());
+    const auto directories = listItems(path, ':');
+    return process::search_path(name, {directories.begin(), directories.end()}).string();
+}
+
+} // namespace zk::launch

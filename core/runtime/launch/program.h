@@ -1,0 +1,41 @@
+// Program runs ssh, kubectl, docker or podman, and reports its output. Arguments are never interpreted by a
+// shell. Destroying the object kills the program. Use it on the loop's thread.
+#pragma once
+
+#include "net/sockets.h"
+
+#include <map>
+
+namespace zk::launch {
+
+class Program {
+  public:
+    // All three must be set. Each of them may destroy the program.
+    struct Events {
+        std::function<void(std::string_view)> out, err;
+        std::function<void(int status)> ended; // Called after the last output.
+    };
+
+    // Starts the program with additional environment variables. A name without a slash is looked up in PATH.
+    // The error has only a code, which is no_such_file_or_directory if the program is not installed.
+    static Result<std::shared_ptr<Program>> start(net::Loop& loop, const std::string& name,
+                                                  const std::vector<std::string>& arguments, Events events,
+                                                  const std::map<std::string, std::string>& variables = {});
+    virtual ~Program() = default;
+};
+
+struct ProgramOutput {
+    std::string out, err;
+    int status = 0;
+};
+inline constexpr std::size_t kOutputMax = 128 * 1024 * 1024; // The limit of ProgramOutput::out, in bytes.
+inline constexpr std::size_t kPrintedMax = 16 * 1024;        // The bytes that are kept of other output.
+
+// Appends the bytes, and keeps only the last kPrintedMax of the text.
+void appendTail(std::string& text, std::string_view bytes);
+// Runs a program to its end, on any thread. Fails like Program::start(), with timed_out, with
+// value_too_large, or with operation_canceled if `proceed` returns false.
+Result<ProgramOutput> runProgram(const std::string& name, const std::vector<std::string>& arguments,
+                                 Duration timeout, const std::function<bool()>& proceed = {});
+
+} // namespace zk::launch

@@ -1,0 +1,95 @@
+// The syntax of targets, and the recognition of common charts, operators and Compose files.
+#include "launch/listings.h"
+
+#include <boost/json/parse.hpp>
+#include <gtest/gtest.h>
+
+namespace zk::launch {
+namespace {
+
+TEST(Targets, SurviveBeingWrittenAndRead) {
+    using Platform = client::Target::Platform;
+    for (const client::Target& target :
+         {client::Target{Platform::Kubernetes, "a.b", "shop", "jo@arn:eks/a b,+%2f"},
+          {Platform::Docker, "2024"},
+          {Platform::Podman, "my_app.1"}}) {
+        const auto parsed = client::parseServers(toString(target) + "/kafka");
+        ASSERT_TRUE(parsed) << parsed.error().message();
+        EXPECT_EQ(parsed->chroot, "/kafka");
+        EXPECT_EQ(toString(parsed->servers), toString(target));
+        const auto read = client::targetOf(parsed->servers).value();
+        EXPECT_EQ(std::tie(read.name, read.space, read.context),
+                  std::tie(target.name, target.space, target.context));
+    }
+}
+
+TEST(Targets, AreNotConfusedWithHostsOrOptions) {
+    for (const char* hosts : {"docker", "docker:2181", "kubernetes:2181,b:2181/x"})
+        EXPECT_FALSE(client::targetOf(client::parseServers(hosts).value().servers)) << hosts;
+    for (const char* invalid :
+         {"docker:", "docker:-a", "docker:a b", "docker:0", "docker:a//", "kubernetes:zk.shop"})
+        EXPECT_FALSE(client::parseServers(invalid)) << invalid;
+    EXPECT_TRUE(client::parseServers("kubernetes:zk", true));
+}
+
+// Returns the ensemble's name, its plain address, its TLS port and its AdminServer port.
+std::string recognisePod(const std::string& labels, const std::string& container) {
+    const auto all =
+        ensemblesInPods(boost::json::parse(R"({"items": [{"metadata": {"name": "p", "namespace": "n",
+        "ownerReferences": [{"name": "set-1"}], "labels": {)" +
+                                           labels + R"(}},
+        "spec": {"hostname": "p", "subdomain": "s", "containers": [{"name": "proxy"}, {)" +
+                                           container + "}]}}]}"),
+                        "c");
+    if (all.empty()) return {};
+    const ensemble::Instance& pod = all[0].instances[0];
+    return all[0].target.name + " " + toString(pod.address(false)) + " " +
+           std::to_string(pod.address(true).port) + " " + std::to_string(pod.adminPort.value_or(0));
+}
+
+TEST(Listings, RecogniseCommonChartsAndOperators) {
+    const std::string usual =
+        R"("ports": [{"containerPort": 2181}, {"name": "http", "containerPort": 8000}])";
+    EXPECT_EQ(recognisePod("", usual), "set-1 p.s.n.svc.cluster.local:2181 2181 0");
+    EXPECT_EQ(recognisePod(R"("pod-template-hash": "1")", usual), "set p.s.n.svc.cluster.local:2181 2181 0");
+    EXPECT_EQ(recognisePod(R"("strimzi.io/name": "a")", usual), "set-1 p.s.n.svc.cluster.local:12181 2181 0");
+    EXPECT_EQ(recognisePod(R"("clickhouse-keeper.altinity.com/chk": "a")", usual),
+              "a p.s.n.svc.cluster.local:2181 2181 0");
+    EXPECT_EQ(recognisePod(R"("app.kubernetes.io/role-group": "g", "app.kubernetes.io/instance": "a")",
+                           R"("name": "zookeeper", "ports": [{"name": "zk", "containerPort": 2282}])"),
+              "a p.s.n.svc.cluster.local:2282 2282 8080");
+    EXPECT_EQ(
+        recognisePod("", R"("image": "bitnami/zookeeper:3.9", "env": [{}, {"value": "q.s.n.svc.corp:2888"}],
+        "ports": [{"name": "client", "containerPort": 2000}, {"name": "client-tls", "containerPort": 3181},
+                  {"name": "http-admin", "containerPort": 8080}])"),
+        "set-1 p.s.n.svc.corp:2000 3181 8080");
+    EXPECT_EQ(recognisePod("", R"("image": "pravega/zookeeper-operator")"), "");
+    EXPECT_EQ(recognisePod("", R"("name": "etcd", "ports": [{"name": "client", "containerPort": 2379}])"),
+              "");
+}
+
+TEST(Listings, GroupContainersByProjectAndFindTheirPorts) {
+    const auto json = boost::json::parse(R"([
+        {"Id": "abcd", "Name": "shop_a_1", "State": {"Status": "running"},
+         "Config": {"Image": "confluentinc/cp-zookeeper", "Hostname": "ab", "Env": ["ZOOKEEPER_CLIENT_PORT=22181"],
+             "Labels": {"com.docker.compose.project": "shop", "com.docker.compose.service": "a",
+                        "com.docker.compose.container-number": "1"}},
+         "NetworkSettings": {"Ports": {"22181/tcp": [{"HostIp": "", "HostPort": "4000"}], "2181/tcp": null}}},
+        {"Name": "shop_b_1", "State": {"Status": "exited"},
+         "Config": {"Image": "zookeeper", "Labels": {"com.docker.compose.project": "shop"}}},
+        {"Name": "/stopped", "State": {"Status": "exited"}, "Config": {"Image": "zookeeper", "Labels": null}},
+        {"Name": "/kafka", "State": {"Status": "running"}, "Config": {"Image": "kafka"}}, null, 7])");
+    for (const auto& [endpoint, address] :
+         {std::pair("", "127.0.0.1:4000"), std::pair("ssh://jo@far:22", "far:4000")}) {
+        const auto all = ensemblesInContainers(json, client::Target::Platform::Podman, endpoint);
+        ASSERT_EQ(all.size(), 1U);
+        EXPECT_EQ(toString(all[0].target), "podman:shop");
+        ASSERT_EQ(toString(all[0].addresses(false)), "a:22181,shop_b_1:2181");
+        EXPECT_EQ(toString(all[0].instances[0].published.at(22181)), address);
+        EXPECT_EQ(all[0].instances[1].problem.value().message(),
+                  "container shop_b_1 is not running (exited)");
+    }
+}
+
+} // namespace
+} // namespace zk::launch
