@@ -423,6 +423,7 @@ std::vector<ClassroomModel::Remote> Console::remotes() const {
     if (ports_.monitors == nullptr) return all;
     for (const auto& session : sessions_) {
         const QString title = window_->connections().titleOf(session.get()); // none: it is being closed
+        if (zk::client::targetOf(session->options().connect.servers)) continue;
         if (!title.isEmpty() && !session->options().tunnel && labOf(session.get()) == nullptr)
             all.push_back({title, session.get()});
     }

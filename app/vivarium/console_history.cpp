@@ -5,6 +5,7 @@
 
 #include "vivarium/lab_desk.h"
 
+#include "client/target.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/classroom/views/record_menu.h"
@@ -22,7 +23,7 @@ constexpr std::string_view kLabKeyPrefix = "lab:";
 
 // Returns an empty string if the connection's hosts are invalid.
 std::string historyKeyOf(const Connection& connection) {
-    const auto hosts = zk::client::parseConnectString(connection.hosts.toStdString());
+    const auto hosts = zk::client::parseServers(connection.hosts.toStdString());
     if (!hosts) return {};
     return zk::undo::historyKey(*hosts,
                                 connection.tunnel.on ? connection.tunnel.host.toStdString() : std::string());

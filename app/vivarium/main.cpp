@@ -11,6 +11,7 @@
 #include "host/quit.h"
 #include "lab/layout.h"
 #include "launch/askpass.h"
+#include "launch/containers.h"
 #include "launch/tunnel.h"
 #include "local/lab.h"
 #include "monitor/service.h"
@@ -240,14 +241,15 @@ int main(int argc, char** argv) {
     }
     choices.viv = findViv();
 
-    const auto tunnels =
-        zk::launch::makeTunnels({"ssh", QApplication::applicationFilePath().toStdString(), {}});
+    const auto tunnels = zk::launch::makeContainerTunnels(
+        zk::launch::makeTunnels({"ssh", QApplication::applicationFilePath().toStdString(), {}}));
     const auto dialer = zk::net::makeDialer(tunnels);
     const auto examiner = zk::examine::makeExaminer(tunnels);
     const auto monitors = zk::monitor::makeService(tunnels);
     const auto stage = zk::local::makeStage(zk::sim::openSimulation);
     viv::SystemKeychain keychain;
-    viv::Console console(*stage, *dialer, choices, {&keychain, examiner.get(), monitors.get()});
+    viv::Console console(*stage, *dialer, choices,
+                         {&keychain, examiner.get(), monitors.get(), zk::launch::makeFinder()});
     // Ctrl-C and SIGTERM close the window as its cross does: the lab is stopped cleanly.
     const zk::host::EndSignals signals(
         [&console](int) { QMetaObject::invokeMethod(&console, &viv::Console::close, Qt::QueuedConnection); });

@@ -1,6 +1,7 @@
 #include "shell/interpreter.h"
 
 #include "base/parse.h"
+#include "client/target.h"
 #include "shell/print.h"
 #include "shell/task.h"
 #include "shell/words.h"
@@ -37,7 +38,7 @@ Interpreter::Step Interpreter::read(const std::vector<std::string>& words) {
     case Verb::Redo: return redo(*command);
     case Verb::Connect:
         if (command->arguments.empty()) break;
-        if (const auto address = client::parseConnectString(command->arguments[0]); !address)
+        if (const auto address = client::parseServers(command->arguments[0]); !address)
             return misunderstood(address.error(), json_);
         break;
     default: break;

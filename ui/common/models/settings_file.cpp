@@ -3,6 +3,7 @@
 #include "base/characters.h"
 #include "base/text_file.h"
 #include "client/client.h"
+#include "client/target.h"
 #include "ui/common/models/ini_format.h"
 #include "ui/common/models/settings.h"
 
@@ -266,7 +267,7 @@ class Reader {
         if (hosts.isEmpty())
             return reportIncomplete(saved.line, zk::Core::tr("this connection has no \"hosts\" key"));
         if (hosts.contains(QChar::ReplacementCharacter)) incomplete_ = true;
-        if (const auto parsed = zk::client::parseConnectString(hosts.toStdString()); !parsed)
+        if (const auto parsed = zk::client::parseServers(hosts.toStdString()); !parsed)
             reportIncomplete(saved.line, parsed.error().sentence());
     }
 

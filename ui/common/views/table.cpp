@@ -123,7 +123,7 @@ void Table::copyRow() {
     if (!currentIndex().isValid()) return;
     QStringList cells;
     for (int column = 0; column < model()->columnCount(); ++column)
-        cells += currentIndex().siblingAtColumn(column).data().toString();
+        if (!isColumnHidden(column)) cells += currentIndex().siblingAtColumn(column).data().toString();
     QGuiApplication::clipboard()->setText(cells.join(QLatin1Char('\t')));
 }
 

@@ -104,12 +104,12 @@ void DownloadDialog::showConnection() {
         const zk::client::Options& options = health->options().connection;
         QStringList hosts;
         for (const zk::client::Address& server : options.connect.servers)
-            hosts += fromUtf8(server.host);
+            if (server.port != 0) hosts += fromUtf8(server.host); // A target is not a host.
         for (const zk::health::Member& member : health->report()->members)
             hosts += fromUtf8(member.address.host);
         hosts.removeDuplicates();
         host_->addItems(hosts);
-        port_->setValue(health->settings().adminPort.value_or(kUsualAdminPort));
+        port_->setValue(health->options().adminPort.value_or(kUsualAdminPort));
         if (!options.identities.empty() && options.identities.front().scheme == "digest") {
             const QString credentials = fromUtf8(options.identities.front().auth);
             user_->setText(credentials.section(QLatin1Char(':'), 0, 0));
