@@ -9272,6 +9272,10 @@
         <source>the tunnel is not open yet</source>
         <translation>隧道尚未建立</translation>
     </message>
+    <message>
+        <source>This connection has no access to server %1</source>
+        <translation>此连接无法访问服务器 %1</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

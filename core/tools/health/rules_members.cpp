@@ -145,8 +145,6 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
 }
 
 void checkDown(const Situation& situation, Alarm& alarm) {
-    const bool noneAccessible =
-        std::ranges::all_of(situation.members, &Member::noAccess, &MemberTrend::member);
     const Voting& voting = situation.voting;
     for (const MemberTrend& each : situation.members) {
         if (situation.isOnlyUnreachable(each)) {
@@ -161,7 +159,13 @@ void checkDown(const Situation& situation, Alarm& alarm) {
             alarm.raise(each, Core::tr("Server %1 is down", fullName(each.member)),
                         followedBy(Core::tr("The leader does not count it as a follower."),
                                    describeProblem(each.member)));
-        } else if (each.member.state == State::Down && !noneAccessible) {
+        } else if (each.member.noAccess) {
+            Finding& finding = alarm.raise(
+                each, Core::tr("This connection has no access to server %1", fullName(each.member)),
+                describeProblem(each.member));
+            finding.remedy =
+                Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
+        } else if (each.member.state == State::Down) {
             alarm.raise(
                 each,
                 Core::tr("Server %1 is down or cannot be reached from this machine", fullName(each.member)),

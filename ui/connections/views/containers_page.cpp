@@ -62,7 +62,7 @@ ContainersPage::ContainersPage(std::shared_ptr<const zk::ensemble::DeploymentFin
     connect(table_, &Table::clicked, this, &ContainersPage::connectRequested);
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex& cell) {
-                problem_->setText(cell.siblingAtColumn(0).data(Qt::ToolTipRole).toString());
+                setProblem(cell.siblingAtColumn(0).data(Qt::ToolTipRole).toString());
                 Q_EMIT targetChanged();
             });
 }
@@ -76,10 +76,15 @@ void ContainersPage::showEvent(QShowEvent* event) {
     if (sources_.empty()) loadSources();
 }
 
+void ContainersPage::setProblem(const QString& text) {
+    problem_->setText(text);
+    problem_->setVisible(!text.isEmpty());
+}
+
 void ContainersPage::clear(const QString& message) {
     table_->setCurrentIndex({});
     rows_->setRowCount(0);
-    problem_->clear();
+    setProblem({});
     table_->setEmptyText(message);
 }
 
@@ -145,7 +150,7 @@ void ContainersPage::loadNamespaces(const std::string& context) {
 
 void ContainersPage::showFailure(const zk::Error& error) {
     clear({});
-    problem_->setText(tr("The search failed: %1.").arg(fromCore(error.sentence())));
+    setProblem(tr("The search failed: %1.").arg(fromCore(error.sentence())));
 }
 
 void ContainersPage::showEnsembles(const std::vector<zk::ensemble::Deployment>& all) {
@@ -157,7 +162,7 @@ void ContainersPage::showEnsembles(const std::vector<zk::ensemble::Deployment>& 
         if (const auto failed = std::ranges::find_if(members, hasProblem); failed != members.end()) {
             name->setIcon(icon(QStringLiteral("warning")));
             name->setToolTip(tr("Ensemble %1: %2.").arg(name->text(), fromCore(failed->problem->sentence())));
-            if (problem_->text().isEmpty()) problem_->setText(name->toolTip());
+            if (problem_->text().isEmpty()) setProblem(name->toolTip());
         }
         const QString ready =
             tr("%1 of %2").arg(std::ranges::count(members, true, &Instance::ready)).arg(members.size());

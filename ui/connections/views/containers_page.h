@@ -38,6 +38,7 @@ class ContainersPage : public QWidget {
     void loadNamespaces(const std::string& context);
     void showFailure(const zk::Error& error);
     void showEnsembles(const std::vector<zk::ensemble::Deployment>& all);
+    void setProblem(const QString& text);
     void clear(const QString& message);
 
     const std::shared_ptr<const zk::ensemble::DeploymentFinder> finder_;

@@ -66,6 +66,22 @@ class RosterTest : public testing::Test {
     Roster::Plan plan;
 };
 
+TEST(PodRoster, TakesOnlyIdsFromTheConfiguration) {
+    const std::vector<client::Address> pods{
+        {"zk-0.hs.n.svc.local"}, {"zk-1.hs.n.svc.local"}, {"zk-10.hs.n.svc.local"}};
+    Roster roster;
+    roster.setPods(pods);
+    roster.setConfiguration(configuredServers({{"server.1", "0.0.0.0:1:2;127.0.0.1:12181"},
+                                               {"server.2", "zk-1:1:2"},
+                                               {"server.3", "zk-10.hs.n.svc:1:2;127.0.0.1:12181"}}),
+                            pods[0], 1);
+    const Roster::Plan plan = roster.plan();
+    EXPECT_TRUE(plan.probes.empty());
+    ASSERT_EQ(plan.membership.members.size(), pods.size());
+    for (std::size_t index = 0; index < pods.size(); ++index)
+        EXPECT_EQ(plan.membership.members[index].id, Sid(index + 1));
+}
+
 TEST_F(RosterTest, ServerLinesOfAllForms) {
     const std::vector<ConfiguredServer> expected{
         {1, "a", 2181, false}, {2, "fd00::2", 2182, true}, {3, "client", 2183, false}, {4, "d", 2184, false},

@@ -175,7 +175,7 @@ TEST_F(RealConnection, AnUntrustedCertificateIsNotReportedAsAServerThatIsDown) {
         wait([this] { return console->session() != nullptr && !health().report()->findings.empty(); }));
     EXPECT_EQ(memberStateText(health().report()->members.at(0)), QStringLiteral("NO ACCESS"));
     for (const auto& finding : health().report()->findings)
-        EXPECT_EQ(finding.title, "This connection has no access to the servers");
+        EXPECT_TRUE(finding.title.text().starts_with("This connection has no access")) << finding.title;
     EXPECT_TRUE(wait([this] { return child<QLabel>("linkState")->text().contains(u"Trusted CAs"); }));
 }
 
