@@ -68,6 +68,11 @@ void checkQuorum(const Situation& situation, Alarm& alarm) {
 void checkVisibility(const Situation& situation, Alarm& alarm) {
     if (situation.voting.loss != Voting::Loss::Unknown) {
         if (!situation.voting.quorum.exists) alarm.withdraw(kEnsemble);
+    } else if (std::ranges::all_of(situation.members, &Member::noAccess, &MemberTrend::member)) {
+        Finding& finding = alarm.raise(kEnsemble, Core::tr("This connection has no access to the servers"),
+                                       describeProblem(situation.members.front().member));
+        finding.remedy =
+            Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
     } else if (std::ranges::all_of(situation.members, &MemberTrend::fails)) {
         alarm.raise(
             kEnsemble, Core::tr("No monitored server responds"),
@@ -154,6 +159,12 @@ void checkDown(const Situation& situation, Alarm& alarm) {
             alarm.raise(each, Core::tr("Server %1 is down", fullName(each.member)),
                         followedBy(Core::tr("The leader does not count it as a follower."),
                                    describeProblem(each.member)));
+        } else if (each.member.noAccess) {
+            Finding& finding = alarm.raise(
+                each, Core::tr("This connection has no access to server %1", fullName(each.member)),
+                describeProblem(each.member));
+            finding.remedy =
+                Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
         } else if (each.member.state == State::Down) {
             alarm.raise(
                 each,
