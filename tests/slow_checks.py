@@ -20,7 +20,7 @@ CHECKS = {
     "library.fetched": [*BUILD_FILES, "core/vivarium/**/*", "resources/help/library.md", "tests/library/*"],
     "package.": [*BUILD_FILES, "ui/CMakeLists.txt", "app/**/CMakeLists.txt", "app/*/main.cpp", "app/viv/completion/*",
                  "app/viv/server/*", "installers/**/*", "LICENSES/*", "resources/zoo_sample.cfg", "resources/vivarium.svg",
-                 "tests/installers/*", "tests/interop/certificates.py", "tests/interop/peers.py"],
+                 "tests/installers/*"],
 }
 
 

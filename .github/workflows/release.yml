@@ -73,8 +73,20 @@ jobs:
           name: macos
           path: build/dist
           if-no-files-found: error
+  image:
+    needs: tag
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - run: installers/apt installers/packages/apt-container.txt
+      - run: sudo installers/release/image build/dist --build-arg QUICK_BUILD=OFF
+      - uses: actions/upload-artifact@v4
+        with:
+          name: image
+          path: build/dist
+          if-no-files-found: error
   publish:
-    needs: [linux, windows, macos]
+    needs: [linux, windows, macos, image]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

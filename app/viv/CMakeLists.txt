@@ -1,8 +1,13 @@
 # viv, the command line: one folder for each command, and common/ for what they share. Headers are included as
 # "viv/shell/shell_loop.h". The code that needs no network is in the library viv_shell, so that tests can link it.
 zk_glob(sources *.cpp */*.cpp)
-list(FILTER sources EXCLUDE REGEX "/line_reader_")
-set(offline "/(bench_report|ensemble_text|fault_text|identities|line_reader|shell_(loop|options|session)|terminal_.*)\\.cpp$")
+list(FILTER sources EXCLUDE REGEX "/(line_reader|entry_point)_")
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  list(APPEND sources container/entry_point_linux.cpp)
+else()
+  list(APPEND sources container/entry_point_other.cpp)
+endif()
+set(offline "/(bench_report|ensemble_text|fault_text|identities|line_reader|shell_(loop|options|session)|terminal_.*|translation|variables)\\.cpp$")
 set(offline_sources ${sources})
 list(FILTER offline_sources INCLUDE REGEX ${offline})
 list(FILTER sources EXCLUDE REGEX ${offline})

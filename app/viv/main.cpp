@@ -4,6 +4,7 @@
 
 #include "viv/common/terminal.h"
 #include "viv/completion/completion.h"
+#include "viv/container/entry_point.h"
 #include "viv/shell/shell_options.h"
 
 #include "launch/serve_for_parent.h"
@@ -47,6 +48,8 @@ std::string faultText(const CLI::App* program, const CLI::Error& error) {
 } // namespace
 
 int main(int count, char** arguments) {
+    if (count > 2 && arguments[1] == std::string_view("container-entry-point"))
+        return zk::viv::container::runEntryPoint(arguments + 2);
     zk::net::raiseOpenFileLimit();
     if (const auto status = zk::launch::serveForParent(count, arguments)) return *status;
     zk::viv::printUtf8();

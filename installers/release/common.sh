@@ -6,6 +6,8 @@ fail() {
   exit 1
 }
 
+project_version() { sed -n 's/^project(vivarium VERSION \([0-9.]*\).*/\1/p' "$ROOT/CMakeLists.txt"; }
+
 # all_or_none NAME...: succeeds if all these environment variables are set, and returns 1 if none is.
 # If only some are set, the script exits, so that a misspelt secret cannot result in an unsigned release.
 all_or_none() {

@@ -1,4 +1,4 @@
-# Tests the Apache-style scripts, the release scripts, the container image and CPack's output.
+# Tests the Apache-style scripts, the release scripts, the container's entry point and CPack's output.
 if(NOT TARGET viv)
   return()
 endif()
@@ -14,12 +14,12 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     test_with_viv(scripts release)
   endif()
 endif()
-# The other two tests import tests/interop/peers.py, which reads this file.
+# This test imports tests/interop/peers.py, which reads this file.
 set(apache /usr/share/java/zookeeper.jar)
 if(EXISTS ${apache})
   test_with_viv(scripts wrappers)
 else()
-  message(STATUS "Skipping the tests of zkServer.sh and of the container image: they require the Debian package libzookeeper-java")
+  message(STATUS "Skipping the tests of zkServer.sh: they require the Debian package libzookeeper-java")
 endif()
 
 # The Debian package is inspected, and then installed, used and purged in a minimal root. The portable Linux archive is
@@ -31,9 +31,6 @@ find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)
 if(NOT DPKG_SHLIBDEPS)
   message(STATUS "Skipping the package tests: they require the Debian package dpkg-dev")
   return()
-endif()
-if(EXISTS ${apache})
-  test_with_viv(package container)
 endif()
 foreach(package DEB TGZ)
   add_test(NAME package.${package} COMMAND ${CMAKE_CPACK_COMMAND} --config ${CMAKE_BINARY_DIR}/CPackConfig.cmake -G ${package}

@@ -1,9 +1,10 @@
 """Tests how the container's entry point turns variables into a configuration, without a container or a running server.
 
-The environment variable VIV names the program. container_test.py tests the whole image.
+The environment variable VIV names the program. tests/container/image_test.py tests the whole image.
 """
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -13,6 +14,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/interop"))
 from certificates import Authority  # noqa: E402
 
+PRESETS = dict(re.findall(r" (ZOO_\w+)=(\S+)", (ROOT / "installers/container/Dockerfile").read_text()))
+PATH = os.path.dirname(os.environ["VIV"]) + os.pathsep + os.environ["PATH"]
 AUTHENTICATION = {"ZOO_ENABLE_AUTH": "yes", "ZOO_SERVER_USERS": "ann,bob", "ZOO_SERVER_PASSWORDS": "hunter2,swordfish"}
 
 
@@ -27,7 +30,7 @@ class EntryPoint(unittest.TestCase):
         """Runs viv server check through the entry point."""
         folders = {f"ZOO_{name}_DIR": str(self.folder / name.lower()) for name in ("CONF", "DATA", "DATA_LOG", "LOG")}
         done = subprocess.run([ROOT / "installers/container/docker-entrypoint.sh", os.environ["VIV"], "server", "check", self.config],
-                              env={"PATH": os.environ["PATH"], "HOME": str(self.folder), **folders, **variables},
+                              env={"PATH": PATH, "HOME": str(self.folder), **PRESETS, **folders, **variables},
                               capture_output=True, text=True, cwd=self.folder, timeout=120)
         self.assertNotIn("hunter2", done.stdout + done.stderr)
         return done
@@ -85,7 +88,7 @@ class EntryPoint(unittest.TestCase):
         self.assert_applied(variables, "enforce.auth.enabled=true|sessionRequireClientSASLAuth=true")
         self.assertIn("admin.serverAddress=127.0.0.1\n", self.config.read_text())
         jaas = self.folder / "conf/zkServer.jaas"
-        self.assertIn(r'"user_ann"="hunter2\"\\$(id)"', jaas.read_text())
+        self.assertIn(r'user_ann="hunter2\"\\$(id)"', jaas.read_text())
         self.assertEqual(jaas.stat().st_mode & 0o777, 0o600)
 
     def test_tls_is_applied(self):
@@ -111,7 +114,8 @@ class EntryPoint(unittest.TestCase):
                 ({"ZOO_TLS_CLIENT_ENABLE": "yes"}, "keyStore"),
                 ({"ZOO_TLS_CLIENT_ENABLED": "yes"}, "ZOO_TLS_CLIENT_ENABLED cannot be applied"),
                 ({"ZOO_TLS_QUORUM_ENABLE": "yes", **members}, "keyStore"),
-                ({"ZOOKEEPER_SECURE_CLIENT_PORT": "2182"}, "ZOOKEEPER_SECURE_CLIENT_PORT cannot be applied"),
+                ({"ZOOKEEPER_SECURE_CLIENT_PORT": "2182"}, "keyStore"),
+                ({"ZOOKEEPER_SSL_ENABLED": "true"}, "ZOOKEEPER_SSL_ENABLED cannot be applied"),
                 ({"KAFKA_OPTS": "-Dzookeeper.sessionRequireClientSASLAuth=true"}, "KAFKA_OPTS"),
                 (AUTHENTICATION | {"ZOO_SERVER_USERS": "ann"}, "same number of entries"),
                 (AUTHENTICATION | {"ZOO_FIPS_MODE": "yes"}, "fips-mode"),
@@ -126,7 +130,7 @@ class EntryPoint(unittest.TestCase):
                                  ({"ZOO_MY_ID": "1", "ZOO_SERVER_ID": "2"}, "different values"),
                                  ({"ZOO_SERVERS": "a:2888:3888 b"}, "entry 2 of ZOO_SERVERS"),
                                  ({"ZOO_SERVERS": "a:2888:3888::2,b:2888:3888"}, "server.2 twice"),
-                                 ({"ZOOKEEPER_SERVERS": "a:2888:3888;b:2888:3888"}, "ZOOKEEPER_SERVERS cannot be applied")):
+                                 ({"ZOOKEEPER_SERVERS": "a:1:2;b:1:2", "ZOO_SERVERS": "c:1:2"}, "ZOOKEEPER_SERVERS cannot be applied")):
             with self.subTest(variables):
                 self.assert_refused(variables, cause)
 
@@ -138,6 +142,35 @@ class EntryPoint(unittest.TestCase):
         self.assert_refused(AUTHENTICATION, "ZOO_ENABLE_AUTH cannot be applied")
         self.assert_refused({"ZOO_CFG_EXTRA": "audit.enable=true"}, "ZOO_CFG_EXTRA cannot be applied")
         self.assertEqual(self.config.read_text(), text)
+
+    def test_a_mounted_configuration_has_the_admin_server_unless_that_would_drop_protection(self):
+        self.config.parent.mkdir()
+        text = "dataDir=data\nclientPort=2300\n"
+        self.config.write_text(text)
+        self.assertEqual(self.assert_applied({}, "admin.enableServer=true", "admin.serverAddress=0.0.0.0"), "")
+        self.assertNotIn("admin.enableServer=true", self.check({"ZOO_ADMINSERVER_ENABLED": "false"}).stdout)
+        for lines in ("admin.enableServer=false", "admin.serverAddress=127.0.0.1", "clientPortAddress=127.0.0.1",
+                      "enforce.auth.enabled=true\nenforce.auth.schemes=digest"):
+            self.config.write_text(text + lines)
+            done = self.check({})
+            self.assertEqual((done.returncode, "0.0.0.0" in done.stdout, bool(done.stderr)), (0, False, "auth" in lines), lines)
+
+    def test_confluents_id_replaces_myid_and_kafka_opts_apply(self):
+        variables = {"ZOOKEEPER_SERVERS": "a:1:2;b:1:2;c:1:2", "KAFKA_OPTS": "-Dzookeeper.snapCount=77 -Dzookeeper.sasl.client=false"}
+        self.assertEqual(self.assert_applied(variables | {"ZOOKEEPER_SERVER_ID": "2"}, "snapCount=77"), "")
+        self.assertIn("replaces the ID 2", self.assert_applied(variables | {"ZOOKEEPER_SERVER_ID": "3"}))
+        self.assertEqual((self.folder / "data/myid").read_text(), "3\n")
+
+    def test_a_secret_file_may_come_from_windows(self):
+        variables = AUTHENTICATION | {"ZOO_SERVER_USERS": "ann", "ZOO_SERVER_PASSWORDS_FILE": "secret"}
+        for encoding in ("utf-8-sig", "utf-16"):
+            (self.folder / "secret").write_bytes("hunter2\r\n".encode(encoding))
+            self.assertEqual(self.assert_applied(variables), "")
+            self.assertIn('user_ann="hunter2"', (self.folder / "conf/zkServer.jaas").read_text())
+        (self.folder / "secret").write_text('"hunter2"')
+        self.assertIn("quotation mark", self.assert_applied(variables))
+        (self.folder / "secret").write_text("x" * 65537)
+        self.assert_refused(variables, "64 KiB")
 
     def test_a_generated_configuration_follows_the_variables_until_it_is_edited(self):
         self.assert_applied({"ZOO_TICK_TIME": "500"}, "tickTime=500")

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What ./test --latest and ./test --macos share. Include it from the top folder. Downloads are kept in ~/.cache/vivarium.
+# What ./test --latest, --macos and --container share. Include it from the top folder. Downloads are kept in ~/.cache/vivarium.
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/vivarium
 
 # conda_prefix NAME [OPTION...]: installs the packages of installers/packages/conda-NAME.txt into $cache/NAME, unless they
@@ -9,7 +9,7 @@ conda_prefix() {
   shift
   cmp -s "$list" "$prefix/packages.txt" && return
   if ! command -v micromamba >/dev/null; then
-    echo "This check installs compilers and libraries from conda-forge. Install micromamba, and then run it again." >&2
+    echo "This check installs packages from conda-forge. Install micromamba, and then run it again." >&2
     return 1
   fi
   [ ! -d "$prefix/conda-meta" ] || action=install # The list has changed: add to the existing packages.

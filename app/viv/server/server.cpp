@@ -4,6 +4,7 @@
 
 #include "viv/common/background.h"
 #include "viv/common/server_log.h"
+#include "viv/container/entry_point.h"
 #include "viv/server/server_config.h"
 #include "viv/server/server_readiness.h"
 #include "viv/server/server_state.h"
@@ -143,6 +144,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
 }
 
 int runServer(const ServerArguments& arguments) {
+    container::reapOrphans();
     const auto parsed = readConfig(arguments);
     if (!parsed) return noConfig(parsed.error());
     auto log = ServerLog::toStandardOutput();

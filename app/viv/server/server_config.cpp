@@ -1,11 +1,13 @@
 #include "viv/server/server_config.h"
 #include "base/path.h"
 
+#include "base/address.h"
 #include "base/text_file.h"
 #include "config/environment.h"
 #include "config/keys.h"
 #include "host/config_file.h"
 #include "host/running_servers.h"
+#include "viv/container/translation.h"
 
 #include <filesystem>
 #include <iostream>
@@ -98,6 +100,22 @@ std::optional<host::RunningServer> startedWith(const std::string& file, const st
     return found;
 }
 
+// In the container image, the AdminServer listens on all addresses by default, because HTTP probes come from
+// outside. It must not bypass the protection of the client port, though.
+void exposeAdminServer(config::Parsed& parsed) {
+    config::ServerConfig& config = parsed.config;
+    const std::string key = "admin.serverAddress";
+    if (!config.admin.enabled || config.properties.contains(key) ||
+        container::settingsIn(config.text).contains(key))
+        return;
+    if (config.sasl.enforcedSchemes.empty() && (config.plainClients || !config.secureClient))
+        config.admin.at.host = isWildcard(config.client.host) ? "0.0.0.0" : config.client.host;
+    else
+        parsed.warnings.push_back(
+            Sentence::data("The AdminServer listens only on 127.0.0.1, because clients must "
+                           "use authentication or TLS. For HTTP probes, set admin.serverAddress=0.0.0.0"));
+}
+
 } // namespace
 
 config::Outside outsideOf(const ServerArguments& arguments, const std::string& file) {
@@ -118,6 +136,7 @@ Result<config::Parsed> readConfig(const ServerArguments& arguments) {
             config::Errc::Contradiction,
             Core::tr("--jaas %1 conflicts with java.security.auth.login.config in %2. Remove one of them.",
                      arguments.jaas, *file)};
+    if (parsed && !config::processVariable(config::kContainerVariable).empty()) exposeAdminServer(*parsed);
     return parsed;
 }
 

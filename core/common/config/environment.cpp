@@ -173,6 +173,17 @@ void addScripts(Outside& outside, const std::string& folder, std::string_view ot
         addScript(outside.unread, folder + script, others);
 }
 
+void applyContainerRules(Outside& outside) {
+    std::vector<Property> first{definition("zookeeper.admin.enableServer=true", kContainerVariable)};
+    const auto isKafkas = [](const Property& each) { return each.file == "KAFKA_OPTS"; };
+    for (const Property& property : outside.unread) {
+        if (isKafkas(property)) first.push_back(property);
+        if (property.key == first.front().key && meansOff(property.value)) first.front().value = "false";
+    }
+    std::erase_if(outside.unread, isKafkas);
+    outside.definitions.insert(outside.definitions.begin(), first.begin(), first.end());
+}
+
 } // namespace
 
 std::string processVariable(const char* name) {
@@ -189,6 +200,10 @@ std::vector<Property> definitionsIn(std::string_view options, const std::string&
 
 Outside serverEnvironment(const std::string& configFile, const Environment& variable) {
     Outside outside = fromVariables("SERVER_JVMFLAGS", variable);
+    const std::size_t slash = configFile.find_last_of("/\\");
+    addScripts(outside, slash == std::string::npos ? "." : configFile.substr(0, slash), "CLIENT_JVMFLAGS");
+    adoptJaasFile(outside);
+    if (!variable(kContainerVariable).empty()) applyContainerRules(outside);
     // Drop the client properties, which users often put in JVMFLAGS together with the server's.
     std::erase_if(outside.definitions, [](const Property& each) {
         const std::string_view name = withoutPrefix(each.key);
@@ -201,9 +216,6 @@ Outside serverEnvironment(const std::string& configFile, const Environment& vari
         outside.definitions.insert(
             outside.definitions.begin(),
             definition("zookeeper.datadir.autocreate=false", "ZOO_DATADIR_AUTOCREATE_DISABLE"));
-    const std::size_t slash = configFile.find_last_of("/\\");
-    addScripts(outside, slash == std::string::npos ? "." : configFile.substr(0, slash), "CLIENT_JVMFLAGS");
-    adoptJaasFile(outside);
     for (const auto& [name, key] : kServerVariables)
         outside.unread.push_back({key, variable(name), 0, name});
     for (const std::string& word : optionWords(variable("ZOO_CFG_EXTRA")))

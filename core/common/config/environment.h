@@ -7,6 +7,10 @@
 
 namespace zk::config {
 
+// The container image sets this variable. A server then applies KAFKA_OPTS, and enables the AdminServer by
+// default. The name is also the origin of that default in Outside::definitions.
+inline constexpr const char* kContainerVariable = "VIV_CONTAINER";
+
 // Returns the value of an environment variable, or an empty text if it is not set.
 using Environment = std::function<std::string(const char* name)>;
 // The environment of this process.

@@ -1,6 +1,7 @@
 #include "config/parser.h"
 
 #include "base/characters.h"
+#include "config/environment.h"
 #include "config/misplaced.h"
 #include "config/plain_text.h"
 
@@ -260,7 +261,7 @@ void Parser::define(const std::vector<Property>& definitions) {
             const std::string given = "-D" + property.key, there = where(before->second);
             if (isSecret(key))
                 parsed_.warnings.push_back(Core::tr("%1 is ignored, because %2 overrides it", given, there));
-            else if (before->second.value != property.value)
+            else if (before->second.value != property.value && property.file != kContainerVariable)
                 parsed_.warnings.push_back(Core::tr("%1=%2 is ignored, because %3 sets the value to %4",
                                                     given, property.value, there, before->second.value));
             continue;

@@ -21,6 +21,10 @@ for environment_file in zookeeper-env.sh java.env; do
   # shellcheck source=/dev/null
   . "$ZOOCFGDIR/$environment_file"
 done
+# If the container's entry point cannot write to ZOOCFGDIR, it generates the configuration in one of these directories.
+for generated in ${VIV_CONTAINER:+/tmp/vivarium-conf /dev/shm/vivarium-conf}; do
+  if [ ! -e "$ZOOCFGDIR/${ZOOCFG:-zoo.cfg}" ] && [ -e "$generated/${ZOOCFG:-zoo.cfg}" ]; then ZOOCFGDIR=$generated; fi
+done
 # Apache's scripts expand these variables themselves, so the files need not export them.
 export ZOOCFGDIR JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS ZOO_DATADIR_AUTOCREATE_DISABLE
 
