@@ -38,6 +38,7 @@ def build_base(folder):
     """Creates an equivalent of debian:12-slim from Debian's packages, so that no registry is needed. Returns its name."""
     slim = [f"--dpkgopt=path-exclude=/usr/share/{name}/*" for name in ("doc", "info", "locale", "man")]
     run("mmdebstrap", "--mode=root", "--variant=minbase", "--dpkgopt=force-unsafe-io", *slim,
+        "--hook-dir=/usr/share/mmdebstrap/hooks/merged-usr",  # The package usrmerge would add Perl.
         "--dpkgopt=path-include=/usr/share/doc/*/copyright", "bookworm", folder / "base.tar", "http://deb.debian.org/debian")
     container, name = buildah(folder, "from", "scratch"), f"docker-archive:{folder}/base-image.tar"
     buildah(folder, "add", container, folder / "base.tar", "/")
@@ -54,7 +55,7 @@ class Image:
         self.archive = os.environ.get("IMAGE_ARCHIVE")
         if not self.archive:
             run(ROOT / "installers/release/image", self.folder, "--build-arg", f"BASE={build_base(self.folder)}")
-            (self.archive,) = self.folder.glob("vivarium-*.tar.gz")
+            (self.archive,) = self.folder.glob("vivarium-*.tar")
         self.name = buildah(self.folder, "from", "--quiet", f"docker-archive:{self.archive}")
         self.root = pathlib.Path(buildah(self.folder, "mount", self.name))
         self.config = json.loads(buildah(self.folder, "inspect", self.name))["Docker"]["config"]

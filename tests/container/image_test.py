@@ -1,5 +1,6 @@
 """Builds the container image, and runs it as the common Compose files, Helm charts and our own manifest do."""
-import os
+import gzip
+import pathlib
 import sys
 import unittest
 
@@ -28,7 +29,7 @@ class Deployments(unittest.TestCase):
         self.assertEqual(containers[-1].output("zkCli.sh get /shared"), "value\n")
 
     def test_it_is_under_50_mb_compressed(self):
-        size = os.path.getsize(self.image.archive)
+        size = len(gzip.compress(pathlib.Path(self.image.archive).read_bytes(), 6))
         print(f"The compressed image has {size / 1e6:.1f} MB.")
         self.assertLess(size, 50e6)
 
