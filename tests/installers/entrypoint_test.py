@@ -65,6 +65,9 @@ class EntryPoint(unittest.TestCase):
         self.assert_applied({"ZOO_SERVERS": "server.1=0.0.0.0:2888:3888 server.2=127.0.0.2:2888:3888"}, "clientPort=2181")
         self.assert_applied({"ZOO_STANDALONE_ENABLED": "false"}, "server.1=localhost:2888:3888.*2181")
 
+    def test_the_client_port_of_a_member_overrides_zoo_port(self):
+        self.assertIn("ZOO_PORT is ignored", self.assert_applied({"ZOO_SERVERS": "server.1=a:1:2;2181 server.2=b:1:2", "ZOO_PORT": "181"}))
+
     def test_the_variables_of_bitnamis_image(self):
         variables = {"ALLOW_ANONYMOUS_LOGIN": "yes", "ZOO_SERVER_ID": "3", "ZOO_PORT_NUMBER": "2200", "ZOO_CFG_jute_maxbuffer": "5000",
                      "ZOO_SERVERS": "127.0.0.1:2888:3888,127.0.0.2:2888:3888:observer::7;127.0.0.3:2888:3888", "ZOO_HEAP_SIZE": "512"}
@@ -164,7 +167,7 @@ class EntryPoint(unittest.TestCase):
     def test_a_secret_file_may_come_from_windows(self):
         variables = AUTHENTICATION | {"ZOO_SERVER_USERS": "ann", "ZOO_SERVER_PASSWORDS_FILE": "secret"}
         for encoding in ("utf-8-sig", "utf-16"):
-            (self.folder / "secret").write_bytes("hunter2\r\n".encode(encoding))
+            (self.folder / "secret").write_bytes("hunter2\r\n  \r\n".encode(encoding))
             self.assertEqual(self.assert_applied(variables), "")
             self.assertIn('user_ann="hunter2"', (self.folder / "conf/zkServer.jaas").read_text())
         (self.folder / "secret").write_text('"hunter2"')

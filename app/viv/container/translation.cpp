@@ -91,6 +91,7 @@ class Translator {
         else
             addBitnamiMembers(servers);
         addExtraSettings();
+        dropConflictingPort();
         addDefaults();
         for (const auto& [key, value] : result_.settings) {
             variables_.requireOneLine(value);
@@ -297,6 +298,16 @@ class Translator {
             if (key != "EXTRA") putIfSet(std::string(config::withoutPrefix(key)), variables_.get(name));
         }
         addLines(variables_.get("ZOO_CFG_EXTRA"));
+    }
+
+    // The official image has ignored ZOO_PORT since version 3.5, so it may contradict the member's own line.
+    void dropConflictingPort() {
+        const Value port = setting("clientPort");
+        const std::string own = setting("server." + context_.id).text;
+        if (port.variable != "ZOO_PORT" || own.find(';') == std::string::npos) return;
+        if (own.substr(own.find_last_of(";:") + 1) == port.text) return;
+        variables_.reportIgnored(port, "clientPort", "ZOO_SERVERS gives this server another client port");
+        result_.settings.erase("clientPort");
     }
 
     void addDefaults() {

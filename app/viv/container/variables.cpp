@@ -71,7 +71,7 @@ std::string Variables::read(const std::string& name) {
                           " names. It must contain at most 64 KiB of "
                           "text, must not be empty, and must be readable by the server's user.");
     }
-    text.erase(text.find_last_not_of('\n') + 1);
+    text = text.substr(0, text.find('\n', text.find_last_not_of(" \t\n") + 1));
     if (mentions(name, {"_PASSWORD", "SUPERPASSWORD"}) && !name.ends_with("_FILE") &&
         !name.starts_with("ALLOW_"))
         return text;
