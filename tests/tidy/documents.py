@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
 """Finds broken links in the documentation, comments that cite missing sections, and translated manual pages whose structure
-differs from the English page.
+differs from the English page. Also limits the size of the manual.
 
-    documents.py ROOT
+    documents.py ROOT [--counts]
 
 Prints one line per problem, "file:line: message", and exits with 1 if there are any. Manual pages may link only to other manual
-pages, because they are also read in the console and in packages. A translation does not have to include every page.
+pages and to screenshots, because they are also read in the console and in packages. A translation does not have to include
+every page.
+
+--counts prints the number of written and generated words of each English page instead. Written words include tables and
+inline code, but not code blocks, comments, link targets or the protocol specification.
 """
 import pathlib
 import re
@@ -16,17 +20,23 @@ HEADING = re.compile(r"^#+ (.+)$", re.M)
 CITED = re.compile(r'protocol\.md,((?:(?: and)? "[^"]+")+)')
 FIGURE = re.compile(r"\d+(?:[.,]\d+)+|\d+(?= (?:ms|MB|s|%))")  # 1,655; 75 ms
 PROTOCOL = "resources/help/protocol.md"
+GENERATED = re.compile(r"^<!-- generated: [^\n]+ -->\n.*?^<!-- end generated -->$", re.M | re.S)
+MAX_PAGES, MAX_WRITTEN_WORDS = 30, 25_000
 
 
 def without_code(text):
     """Returns the text with the lines of code blocks emptied."""
-    return re.sub(r"^```.*?^```", lambda match: re.sub(r"[^\n]", "", match.group(0)), text, flags=re.M | re.S)
+    return re.sub(r"^ *```.*?^ *```", lambda match: re.sub(r"[^\n]", "", match.group(0)), text, flags=re.M | re.S)
 
 
 def anchors(text):
     """Returns the anchors that GitHub generates for the headings."""
     headings = HEADING.findall(without_code(text))
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def is_screenshot(root, file):
+    return file.suffix == ".png" and (root / "resources/screenshots").resolve() in file.resolve().parents
 
 
 def broken_links(root, page):
@@ -44,7 +54,7 @@ def broken_links(root, page):
                 yield f"{where}: {link} does not exist"
             elif anchor and anchor not in anchors(target.read_text(encoding="utf-8")):
                 yield f"{where}: {name or 'this page'} has no heading #{anchor}"
-            elif manual in page.parents and target.parent not in (page.parent, manual):
+            elif manual in page.parents and target.parent not in (page.parent, manual) and not is_screenshot(root, target):
                 yield f"{where}: {link} is not a manual page, so the link would be broken in the console and in packages"
 
 
@@ -81,16 +91,49 @@ def broken_citations(root):
                     yield f'{file.relative_to(root).as_posix()}:1: {PROTOCOL} has no section "{section}"'
 
 
+def count_words(text):
+    text = re.sub(r"<!--.*?-->|^ *\d+\. ", "", LINK.sub("]", text), flags=re.M | re.S)
+    return sum(bool(re.search(r"\w", word)) for word in text.split())
+
+
+def word_counts(root):
+    """Returns the numbers of written and generated words of each English page, by file name."""
+    counts = {}
+    for page in sorted((root / "resources/help").glob("*.md")):
+        text = "" if page == root / PROTOCOL else page.read_text(encoding="utf-8")
+        counts[page.name] = count_words(without_code(GENERATED.sub("", text))), count_words("".join(GENERATED.findall(text)))
+    return counts
+
+
+def exceeded_limits(root):
+    counts = word_counts(root)
+    words = sum(written for written, _ in counts.values())
+    for count, limit, unit in ((len(counts), MAX_PAGES, "pages"), (words, MAX_WRITTEN_WORDS, "written words")):
+        if count > limit:
+            yield f"resources/help/index.md:1: the manual has {count} {unit}, but the limit is {limit}"
+
+
+def print_counts(root):
+    counts = word_counts(root)
+    total = f"{len(counts)} pages", map(sum, zip(*counts.values()))
+    for name, (written, generated) in [("Page", ("Written", "Generated")), *counts.items(), total]:
+        print(f"{name:24}{written:>8}{generated:>11}")
+
+
 def check(root):
     pages = sorted(root.glob("*.md")) + sorted((root / "resources/help").rglob("*.md"))
     found = [fault for page in pages for fault in broken_links(root, page)]
     for page in sorted((root / "resources/help").glob("*/*.md")):
         found += unlike_its_original(root, page)
-    return found + list(broken_citations(root))
+    return found + [*broken_citations(root), *exceeded_limits(root)]
 
 
 def main():
-    found = check(pathlib.Path(sys.argv[1]).resolve())
+    root = pathlib.Path(sys.argv[1]).resolve()
+    if sys.argv[2:] == ["--counts"]:
+        print_counts(root)
+        return 0
+    found = check(root)
     print("\n".join(found) if found else "No problems found in the documentation.")
     return 1 if found else 0
 
