@@ -2,15 +2,10 @@
 #   cmake -D SOURCE=... -D FOLDER=... -P documents.cmake
 file(REMOVE_RECURSE ${FOLDER})
 file(GLOB top_pages RELATIVE ${SOURCE} ${SOURCE}/*.md)
-file(GLOB help_pages RELATIVE ${SOURCE}/resources ${SOURCE}/resources/help/*.md)
 foreach(page IN LISTS top_pages)
   file(READ ${SOURCE}/${page} text)
   string(REPLACE "](resources/" "](" text "${text}")
   file(WRITE ${FOLDER}/${page} "${text}")
 endforeach()
-foreach(page IN LISTS help_pages)
-  file(READ ${SOURCE}/resources/${page} text)
-  string(REPLACE "](../../" "](../" text "${text}")
-  file(WRITE ${FOLDER}/${page} "${text}")
-endforeach()
-file(COPY ${SOURCE}/resources/lessons ${SOURCE}/resources/screenshots ${SOURCE}/resources/zoo_sample.cfg ${SOURCE}/LICENSES DESTINATION ${FOLDER})
+file(COPY ${SOURCE}/resources/help ${SOURCE}/resources/lessons ${SOURCE}/resources/screenshots ${SOURCE}/resources/zoo_sample.cfg
+     ${SOURCE}/LICENSES DESTINATION ${FOLDER})

@@ -19,10 +19,10 @@ zk_glob(bridge bridge/*.cpp)
 zk_glob(models */models/*.cpp)
 zk_glob(views */views/*.cpp)
 
-# The manual: every page of resources/help, and in the folders there those in other languages.
-set(manual ${PROJECT_SOURCE_DIR}/resources/help)
-file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE ${manual} ${manual}/*.md)
-set(help "<RCC>\n  <qresource prefix=\"/help\">\n")
+# The manual's pages and screenshots, in all languages.
+set(manual ${PROJECT_SOURCE_DIR}/resources)
+file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE ${manual} ${manual}/help/*.md ${manual}/screenshots/*.png)
+set(help "<RCC>\n  <qresource>\n")
 foreach(page IN LISTS pages)
   string(APPEND help "    <file alias=\"${page}\">${manual}/${page}</file>\n")
 endforeach()

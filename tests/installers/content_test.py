@@ -47,6 +47,7 @@ class Content(unittest.TestCase):
     def test_every_link_of_its_documents_leads_somewhere(self):
         pages = list(self.documents.rglob("*.md"))
         self.assertIn(self.documents / "help/install.md", pages)
+        self.assertIn(self.documents / "help/zh_CN/tutorial.md", pages)
         for page in pages:
             prose = re.sub(r"^```.*?^```", "", page.read_text(encoding="utf-8"), flags=re.M | re.S)
             for link in re.findall(r"\]\(([^)\s]+)\)", prose):

@@ -32,7 +32,7 @@ if peers.APACHE < (3, 9):
 
 MANUAL = (peers.pathlib.Path(__file__).parents[2] / "resources/help/commands.md").read_text()
 # The patterns in the first column of the manual's table of metrics that are not printed. Each row needs a reason.
-OMITTED = [pattern for names in re.findall(r"(?m)^\| (`.*`) \| \w.* \|$", MANUAL.split("<!-- omitted -->")[1].split("<!--")[0])
+OMITTED = [pattern for names in re.findall(r"(?m)^\| (`.*`) \| \w.* \|$", MANUAL.split("words_test.py -->")[1].split("<!--")[0])
            for pattern in re.findall(r"`(.+?)`", names)]
 
 
@@ -216,7 +216,7 @@ class Words(unittest.TestCase):
 
     def test_what_apache_has_measured_we_have_measured(self):
         """A summary with values in Apache after this traffic has values in ours, unless its row says it has none."""
-        absent = set(re.findall(r"`(\w+)`", MANUAL.split("<!-- always zero -->")[1].split("<!--")[0]))
+        absent = set(re.findall(r"`(\w+)`", MANUAL.split("<!-- generated: always zero -->")[1].split("<!--")[0]))
         self.assertGreater(len(absent), 20)
         # Apache counts each answer of its caches, queues and threads; what depends on how fast the disk is may be 0.
         # So may what ours counts only of requests that had to wait.

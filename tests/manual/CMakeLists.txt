@@ -1,12 +1,14 @@
-# Runs the manual's examples, and checks that the generated command reference is up to date.
+# Runs the manual's examples, and checks that the references for commands and JSON output are up to date.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME manual.examples COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/examples_test.py
          ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:viv>)
 add_test(NAME manual.runner COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/runner_test.py)
-set_tests_properties(manual.examples manual.runner PROPERTIES LABELS manual TIMEOUT 900 RESOURCE_LOCK usual_ports)
+add_test(NAME manual.json COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/json_test.py
+         ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:viv>)
+set_tests_properties(manual.examples manual.runner manual.json PROPERTIES LABELS manual TIMEOUT 900 RESOURCE_LOCK usual_ports)
 set_tests_properties(manual.examples PROPERTIES COST 60)
 if(VIV_GUI) # The reference includes the console's options.
-  add_test(NAME manual.cli COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli_reference.py
+  add_test(NAME manual.GeneratedReference COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli_reference.py
            ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:viv>)
-  set_tests_properties(manual.cli PROPERTIES LABELS manual TIMEOUT 120)
+  set_tests_properties(manual.GeneratedReference PROPERTIES LABELS manual TIMEOUT 120)
 endif()

@@ -17,9 +17,13 @@ change this. Each is on a line of its own, and all except `run` apply to the nex
 Every other block must be marked as `text`, `json` or `ini`, which are never run. A translated page must contain the same
 commands and files as the English page; only comments may differ.
 
+The manual's pages then run a second time, as a reader would meet them: after the tutorial and after each other, in one home
+directory, while the tutorial's lab is running. Each run of a page is limited to 60 seconds, or to $VIV_EXAMPLES_TIMEOUT.
+
 The examples use port 2181, so they run in a private network if the system allows it. Otherwise the test refuses to run
 while another program listens on one of the usual ports.
 """
+import contextlib
 import dataclasses
 import fcntl
 import os
@@ -39,7 +43,8 @@ ITEM = re.compile(r"^ *<!-- (file|output|tested by|not run|run):? ?([^\n]*?) ?--
 ILLUSTRATIONS = ("text", "json", "ini")
 USUAL_PORTS = (*range(2181, 2190), *range(2281, 2290), 7000, 8080)
 PRIVATE = "VIV_EXAMPLES_PRIVATE_NETWORK"
-TIMEOUT_SECONDS = 240
+TIMEOUT_SECONDS = float(os.environ.get("VIV_EXAMPLES_TIMEOUT", "60"))
+START_DEFAULT_LAB = "viv ensemble up --detach\n"
 
 
 @dataclasses.dataclass
@@ -103,33 +108,49 @@ def script_of(steps, logs):
     return "trap 'echo \"failed with status $?: $BASH_COMMAND\"' ERR\n" + "\n".join(lines) + "\nwait\n"
 
 
-def kill_leftovers(home):
-    """Kills the processes that have this home directory, and returns their command lines."""
-    killed = []
+def processes_in(home):
+    """Returns the command lines of the processes that have this home directory, by process ID."""
+    found = {}
     for process in pathlib.Path("/proc").glob("[0-9]*"):
-        try:
+        with contextlib.suppress(OSError):  # The process has ended, or belongs to another user.
             if f"\0HOME={home}\0".encode() in b"\0" + (process / "environ").read_bytes():
-                killed.append((process / "cmdline").read_text().replace("\0", " "))
-                os.kill(int(process.name), signal.SIGKILL)
-        except OSError:
-            continue  # The process has ended, or belongs to another user.
-    return killed
+                found[int(process.name)] = (process / "cmdline").read_text().replace("\0", " ")
+    return found
 
 
-def run_errors(source, programs, steps):
+def kill_leftovers(home, spared=()):
+    """Kills the processes that have this home directory, except the spared IDs, and returns their command lines."""
+    leftovers = {process: command for process, command in processes_in(home).items() if process not in spared}
+    for process in leftovers:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(process, signal.SIGKILL)
+    return list(leftovers.values())
+
+
+@contextlib.contextmanager
+def temporary_home():
+    with tempfile.TemporaryDirectory(prefix="viv-manual") as home:
+        try:
+            yield home
+        finally:
+            kill_leftovers(home)
+
+
+def run_errors(source, programs, steps, home, leave_running=False):
+    if not any(step.kind in ("sh", "run", "output") for step in steps):
+        return []
+    earlier = processes_in(home)
     with tempfile.TemporaryDirectory(prefix="viv-manual") as temporary:
-        home, work, logs = (pathlib.Path(temporary, name) for name in ("home", "work", "logs"))
-        for directory in (home, work, logs):
-            directory.mkdir()
-        environment = {"HOME": str(home), "PATH": f"{programs}:{os.environ['PATH']}", "SOURCE": str(source),
-                       "LANG": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen", "TMPDIR": temporary}
+        work, logs = tempfile.mkdtemp(dir=home), pathlib.Path(temporary)
+        environment = {"HOME": home, "PATH": f"{programs}:{os.environ['PATH']}", "SOURCE": str(source),
+                       "LANG": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen", "TMPDIR": home}
         try:
             status = subprocess.run(["bash", "-e", "-o", "pipefail", "-c", script_of(steps, logs)], cwd=work,
                                     env=environment, stdin=subprocess.DEVNULL, timeout=TIMEOUT_SECONDS).returncode
             failure = f"exit status {status}" if status else None
         except subprocess.TimeoutExpired:
             failure = "timeout"
-        leftovers = kill_leftovers(home)
+        leftovers = [] if leave_running else kill_leftovers(home, earlier)
         printed = {int(log.name): log.read_text(errors="replace") for log in logs.iterdir()}
     if failure:
         last = max(printed, default=1)
@@ -143,6 +164,16 @@ def run_errors(source, programs, steps):
             errors += [f"line {step.line}: {line!r} is not in the output:\n{previous}"
                        for line in step.text.splitlines() if line.strip() not in previous]
     return errors
+
+
+def errors_after_tutorial(source, programs, pages):
+    tutorial = source / "resources/help/tutorial.md"
+    with temporary_home() as home:
+        steps = [*steps_of(tutorial), Step(0, "run", "", START_DEFAULT_LAB)]
+        yield from (f"{tutorial.name}, {error}" for error in run_errors(source, programs, steps, home, leave_running=True))
+        for page in pages:
+            if page.parent == tutorial.parent and page != tutorial:
+                yield from (f"{page.name} after the tutorial, {error}" for error in run_errors(source, programs, steps_of(page), home))
 
 
 def enter_private_network():
@@ -170,7 +201,8 @@ def main():
     failed, blocks = False, 0
     for page in selected:
         started, steps = time.monotonic(), steps_of(page)
-        errors = [*markup_errors(source, steps), *translation_errors(page, steps), *run_errors(source, programs, steps)]
+        with temporary_home() as home:
+            errors = [*markup_errors(source, steps), *translation_errors(page, steps), *run_errors(source, programs, steps, home)]
         count = sum(step.kind == "sh" for step in steps)
         skipped = sum(step.kind == "not run" for step in steps)
         print(f"{page.name}: {count} run, {skipped} not run, {time.monotonic() - started:.1f} s", flush=True)
@@ -179,6 +211,9 @@ def main():
         failed, blocks = failed or bool(errors), blocks + count
     if not selected or (len(sys.argv) == 3 and blocks == 0):
         sys.exit("No examples were found.")
+    for error in errors_after_tutorial(source, programs, selected):
+        print(f"FAILED {error}")
+        failed = True
     return 1 if failed else 0
 
 

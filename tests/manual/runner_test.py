@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 """Checks that examples_test.py fails for each kind of broken example."""
+import os
 import pathlib
 import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 
 RUNNER = pathlib.Path(__file__).with_name("examples_test.py")
 GOOD = "<!-- file: a.txt -->\n```ini\none\n```\n```sh\ncat a.txt  # Print it.\n```\n<!-- output -->\n```text\none\n```\n"
@@ -17,6 +19,9 @@ class Runner(unittest.TestCase):
             (manual / "zh_CN").mkdir(parents=True)
             (manual / "a.md").write_text(english, encoding="utf-8")
             (manual / "zh_CN/a.md").write_text(chinese or english, encoding="utf-8")
+            (manual / "tutorial.md").write_text("```sh\nmkdir ~/tutorial\n```\n", encoding="utf-8")
+            pathlib.Path(directory, "viv").write_text("#!/bin/sh\nmkdir ~/lab\n", encoding="utf-8")
+            pathlib.Path(directory, "viv").chmod(0o755)
             result = subprocess.run([sys.executable, RUNNER, directory, directory, "a.md"], capture_output=True, text=True)
         self.assertEqual(result.returncode, int("FAILED" in result.stdout), result.stderr)
         return result.stdout
@@ -36,6 +41,17 @@ class Runner(unittest.TestCase):
 
     def test_a_translation_with_other_commands_fails(self):
         self.assertIn("differs from the English", self.check(GOOD, GOOD.replace("cat ", "tac ")))
+
+    def test_a_page_that_needs_a_clean_machine_fails(self):
+        for directory in ("tutorial", "lab"):
+            self.assertIn("FAILED a.md after the tutorial", self.check(f"```sh\nmkdir ~/{directory}\n```\n"))
+
+    def test_a_page_that_needs_the_tutorial_fails(self):
+        self.assertIn("FAILED a.md, line 1", self.check("```sh\nls ~/tutorial\n```\n"))
+
+    def test_an_example_that_never_ends_fails(self):
+        with unittest.mock.patch.dict(os.environ, VIV_EXAMPLES_TIMEOUT="0.2"):
+            self.assertIn("a.md, line 1: timeout", self.check("```sh\ntail -f /dev/null\n```\n"))
 
     def test_a_process_that_is_left_running_fails(self):
         start = "python3 -c \"import subprocess; subprocess.Popen(['tail', '-f', '/dev/null'])\""

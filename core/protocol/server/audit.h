@@ -1,4 +1,4 @@
-// Produces the lines of the audit log, in the format of Apache's AuditHelper and AuditEvent (see audit.md).
+// Produces the lines of the audit log, in the format of Apache's AuditHelper and AuditEvent; see security.md.
 // It performs no I/O: the lines are appended to Ready::audit. Use an AuditTrail on its node's thread.
 //
 // Every write that this server accepts from a client produces at least one line, even if the client

@@ -1,5 +1,5 @@
 // Reads and writes recording files: JSON Lines, with one event per line in chronological order.
-// resources/help/recordings.md describes the format. Files whose names end in .gz are compressed.
+// resources/help/formats.md describes the format. Files whose names end in .gz are compressed.
 //
 // These functions block, possibly for a second. They may be called from any thread.
 #pragma once

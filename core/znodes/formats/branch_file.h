@@ -1,5 +1,5 @@
 // The export format of a subtree. Version 1 has two forms: text lines, which suit diff tools, and JSON. Both
-// can hold any bytes. The export files of zkui and ZooNavigator can be read too. The manual page moving.md
+// can hold any bytes. The export files of zkui and ZooNavigator can be read too. The manual page formats.md
 // describes all formats. The functions keep no state and may be called on any thread.
 #pragma once
 

@@ -1,4 +1,4 @@
-// The file format of a saved Space scan. Version 1 is one JSON object; the manual page space.md lists its
+// The file format of a saved Space scan. Version 1 is one JSON object; the manual page formats.md lists its
 // keys. It has paths and sizes, but no values. The functions keep no state and may be called on any thread.
 #pragma once
 

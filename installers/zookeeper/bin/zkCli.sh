@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs viv shell in place of Apache ZooKeeper's zkCli.sh. See help/drop-in.md.
+# Runs viv shell in place of Apache ZooKeeper's zkCli.sh. See help/servers.md.
 ZOOBINDIR=$(dirname "$(readlink -f "$0")")
 viv=
 # shellcheck source=/dev/null

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs viv server with the arguments, output and exit statuses of Apache ZooKeeper's zkServer.sh. See help/drop-in.md.
+# Runs viv server with the arguments, output and exit statuses of Apache ZooKeeper's zkServer.sh. See help/servers.md.
 ZOOBINDIR=$(dirname "$(readlink -f "$0")")
 viv=
 # shellcheck source=/dev/null

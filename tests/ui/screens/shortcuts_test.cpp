@@ -144,10 +144,11 @@ void windowShortcuts(Typist& user) {
     user.expectWindow<SettingsDialog>("Ctrl+,");
     user.expectWindow<CommandPalette>("Ctrl+K");
     user.expectWindow<HelpWindow>("F1");
-    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->file, QStringLiteral("tree.md"));
+    EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->file, QStringLiteral("browse.md"));
     user.expectWindow<HelpWindow>("Ctrl+F1");
     EXPECT_EQ(window.findChild<HelpWindow*>()->view().page()->title, QStringLiteral("Keyboard shortcuts"));
     user.expectMenu("Alt+M");
+    user.expectMenu("F10");
     user.expect("Ctrl+2", [&] { return window.workspace() != nullptr; });
     user.expect("Ctrl+1", [&] { return window.workspace() == nullptr; });
     user.expect("Ctrl+Shift+H", [&] { return user.visible<Dock>() == nullptr; });
@@ -161,6 +162,8 @@ void windowShortcuts(Typist& user) {
     user.focus(window);
     // The lab has no certificate, so the console explains why it cannot show one.
     user.expectWindow<DiagnosisDialog>("Ctrl+Shift+R");
+    user.expect("Ctrl+Tab", [&] { return window.session() == lab; });
+    user.expect("Ctrl+Shift+Tab", [&] { return window.session() != lab; });
     user.expect("Ctrl+Tab", [&] { return window.session() == lab; });
     user.expect("Ctrl+W", [&] { return window.connections().count() == 1; });
     user.expect("Ctrl+Shift+D", [] { return &themeOf(QApplication::palette()) == &darkTheme(); });
@@ -188,7 +191,7 @@ void operateShortcuts(Typist& user) {
     user.expectWindow<HelpWindow>("F1");
     const ManualPage* help = window.findChild<HelpWindow*>()->view().page();
     ASSERT_NE(help, nullptr);
-    EXPECT_EQ(help->file.toStdString(), "operate.md");
+    EXPECT_EQ(help->file.toStdString(), "monitor.md");
 }
 
 void treeShortcuts(Typist& user) {
@@ -223,6 +226,10 @@ void treeShortcuts(Typist& user) {
     user.expect("Ctrl+J", [&] { return filter->hasFocus(); });
     user.expect("Esc", [&] { return !filter->isVisible(); });
     user.expect("Ctrl+L", [&] { return user.focusIsIn<AddressBar>(); });
+    user.expect("Ctrl+T", [&] { return tree.view().hasFocus(); });
+    user.open("/app/config");
+    user.expect("Ctrl+Shift+A", [&] { return model.marked() == 3; });
+    user.expectWindow<PreviewDialog>("Ctrl+Shift+Del");
 }
 
 void valueShortcuts(Typist& user) {
@@ -445,16 +452,16 @@ struct ShortcutGroup {
 const ShortcutGroup kShortcutGroups[] = {
     {"Window", windowShortcuts,
      "Ctrl+Shift+L Ctrl+Shift+N Ctrl+Shift+O Ctrl+O Ctrl+Shift+I Ctrl+, Ctrl+K F1 Ctrl+F1 Alt+M Ctrl+2 "
-     "Ctrl+1 "
+     "Ctrl+1 F10 Ctrl+Shift+Tab "
      "Ctrl+Shift+H Ctrl+Shift+T Ctrl+Shift+F Ctrl+Shift+R Ctrl+Tab Ctrl+W Ctrl+Shift+D"},
     {"Operate", operateShortcuts, "Ctrl+3 Alt+1 Alt+2 Alt+3 Alt+4 Alt+5 Alt+6"},
     {"Tree", treeShortcuts,
      "Alt+Left Alt+Right Ctrl+D Ctrl+B Ctrl+Shift+C Ctrl+Shift+B Ctrl+A Ctrl+Shift+U Ctrl+N F2 Del "
-     "Ctrl+Shift+K Ctrl+X Ctrl+C Ctrl+V Ctrl+J Ctrl+L"},
+     "Ctrl+Shift+K Ctrl+X Ctrl+C Ctrl+V Ctrl+J Ctrl+L Ctrl+T Ctrl+Shift+A Ctrl+Shift+Del"},
     {"Value", valueShortcuts,
      "Ctrl+F F3 Shift+F3 Ctrl+Shift+S Ctrl+S Ctrl+Z Ctrl+Shift+P Alt+F Alt+1 Alt+2 Shift+Esc"},
     {"Views", viewShortcuts, "Alt+3 Alt+4"},
-    {"Tabs", tabShortcuts, "Alt+0 Alt+5 Alt+9 Ctrl+PgDown Ctrl+PgUp"},
+    {"Tabs", tabShortcuts, "Alt+0 Alt+5 Alt+6 Alt+7 Alt+8 Alt+9 Ctrl+PgDown Ctrl+PgUp"},
     {"ReadAs", readAsShortcut, "Alt+R"},
     {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},
     {"Timeline", timelineShortcuts, "Shift+Left Shift+Right"},

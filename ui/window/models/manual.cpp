@@ -16,6 +16,13 @@ QString readManualPage(const QString& path) {
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()).remove(kRemark) : QString();
 }
 
+QStringList sectionAnchors(const QString& text) {
+    QStringList anchors;
+    for (const QString& line : text.split(u'\n'))
+        if (line.startsWith(u"##")) anchors += anchorOf(line.section(u' ', 1));
+    return anchors;
+}
+
 } // namespace
 
 Manual::Manual(const QString& folder, const QString& translated) {
@@ -28,8 +35,8 @@ Manual::Manual(const QString& folder, const QString& translated) {
         return text.isEmpty() ? readManualPage(folder + QLatin1Char('/') + file) : text;
     };
     const auto take = [&](const QString& file, const QString& title, const QString& group) {
-        const QString text = read(file);
-        if (!text.isEmpty()) pages_.push_back({file, title, group, text});
+        const QString text = read(file), english = readManualPage(folder + u'/' + file);
+        if (!text.isEmpty()) pages_.push_back({file, title, group, text, sectionAnchors(english)});
     };
     const QString first = QStringLiteral("index.md"), index = read(first);
     take(first, kTitle.match(index).captured(1), {});
@@ -41,6 +48,11 @@ Manual::Manual(const QString& folder, const QString& translated) {
         else
             take(line.captured(3), line.captured(2), group);
     }
+}
+
+void Manual::replaceTable(const QString& file, const QString& table) {
+    for (ManualPage& each : pages_)
+        if (each.file == file) each.text = each.text.section(u'|', 0, 0) + table;
 }
 
 const ManualPage* Manual::page(const QString& file) const {

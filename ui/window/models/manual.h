@@ -10,9 +10,11 @@
 namespace viv {
 
 struct ManualPage {
-    QString file;         // The name that links use, such as "tree.md".
+    QString file;         // The name that links use, such as "browse.md".
     QString title, group; // Taken from index.md.
     QString text;         // Markdown
+    // The anchors of the English page's headings below its title. A translation has its headings in the same order.
+    QStringList englishAnchors;
 };
 
 class Manual {
@@ -21,8 +23,8 @@ class Manual {
     // `translated` overrides the page of the same name in `folder`.
     explicit Manual(const QString& folder, const QString& translated = {});
 
-    // Appends a page that is generated at run time, in a group of its own.
-    void add(ManualPage page) { pages_.push_back(std::move(page)); }
+    // Replaces the table at the end of a page with one that is generated at run time.
+    void replaceTable(const QString& file, const QString& table);
     const std::vector<ManualPage>& pages() const { return pages_; }
     // Returns null if there is no such page.
     const ManualPage* page(const QString& file) const;

@@ -2,6 +2,7 @@
 
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
+#include "ui/window/views/dock.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QAction>
@@ -12,6 +13,7 @@
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QSplitter>
+#include <QTabWidget>
 #include <QTextBlock>
 #include <QTextTable>
 #include <QToolButton>
@@ -69,7 +71,8 @@ void ManualView::openPage(const QString& file) {
 
 // Qt lays out a table again after reading each cell, which takes seconds for a long table. Layout is
 // therefore disabled until finishLoading().
-QVariant ManualView::loadResource(int, const QUrl& name) {
+QVariant ManualView::loadResource(int type, const QUrl& name) {
+    if (type == QTextDocument::ImageResource) return {}; // fitImages() provides them.
     document()->setLayoutEnabled(false);
     const ManualPage* found = manual_.page(name.fileName());
     return found != nullptr ? found->text : tr("The manual has no page “%1”.").arg(name.fileName());
@@ -80,6 +83,7 @@ void ManualView::finishLoading(const QUrl& address) {
     shown_ = address;
     if (!document()->isLayoutEnabled()) { // A new page was loaded; this is not a jump within the page.
         applyTheme();
+        fitImages();
         document()->setLayoutEnabled(true);
         // Qt starts with an estimated height. Scrolling to a heading near the end needs the real one.
         Q_EMIT document()->documentLayout()->documentSizeChanged(document()->size());
@@ -110,9 +114,31 @@ void ManualView::applyTheme() {
     }
 }
 
+// Scales the screenshots down to the width of the text. The document's own scaling is not smooth.
+void ManualView::fitImages() {
+    const qreal ratio = devicePixelRatio(), room = viewport()->width() - 2 * document()->documentMargin();
+    for (const QTextFormat& format : document()->allFormats()) {
+        if (!format.isImageFormat()) continue;
+        const QString link = format.toImageFormat().name();
+        QPixmap image(QStringLiteral(":/") + link.section(QStringLiteral("../"), -1));
+        image = image.scaledToWidth(int(qBound<qreal>(0, room, image.width()) * ratio), Qt::SmoothTransformation);
+        image.setDevicePixelRatio(ratio);
+        document()->addResource(QTextDocument::ImageResource, document()->baseUrl().resolved(QUrl(link)), image);
+    }
+}
+
+void ManualView::resizeEvent(QResizeEvent* event) {
+    fitImages();
+    QTextBrowser::resizeEvent(event);
+}
+
+// An English anchor selects the heading at the same position in a translation.
 void ManualView::goToHeading(const QString& anchor) {
+    const QStringList english = page() != nullptr ? page()->englishAnchors : QStringList();
+    qsizetype position = -1; // The title comes before the first section.
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
-        if (block.blockFormat().headingLevel() == 0 || anchorOf(block.text()) != anchor) continue;
+        if (block.blockFormat().headingLevel() == 0) continue;
+        if (english.value(position++) != anchor && anchorOf(block.text()) != anchor) continue;
         verticalScrollBar()->setValue(verticalScrollBar()->maximum()); // This puts the heading at the top.
         setTextCursor(QTextCursor(block));
         ensureCursorVisible();
@@ -274,8 +300,8 @@ void HelpWindow::followPage() {
 }
 
 void HelpWindow::showPage(const QString& file) {
+    show(); // The position of a heading depends on the final width.
     view_->openPage(file);
-    show();
     raise();
     activateWindow();
 }

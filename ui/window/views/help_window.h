@@ -7,6 +7,8 @@
 #include <QDialog>
 #include <QTextBrowser>
 
+#include <span>
+
 class QLineEdit;
 class QListWidget;
 
@@ -33,15 +35,22 @@ class ManualView : public QTextBrowser {
   protected:
     QVariant loadResource(int type, const QUrl& name) override;
     void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
   private:
     void finishLoading(const QUrl& address);
     void applyTheme();
+    void fitImages();
     void goToHeading(const QString& anchor);
 
     const Manual& manual_;
     QUrl shown_;
     QStringList words_;
+};
+
+// Assigns a section of the manual, such as "shell.md#scripts", to a class of widgets.
+struct HelpTopic {
+    const char *className, *link;
 };
 
 class HelpWindow : public QDialog {
@@ -50,14 +59,16 @@ class HelpWindow : public QDialog {
   public:
     HelpWindow(Manual manual, QWidget* parent);
 
-    // Opens the page and raises the window.
+    // Opens the page and raises the window. `file` may end with an English anchor, which works in every language.
     void showPage(const QString& file);
 
     ManualView& view() { return *view_; }
     QListWidget& list() { return *list_; }
     QLineEdit& line() { return *line_; }
 
-    // Returns the file name of the page that describes the widget.
+    // Returns all sections that F1 can open.
+    static std::span<const HelpTopic> topics();
+    // Returns the link for the widget or its nearest ancestor that has a topic, or else an empty string.
     static QString pageAbout(const QWidget* widget);
 
   private:

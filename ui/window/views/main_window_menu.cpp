@@ -19,7 +19,7 @@ static void loadManual() {
 namespace viv {
 
 namespace {
-const QString kKeysPage = QStringLiteral("keys.md");
+const QString kKeysPage = QStringLiteral("shortcuts.md");
 }
 
 // The titles have no mnemonics, because Alt with each of their initials is a shortcut on some page.
@@ -111,11 +111,10 @@ void MainWindow::showPalette() {
     palette->line().setFocus();
 }
 
-// The manual, and as its last page the keys as they are in this program.
+// Returns the help window. It is recreated if the shortcuts that it lists have changed.
 HelpWindow& MainWindow::help() {
-    const QString title = tr("Keyboard shortcuts"), row = QStringLiteral("| %1 | %2 |\n");
-    QString keys = QStringLiteral("# %1\n\n").arg(title) + row.arg(tr("Shortcuts"), tr("Action")) +
-                   QStringLiteral("|---|---|\n");
+    const QString row = QStringLiteral("| %1 | %2 |\n");
+    QString keys = row.arg(tr("Shortcuts"), tr("Action")) + QStringLiteral("|---|---|\n");
     for (const CommandAction* command : registry_->commands()) {
         QString names = QKeySequence::listToString(command->shortcuts(), QKeySequence::NativeText);
         if (!names.isEmpty()) keys += row.arg(names.replace(u'|', QStringLiteral("\\|")), command->title());
@@ -125,15 +124,15 @@ HelpWindow& MainWindow::help() {
     loadManual();
     const QString language = tr("en", "the folder of resources/help with the pages in this language");
     Manual manual(QStringLiteral(":/help"), QStringLiteral(":/help/") + language);
-    manual.add({kKeysPage, title, tr("Shortcuts"), keys});
+    manual.replaceTable(kKeysPage, keys);
     help_ = new HelpWindow(std::move(manual), this);
     return *help_;
 }
 
 void MainWindow::showHelp() {
-    const QString page =
-        HelpWindow::pageAbout(workspaces_[current_].page->helpSubject(QApplication::focusWidget()));
-    help().showPage(page);
+    Workspace& shown = *workspaces_[current_].page;
+    const QString link = HelpWindow::pageAbout(shown.helpSubject(QApplication::focusWidget()));
+    help().showPage(link.isEmpty() ? HelpWindow::pageAbout(&shown.content()) : link);
 }
 
 void MainWindow::showShortcuts() {

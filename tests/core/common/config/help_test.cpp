@@ -2,25 +2,17 @@
 // With VIV_REWRITE=1, the test updates the existing rows. Add the row for a new key to the section where it
 // belongs.
 #include "config/keys.h"
+#include "tests/manual/generated.h"
 
 #include <cctype>
-#include <cstdlib>
-#include <fstream>
 #include <gtest/gtest.h>
-#include <iterator>
 #include <set>
 #include <sstream>
 
 namespace zk::config {
 namespace {
 
-const std::string kFile = std::string(VIV_TESTS_DIR) + "/../resources/help/configuration.md";
-const std::string kBegin = "<!-- keys -->", kEnd = "<!-- end of keys -->";
-
-std::string contents() {
-    std::ifstream file(kFile, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), {}};
-}
+const std::string kBegin = "<!-- generated: keys -->", kEnd = "<!-- end generated -->";
 
 std::string valueOf(const Number& row) {
     const Bounds& bounds = row.bounds;
@@ -69,9 +61,8 @@ std::string tableRow(const Key& key) {
            std::visit([](const auto& row) { return valueOf(row); }, key.value) + " | " + help + " |";
 }
 
-TEST(Help, TheTablesOfKeysMatchTheCode) {
-    const std::string text = contents();
-    std::istringstream lines(text);
+TEST(GeneratedReference, ConfigurationKeys) {
+    std::istringstream lines(zk::test::manualText("configuration.md"));
     std::string expected;
     std::multiset<std::string> listed;
     bool inTables = false;
@@ -86,8 +77,7 @@ TEST(Help, TheTablesOfKeysMatchTheCode) {
     }
     for (const Key& key : keys())
         EXPECT_EQ(listed.count(std::string(key.name)), 1U) << "this row must appear once: " << tableRow(key);
-    if (std::getenv("VIV_REWRITE") != nullptr) std::ofstream(kFile, std::ios::binary) << expected;
-    EXPECT_EQ(text, expected) << "run this test with VIV_REWRITE=1";
+    zk::test::expectManualText("configuration.md", expected);
 }
 
 } // namespace

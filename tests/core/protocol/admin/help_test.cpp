@@ -2,23 +2,14 @@
 // VIV_REWRITE=1, the test regenerates the lists of metrics. The descriptions of words and commands are edited
 // in the page.
 #include "admin/commands.h"
+#include "tests/manual/generated.h"
 
-#include <cstdlib>
-#include <fstream>
 #include <gtest/gtest.h>
-#include <iterator>
 #include <map>
 #include <set>
 
 namespace zk::admin {
 namespace {
-
-const std::string kFile = std::string(VIV_TESTS_DIR) + "/../resources/help/commands.md";
-
-std::string contents() {
-    std::ifstream file(kFile, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), {}};
-}
 
 template <class Names>
 std::string codeList(const Names& names) {
@@ -50,27 +41,13 @@ std::string alwaysZeroTable() {
     return text;
 }
 
-// Returns the text with `table` between the markers "<!-- NAME -->" and "<!-- end of NAME -->".
-std::string with(const std::string& text, const std::string& name, const std::string& table) {
-    const std::string begin = "<!-- " + name + " -->\n", end = "<!-- end of " + name + " -->\n";
-    const auto from = text.find(begin), to = text.find(end);
-    if (from == std::string::npos || to == std::string::npos) {
-        ADD_FAILURE() << "no table " << name << " in " << kFile;
-        return text;
-    }
-    return text.substr(0, from + begin.size()) + table + text.substr(to);
-}
-
-TEST(Help, TheTablesOfMetricsMatchTheCode) {
-    const std::string text = contents();
-    const std::string expected =
-        with(with(text, "metrics", metricsTable()), "always zero", alwaysZeroTable());
-    if (std::getenv("VIV_REWRITE") != nullptr) std::ofstream(kFile, std::ios::binary) << expected;
-    EXPECT_EQ(text, expected) << "run this test with VIV_REWRITE=1";
+TEST(GeneratedReference, Metrics) {
+    zk::test::expectGeneratedBlock("commands.md", "metrics", metricsTable());
+    zk::test::expectGeneratedBlock("commands.md", "always zero", alwaysZeroTable());
 }
 
 TEST(Help, EveryCommandHasARow) {
-    const std::string text = contents();
+    const std::string text = zk::test::manualText("commands.md");
     for (const CommandRow& row : commandRows()) {
         const std::vector<std::string_view> aliases(row.names.begin() + 1, row.names.end());
         const std::string start = "\n| `" + std::string(row.names.front()) + "` | " + codeList(aliases) +
@@ -82,7 +59,7 @@ TEST(Help, EveryCommandHasARow) {
 }
 
 TEST(Help, EveryWordHasARow) {
-    const std::string text = contents();
+    const std::string text = zk::test::manualText("commands.md");
     const std::string beforeAdminServer = text.substr(0, text.find("\n## AdminServer"));
     for (const std::string_view word : words())
         EXPECT_NE(beforeAdminServer.find("\n| `" + std::string(word) + "` | "), std::string::npos) << word;

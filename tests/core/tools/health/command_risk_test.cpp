@@ -4,11 +4,11 @@
 #include "admin/commands.h"
 #include "health/responses.h"
 #include "health/survey.h"
+#include "tests/manual/generated.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -96,7 +96,7 @@ TEST(RequestTable, TheMonitorAndTheSummariesSendOnlyAutomaticRequests) {
     EXPECT_EQ(Survey::kLongestList, 50'000) << "the table states this limit";
 }
 
-TEST(RequestTable, TheManualMatchesTheTable) {
+TEST(GeneratedReference, Requests) {
     constexpr const char* kRoutes[] = {"Word, AdminServer", "Word", "AdminServer", "Client"};
     constexpr const char* kSent[] = {"On request", "After confirmation",
                                      "After confirmation; never if read-only", "**Never**"};
@@ -113,13 +113,7 @@ TEST(RequestTable, TheManualMatchesTheTable) {
                  (row.automatic ? "Automatically" : kSent[static_cast<int>(row.risk)]) + " | " +
                  std::string(row.cost) + " |\n";
     }
-    const std::string file = kProjectRoot + "/resources/help/requests.md", begin = "<!-- requests -->\n";
-    const std::string page = projectFileText(file);
-    const auto from = page.find(begin), to = page.find("<!-- end of requests -->\n");
-    ASSERT_TRUE(from < to && to != std::string::npos);
-    const std::string expected = page.substr(0, from) + begin + table + page.substr(to);
-    if (std::getenv("VIV_REWRITE") != nullptr) std::ofstream(file, std::ios::binary) << expected;
-    EXPECT_EQ(page, expected) << "run this test with VIV_REWRITE=1";
+    zk::test::expectGeneratedBlock("requests.md", "requests", table);
 }
 
 } // namespace

@@ -2,9 +2,8 @@
 // VIV_REWRITE=1, the last test regenerates the tables in resources/help/findings.md.
 #include "health/rules.h"
 #include "modelled_ensemble.h"
+#include "tests/manual/generated.h"
 
-#include <cstdlib>
-#include <fstream>
 #include <gtest/gtest.h>
 #include <iterator>
 
@@ -445,7 +444,7 @@ TEST(Rules, EveryRuleHasAnIncident) {
             << rule.id;
 }
 
-TEST(Rules, TheManualMatchesTheTable) {
+TEST(GeneratedReference, Findings) {
     std::string conditions = "| Finding | Severity | Condition | Needs |\n|---|---|---|---|\n";
     std::string remedies = "| Finding | What to do |\n|---|---|\n";
     for (const rules::Rule& rule : rules::table()) {
@@ -454,20 +453,8 @@ TEST(Rules, TheManualMatchesTheTable) {
                       std::string(rule.needs) + " |\n";
         remedies += start + rule.remedy.english() + " |\n";
     }
-    const std::string file = std::string(VIV_TESTS_DIR) + "/../resources/help/findings.md";
-    std::ifstream input(file, std::ios::binary);
-    const std::string page(std::istreambuf_iterator<char>(input), {});
-    std::string expected = page;
-    const auto replace = [&expected](const std::string& marker, const std::string& table) {
-        const std::string begin = "<!-- " + marker + " -->\n";
-        const auto from = expected.find(begin), to = expected.find("<!-- end of " + marker + " -->\n");
-        ASSERT_TRUE(from < to && to != std::string::npos) << marker;
-        expected.replace(from, to - from, begin + table);
-    };
-    replace("conditions", conditions);
-    replace("remedies", remedies);
-    if (std::getenv("VIV_REWRITE") != nullptr) std::ofstream(file, std::ios::binary) << expected;
-    EXPECT_EQ(page, expected) << "run this test with VIV_REWRITE=1";
+    zk::test::expectGeneratedBlock("findings.md", "conditions", conditions);
+    zk::test::expectGeneratedBlock("findings.md", "remedies", remedies);
 }
 
 } // namespace

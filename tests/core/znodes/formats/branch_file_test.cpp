@@ -129,7 +129,7 @@ TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {
 
 TEST(BranchFile, TheExamplesInTheManualCanBeImported) {
     std::ostringstream contents;
-    contents << std::ifstream(VIV_TESTS_DIR "/../resources/help/moving.md").rdbuf();
+    contents << std::ifstream(VIV_TESTS_DIR "/../resources/help/formats.md").rdbuf();
     const std::string page = contents.str();
     for (const std::string fence : {"```text", "```json"}) {
         SCOPED_TRACE(fence);

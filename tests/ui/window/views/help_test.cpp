@@ -48,30 +48,33 @@ class Help : public FakeWindow {
 };
 
 TEST_F(Help, F1OpensThePageAboutWhatIsInFocus) {
-    EXPECT_EQ(file(open()), "console.md");
+    EXPECT_EQ(file(open()), "tutorial.md");
     startLab();
     tree().view().setFocus();
-    EXPECT_EQ(file(open()), "tree.md");
+    HelpWindow& help = open();
+    EXPECT_EQ(file(help), "browse.md");
+    const int aboutTheTree = help.view().textCursor().position();
     page().editor().edit().setFocus();
-    EXPECT_EQ(file(open()), "values.md");
+    EXPECT_EQ(file(open()), "browse.md");
+    EXPECT_GT(help.view().textCursor().position(), aboutTheTree);
 }
 
 TEST_F(Help, ALinkLeadsToItsPageAndBack) {
     HelpWindow& help = open();
     help.showPage(QStringLiteral("index.md"));
-    click(help.view(), QStringLiteral("tree.md"));
-    EXPECT_EQ(file(help), "tree.md");
+    click(help.view(), QStringLiteral("browse.md"));
+    EXPECT_EQ(file(help), "browse.md");
     EXPECT_EQ(help.list().currentItem()->text(), help.view().page()->title);
     child<QToolButton>(&help, "back")->click();
     EXPECT_EQ(file(help), "index.md");
     QTest::keyClick(&help.view(), Qt::Key_Right, Qt::AltModifier);
-    EXPECT_EQ(file(help), "tree.md");
+    EXPECT_EQ(file(help), "browse.md");
 }
 
 TEST_F(Help, ALinkLeadsToItsHeading) {
     HelpWindow& help = open();
-    help.view().setSource(QUrl(QStringLiteral("qrc:/help/files.md#portable-mode")));
-    EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Portable mode"));
+    help.view().setSource(QUrl(QStringLiteral("qrc:/help/formats.md#space-scans")));
+    EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Space scans"));
 }
 
 TEST_F(Help, SearchFindsThePageAndThePlace) {
@@ -83,7 +86,7 @@ TEST_F(Help, SearchFindsThePageAndThePlace) {
     for (int row = 0; row < help.list().count(); ++row)
         found += help.list().item(row)->data(Qt::UserRole).toString();
     EXPECT_TRUE(found.contains(QStringLiteral("files.md"))) << found.join(QLatin1Char(' ')).toStdString();
-    EXPECT_FALSE(found.contains(QStringLiteral("tree.md")));
+    EXPECT_FALSE(found.contains(QStringLiteral("browse.md")));
     QTest::keyClick(&help.line(), Qt::Key_Return);
     EXPECT_EQ(file(help), found.first().toStdString());
     EXPECT_EQ(help.view().textCursor().selectedText(), QStringLiteral("vivarium.ini"));
@@ -102,7 +105,7 @@ TEST_F(Help, EveryPageIsShownAndFollowsTheTheme) {
         EXPECT_TRUE(page.text.startsWith(QStringLiteral("# ") + help.view().document()->begin().text()))
             << page.file.toStdString();
     }
-    help.showPage(QStringLiteral("troubleshooting.md"));
+    help.showPage(QStringLiteral("shell.md"));
     const auto ground = [&] {
         for (QTextBlock block = help.view().document()->begin(); block.isValid(); block = block.next())
             if (block.blockFormat().hasProperty(QTextFormat::BlockCodeFence))
@@ -113,6 +116,23 @@ TEST_F(Help, EveryPageIsShownAndFollowsTheTheme) {
     Q_EMIT console->window().themeAsked(darkTheme().name);
     EXPECT_TRUE(wait([&] { return ground() == darkTheme().raised; }));
     Q_EMIT console->window().themeAsked(lightTheme().name);
+}
+
+TEST_F(Help, ScreenshotsAreAsWideAsTheText) {
+    HelpWindow& help = open();
+    help.showPage(QStringLiteral("tutorial.md"));
+    for (const int width : {700, 1100}) {
+        help.resize(width, 600);
+        int images = 0;
+        for (QTextBlock block = help.view().document()->begin(); block.isValid(); block = block.next()) {
+            if (!block.text().startsWith(QChar::ObjectReplacementCharacter)) continue;
+            ++images;
+            help.view().document()->documentLayout()->blockBoundingRect(block); // This lays out the block.
+            EXPECT_NEAR(block.layout()->lineAt(0).naturalTextWidth(), help.view().viewport()->width() - 40, 1);
+        }
+        EXPECT_GT(images, 0);
+        EXPECT_EQ(help.view().horizontalScrollBar()->maximum(), 0);
+    }
 }
 
 // One layout pass per table cell would freeze the window for seconds.
@@ -131,11 +151,11 @@ TEST_F(Help, BackAndANewThemeKeepThePlace) {
     const auto end = [&] {
         return qRound(help.view().document()->size().height()) - help.view().viewport()->height();
     };
-    for (const char* page : {"commands.md", "access.md", "protocol.md"}) {
+    for (const char* page : {"commands.md", "security.md", "protocol.md"}) {
         help.showPage(QString::fromLatin1(page));
         bar.setValue(bar.maximum());
         EXPECT_EQ(bar.value(), end()) << page;
-        help.showPage(QStringLiteral("tree.md"));
+        help.showPage(QStringLiteral("browse.md"));
         child<QToolButton>(&help, "back")->click();
         EXPECT_EQ(bar.value(), end()) << page;
     }
