@@ -91,7 +91,7 @@ def sample_commands(viv):
     viv.sample("bench nodes", f"--count 10 --pid {os.getpid()}")
     viv.sample("bench outage", "--seconds 0.05")
     viv.run("ensemble stop 2")
-    viv.sample("health", "--interval 0.05")
+    viv.sample("health", "--interval 0.05 --server 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183")
     viv.run("ensemble down")
     with viv.background("ensemble up --memory --json") as foreground:
         viv.collect("viv ensemble up", json.loads(foreground.stdout.readline()))

@@ -23,7 +23,9 @@ namespace {
 class ManualReader : public Tour {
   public:
     explicit ManualReader(const std::string& language)
-        : Tour(QStringLiteral("light"), Letters::Latin, [](const QString&, QWidget&) {}, QString::fromStdString(language)),
+        : Tour(
+              QStringLiteral("light"), Letters::Latin, [](const QString&, QWidget&) {},
+              QString::fromStdString(language)),
           folder(language == "en" ? "" : language + "/") {
         startLab();
         EXPECT_TRUE(go("/app"));
@@ -57,7 +59,8 @@ void expectSection(ManualReader& reader, const QString& link) {
     SCOPED_TRACE(link.toStdString());
     const std::string page = link.section(u'#', 0, 0).toStdString();
     const QStringList english = manualHeadings(page);
-    const auto heading = link.contains(u'#') ? std::ranges::find(english, link.section(u'#', 1), anchorOf) : english.begin();
+    const auto heading =
+        link.contains(u'#') ? std::ranges::find(english, link.section(u'#', 1), anchorOf) : english.begin();
     ASSERT_TRUE(heading != english.end());
     const ManualView& view = reader.help().view();
     EXPECT_EQ(view.textCursor().block().text().toStdString(),
@@ -123,7 +126,8 @@ TEST(GeneratedReference, Shortcuts) {
         reader.window().registry().setShortcuts(*findCommand(reader.window(), "window.quit"), {});
         reader.window().showShortcuts();
         const std::string text = reader.help().view().page()->text.toStdString();
-        zk::test::expectGeneratedBlock(reader.folder + "shortcuts.md", "shortcuts", text.substr(text.find('|')));
+        zk::test::expectGeneratedBlock(reader.folder + "shortcuts.md", "shortcuts",
+                                       text.substr(text.find('|')));
     }
 }
 

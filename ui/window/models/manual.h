@@ -13,7 +13,8 @@ struct ManualPage {
     QString file;         // The name that links use, such as "browse.md".
     QString title, group; // Taken from index.md.
     QString text;         // Markdown
-    // The anchors of the English page's headings below its title. A translation has its headings in the same order.
+    // The anchors of the English page's headings below its title. A translation has its headings in the same
+    // order.
     QStringList englishAnchors;
 };
 

@@ -121,9 +121,11 @@ void ManualView::fitImages() {
         if (!format.isImageFormat()) continue;
         const QString link = format.toImageFormat().name();
         QPixmap image(QStringLiteral(":/") + link.section(QStringLiteral("../"), -1));
-        image = image.scaledToWidth(int(qBound<qreal>(0, room, image.width()) * ratio), Qt::SmoothTransformation);
+        image =
+            image.scaledToWidth(int(qBound<qreal>(0, room, image.width()) * ratio), Qt::SmoothTransformation);
         image.setDevicePixelRatio(ratio);
-        document()->addResource(QTextDocument::ImageResource, document()->baseUrl().resolved(QUrl(link)), image);
+        document()->addResource(QTextDocument::ImageResource, document()->baseUrl().resolved(QUrl(link)),
+                                image);
     }
 }
 
@@ -306,38 +308,56 @@ void HelpWindow::showPage(const QString& file) {
     activateWindow();
 }
 
+std::span<const HelpTopic> HelpWindow::topics() {
+    static constexpr HelpTopic kTopics[] = {
+        {"viv::BrowseWorkspace", "tutorial.md"},
+        {"viv::ZxidChart", "tutorial.md#reading-the-chart"},
+        {"viv::AddressBar", "browse.md#the-tree"},
+        {"viv::BookmarkBar", "browse.md#the-tree"},
+        {"viv::NodeTree", "browse.md#the-tree"},
+        {"viv::SearchPanel", "browse.md#searching"},
+        {"viv::NodePage", "browse.md#values"},
+        {"viv::ValueEditor", "browse.md#values"},
+        {"viv::StatPage", "browse.md#values"},
+        {"viv::ChildrenPage", "browse.md#children"},
+        {"viv::SummaryView", "browse.md#summaries"},
+        {"viv::AclPage", "browse.md#acls"},
+        {"viv::QuotaPage", "browse.md#quotas"},
+        {"viv::ComparePage", "browse.md#comparing-subtrees"},
+        {"viv::ChangesPanel", "browse.md#undo"},
+        {"viv::ShellPanel", "shell.md#the-shell-in-the-console"},
+        {"viv::ConnectionsPanel", "connect.md#saved-connections"},
+        {"viv::EnsemblePanel", "testing.md#labs"},
+        {"viv::LogPanel", "testing.md#labs"},
+        {"viv::FaultBar", "testing.md#injecting-faults"},
+        {"viv::ClassroomPage", "teach.md#lessons"},
+        {"viv::OperateWorkspace", "monitor.md"},
+        {"viv::HealthPage", "monitor.md#health"},
+        {"viv::MemberCards", "monitor.md#health"},
+        {"viv::FindingCard", "findings.md#conditions"},
+        {"viv::HistoryCharts", "monitor.md#charts"},
+        {"viv::SessionsPage", "monitor.md#sessions"},
+        {"viv::ActivityPage", "monitor.md#activity"},
+        {"viv::SpacePage", "monitor.md#space"},
+        {"viv::CommandsPage", "monitor.md#commands"},
+        {"viv::DirectoryPages", "recover.md#opening-a-data-directory"},
+        {"viv::HistoryPage", "recover.md#history"},
+        {"viv::LabHistoryTab", "recover.md#history"},
+        {"viv::CheckPage", "recover.md#checking-a-data-directory"},
+    };
+    return kTopics;
+}
+
 QString HelpWindow::pageAbout(const QWidget* widget) {
-    static constexpr std::pair<const char*, const char*> kPages[] = {
-        {"viv::HistoryPage", "history.md"},
-        {"viv::VersionsPage", "history.md"},
-        {"viv::CheckPage", "data-check.md"},
-        {"viv::DirectoryPages", "history.md"},
-        {"viv::AddressBar", "tree.md"},
-        {"viv::NodeTree", "tree.md"},
-        {"viv::SearchPanel", "tree.md"},
-        {"viv::AclPage", "access.md"},
-        {"viv::QuotaPage", "znodes.md"},
-        {"viv::NodePage", "values.md"},
-        {"viv::ChangesPanel", "undo.md"},
-        {"viv::ShellPanel", "shell.md"},
-        {"viv::EnsemblePanel", "labs.md"},
-        {"viv::FaultBar", "faults.md"},
-        {"viv::LogPanel", "labs.md"},
-        {"viv::ClassroomPage", "classroom.md"},
-        {"viv::ConnectionsPanel", "connections.md"},
-        {"viv::FindingCard", "findings.md"},
-        {"viv::HistoryCharts", "charts.md"},
-        {"viv::SessionsPage", "sessions.md"},
-        {"viv::ActivityPage", "activity.md"},
-        {"viv::SpacePage", "space.md"},
-        {"viv::ComparePage", "compare.md"},
-        {"viv::CommandsPage", "operate-commands.md"},
-        {"viv::OperateWorkspace", "operate.md"},
-        {"viv::MemberCards", "operate.md"}};
-    for (; widget != nullptr; widget = widget->parentWidget())
-        for (const auto& [place, page] : kPages)
-            if (widget->inherits(place)) return QString::fromLatin1(page);
-    return QStringLiteral("console.md");
+    for (; widget != nullptr; widget = widget->parentWidget()) {
+        // A tab bar or a panel's title bar has the topic of the page that it shows.
+        const QWidget* subject = widget;
+        if (const auto* tabs = qobject_cast<const QTabWidget*>(widget)) subject = tabs->currentWidget();
+        if (const auto* dock = qobject_cast<const Dock*>(widget)) subject = dock->panel();
+        for (const auto& [className, link] : topics())
+            if (subject != nullptr && subject->inherits(className)) return QString::fromLatin1(link);
+    }
+    return {};
 }
 
 } // namespace viv

@@ -59,7 +59,8 @@ class HelpWindow : public QDialog {
   public:
     HelpWindow(Manual manual, QWidget* parent);
 
-    // Opens the page and raises the window. `file` may end with an English anchor, which works in every language.
+    // Opens the page and raises the window. `file` may end with an English anchor, which works in every
+    // language.
     void showPage(const QString& file);
 
     ManualView& view() { return *view_; }

@@ -77,9 +77,9 @@ TEST(ManualTest, EveryPageIsInTheIndex) {
 TEST(ManualTest, StandardTermsFindTheRelevantPages) {
     const Manual manual(kPages);
     const std::pair<const char*, std::vector<const char*>> searches[] = {
-        {"comment", {"configuration.md", "settings.md", "troubleshooting.md"}},
-        {"compressed", {"values.md", "recordings.md", "troubleshooting.md"}},
-        {"not supported", {"access.md", "configuration.md", "connections.md", "tls.md"}}};
+        {"comment", {"configuration.md", "formats.md"}},
+        {"compressed", {"browse.md", "commands.md", "configuration.md", "formats.md"}},
+        {"not supported", {"commands.md", "configuration.md", "connect.md", "lessons.md"}}};
     for (const auto& [term, files] : searches) {
         const QString words = QString::fromLatin1(term);
         QStringList found;

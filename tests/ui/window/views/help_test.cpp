@@ -128,7 +128,8 @@ TEST_F(Help, ScreenshotsAreAsWideAsTheText) {
             if (!block.text().startsWith(QChar::ObjectReplacementCharacter)) continue;
             ++images;
             help.view().document()->documentLayout()->blockBoundingRect(block); // This lays out the block.
-            EXPECT_NEAR(block.layout()->lineAt(0).naturalTextWidth(), help.view().viewport()->width() - 40, 1);
+            EXPECT_NEAR(block.layout()->lineAt(0).naturalTextWidth(), help.view().viewport()->width() - 40,
+                        1);
         }
         EXPECT_GT(images, 0);
         EXPECT_EQ(help.view().horizontalScrollBar()->maximum(), 0);
