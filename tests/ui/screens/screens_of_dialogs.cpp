@@ -311,7 +311,7 @@ void program(Tour& tour) {
     tour.closeDialogs();
     tour.window().showShortcuts();
     tour.look("shortcuts", *tour.dialog<HelpWindow>());
-    tour.dialog<HelpWindow>()->showPage(QStringLiteral("console.md"));
+    tour.dialog<HelpWindow>()->showPage(QStringLiteral("tutorial.md"));
     tour.look("help", *tour.dialog<HelpWindow>());
     tour.closeDialogs();
     tour.window().showSettings();
