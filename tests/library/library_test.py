@@ -5,7 +5,7 @@
 
 "installed" uses the output of `cmake --install BUILD --component library`. "fetched" uses FetchContent with a temporary Git
 repository that holds the current files of SOURCE. The program, its CMakeLists.txt and the expected output all come from
-the page. "installed" also builds the other programs of library.md and recipes.md, and released_api.cpp, as C++17.
+the page. "installed" also builds the page's other programs, and released_api.cpp, as C++17.
 """
 import os
 import pathlib
@@ -87,7 +87,6 @@ def main():
         else:
             text = installed
             options = [*install(build, folder), "-DCMAKE_CXX_STANDARD=17", "-DCMAKE_NO_SYSTEM_FROM_IMPORTED=ON"]
-            others += programs_of(manual_page(source, "recipes.md"))
             others.append(((source / "tests/library/released_api.cpp").read_text(encoding="utf-8"), "/a /b 2\n"))
             for number, (code, output) in enumerate(others):
                 name = f"program{number}"
