@@ -18,8 +18,8 @@ set_property(GLOBAL PROPERTY viv_collect_texts ${collect_texts})
 add_custom_target(translations WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM COMMAND ${collect_texts} ${catalogue}
   COMMAND ${collect_texts} ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_en.ts -pluralonly)
 
-add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_history.cpp console_labs.cpp console_language.cpp console_quit.cpp
-            console_window.cpp home.cpp lab_desk.cpp language.cpp ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
+add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_window.cpp home.cpp lab_desk.cpp language.cpp
+            open_labs.cpp open_sessions.cpp shutdown.cpp stored_histories.cpp ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 zk_moc(vivarium_console *.h)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)

@@ -1,8 +1,12 @@
 #include "vivarium/background_labs.h"
 
 #include "ui/bridge/text.h"
-#include "ui/labs/models/open_lab.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
 #include "ui/labs/views/leave_dialog.h"
+#include "ui/tree/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "vivarium/console.h"
 
 #include <QPointer>
 #include <QProcess>
@@ -11,8 +15,14 @@
 namespace viv {
 
 static const QString kLeft = QStringLiteral("background");
+// Settings keys for the lab tabs: each lab's OpenLab::place() in tab order, each tab's selected path, and the
+// place of the current tab's lab.
+static const QString kTabPlaces = QStringLiteral("labTabPlaces"), kTabPaths = QStringLiteral("labTabPaths"),
+                     kFrontTab = QStringLiteral("labTabInFront");
 
-BackgroundLabs::BackgroundLabs(QString viv, QSettings& file) : viv_(std::move(viv)), file_(file) {}
+BackgroundLabs::BackgroundLabs(Console& console) : console_(console), viv_(console.choices().viv), file_(console.settings().file()) {
+connect(&console.openLabs(), &OpenLabs::opened, this, &BackgroundLabs::restoreTab);
+}
 
 void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
                          std::function<void(bool runOn)> then) {
@@ -34,22 +44,21 @@ void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
     dialog->open();
 }
 
-void BackgroundLabs::host(const std::vector<OpenLab*>& labs,
+void BackgroundLabs::host(
                           std::function<void(const QString& problem)> done) {
     struct Outcome {
         std::size_t left;
         QStringList problems;
     };
-    const auto outcome = std::make_shared<Outcome>(Outcome{labs.size() + 1, {}});
+    const auto outcome = std::make_shared<Outcome>(Outcome{1, {}});
     const auto one = [outcome, done](const QString& problem) {
         if (!problem.isEmpty()) outcome->problems += problem;
         if (--outcome->left == 0) done(outcome->problems.join(QLatin1Char('\n')));
     };
-    for (OpenLab* lab : labs) {
-        if (!lab->isHostedHere() || !selected_.contains(lab->place()))
-            one({}); // The lab already runs in another process, or the user chose to stop it.
-        else
-            lab->close([this, lab, one] {
+    for (const auto& each : console_.openLabs().all()) {
+        if (!each->isKept() || !each->isHostedHere() || !selected_.contains(each->place())) continue;
+        ++outcome->left;
+            each->close([this, lab = each.get(), one] {
                 run({QStringLiteral("up"), QStringLiteral("--detach")}, *lab,
                     [this, one, place = lab->place(), name = lab->name()](const QString& problem) {
                         if (problem.isEmpty()) hosted_ += place;
@@ -62,11 +71,12 @@ void BackgroundLabs::host(const std::vector<OpenLab*>& labs,
     one({});
 }
 
-void BackgroundLabs::takeBack(OpenLab& lab, std::function<void(const QString& problem)> done) {
-    lab.close([this, lab = QPointer<OpenLab>(&lab), done] {
-        run({QStringLiteral("down")}, *lab, [lab, done](const QString& problem) {
+void BackgroundLabs::takeBack(OpenLab& lab) {
+    lab.close([this, lab = QPointer<OpenLab>(&lab)] {
+        run({QStringLiteral("down")}, *lab, [this, lab](const QString& problem) {
             if (lab) lab->open();
-            done(problem);
+if (lab && !problem.isEmpty())
+console_.window().say(problem)->until(lab.data(), &OpenLab::opened, [lab] { return lab->isHostedHere(); });
         });
     });
 }
@@ -91,18 +101,49 @@ void BackgroundLabs::run(const QStringList& verb, const OpenLab& lab,
                        QStringList{QStringLiteral("--dir"), fromUtf8(lab.ensemble()->view().directory)});
 }
 
-void BackgroundLabs::remember(const std::vector<std::unique_ptr<OpenLab>>& open) {
+void BackgroundLabs::remember() {
     QStringList left = std::exchange(hosted_, {});
-    for (const auto& lab : open)
+    for (const auto& lab : console_.openLabs().all())
         if (lab->ensemble() != nullptr && lab->ensemble()->attached() && !lab->isClosed())
             left += lab->place();
     left.isEmpty() ? file_.remove(kLeft) : file_.setValue(kLeft, left);
+
+    QStringList places, paths;
+    QString front;
+    for (Browser* browser : console_.window().connections().browsers()) {
+        const OpenLab* shownLab = console_.openLabs().ownerOf(browser->session());
+        if (shownLab == nullptr || !shownLab->isKept()) continue;
+        places += shownLab->place();
+        paths += fromUtf8(browser->tree().currentPath());
+        if (browser->session() == console_.session()) front = places.back();
+    }
+    if (places.isEmpty() && !file_.contains(kTabPlaces)) return;
+    file_.setValue(kTabPlaces, places);
+    file_.setValue(kTabPaths, paths);
+    file_.setValue(kFrontTab, front);
 }
 
-QStringList BackgroundLabs::takeLeft() {
-    const QStringList left = file_.value(kLeft).toStringList();
+void BackgroundLabs::restore() {
+    const QStringList places = restoring_ = file_.value(kLeft).toStringList();
     file_.remove(kLeft);
-    return left;
+    for (const QString& place : places)
+        console_.openLabs().open(OpenLab::existingAt(place.toStdString()), OpenLab::When::OnlyIfHosted);
+}
+
+// The labs open in any order, so their tabs are sorted again after each one.
+void BackgroundLabs::restoreTab(const OpenLab* lab) {
+    if (!restoring_.removeOne(lab->place())) return;
+    ConsoleWindow& window = console_.window();
+    const QStringList places = file_.value(kTabPlaces).toStringList();
+    const QString path = file_.value(kTabPaths).toStringList().value(places.indexOf(lab->place()));
+    if (!path.isEmpty() && window.session() == lab->session()) window.tree().goExactly(path.toStdString());
+    for (const QString& place : places) {
+        const auto other = std::ranges::find(console_.openLabs().all(), place, &OpenLab::place);
+        if (other == console_.openLabs().all().end() || (*other)->session() == nullptr) continue;
+        window.connections().moveToEnd((*other)->session());
+        if (place == file_.value(kFrontTab).toString())
+            window.connections().bringToFront((*other)->session());
+    }
 }
 
 } // namespace viv

@@ -7,7 +7,6 @@
 #include <QStringList>
 
 #include <functional>
-#include <memory>
 #include <vector>
 
 class QSettings;
@@ -15,37 +14,40 @@ class QWidget;
 
 namespace viv {
 
+class Console;
 class OpenLab;
 
 class BackgroundLabs : public QObject {
     Q_OBJECT
 
   public:
-    // `viv` is the path of the viv executable. If it is empty, no lab can be left running.
-    BackgroundLabs(QString viv, QSettings& file);
+    explicit BackgroundLabs(Console& console);
 
     // Asks the user whether to stop the running labs. Calls `then` unless the user cancels.
     void ask(const std::vector<OpenLab*>& running, QWidget* window, std::function<void(bool runOn)> then);
-    // Moves the labs that the user selected in ask() to background processes, and ignores the rest of `labs`.
+    // Moves the labs that the user selected in ask() to background processes.
     // `done` receives an error message, or an empty string. A lab that could not be moved remains closed.
-    void host(const std::vector<OpenLab*>& labs, std::function<void(const QString& problem)> done);
+    void host(std::function<void(const QString& problem)> done);
 
     // Stops the process that hosts the lab, and opens the lab in this process.
-    void takeBack(OpenLab& lab, std::function<void(const QString& problem)> done);
+    void takeBack(OpenLab& lab);
 
-    // Saves, for the next start, which labs keep running after this window closes.
-    void remember(const std::vector<std::unique_ptr<OpenLab>>& open);
-    // Returns the places of the labs that were left running, and clears the saved list.
-    QStringList takeLeft();
+    // Saves, for the next start, which labs keep running after this window closes, and their tabs.
+    void remember();
+    // Reopens the labs that were left running, and clears the saved list.
+    void restore();
 
   private:
+    void restoreTab(const OpenLab* lab);
     // Runs `viv ensemble VERB... --dir DIRECTORY` for the lab.
     void run(const QStringList& verb, const OpenLab& lab, std::function<void(const QString& problem)> done);
 
-    const QString viv_;
+    Console& console_;
+    const QString viv_; // If this path is empty, no lab can be left running.
     QSettings& file_;
     QStringList selected_; // The places of the labs that the user wants to keep running.
     QStringList hosted_;   // The places of the labs that host() has moved to the background.
+    QStringList restoring_; // The places of the labs whose tabs are being restored.
 };
 
 } // namespace viv

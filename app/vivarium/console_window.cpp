@@ -26,6 +26,7 @@
 #include "ui/znode/views/node_page.h"
 
 #include <QTabWidget>
+#include <QTreeView>
 
 namespace viv {
 
@@ -50,6 +51,14 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewCh
         ->setMenuRole(QAction::PreferencesRole);
     set.add("window.quit", tr("Quit"), nullptr, standardKeys(QKeySequence::Quit), [this] { close(); })
         ->setMenuRole(QAction::QuitRole);
+    restoreGeometry(console.settings().file().value(QStringLiteral("geometry")).toByteArray());
+    browse_->docks().restore(console.settings().file().value(QStringLiteral("docks")).toByteArray());
+}
+
+void ConsoleWindow::saveLayout() {
+    console_.settings().file().setValue(QStringLiteral("geometry"), saveGeometry());
+    if (const QByteArray docks = browse().docks().save(); !docks.isEmpty())
+        console_.settings().file().setValue(QStringLiteral("docks"), docks);
 }
 
 void ConsoleWindow::addPanels() {
@@ -62,7 +71,7 @@ void ConsoleWindow::addPanels() {
     browse_->addPanel(changes, QStringLiteral("changes"), tr("Changes"));
     connect(this, &ConsoleWindow::frontChanged, this, [=, this] {
         zxids->follow(console_.lab(), console_.health());
-        log->show(console_.log(), &console_.servers());
+        log->show(console_.openLabs().shown().log(), &console_.servers());
     });
     connect(&connections(), &ConnectionTabs::currentChanged, changes,
             [this, changes] { changes->setBrowser(&connections().current()); });
@@ -80,7 +89,7 @@ void ConsoleWindow::addShell() {
     browse_->addPanel(shell, QStringLiteral("shell"), tr("Shell"));
     shell->setMonitors([this](Session* of) -> zk::health::Monitor* {
         EnsembleHealth* const found =
-            console_.monitored() != nullptr ? console_.monitored()->of(of) : nullptr;
+            console_.healthOf(of);
         return found != nullptr ? &found->monitor() : nullptr;
     });
     connect(&connections(), &ConnectionTabs::currentChanged, shell,
@@ -101,7 +110,7 @@ void ConsoleWindow::addShell() {
         if (hosts.isEmpty()) return askToConnect();
         for (int row = 0; row < console_.saved().rowCount(); ++row)
             if (console_.saved().at(row).hosts == hosts) return connector().open(console_.saved().at(row));
-        Connection typed = console_.saved().recognised(console_.newConnection(hosts));
+        Connection typed = console_.saved().recognised(console_.sessions().newConnection(hosts));
         typed.name.clear(); // A name would save the connection again.
         if (session() != nullptr && session()->readOnly())
             typed.readOnly = true; // The new connection inherits the lock.
@@ -149,11 +158,25 @@ void ConsoleWindow::playRecording(const QString& file, const QString& screenshot
             classroom_->staged()->playback().seek(classroom_->staged()->recording().end());
             records.exportTo(screenshot);
         });
-        connect(&records, &RecordMenu::written, this, [this] { Q_EMIT console_.screenshotTaken(true); });
+        connect(&records, &RecordMenu::written, this, [this] { Q_EMIT screenshotTaken(true); });
         connect(&records, &RecordMenu::failed, this,
-                [this](const QString& problem) { Q_EMIT console_.screenshotTaken(false, problem); });
+                [this](const QString& problem) { Q_EMIT screenshotTaken(false, problem); });
     }
     records.open(file);
+}
+
+void ConsoleWindow::takeScreenshot(const QString& file) {
+    auto* timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, [this, timer, file, ticksLeft = 25]() mutable {
+        const bool serving = console_.openLabs().shown().standing().state() == Standing::State::Serving;
+        const QModelIndex root = tree().model().index(0, 0);
+        if ((console_.choices().startLab && !serving) || tree().model().rowCount(root) == 0) return;
+        if (!tree().view().currentIndex().isValid()) tree().view().setCurrentIndex(root);
+        if (--ticksLeft > 0) return;
+        timer->stop();
+        Q_EMIT screenshotTaken(grab().save(file));
+    });
+    timer->start(std::chrono::milliseconds(100));
 }
 
 void ConsoleWindow::confirmQuit(const std::function<void()>& then) {

@@ -24,6 +24,10 @@ class ConsoleWindow : public MainWindow {
     std::function<void(ConsoleWindow&)> takeState();
     // Opens a recording. If `screenshot` names a file, exports the recording's last moment to it.
     void playRecording(const QString& file, const QString& screenshot);
+    // Saves a screenshot once the tree has loaded, the lab has a leader and the chart has some data.
+    void takeScreenshot(const QString& file);
+    // Saves the geometry and the panel layout, which the next window restores.
+    void saveLayout();
     // Calls `then` unless the user decides to keep unsaved notes.
     void confirmQuit(const std::function<void()>& then);
     void showSettings();
@@ -56,6 +60,7 @@ class ConsoleWindow : public MainWindow {
   Q_SIGNALS:
     // The Console emits this when the current connection or the list of open labs changes.
     void frontChanged(const std::vector<viv::OpenLab*>& labs);
+    void screenshotTaken(bool written, const QString& problem = {});
 
   private:
     void addPanels();

@@ -13,6 +13,7 @@
 #include "ui/labs/views/lab_removal_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
 #include "ui/operate/views/operate_workspace.h"
+#include "vivarium/console.h"
 
 #include <QDateTime>
 
@@ -31,13 +32,6 @@ constexpr std::uint16_t kFirstPort = 2181;
 constexpr std::size_t kOfTheServer =
     5; // znodes, as servers count: the root twice, and /zookeeper with its two
 
-LabOptions existing(const std::string& name) {
-    LabOptions lab;
-    lab.name = name;
-    lab.mustExist = true;
-    return lab;
-}
-
 } // namespace
 
 LabDesk::LabDesk(Console& console, zk::ensemble::Stage& stage) : console_(console), stage_(stage) {}
@@ -50,7 +44,7 @@ void LabDesk::join(ConsoleWindow& window) {
             if (const SavedLab& lab = labs_.at(row); !labs_.isOpenHere(row))
                 all.push_back({icon(QStringLiteral("lab")), tr("Open the lab “%1”").arg(fromUtf8(lab.name)),
                                portsText(lab.clientPorts),
-                               [this, name = lab.name] { open(existing(name)); }});
+                               [this, name = lab.name] { open(OpenLab::existingAt(name)); }});
     });
     connect(&window.ensemblePanel().menu(), &LabMenu::wipeAsked, this, &LabDesk::wipe);
     connect(&window.ensemblePanel(), &EnsemblePanel::portsWanted, this, &LabDesk::proposePorts);
@@ -58,9 +52,10 @@ void LabDesk::join(ConsoleWindow& window) {
     connect(&window.ensemblePanel().menu(), &LabMenu::samplesAsked, this, [this] {
         if (console_.lab() != nullptr) fill(*console_.session());
     });
-    // This removes the notice that another process runs the lab.
-    connect(&window.ensemblePanel().menu(), &LabMenu::takeBackAsked, &window,
-            [&window] { window.notices().dismiss(window.session()); });
+    connect(&window.ensemblePanel().menu(), &LabMenu::takeBackAsked, this, [this, &window] {
+window.notices().dismiss(window.session()); // The notice reports that another process runs the lab.
+if (console_.lab() != nullptr) console_.background().takeBack(*console_.lab());
+});
     if (window.operate() != nullptr)
         connect(window.operate(), &OperateWorkspace::labFromTreeRequested, this, &LabDesk::showNewFrom);
     refresh();
@@ -68,7 +63,7 @@ void LabDesk::join(ConsoleWindow& window) {
 
 // Null where this window has not opened it.
 OpenLab* LabDesk::openHere(const SavedLab& lab) const {
-    for (const auto& each : console_.openLabs())
+    for (const auto& each : console_.openLabs().all())
         if (each->ensemble() != nullptr && each->ensemble()->view().directory == lab.directory)
             return each.get();
     return nullptr;
@@ -101,7 +96,7 @@ void LabDesk::showLabs() {
         connect(list_, &LabsDialog::newAsked, this, &LabDesk::showNew);
         connect(list_, &LabsDialog::openAsked, this, [this](const SavedLab& lab) {
             list_->accept();
-            open(existing(lab.name));
+            open(OpenLab::existingAt(lab.name));
         });
         connect(list_, &LabsDialog::cloneAsked, this, &LabDesk::clone);
         connect(list_, &LabsDialog::renameAsked, this, &LabDesk::rename);
@@ -118,7 +113,7 @@ void LabDesk::showNew() {
             const bool samples = dialog && dialog->wantsSamples();
             if (dialog) dialog->accept();
             if (list_) list_->accept();
-            OpenLab* const open = console_.openLab(lab);
+            OpenLab* const open = console_.openLabs().open(lab);
             if (open != nullptr && samples)
                 connect(
                     open, &OpenLab::opened, this, [this, open] { fill(*open->session()); },
@@ -127,7 +122,7 @@ void LabDesk::showNew() {
         connect(dialog, &LabDialog::entered, this, [this, dialog, made](const LabOptions& lab) {
             if (lab.data != LabOptions::Data::Kept) return made(lab);
             stage_.createLab(lab, guarded(dialog, [dialog, made, lab](const zk::Sentence& problem) {
-                                 problem.empty() ? made(existing(lab.name))
+                                 problem.empty() ? made(OpenLab::existingAt(lab.name))
                                                  : dialog->refuse(fromCore(problem));
                              }));
         });
@@ -140,14 +135,14 @@ void LabDesk::showNewFrom(const std::shared_ptr<const zk::inspect::PastTree>& tr
         auto* dialog = new LabFromDialog(tree, stage_, labs_.labs(), front());
         connect(dialog, &LabFromDialog::created, this, [this](const std::string& name) {
             console_.window().showWorkspace(nullptr);
-            open(existing(name));
+            open(OpenLab::existingAt(name));
         });
         dialog->open();
     });
 }
 
 void LabDesk::open(const LabOptions& lab) {
-    console_.openLab(lab);
+    console_.openLabs().open(lab);
 }
 
 void LabDesk::openAtFreePorts(const LabOptions& lab) {
@@ -157,7 +152,7 @@ void LabDesk::openAtFreePorts(const LabOptions& lab) {
         stage_.findClientPorts(kFirstPort, count, guarded(this, [this, lab, count](std::uint16_t first) {
                                    LabOptions placed = lab;
                                    if (first != 0) placed.clientPort = first;
-                                   OpenLab* const made = console_.openLab(placed);
+                                   OpenLab* const made = console_.openLabs().open(placed);
                                    if (made == nullptr || first <= kFirstPort) return;
                                    connect(
                                        made, &OpenLab::opened, this,
@@ -206,8 +201,8 @@ void LabDesk::offerToClose(OpenLab& lab) {
 void LabDesk::close(OpenLab& lab) {
     leave(lab, tr("Close the lab"), [this, lab = QPointer<OpenLab>(&lab)] {
         if (!lab) return;
-        console_.closeLab(*lab, Console::Tab::Closes, [this, lab] {
-            if (lab) console_.forgetLab(*lab);
+        console_.openLabs().close(*lab, OpenLabs::Tab::Closes, [this, lab] {
+            if (lab) console_.openLabs().forget(*lab);
         });
     });
 }
@@ -220,7 +215,7 @@ void LabDesk::leave(OpenLab& lab, const QString& button, std::function<void()> t
         for (const auto& server : servers)
             for (const auto& connection : server.connections)
                 if (connection.session != 0) others.insert(connection.session);
-        for (const auto& own : console_.sessions())
+        for (const auto& own : console_.sessions().all())
             others.erase(own->status().session);
         QStringList reasons;
         if (stops && !others.empty())
@@ -240,7 +235,7 @@ void LabDesk::leave(OpenLab& lab, const QString& button, std::function<void()> t
 // The dialog goes when it is done, and says why where it is not. `nameAfter`: what the lab is then called;
 // empty: it is gone.
 template <class Dialog>
-void LabDesk::change(Dialog* dialog, const SavedLab& lab, const std::string& nameAfter, Console::Tab tab,
+void LabDesk::change(Dialog* dialog, const SavedLab& lab, const std::string& nameAfter, OpenLabs::Tab tab,
                      const Change& change) {
     const QPointer<OpenLab> open = openHere(lab);
     const auto work = [=, this, asks = QPointer<Dialog>(dialog)] {
@@ -251,18 +246,18 @@ void LabDesk::change(Dialog* dialog, const SavedLab& lab, const std::string& nam
             else if (!done)
                 console_.window().say(fromCore(problem));
             if (!open) return refresh();
-            if (done && nameAfter.empty()) return console_.forgetLab(*open);
-            if (done) console_.renameLab(*open, nameAfter);
-            console_.reopenLab(*open);
+            if (done && nameAfter.empty()) return console_.openLabs().forget(*open);
+            if (done) console_.openLabs().rename(*open, nameAfter);
+            if (!console_.isClosing()) open->open();
         }));
     };
-    open ? console_.closeLab(*open, tab, work) : work();
+    open ? console_.openLabs().close(*open, tab, work) : work();
 }
 
 zk::ensemble::Stage::Done LabDesk::movingHistory(const std::string& from, const std::string& to,
                                                  zk::ensemble::Stage::Done done) {
     return guarded(this, [this, from, to, done = std::move(done)](const zk::Sentence& problem) {
-        if (problem.empty()) console_.moveLabHistory(from, to);
+        if (problem.empty()) console_.histories().moveLab(from, to);
         done(problem);
     });
 }
@@ -272,7 +267,7 @@ void LabDesk::clone(const SavedLab& lab) {
     if (openHere(lab) != nullptr)
         dialog->note(tr("This lab is open. Its servers will stop during the copy and then restart."));
     connect(dialog, &LabDialog::entered, this, [this, dialog, lab](const LabOptions& copy) {
-        change(dialog, lab, lab.name, Console::Tab::Stays,
+        change(dialog, lab, lab.name, OpenLabs::Tab::Stays,
                [this, lab, copy](auto done) { stage_.cloneLab(lab.name, copy, done); });
     });
     dialog->open();
@@ -282,7 +277,7 @@ void LabDesk::rename(const SavedLab& lab) {
     auto* dialog = new LabDialog(LabDialog::For::Name, labs_.labs(), lab, front());
     if (openHere(lab) != nullptr) dialog->note(tr("This lab is open. Renaming it restarts its servers."));
     connect(dialog, &LabDialog::entered, this, [this, dialog, lab](const LabOptions& named) {
-        change(dialog, lab, named.name, Console::Tab::Stays, [this, lab, named](auto done) {
+        change(dialog, lab, named.name, OpenLabs::Tab::Stays, [this, lab, named](auto done) {
             stage_.renameLab(lab.name, named.name, movingHistory(lab.name, named.name, done));
         });
     });
@@ -294,7 +289,7 @@ void LabDesk::remove(const SavedLab& lab, bool whole) {
     auto* dialog =
         new LabRemovalDialog(whole ? Act::Delete : Act::Wipe, lab, openHere(lab) != nullptr, front());
     connect(dialog, &LabRemovalDialog::confirmed, this, [this, dialog, lab, whole] {
-        change(dialog, lab, whole ? std::string() : lab.name, Console::Tab::Closes,
+        change(dialog, lab, whole ? std::string() : lab.name, OpenLabs::Tab::Closes,
                [this, lab, whole](auto done) {
                    const auto then = movingHistory(lab.name, {}, done);
                    whole ? stage_.deleteLab(lab.name, then) : stage_.wipeLab(lab.name, then);

@@ -1,9 +1,9 @@
 // LabDesk: the labs that are saved by name, as a person works with them: lists them, makes, opens, clones,
-// renames, wipes and deletes them. What is on the disk is the Stage's, what is open is the Console's; a lab
+// renames, wipes and deletes them. What is on the disk is the Stage's, what is open is in OpenLabs; a lab
 // that this window has open is closed for as long as its files are worked with.
 #pragma once
 
-#include "vivarium/console.h"
+#include "vivarium/open_labs.h"
 
 #include "ui/labs/models/labs_model.h"
 
@@ -44,7 +44,7 @@ class LabDesk : public QObject {
     using SavedLab = zk::ensemble::SavedLab;
     using Change = std::function<void(zk::ensemble::Stage::Done)>;
 
-    // Wraps `done`: if the operation succeeded, Console::moveLabHistory() is called first.
+    // Wraps `done`: if the operation succeeded, StoredHistories::moveLab() is called first.
     zk::ensemble::Stage::Done movingHistory(const std::string& from, const std::string& to,
                                             zk::ensemble::Stage::Done done);
     void clone(const SavedLab& lab);
@@ -52,7 +52,7 @@ class LabDesk : public QObject {
     void remove(const SavedLab& lab, bool whole);
     void readInto(LabRemovalDialog* dialog, const SavedLab& lab);
     template <class Dialog>
-    void change(Dialog* dialog, const SavedLab& lab, const std::string& nameAfter, Console::Tab tab,
+    void change(Dialog* dialog, const SavedLab& lab, const std::string& nameAfter, OpenLabs::Tab tab,
                 const Change& change);
     void fill(Session& session); // its lab, with sample znodes
     void close(OpenLab& lab);

@@ -39,7 +39,7 @@ struct Window {
     explicit Window(const Console::Choices& choices) : console(*stage, *dialer, choices) {}
     ~Window() {
         QEventLoop loop;
-        QObject::connect(&console, &Console::finished, &loop, &QEventLoop::quit);
+        QObject::connect(&console.shutdown(), &Shutdown::finished, &loop, &QEventLoop::quit);
         console.close();
         if (console.window().isVisible()) loop.exec();
     }

@@ -264,7 +264,7 @@ void trouble(Tour& tour) {
     auto* strip = tour.window().connections().findChild<LinkStrip*>();
     ASSERT_TRUE(tour.wait([&] { return !strip->sentence().isEmpty(); }));
     tour.look("link-lost", tour.window());
-    tour.window().showBusy(Console::tr("Stopping the labs. Their data is kept."));
+    tour.window().showBusy(Shutdown::tr("Stopping the labs. Their data is kept."));
     tour.look("busy", tour.window());
 }
 

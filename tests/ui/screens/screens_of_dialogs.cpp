@@ -275,7 +275,7 @@ void labServers(Tour& tour) {
         tour.look("server", *page);
     }
     page->close();
-    tour.console->askToClose();
+    tour.console->shutdown().askToClose();
     tour.look("leave", *tour.dialog<LeaveDialog>());
 }
 

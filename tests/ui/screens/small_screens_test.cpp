@@ -39,7 +39,7 @@ class SmallScreens : public testing::Test {
         lab.servers = 7;
         lab.clientPort = 0;
         lab.data = zk::ensemble::LabOptions::Data::Memory;
-        tour.console->openLab(lab);
+        tour.console->openLabs().open(lab);
         ASSERT_TRUE(
             tour.wait([this] { return tour.console->session() != nullptr && tour.session().connected(); }));
         ASSERT_TRUE(tour.wait([this] {

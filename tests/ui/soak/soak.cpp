@@ -45,7 +45,7 @@ void fillMemory(Tour& tour) {
     const zk::trace::Log line{
         zk::trace::Severity::Info,
         zk::Core::tr("a sentence as long as most of those that the servers say, or a little longer")};
-    tour.console->log().append(std::vector(20000, zk::trace::Event{{}, {}, 0, line}));
+    tour.console->lab()->log().append(std::vector(20000, zk::trace::Event{{}, {}, 0, line}));
     Journal& journal = Journal::of(tour.session());
     for (std::size_t entry = 0; entry < Journal::kEntries; ++entry)
         journal.wrote("/app/config/db", std::string(100, 'x'), {});

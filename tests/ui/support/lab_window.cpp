@@ -135,7 +135,7 @@ void LabWindow::connectToProduction() {
 std::string LabWindow::connectString() {
     const std::string elsewhere = serverElsewhere();
     if (!elsewhere.empty()) return elsewhere;
-    const OpenLab& lab = console->lab() != nullptr ? *console->lab() : *console->openLabs().front();
+    const OpenLab& lab = console->lab() != nullptr ? *console->lab() : *console->openLabs().all().front();
     return lab.ensemble()->view().connectString;
 }
 

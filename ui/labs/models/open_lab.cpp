@@ -31,6 +31,13 @@ QString OpenLab::name() const {
     return asked_.directory.empty() ? place() : QDir(place()).dirName();
 }
 
+OpenLab::Options OpenLab::existingAt(const std::string& place) {
+    Options lab;
+    (place.find('/') == std::string::npos ? lab.name : lab.directory) = place;
+    lab.mustExist = true;
+    return lab;
+}
+
 QString OpenLab::placeOf(const Options& lab) {
     if (!lab.directory.empty()) return QDir(fromUtf8(lab.directory)).absolutePath();
     return lab.name.empty() ? QStringLiteral("lab") : fromUtf8(lab.name);

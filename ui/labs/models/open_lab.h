@@ -47,6 +47,8 @@ class OpenLab : public QObject {
     void rename(const std::string& name);
     // Returns the "place" that identifies a saved lab: its directory if one was given, or else its name.
     static QString placeOf(const Options& lab);
+    // Returns the options that open the lab at this place, and never create one.
+    static Options existingAt(const std::string& place);
     QString place() const { return placeOf(asked_); }
     // Returns the name that the whole console uses. For a saved lab, it is also the name on the command line.
     QString name() const;

@@ -15,7 +15,7 @@ namespace {
 class StoredHistory : public ShopWindow {
   protected:
     int files() {
-        console->history().flush();
+        console->histories().folder().flush();
         int found = 0;
         for (QDirIterator all(folder.filePath(QStringLiteral("history")), QDir::Files,
                               QDirIterator::Subdirectories);
@@ -39,7 +39,7 @@ class StoredHistory : public ShopWindow {
         // This process lives on, so the log is unlocked only when the operation's last callback is destroyed.
         console->closeSession(console->session());
         ASSERT_TRUE(wait(
-            [this] { return !zk::undo::OperationLog::findInterrupted(console->history().path()).empty(); }));
+            [this] { return !zk::undo::OperationLog::findInterrupted(console->histories().folder().path()).empty(); }));
         reopen();
         ASSERT_TRUE(notifies("Shop: /app was interrupted")) << notice().toStdString();
         pressNoticeButton();
@@ -57,7 +57,7 @@ class StoredHistory : public ShopWindow {
     // Simulates a process that was killed after it had created the first of two znodes.
     void interruptWrite(Operation operation) {
         operation.atMs = QDateTime::currentMSecsSinceEpoch();
-        const zk::undo::ChangeHistory history(console->history().path(), "127.0.0.1:2181");
+        const zk::undo::ChangeHistory history(console->histories().folder().path(), "127.0.0.1:2181");
         const auto log = zk::undo::OperationLog::begin(history, operation);
         ASSERT_TRUE(log);
         ASSERT_TRUE((*log)->plan(
@@ -67,7 +67,7 @@ class StoredHistory : public ShopWindow {
     }
     // Simulates a move of /app to another connection that was killed after it had deleted /app/a/x.
     void interruptSourceDeletion() {
-        const zk::undo::ChangeHistory history(console->history().path(), "127.0.0.1:2181");
+        const zk::undo::ChangeHistory history(console->histories().folder().path(), "127.0.0.1:2181");
         const auto log =
             zk::undo::OperationLog::begin(history, {.kind = Operation::Kind::DeleteSource,
                                                     .roots = {"/app"},
@@ -158,10 +158,10 @@ TEST_F(StoredHistory, FollowsARenamedLabAndIsDeletedWithIt) {
     startLab();
     save("new");
     reopen();
-    console->moveLabHistory("lab", "other");
+    console->histories().moveLab("lab", "other");
     ASSERT_EQ(files(), 1);
-    EXPECT_EQ(zk::undo::ChangeHistory(console->history().path(), "lab:other").load().size(), 1U);
-    console->moveLabHistory("other", {});
+    EXPECT_EQ(zk::undo::ChangeHistory(console->histories().folder().path(), "lab:other").load().size(), 1U);
+    console->histories().moveLab("other", {});
     EXPECT_EQ(files(), 0);
 }
 
@@ -284,7 +284,7 @@ TEST_F(StoredHistory, AnInterruptedAclChangeIsFinished) {
     const std::vector<zk::jute::Acl> readable{{1, {"world", "anyone"}}};
     {
         const auto log = zk::undo::OperationLog::begin(
-            zk::undo::ChangeHistory(console->history().path(), "127.0.0.1:2181"),
+            zk::undo::ChangeHistory(console->histories().folder().path(), "127.0.0.1:2181"),
             {.kind = Operation::Kind::SetAcl,
              .roots = {"/app"},
              .atMs = QDateTime::currentMSecsSinceEpoch()});
@@ -324,7 +324,7 @@ TEST_F(StoredHistory, BackgroundLabsReopenInOrderWithTheirSelection) {
     for (const char* name : {"one", "two"}) {
         zk::ensemble::LabOptions lab;
         lab.name = name;
-        const OpenLab* opened = console->openLab(lab);
+        const OpenLab* opened = console->openLabs().open(lab);
         stage.last.lock()->serveUntold();
         ASSERT_TRUE(wait([&] { return opened->session() != nullptr && opened->session()->connected(); }));
         sessions.push_back(opened->session());
@@ -344,13 +344,13 @@ TEST_F(StoredHistory, AdviceAboutTheLabDirectoryDoesNotDependOnPunctuation) {
     stage.refuse = "实验已不存在。";
     zk::ensemble::LabOptions lab;
     lab.directory = folder.filePath(QStringLiteral("lab")).toStdString();
-    console->openLab(lab);
+    console->openLabs().open(lab);
     ASSERT_TRUE(notifies("could not be opened"));
     EXPECT_FALSE(notice().contains(QStringLiteral("--dir")));
     QFile file(folder.filePath(QStringLiteral("file")));
     ASSERT_TRUE(file.open(QIODevice::WriteOnly));
     lab.directory = folder.filePath(QStringLiteral("file/lab")).toStdString();
-    console->openLab(lab);
+    console->openLabs().open(lab);
     EXPECT_TRUE(notifies("--dir"));
 }
 

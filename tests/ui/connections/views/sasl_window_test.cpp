@@ -149,7 +149,7 @@ TEST_F(SaslWindow, AServerThatRequiresSaslIsNamedAndTheLoginIsOffered) {
     typeLogin(secret);
     press("connect");
     ASSERT_TRUE(connected()) << whyNot();
-    EXPECT_EQ(console->sessions().size(), 1U) << "the new tab replaces the one that failed";
+    EXPECT_EQ(console->sessions().all().size(), 1U) << "the new tab replaces the one that failed";
     EXPECT_TRUE(go("/zookeeper"));
     EXPECT_TRUE(activityConnects(*dialer));
 }
@@ -166,7 +166,7 @@ TEST_F(SaslWindow, AWrongPasswordIsAskedForAgainAndOnlyTheKeychainStoresIt) {
     typeLogin(secret);
     press("connect");
     ASSERT_TRUE(connected()) << whyNot();
-    EXPECT_EQ(console->sessions().size(), 1U);
+    EXPECT_EQ(console->sessions().all().size(), 1U);
     const Connection saved = console->saved().at(0);
     EXPECT_EQ(keychain.secrets.values(), QStringList{secret});
     console->closeSession(console->session());
@@ -224,7 +224,7 @@ TEST_F(SaslWindow, OperateShowsARejectedLoginAndItsRemedy) {
     typeLogin(secret);
     press("connect");
     ASSERT_TRUE(connected()) << whyNot();
-    EXPECT_EQ(console->sessions().size(), 1U);
+    EXPECT_EQ(console->sessions().all().size(), 1U);
     showOperatePage(OperatePage::Health);
     EXPECT_TRUE(wait([this] { return textOf("findingTitle") == "No problems found"; }));
     EXPECT_EQ(textOf("linkState"), "");
@@ -255,7 +255,7 @@ TEST_F(SaslWindow, ChangingASavedConnectionThatNeverWorkedReplacesItsTab) {
     field<QCheckBox>("tlsOn")->setChecked(false);
     press("connect");
     ASSERT_TRUE(connected()) << whyNot();
-    EXPECT_EQ(console->sessions().size(), 1U);
+    EXPECT_EQ(console->sessions().all().size(), 1U);
 }
 
 TEST_F(SaslWindow, ChangeKeepsAPasswordThatIsNotInTheKeychain) {

@@ -149,7 +149,7 @@ TEST_F(LabPanel, AConnectionToElsewhereHasNoPanelsOfALab) {
 TEST_F(LabPanel, ALabWhoseTabIsClosedRunsOnAndIsFoundAgain) {
     console->closeSession(console->session());
     EXPECT_EQ(console->lab(), nullptr);
-    EXPECT_EQ(console->openLabs()[0]->standing().running(), 3);
+    EXPECT_EQ(console->openLabs().all()[0]->standing().running(), 3);
     for (auto* button : panel().findChildren<QPushButton*>())
         if (button->isVisible() && button->text() == QStringLiteral("Show lab")) button->click();
     ASSERT_TRUE(connected());
@@ -162,7 +162,7 @@ class ManyServers : public LabPanel {
         zk::ensemble::LabOptions lab;
         lab.servers = 5;
         console->window().resize(1024, 700);
-        console->openLab(lab);
+        console->openLabs().open(lab);
         ASSERT_TRUE(connected());
         ASSERT_TRUE(wait([this] { return count(ServerState::Leading) == 1; }));
     }
@@ -215,9 +215,9 @@ TEST_F(LabServers, ATakenPortIsMovedFromWhereItIsTold) {
     ASSERT_TRUE(labs.create(other));
     zk::ensemble::LabOptions there;
     there.directory = *labs.directoryOf("other");
-    console->openLab(there);
+    console->openLabs().open(there);
     ASSERT_TRUE(wait([this] {
-        return console->openLabs().size() == 2 && console->lab() == console->openLabs()[1].get();
+        return console->openLabs().all().size() == 2 && console->lab() == console->openLabs().all()[1].get();
     }));
     auto* question = console->window().ensemblePanel().findChild<Question*>();
     ASSERT_TRUE(wait([&] { return question->isVisible(); }));

@@ -119,9 +119,9 @@ TEST_F(Labs, StandSideBySideAndTheLastOneIsRemembered) {
     EXPECT_FALSE(exists("/a"));
     EXPECT_EQ(saved(), (std::vector<std::string>{"first steps", "other"}));
     second.reset();
-    ASSERT_EQ(console->openLabs().size(), 2U);
-    EXPECT_EQ(console->openLabs()[0]->standing().running(), 3) << "the first one runs on";
-    EXPECT_EQ(console->openLabs()[0]->session()->status().state, zk::client::SessionState::Connected);
+    ASSERT_EQ(console->openLabs().all().size(), 2U);
+    EXPECT_EQ(console->openLabs().all()[0]->standing().running(), 3) << "the first one runs on";
+    EXPECT_EQ(console->openLabs().all()[0]->session()->status().state, zk::client::SessionState::Connected);
 
     // Its tab leads back to it, and so does the list.
     console->window().activateWindow(); // a dialog was in front
@@ -160,7 +160,7 @@ TEST_F(Labs, TheOthersAreOpenedFromThePalette) {
     makeLab(QStringLiteral("a"));
     ASSERT_TRUE(isOpen("a"));
     console->labs().close();
-    ASSERT_TRUE(wait([this] { return console->openLabs().empty(); }));
+    ASSERT_TRUE(wait([this] { return console->openLabs().all().empty(); }));
     makeLab(QStringLiteral("b"));
     ASSERT_TRUE(isOpen("b"));
     EXPECT_TRUE(wait([&] { return !offers("Open the lab “b”"); })) << "it is open";
@@ -177,7 +177,7 @@ TEST_F(Labs, WhoElseIsConnectedIsSaidBeforeALabIsClosed) {
     EXPECT_EQ(console->ensemble()->view().name, "a");
     EXPECT_TRUE(exists("/a"));
     pressNotice(QStringLiteral("Close the lab"));
-    EXPECT_TRUE(wait([this] { return console->openLabs().empty(); }));
+    EXPECT_TRUE(wait([this] { return console->openLabs().all().empty(); }));
 }
 
 TEST_F(Labs, GoOnWithoutTheWindowAndAreFoundByTheNext) {
@@ -365,7 +365,7 @@ TEST_F(Labs, ADeletedOneIsGoneAndOthersFilesStay) {
     EXPECT_EQ(child<Table>("stays", &console->window())->model()->index(0, 0).data().toString(),
               QStringLiteral("notes.txt"));
     press("removeLab");
-    EXPECT_TRUE(wait([this] { return console->openLabs().empty(); }));
+    EXPECT_TRUE(wait([this] { return console->openLabs().all().empty(); }));
     EXPECT_TRUE(saved().empty());
     EXPECT_EQ(QDir(place).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
               QStringList{QStringLiteral("notes.txt")});
@@ -404,7 +404,7 @@ TEST_F(Labs, OneInMemoryIsNoFileAndIsNotLostUnasked) {
     ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("data will be lost")); }));
     EXPECT_NE(console->ensemble(), nullptr);
     pressNotice(QStringLiteral("Close the lab"));
-    EXPECT_TRUE(wait([this] { return console->openLabs().empty(); }));
+    EXPECT_TRUE(wait([this] { return console->openLabs().all().empty(); }));
 }
 
 TEST_F(Labs, ServersAndObserversAreAtMostNine) {

@@ -263,7 +263,7 @@ TEST_F(CompareRecovery, FinishingADeletionKeepsToTheSelectedZnodes) {
     });
     {
         const auto log = zk::undo::OperationLog::begin(
-            zk::undo::ChangeHistory(console->history().path(), "127.0.0.1:2181"),
+            zk::undo::ChangeHistory(console->histories().folder().path(), "127.0.0.1:2181"),
             {.kind = Operation::Kind::Delete,
              .roots = {"/app/a"},
              .atMs = QDateTime::currentMSecsSinceEpoch()});

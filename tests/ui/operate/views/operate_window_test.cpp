@@ -141,7 +141,7 @@ TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
     ASSERT_TRUE(connected());
     monitors.publish(frozenFollower());
     QTest::keyClick(&list(), Qt::Key_Down);
-    EXPECT_EQ(console->sessions().size(), 1U) << "an arrow key does not connect";
+    EXPECT_EQ(console->sessions().all().size(), 1U) << "an arrow key does not connect";
     QTest::keyClick(&list(), Qt::Key_Return);
     ASSERT_TRUE(wait([this] { return monitors.started.size() == 2; }));
     monitors.publish(healthyThreeMembers());

@@ -209,9 +209,9 @@ TEST_F(Registry, TheSearchOpensTheZnodeTabs) {
 TEST_F(Registry, TheClassroomShowsTheBannerOfARemoteEnsemble) {
     const zk::client::Options remote = options();
     OpenLab* const lab = console->lab();
-    console->closeLab(*lab, Console::Tab::Closes, [&] { console->forgetLab(*lab); });
-    ASSERT_TRUE(wait([this] { return console->openLabs().empty(); }));
-    console->connectTo(remote, console->newConnection(QStringLiteral("stopped")));
+    console->openLabs().close(*lab, OpenLabs::Tab::Closes, [&] { console->openLabs().forget(*lab); });
+    ASSERT_TRUE(wait([this] { return console->openLabs().all().empty(); }));
+    console->connectTo(remote, console->sessions().newConnection(QStringLiteral("stopped")));
     auto* classroom = window().findChild<ClassroomPage*>();
     window().showWorkspace(classroom);
     classroom->model().choose(1);

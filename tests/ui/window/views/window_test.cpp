@@ -89,7 +89,7 @@ TEST_F(Window, CrashingTheLeaderShowsItAndTheNextOne) {
     EXPECT_TRUE(
         wait([this] { return count(ServerState::Crashed) == 1 && count(ServerState::Leading) == 1; }));
     EXPECT_TRUE(wait([&] { return console->lab()->progress().lastChange() > before; }));
-    EXPECT_GT(console->log().rowCount(), 0);
+    EXPECT_GT(console->lab()->log().rowCount(), 0);
 }
 
 TEST_F(Window, WhatCanBeDoneWithOneServerCanBeDoneWithAll) {
@@ -135,7 +135,7 @@ TEST_F(Window, SeveralConnectionsStandSideBySide) {
     EXPECT_EQ(console->session(), lab);
     EXPECT_EQ(tree().currentPath(), "/app");
     EXPECT_EQ(address->text(), QStringLiteral("/app"));
-    console->browseLab(*console->lab()); // there already
+    console->openLabs().browse(*console->lab()); // there already
     EXPECT_EQ(console->window().connections().count(), 2);
     QTest::keyClick(&console->window(), Qt::Key_Tab, Qt::ControlModifier);
     EXPECT_EQ(console->session(), production);

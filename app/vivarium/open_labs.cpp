@@ -1,0 +1,210 @@
+#include "vivarium/open_labs.h"
+
+#include "base/address.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/faults/models/lab_faults.h"
+#include "ui/window/views/welcome.h"
+#include "vivarium/console.h"
+
+#include <QDir>
+#include <QRandomGenerator>
+#include <algorithm>
+
+namespace viv {
+
+using zk::ensemble::LabOptions;
+using zk::ensemble::ServerView;
+
+OpenLabs::OpenLabs(Console& console, zk::ensemble::Stage& stage) : console_(console), stage_(stage), none_(stage, {}) {
+    stage_.keepLabsIn(folder().toStdString());
+    connect(&console.settings(), &Settings::changed, this, [this](Choice choice) {
+        if (choice == Choice::LabsFolder) stage_.keepLabsIn(folder().toStdString());
+    });
+}
+
+void OpenLabs::join(ConsoleWindow& window) {
+    window_ = &window;
+    window.browse().welcome().showLastLab(lastLab());
+    connect(&window.browse(), &BrowseWorkspace::startLabRequested, this, &OpenLabs::start);
+    connect(&window.browse(), &BrowseWorkspace::labRequested, this, [this](OpenLab* lab) { browse(*lab); });
+}
+
+QString OpenLabs::folder() const {
+    const QString chosen = console_.settings().value(Choice::LabsFolder).toString();
+    return chosen.isEmpty() ? console_.choices().labsFolder : chosen;
+}
+
+QString OpenLabs::lastLab() const {
+    return console_.settings().file().value(QStringLiteral("lab")).toString();
+}
+
+void OpenLabs::remember(const QString& lab) {
+    console_.settings().file().setValue(QStringLiteral("lab"), lab);
+    window_->browse().welcome().showLastLab(lab);
+}
+
+void OpenLabs::start() {
+    LabOptions lab = console_.choices().lab;
+    const bool chosen = !lab.name.empty() || !lab.directory.empty() || lab.data != LabOptions::Data::Kept;
+    if (!chosen) lab.name = lastLab().toStdString();
+    lab.mustExist = !chosen && !lab.name.empty();
+    const bool settled = lab.mustExist || lab.clientPort || !lab.directory.empty();
+    if (settled) return void(open(lab));
+    console_.labs().openAtFreePorts(lab);
+}
+
+OpenLab* OpenLabs::find(const LabOptions& lab) const {
+    if (lab.data != LabOptions::Data::Kept) return nullptr;
+    const auto at = std::ranges::find_if(
+        open_, [&](const auto& each) { return each->isKept() && each->place() == OpenLab::placeOf(lab); });
+    return at == open_.end() ? nullptr : at->get();
+}
+
+OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
+    if (console_.isClosing()) return nullptr;
+    if (OpenLab* const there = find(lab)) {
+        if (there->isKept() && there->asked().directory.empty()) remember(there->name());
+        window_->perform(Workspace::Request::ShowConnection);
+        browse(*there);
+        return there;
+    }
+    open_.push_back(std::make_unique<OpenLab>(stage_, lab));
+    OpenLab* const made = open_.back().get();
+    connect(made, &OpenLab::opened, this, [this, made] { onOpened(*made); });
+    connect(made, &OpenLab::refused, this, [this, made](const QString& why) { onRefused(*made, why); });
+    connect(made, &OpenLab::said, this, [this, made](const QString& sentence) {
+        const auto isWell = [made] {
+            return std::ranges::all_of(made->servers().servers(),
+                                       [](const ServerView& each) { return each.problem.empty(); });
+        };
+        window_->notices()
+            .say(sentence, made->session())
+            ->until(made->ensemble(), &LiveEnsemble::worked, isWell)
+            ->until(made, &OpenLab::opened);
+    });
+    made->faults().setConsoleSessions([this] { return console_.sessions().ids(); });
+    made->open(when);
+    return made;
+}
+
+void OpenLabs::onRefused(OpenLab& lab, const QString& why) {
+    const LabOptions asked = lab.asked();
+    forget(lab);
+    if (why.isEmpty()) return;
+    if (asked.mustExist && asked.name == lastLab().toStdString())
+        remember({}); // The lab may have been deleted, so the next start uses the default one.
+    window_->say(labProblem(asked, why))->until(this, &OpenLabs::opened, [this, asked] {
+        return asked.data != LabOptions::Data::Kept || find(asked) != nullptr;
+    });
+}
+
+// Returns the error message for a lab that could not be opened. It inspects the folder to choose the advice,
+// because `why` is translated and cannot be matched.
+QString OpenLabs::labProblem(const LabOptions& lab, const QString& why) const {
+    const QString wanted = !lab.directory.empty() ? fromUtf8(lab.directory) : folder();
+    QFileInfo existing(QDir(wanted).absolutePath());
+    while (!existing.exists() && existing.absolutePath() != existing.absoluteFilePath())
+        existing = QFileInfo(existing.absolutePath());
+    if (wanted.isEmpty() || lab.data != LabOptions::Data::Kept ||
+        (existing.isDir() && existing.isWritable()))
+        return tr("The lab could not be opened: %1").arg(why);
+    return tr("The lab could not be opened because %1 is not a writable directory. Choose another directory "
+              "with --dir. Cause: %2")
+        .arg(QDir::toNativeSeparators(existing.absoluteFilePath()), why);
+}
+
+void OpenLabs::onOpened(OpenLab& lab) {
+    if (console_.isClosing()) return;
+    if (lab.isKept() && lab.asked().directory.empty()) remember(lab.name());
+    browse(lab);
+    reportDifferences(lab);
+    Q_EMIT opened(&lab);
+    Q_EMIT changed();
+}
+
+void OpenLabs::reportDifferences(OpenLab& lab) {
+    const auto& choices = console_.choices();
+    const zk::ensemble::EnsembleView& view = lab.ensemble()->view();
+    const auto voters = std::ranges::count(view.servers, false, &ServerView::observer);
+    // The stage refuses such a lab, but one that kept running in the background is reopened without it.
+    if (((choices.lab.tls && !view.clientTls) || (choices.lab.sasl && !view.clientSasl)) &&
+        find(choices.lab) == &lab)
+        window_->notices().say(
+            tr("Lab “%1” already exists without the protection that --tls or --sasl requests. "
+               "Create a secured lab under another name with --lab NAME.")
+                .arg(lab.name()),
+            lab.session());
+    else if (choices.shaped && find(choices.lab) == &lab && voters != choices.lab.servers)
+        window_->notices().say(
+            tr("Lab “%1” already exists with a different number of servers (%2, not %3). Add or remove "
+               "servers in the lab menu, or create another lab with --lab NAME.")
+                .arg(lab.name())
+                .arg(voters)
+                .arg(choices.lab.servers),
+            lab.session());
+    else if (lab.ensemble()->attached())
+        window_->notices().say(
+            tr("This lab runs in another process, so it keeps running when you close this window."),
+            lab.session());
+}
+
+void OpenLabs::close(OpenLab& lab, Tab tab, std::function<void()> next) {
+    if (console_.isClosing()) return; // All labs are already being closed.
+    if (lab.session() != nullptr && tab == Tab::Closes) console_.closeSession(lab.session());
+    lab.close(std::move(next));
+}
+
+void OpenLabs::rename(OpenLab& lab, const std::string& name) {
+    const QString former = lab.name();
+    lab.rename(name);
+    console_.histories().store(lab);
+    std::vector<Session*> tabs;
+    if (lab.session() != nullptr) tabs.push_back(lab.session());
+    window_->browse().rename(former, lab.name(), tabs);
+}
+
+void OpenLabs::forget(OpenLab& lab) {
+    if (lab.session() != nullptr) console_.closeSession(lab.session());
+    const auto at = std::ranges::find_if(open_, [&](const auto& each) { return each.get() == &lab; });
+    if (at == open_.end()) return;
+    at->release()->deleteLater(); // The lab itself may be the caller.
+    open_.erase(at);
+    Q_EMIT changed();
+}
+
+OpenLab* OpenLabs::ownerOf(const Session* session) const {
+    const auto at = std::ranges::find(open_, session, &OpenLab::session);
+    return session == nullptr || at == open_.end() ? nullptr : at->get();
+}
+
+OpenLab* OpenLabs::of(const Session* session) const {
+    if (session == nullptr) return nullptr;
+    if (OpenLab* const owner = ownerOf(session)) return owner;
+    for (const auto& lab : open_)
+        for (const auto& own : lab->addresses().servers)
+            for (const auto& address : session->options().connect.servers)
+                if (address.port == own.port && zk::normalisedHost(address.host) == "127.0.0.1")
+                    return lab.get();
+    return nullptr;
+}
+
+void OpenLabs::browse(OpenLab& lab) {
+    if (lab.ensemble() == nullptr) return; // onOpened() calls this function again.
+    if (lab.session() != nullptr) return window_->connections().bringToFront(lab.session());
+    zk::client::Options options;
+    options.seed = QRandomGenerator::global()->generate64();
+    Connection connection = console_.sessions().newConnection(fromUtf8(lab.ensemble()->view().connectString));
+    options.sessionTimeout = std::chrono::seconds(connection.timeoutSeconds);
+    connection.name = lab.name();
+    // Version 0.1.0 stored the bookmarks of such a lab under the translated title of its tab.
+    if (lab.isKept() && (lab.asked().name.empty() || lab.asked().name == "lab"))
+        for (const QString& former : {QStringLiteral("Local lab"), tr("Local lab")})
+            if (console_.saved().rowOf(former) < 0) window_->browse().rename(former, lab.name(), {});
+    lab.setSession(console_.sessions().add(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed)));
+    console_.histories().store(lab);
+    window_->browse().addSession(lab.session(), connection);
+}
+
+} // namespace viv

@@ -1,0 +1,114 @@
+#include "vivarium/open_sessions.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/models/shared_file.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "vivarium/console.h"
+
+namespace viv {
+
+static const QString kRecentKey = QStringLiteral("recent");
+static constexpr int kRecentAtMost = 10;
+
+void OpenSessions::join(ConsoleWindow& window) {
+    window_ = &window;
+    window.browse().setRecent(console_.settings().file().value(kRecentKey).toStringList());
+    connect(&window.connector(), &Connector::ready, this, &OpenSessions::onEntered);
+}
+
+Connection OpenSessions::newConnection(const QString& hosts) const {
+    Connection one;
+    one.hosts = hosts;
+    one.timeoutSeconds = console_.settings().value(Choice::SessionTimeout).toInt();
+    return one;
+}
+
+void OpenSessions::onEntered(const zk::client::Options& options, const Connection& connection) {
+    QStringList recent;
+    changeShared(console_.settings().file(), [&] {
+        recent = console_.settings().file().value(kRecentKey).toStringList();
+        recent.removeAll(connection.hosts);
+        recent.prepend(connection.hosts);
+        console_.settings().file().setValue(kRecentKey, QStringList(recent.mid(0, kRecentAtMost)));
+    });
+    window_->browse().setRecent(recent);
+    Connection named = connection;
+    if (named.name.isEmpty()) named.name = console_.saved().recognised(connection).name;
+    connectWithCare(options, named, console_.saved().careOf(connection));
+}
+
+void OpenSessions::connectToHosts(const QString& hosts, const std::optional<zk::SaslOptions>& sasl) {
+    const Connection connection = console_.saved().recognised(newConnection(hosts));
+    if (auto options = optionsOf(connection)) {
+        options->sasl = sasl;
+        connectWithCare(*options, connection, console_.saved().careOf(connection));
+    } else
+        window_->say(tr("Cannot connect to “%1”: %2").arg(hosts, fromCore(options.error().sentence())))
+            ->until(&window_->connector(), &Connector::ready);
+}
+
+// `shown` is the protection that the user knew about. Resolving the host names may reveal that the servers
+// belong to a saved connection with stricter settings.
+void OpenSessions::connectWithCare(const zk::client::Options& options, const Connection& connection, Care shown) {
+    console_.saved().lookUp(connection, [=, this] {
+        if (console_.isClosing()) return;
+        if (console_.saved().careOf(connection) <= shown) return connectTo(options, connection);
+        const Connection* known = console_.saved().sharingServers(connection);
+        Connection careful = connection;
+        careful.kind = known->kind;
+        careful.readOnly = known->readOnly;
+        zk::client::Options locked = options;
+        locked.readOnly = known->readOnly;
+        connectTo(locked, careful);
+        window_->notices().say(tr("These servers belong to the saved connection “%1” (%2), so its safety "
+                                  "settings also apply here.")
+                                   .arg(known->name, kindWord(known->kind).toLower()),
+                               window_->session());
+    });
+}
+
+void OpenSessions::connectTo(const zk::client::Options& options, const Connection& connection) {
+    Session* const session = add(std::make_unique<Session>(dialer_, options));
+    console_.histories().store(*session, connection);
+    window_->browse().addSession(session, connection);
+}
+
+void OpenSessions::close(Session* session) {
+    window_->connections().remove(session);
+    if (console_.monitored()) console_.monitored()->remove(session);
+    std::erase_if(all_, [session](const auto& each) { return each.get() == session; });
+}
+
+void OpenSessions::closeAll() {
+    while (!all_.empty())
+        close(all_.back().get());
+}
+
+std::set<zk::SessionId> OpenSessions::ids() const {
+    std::set<zk::SessionId> found;
+    for (const auto& tab : all_) {
+        found.insert(tab->status().session);
+        for (const Session* further : tab->findChildren<Session*>())
+            found.insert(further->status().session);
+        if (const EnsembleHealth* monitor = console_.healthOf(tab.get()))
+            for (const zk::health::SessionInfo& each : *monitor->report()->sessions)
+                if (each.isMonitor) found.insert(each.id);
+    }
+    found.erase(0);
+    return found;
+}
+
+std::vector<ClassroomModel::Remote> OpenSessions::remotes() const {
+    std::vector<ClassroomModel::Remote> found;
+    if (console_.monitored() == nullptr) return found;
+    for (const auto& session : all_) {
+        const QString title = window_->connections().titleOf(session.get()); // Empty while the tab closes.
+        if (zk::client::targetOf(session->options().connect.servers)) continue;
+        if (!title.isEmpty() && !session->options().tunnel && console_.openLabs().of(session.get()) == nullptr)
+            found.push_back({title, session.get()});
+    }
+    return found;
+}
+
+} // namespace viv
