@@ -20,8 +20,9 @@ static const QString kLeft = QStringLiteral("background");
 static const QString kTabPlaces = QStringLiteral("labTabPlaces"), kTabPaths = QStringLiteral("labTabPaths"),
                      kFrontTab = QStringLiteral("labTabInFront");
 
-BackgroundLabs::BackgroundLabs(Console& console) : console_(console), viv_(console.choices().viv), file_(console.settings().file()) {
-connect(&console.openLabs(), &OpenLabs::opened, this, &BackgroundLabs::restoreTab);
+BackgroundLabs::BackgroundLabs(Console& console)
+    : console_(console), viv_(console.choices().viv), file_(console.settings().file()) {
+    connect(&console.openLabs(), &OpenLabs::opened, this, &BackgroundLabs::restoreTab);
 }
 
 void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
@@ -44,8 +45,7 @@ void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
     dialog->open();
 }
 
-void BackgroundLabs::host(
-                          std::function<void(const QString& problem)> done) {
+void BackgroundLabs::host(std::function<void(const QString& problem)> done) {
     struct Outcome {
         std::size_t left;
         QStringList problems;
@@ -58,15 +58,15 @@ void BackgroundLabs::host(
     for (const auto& each : console_.openLabs().all()) {
         if (!each->isKept() || !each->isHostedHere() || !selected_.contains(each->place())) continue;
         ++outcome->left;
-            each->close([this, lab = each.get(), one] {
-                run({QStringLiteral("up"), QStringLiteral("--detach")}, *lab,
-                    [this, one, place = lab->place(), name = lab->name()](const QString& problem) {
-                        if (problem.isEmpty()) hosted_ += place;
-                        one(problem.isEmpty() ? QString()
-                                              : tr("Could not keep lab “%1” running in the background. %2")
-                                                    .arg(name, problem));
-                    });
-            });
+        each->close([this, lab = each.get(), one] {
+            run({QStringLiteral("up"), QStringLiteral("--detach")}, *lab,
+                [this, one, place = lab->place(), name = lab->name()](const QString& problem) {
+                    if (problem.isEmpty()) hosted_ += place;
+                    one(problem.isEmpty()
+                            ? QString()
+                            : tr("Could not keep lab “%1” running in the background. %2").arg(name, problem));
+                });
+        });
     }
     one({});
 }
@@ -75,8 +75,9 @@ void BackgroundLabs::takeBack(OpenLab& lab) {
     lab.close([this, lab = QPointer<OpenLab>(&lab)] {
         run({QStringLiteral("down")}, *lab, [this, lab](const QString& problem) {
             if (lab) lab->open();
-if (lab && !problem.isEmpty())
-console_.window().say(problem)->until(lab.data(), &OpenLab::opened, [lab] { return lab->isHostedHere(); });
+            if (lab && !problem.isEmpty())
+                console_.window().say(problem)->until(lab.data(), &OpenLab::opened,
+                                                      [lab] { return lab->isHostedHere(); });
         });
     });
 }

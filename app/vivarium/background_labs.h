@@ -45,8 +45,8 @@ class BackgroundLabs : public QObject {
     Console& console_;
     const QString viv_; // If this path is empty, no lab can be left running.
     QSettings& file_;
-    QStringList selected_; // The places of the labs that the user wants to keep running.
-    QStringList hosted_;   // The places of the labs that host() has moved to the background.
+    QStringList selected_;  // The places of the labs that the user wants to keep running.
+    QStringList hosted_;    // The places of the labs that host() has moved to the background.
     QStringList restoring_; // The places of the labs whose tabs are being restored.
 };
 

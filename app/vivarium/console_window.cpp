@@ -88,8 +88,7 @@ void ConsoleWindow::addShell() {
     auto* shell = new ShellPanel(console_.settings().file());
     browse_->addPanel(shell, QStringLiteral("shell"), tr("Shell"));
     shell->setMonitors([this](Session* of) -> zk::health::Monitor* {
-        EnsembleHealth* const found =
-            console_.healthOf(of);
+        EnsembleHealth* const found = console_.healthOf(of);
         return found != nullptr ? &found->monitor() : nullptr;
     });
     connect(&connections(), &ConnectionTabs::currentChanged, shell,

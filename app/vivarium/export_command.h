@@ -1,5 +1,5 @@
-// The options --export-course and --export-lesson. They open no window, and neither read nor write the user's
-// settings. Like all output of the command line, their messages are in English.
+// These functions implement --export-course and --export-lesson. They open no window, and neither read nor
+// write the user's settings. Like all command-line output, their messages are in English.
 #pragma once
 
 class QCommandLineParser;

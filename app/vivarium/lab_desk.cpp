@@ -53,9 +53,9 @@ void LabDesk::join(ConsoleWindow& window) {
         if (console_.lab() != nullptr) fill(*console_.session());
     });
     connect(&window.ensemblePanel().menu(), &LabMenu::takeBackAsked, this, [this, &window] {
-window.notices().dismiss(window.session()); // The notice reports that another process runs the lab.
-if (console_.lab() != nullptr) console_.background().takeBack(*console_.lab());
-});
+        window.notices().dismiss(window.session()); // The notice reports that another process runs the lab.
+        if (console_.lab() != nullptr) console_.background().takeBack(*console_.lab());
+    });
     if (window.operate() != nullptr)
         connect(window.operate(), &OperateWorkspace::labFromTreeRequested, this, &LabDesk::showNewFrom);
     refresh();

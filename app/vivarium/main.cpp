@@ -276,10 +276,12 @@ int main(int argc, char** argv) {
     const zk::host::EndSignals signals(
         [&console](int) { QMetaObject::invokeMethod(&console, &viv::Console::close, Qt::QueuedConnection); });
     int code = kFine;
-    QObject::connect(&console.shutdown(), &viv::Shutdown::finished, &application, [&code] { QApplication::exit(code); });
+    QObject::connect(&console.shutdown(), &viv::Shutdown::finished, &application,
+                     [&code] { QApplication::exit(code); });
     if (!choices.screenshot.isEmpty()) {
         QObject::connect(
-            &console.window(), &viv::ConsoleWindow::screenshotTaken, &console, [&](bool written, const QString& problem) {
+            &console.window(), &viv::ConsoleWindow::screenshotTaken, &console,
+            [&](bool written, const QString& problem) {
                 const QString usual = QStringLiteral("Cannot write the screenshot to %1. Choose a writable "
                                                      "directory and a file name that ends in .png.");
                 if (!written)

@@ -17,7 +17,8 @@ namespace viv {
 using zk::ensemble::LabOptions;
 using zk::ensemble::ServerView;
 
-OpenLabs::OpenLabs(Console& console, zk::ensemble::Stage& stage) : console_(console), stage_(stage), none_(stage, {}) {
+OpenLabs::OpenLabs(Console& console, zk::ensemble::Stage& stage)
+    : console_(console), stage_(stage), none_(stage, {}) {
     stage_.keepLabsIn(folder().toStdString());
     connect(&console.settings(), &Settings::changed, this, [this](Choice choice) {
         if (choice == Choice::LabsFolder) stage_.keepLabsIn(folder().toStdString());
@@ -107,8 +108,7 @@ QString OpenLabs::labProblem(const LabOptions& lab, const QString& why) const {
     QFileInfo existing(QDir(wanted).absolutePath());
     while (!existing.exists() && existing.absolutePath() != existing.absoluteFilePath())
         existing = QFileInfo(existing.absolutePath());
-    if (wanted.isEmpty() || lab.data != LabOptions::Data::Kept ||
-        (existing.isDir() && existing.isWritable()))
+    if (wanted.isEmpty() || lab.data != LabOptions::Data::Kept || (existing.isDir() && existing.isWritable()))
         return tr("The lab could not be opened: %1").arg(why);
     return tr("The lab could not be opened because %1 is not a writable directory. Choose another directory "
               "with --dir. Cause: %2")
@@ -202,7 +202,8 @@ void OpenLabs::browse(OpenLab& lab) {
     if (lab.isKept() && (lab.asked().name.empty() || lab.asked().name == "lab"))
         for (const QString& former : {QStringLiteral("Local lab"), tr("Local lab")})
             if (console_.saved().rowOf(former) < 0) window_->browse().rename(former, lab.name(), {});
-    lab.setSession(console_.sessions().add(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed)));
+    lab.setSession(
+        console_.sessions().add(std::make_unique<Session>(lab.dialer(), options, Session::Begins::WhenLed)));
     console_.histories().store(lab);
     window_->browse().addSession(lab.session(), connection);
 }

@@ -50,7 +50,8 @@ void OpenSessions::connectToHosts(const QString& hosts, const std::optional<zk::
 
 // `shown` is the protection that the user knew about. Resolving the host names may reveal that the servers
 // belong to a saved connection with stricter settings.
-void OpenSessions::connectWithCare(const zk::client::Options& options, const Connection& connection, Care shown) {
+void OpenSessions::connectWithCare(const zk::client::Options& options, const Connection& connection,
+                                   Care shown) {
     console_.saved().lookUp(connection, [=, this] {
         if (console_.isClosing()) return;
         if (console_.saved().careOf(connection) <= shown) return connectTo(options, connection);
@@ -105,7 +106,8 @@ std::vector<ClassroomModel::Remote> OpenSessions::remotes() const {
     for (const auto& session : all_) {
         const QString title = window_->connections().titleOf(session.get()); // Empty while the tab closes.
         if (zk::client::targetOf(session->options().connect.servers)) continue;
-        if (!title.isEmpty() && !session->options().tunnel && console_.openLabs().of(session.get()) == nullptr)
+        if (!title.isEmpty() && !session->options().tunnel &&
+            console_.openLabs().of(session.get()) == nullptr)
             found.push_back({title, session.get()});
     }
     return found;

@@ -12,8 +12,8 @@ namespace viv {
 
 static QString historyLossWarning(const QString& connections, int changes) {
     return Shutdown::tr("The undo history of %1 is not saved on disk. If you close now, you can no longer "
-                       "restore the data that %Ln changes deleted or overwrote.",
-                       nullptr, changes)
+                        "restore the data that %Ln changes deleted or overwrote.",
+                        nullptr, changes)
         .arg(connections);
 }
 
@@ -97,9 +97,9 @@ void Shutdown::close() {
     const auto left = std::make_shared<std::size_t>(console_.openLabs().all().size() + 1);
     const auto closed = [this, left] {
         if (--*left > 0) return;
-window_->allowClose();
-window_->close();
-Q_EMIT finished();
+        window_->allowClose();
+        window_->close();
+        Q_EMIT finished();
     };
     for (const auto& lab : console_.openLabs().all())
         lab->close(closed);

@@ -23,7 +23,8 @@ static std::string historyKeyOf(const Connection& connection) {
                                 connection.tunnel.on ? connection.tunnel.host.toStdString() : std::string());
 }
 
-StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer, zk::health::MonitorService* monitors)
+StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
+                                 zk::health::MonitorService* monitors)
     : console_(console), dialer_(dialer), saved_(console.saved()),
       history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history")) {
     if (monitors != nullptr)
@@ -62,7 +63,7 @@ void StoredHistories::store(OpenLab& lab) {
 }
 
 void StoredHistories::findClients(const std::vector<zk::SessionId>& ids,
-                          std::function<void(OpenDirectory::Clients)> done) {
+                                  std::function<void(OpenDirectory::Clients)> done) {
     if (!monitored_) return done({});
     std::map<std::string, QString> names;
     for (int row = 0; row < saved_.rowCount(); ++row)
@@ -116,9 +117,10 @@ void StoredHistories::reportInterruption(const std::string& key, const QString& 
     };
     if (console_.isClosing() || isOpen()) return;
     // The window shows only one notice at a time, so this notice repeats any problem with the settings.
-    console_.window().notices()
-        .offer(oneAfterTheOther(
-                   {console_.settings().problem(), sentence, tr("Connect to finish or roll back the operation.")}),
+    console_.window()
+        .notices()
+        .offer(oneAfterTheOther({console_.settings().problem(), sentence,
+                                 tr("Connect to finish or roll back the operation.")}),
                tr("Connect"), [this, key] { connectByKey(key); })
         ->until(&console_.window().connections(), &ConnectionTabs::currentChanged, isOpen);
 }
@@ -128,9 +130,10 @@ void StoredHistories::connectByKey(const std::string& key) {
     for (int row = 0; row < saved_.rowCount(); ++row)
         if (historyKeyOf(saved_.at(row)) == key) return console_.window().connector().open(saved_.at(row));
     if (key.starts_with(kLabKeyPrefix))
- return void(console_.openLabs().open(OpenLab::existingAt(key.substr(kLabKeyPrefix.size()))));
+        return void(console_.openLabs().open(OpenLab::existingAt(key.substr(kLabKeyPrefix.size()))));
     const QString separator = QStringLiteral(" via ");
-    Connection unsaved = saved_.recognised(console_.sessions().newConnection(fromUtf8(key).section(separator, 0, 0)));
+    Connection unsaved =
+        saved_.recognised(console_.sessions().newConnection(fromUtf8(key).section(separator, 0, 0)));
     unsaved.name.clear();
     unsaved.tunnel.host = fromUtf8(key).section(separator, 1);
     unsaved.tunnel.on = !unsaved.tunnel.host.isEmpty();

@@ -150,7 +150,7 @@ void panels(Tour& tour) {
     tour.child<QLineEdit>("text", search)->setText(tour.text("lock"));
     tour.press("go", search);
     ASSERT_TRUE(tour.wait([&] { return tour.child<QTreeView>("results", search)->model()->rowCount() > 0; }));
-    ASSERT_TRUE(tour.go("/app/config/db")); // The README shows the search panel with this value.
+    ASSERT_TRUE(tour.go("/app/config/db"));
     // All that there are, whoever has added them.
     const QList<Dock*> all = tour.window().findChildren<Dock*>();
     for (Dock* dock : all) {

@@ -246,7 +246,10 @@ void valueShortcuts(Typist& user) {
     user.focus(user.tree().view());
     user.expect("Ctrl+Z", [&] { return editor.text() == QStringLiteral("one two one two one"); });
     editor.edit().setPlainText(QStringLiteral("pending"));
+    user.send("Ctrl+3"); // These two shortcuts also work in another workspace.
+    user.expectWindow<QDialog>("Ctrl+Shift+S");
     user.expect("Ctrl+Shift+P", [&] { return PendingChanges::of(user.session()).rowCount() == 1; });
+    user.send("Ctrl+1");
 
     user.open("/app/config/db");
     user.focus(editor.edit());

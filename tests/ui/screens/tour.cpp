@@ -43,7 +43,7 @@ Tour::Tour(const QString& theme, Letters letters, Look look, const QString& lang
     choices.theme = theme;
     choices.settingsFile = folder_.filePath(QStringLiteral("vivarium.ini"));
     Settings(choices.settingsFile).set(Choice::Language, language);
-    choices.lab.clientPort = qEnvironmentVariableIsSet("VIV_PICTURES") ? 2181 : 0; // as people will see it
+    choices.lab.clientPort = 0;
     choices.labsFolder = folder_.path();
     choices.lab.name = word("first steps");
     console = std::make_unique<Console>(

@@ -19,10 +19,26 @@ namespace viv::test {
 // What would end the walk, or has nothing to do with a connection.
 inline bool isOutside(QString text) {
     text.remove(QLatin1Char('&'));
-    for (const char* begin : {"Quit", "Close this", "Close the connection", "Close the lab", "Close without",
-                              "Start a lab", "New lab", "Classroom", "Saved labs", "Open the lab", "Settings",
-                              "Connect", "Next theme", "Theme: Next", "Edit connection", "Open a recording",
-                              "Unlock", "Save to a file", "Load from a file"})
+    for (const char* begin : {"Quit",
+                              "Close this",
+                              "Close the connection",
+                              "Close the lab",
+                              "Close without",
+                              "Start a lab",
+                              "New lab",
+                              "Classroom",
+                              "Saved labs",
+                              "Open the lab",
+                              "Settings",
+                              "Connect",
+                              "Next theme",
+                              "Theme: Next",
+                              "Edit connection",
+                              "Open a recording",
+                              "Unlock",
+                              "Take a lesson",
+                              "Save to a file",
+                              "Load from a file"})
         if (text.startsWith(QLatin1String(begin))) return true;
     return text == QLatin1String("Close"); // of a tab's menu
 }

@@ -72,7 +72,7 @@ LessonPanel::LessonPanel(QWidget& page)
     connect(counts_, &QPushButton::clicked, countHands_, &QAction::trigger);
     makePrimary(*on_);
     on_->setObjectName(QStringLiteral("continue"));
-    on_->setToolTip(tr("Continue (Page down or Alt+C)"));
+    on_->setToolTip(tr("Continue (Alt+C); Page down also works"));
     connect(on_, &QPushButton::clicked, this, &LessonPanel::goOn);
     connect(question_, &LessonQuestion::counted, on_, [this] { on_->setFocus(); });
     auto* buttons = new QHBoxLayout;

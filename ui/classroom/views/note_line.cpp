@@ -31,8 +31,8 @@ NoteLine::NoteLine(QWidget* parent) : QWidget(parent), time_(new QLabel(this)), 
         connect(made, &QToolButton::clicked, this, act);
         row->addWidget(made);
     };
-    button(QStringLiteral("back"), tr("Previous note (Alt+Page up)"), [this] { go(false); });
-    button(QStringLiteral("forward"), tr("Next note (Alt+Page down)"), [this] { go(true); });
+    button(QStringLiteral("back"), tr("Previous note (Alt+PgUp)"), [this] { go(false); });
+    button(QStringLiteral("forward"), tr("Next note (Alt+PgDown)"), [this] { go(true); });
     time_->setFont(fixedFont());
     makeQuiet(*time_);
     row->addSpacing(8);

@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/words.h"
 #include "ui/classroom/views/note_line.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
@@ -388,8 +389,7 @@ QToolButton* TimeBar::button(const QString& name, const QString& text, std::func
     auto* made = new QToolButton(this);
     if (!name.isEmpty()) made->setIcon(icon(name));
     made->setIconSize({20, 20});
-    made->setToolTip(text);
-    made->setAccessibleName(text);
+    describeButton(*made, text);
     made->setFocusPolicy(Qt::TabFocus);
     connect(made, &QToolButton::clicked, this, std::move(act));
     return made;

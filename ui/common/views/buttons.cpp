@@ -6,15 +6,21 @@
 #include <QDialogButtonBox>
 #include <QLayout>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QToolButton>
 
 namespace viv {
 
+void describeButton(QToolButton& button, QString label) {
+    static const QRegularExpression kShortcut(QStringLiteral(R"( ?\((Del|F\d+|(\w+\+)+\w+)\))"));
+    button.setToolTip(label);
+    button.setAccessibleName(label.remove(kShortcut));
+}
+
 QToolButton* makeIconButton(const QString& iconName, const QString& label, QWidget* parent) {
     auto* button = new QToolButton(parent);
     button->setIcon(icon(iconName));
-    button->setToolTip(label);
-    button->setAccessibleName(label);
+    describeButton(*button, label);
     return button;
 }
 

@@ -11,6 +11,8 @@ class QWidget;
 
 namespace viv {
 
+// Sets the tooltip and the accessible name. The name omits a shortcut in parentheses, which may be changed.
+void describeButton(QToolButton& button, QString label);
 // Returns a button with the named icon (see icons.h). `label` is its tooltip and its accessible name.
 QToolButton* makeIconButton(const QString& iconName, const QString& label, QWidget* parent);
 

@@ -99,6 +99,14 @@ CommandAction* addButtonCommand(QAbstractButton& button, CommandDefinition defin
     return addCommand(*button.parentWidget(), definition);
 }
 
+void showCommandMenu(QWidget& owner, const QPoint& position) {
+    auto* menu = new QMenu(&owner);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->addActions(owner.actions());
+    refreshOnShow(*menu);
+    menu->popup(position);
+}
+
 void refreshOnShow(QMenu& menu) {
     QObject::connect(&menu, &QMenu::aboutToShow, &menu, [&menu] {
         for (QAction* action : menu.actions())

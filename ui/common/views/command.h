@@ -132,6 +132,9 @@ QString standardKeys(Shortcut key);
 // or the parent of a tool button.
 CommandAction* addButtonCommand(QAbstractButton& button, CommandDefinition definition);
 
+// Opens a context menu with the commands that `owner` has registered, at a global position.
+void showCommandMenu(QWidget& owner, const QPoint& position);
+
 // Makes `menu` refresh its commands each time it opens.
 void refreshOnShow(QMenu& menu);
 

@@ -11,7 +11,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QListView>
-#include <QMenu>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QToolButton>
@@ -79,10 +78,18 @@ ConnectionsPanel::ConnectionsPanel(QWidget* parent)
     connect(list_, &QListView::activated, this,
             [this](const QModelIndex& index) { Q_EMIT openAsked(connections_->at(index.row())); });
     connect(list_, &QWidget::customContextMenuRequested, this, &ConnectionsPanel::showMenu);
-    const CommandSet set{*this, MenuSection::None, CommandContext::Focus};
-    set.add(
-        "connection.remove", tr("Remove the saved connection"), "trash", standardKeys(Shortcut::Delete),
-        [this] { remove(); }, [this] { return list_->currentIndex().isValid(); });
+    const CommandSet set{*this, MenuSection::FileConnection, CommandContext::Focus, tr("Saved connection"),
+                         [this] { return list_->currentIndex().isValid(); }};
+    const auto selected = [this] { return connections_->at(list_->currentIndex().row()); };
+    set.add("saved.open", tr("Open"), "connect", {}, [=, this] { Q_EMIT openAsked(selected()); });
+    set.add("saved.edit", tr("Edit…"), nullptr, {}, [=, this] { Q_EMIT editAsked(selected()); });
+    set.add("saved.duplicate", tr("Duplicate…"), nullptr, {}, [=, this] {
+        Connection copy = selected();
+        copy.name = tr("%1 (copy)").arg(copy.name);
+        Q_EMIT addLikeAsked(copy);
+    });
+    set.add("saved.diagnose", tr("Diagnose…"), nullptr, {}, [=, this] { Q_EMIT diagnosisAsked(selected()); });
+    set.add("connection.remove", tr("Remove"), "trash", standardKeys(Shortcut::Delete), [this] { remove(); });
     auto* head = new QHBoxLayout;
     head->setContentsMargins(12, 8, 12, 4);
     head->addWidget(title, 1);
@@ -120,21 +127,7 @@ void ConnectionsPanel::showMenu(const QPoint& where) {
     const QModelIndex index = list_->indexAt(where);
     if (!index.isValid()) return;
     list_->setCurrentIndex(index);
-    const Connection one = connections_->at(index.row());
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(icon(QStringLiteral("connect")), tr("Open"), this,
-                    [this, one] { Q_EMIT openAsked(one); });
-    menu->addAction(tr("Edit\u2026"), this, [this, one] { Q_EMIT editAsked(one); });
-    menu->addAction(tr("Duplicate\u2026"), this, [this, one] {
-        Connection copy = one;
-        copy.name = tr("%1 (copy)").arg(one.name);
-        Q_EMIT addLikeAsked(copy);
-    });
-    menu->addAction(tr("Diagnose\u2026"), this, [this, one] { Q_EMIT diagnosisAsked(one); });
-    menu->addSeparator();
-    menu->addAction(icon(QStringLiteral("trash")), tr("Remove"), this, &ConnectionsPanel::remove);
-    menu->popup(list_->viewport()->mapToGlobal(where));
+    showCommandMenu(*this, list_->viewport()->mapToGlobal(where));
 }
 
 } // namespace viv

@@ -1,8 +1,8 @@
 #include "ui/history/views/past_tree_pane.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
-#include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/models/past_tree_model.h"
@@ -13,7 +13,6 @@
 #include <QContextMenuEvent>
 #include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QMenu>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -38,6 +37,17 @@ PastTreePane::PastTreePane(OpenDirectory& directory, QWidget* parent)
         view_->viewport()->update();
         showStatus();
     });
+    const auto path = [this] { return model_->pathOf(view_->currentIndex()); };
+    const CommandSet set{*this, MenuSection::ViewPages, CommandContext::Visible, tr("Data directory"),
+                         [path] { return !path().empty(); }};
+    set.add(
+        "directory.restore", tr("Restore this subtree…"), "undo", {},
+        [this, path] { Q_EMIT restoreRequested(path()); },
+        [this, path] { return !path().empty() && model_->whyNotRestorable(path()).isEmpty(); });
+    set.add("directory.transactions", tr("Show the transactions of this subtree"), "filter", {},
+            [this, path] { Q_EMIT transactionsRequested(path()); });
+    set.add("directory.copyPath", tr("Copy the path"), "copy", {},
+            [path] { QGuiApplication::clipboard()->setText(fromUtf8(path())); });
 }
 
 QLayout* PastTreePane::makeHead() {
@@ -181,18 +191,7 @@ void PastTreePane::showStatus() {
 }
 
 void PastTreePane::contextMenuEvent(QContextMenuEvent* event) {
-    const std::string path = model_->pathOf(view_->currentIndex());
-    if (path.empty()) return;
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(icon(QStringLiteral("undo")), tr("Restore this subtree…"), this,
-                    [this, path] { Q_EMIT restoreRequested(path); })
-        ->setEnabled(model_->whyNotRestorable(path).isEmpty());
-    menu->addAction(icon(QStringLiteral("filter")), tr("Show the transactions of this subtree"), this,
-                    [this, path] { Q_EMIT transactionsRequested(path); });
-    menu->addAction(icon(QStringLiteral("copy")), tr("Copy the path"), this,
-                    [path] { QGuiApplication::clipboard()->setText(fromUtf8(path)); });
-    menu->popup(event->globalPos());
+    if (view_->currentIndex().isValid()) showCommandMenu(*this, event->globalPos());
 }
 
 } // namespace viv

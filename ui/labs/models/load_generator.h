@@ -36,8 +36,8 @@ class LoadGenerator : public QObject {
 
     OpenLab& lab_;
     QTimer timer_;
-    QPointer<Session> session_; // A child of the tab's session.
-    std::string path_;          // Empty until the znode exists.
+    QPointer<Session> session_; // The tab's session owns this one.
+    std::string path_;          // The path is empty until the znode exists.
     std::uint64_t written_ = 0;
     bool waiting_ = false; // True while a request is in flight.
 };

@@ -70,7 +70,7 @@ class OpenLab : public QObject {
     // Returns true if a server has failed to start and its client port is in use.
     bool hasPortConflict() const { return !portProblems_.isEmpty(); }
 
-    // Returns the dialer for the lab's servers. Valid once the lab is open.
+    // Returns the dialer for the lab's servers. The lab must be open.
     zk::ensemble::Dialer& dialer() const { return *dialer_; }
     // Returns the session of the lab's tab, or null if the tab is closed.
     Session* session() const { return session_; }
@@ -114,7 +114,7 @@ class OpenLab : public QObject {
     QStringList portProblems_; // The error messages of the servers whose client port is in use.
     bool starting_ = false, closed_ = false;
     bool busy_ = false;             // True while the lab is opening or closing.
-    std::function<void()> waiting_; // Runs when `busy_` becomes false.
+    std::function<void()> waiting_; // This function runs when `busy_` becomes false.
 };
 
 } // namespace viv

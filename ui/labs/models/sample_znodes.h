@@ -1,5 +1,5 @@
-// Sample znodes for an empty lab. They model a small shop: its configuration, registered services, a lock
-// with a holder and a waiter, and a queue of orders.
+// These functions fill an empty lab with the znodes of a small shop: its configuration, registered services,
+// a lock with a holder and a waiter, and a queue of orders.
 #pragma once
 
 #include "client/client.h"

@@ -41,7 +41,7 @@ class Standing {
     bool isStandalone() const { return standalone_; }
     // Returns, for example, "2 of 4 running, quorum 3".
     QString summary() const;
-    // Returns, for example, "Leader: server 3 (same epoch, same zxid, largest id)". Empty without a leader.
+    // Returns a text that names the leader and why it won, or an empty string if there is no leader.
     QString leader() const;
     // Returns why clients are not being served, or an empty string if they are.
     QString trouble() const;
@@ -59,7 +59,7 @@ class Standing {
     zk::Sid leader_ = 0;
     std::set<zk::Sid> voting_;
     std::map<zk::Sid, Candidate> came_;          // Each server's state at the start of its latest election.
-    std::map<zk::Sid, std::set<zk::Sid>> heard_; // Whose votes each server has received in that election.
+    std::map<zk::Sid, std::set<zk::Sid>> heard_; // The senders of the votes that each server received.
     zk::Sid elected_ = 0;                        // The winner of the last observed election.
     QString reason_;
 };

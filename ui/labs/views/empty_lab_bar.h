@@ -1,5 +1,4 @@
-// EmptyLabBar appears for a lab that has no znodes yet. It offers to add sample
-// znodes. It hides itself as soon as the lab has a znode besides /zookeeper.
+// EmptyLabBar offers to add sample znodes while a lab has no znode other than /zookeeper.
 #pragma once
 
 #include "ui/labs/models/open_lab.h"

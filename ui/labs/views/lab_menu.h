@@ -13,7 +13,7 @@ class LabMenu : public QMenu {
 
   public:
     explicit LabMenu(QWidget* parent = nullptr);
-    // `lab` may be null.
+    // Sets the lab that the commands apply to. It may be null.
     void setLab(OpenLab* lab);
     // Enables the actions that are currently possible.
     void refresh();

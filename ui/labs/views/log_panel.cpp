@@ -44,7 +44,7 @@ LogPanel::LogPanel(QWidget* parent)
       kind_(new QComboBox(this)), server_(new QComboBox(this)), empty_(makeEmpty()) {
     table_->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     words_->setObjectName(QStringLiteral("logWords"));
-    words_->setPlaceholderText(tr("Filter the log (Ctrl+F)"));
+    words_->setPlaceholderText(tr("Filter the log"));
     words_->setAccessibleName(tr("Filter the log by text"));
     words_->setClearButtonEnabled(true);
     kind_->setObjectName(QStringLiteral("logKind"));

@@ -1,6 +1,7 @@
 #include "ui/operate/views/health_page.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/events_table.h"
@@ -75,6 +76,8 @@ QLayout* HealthPage::makeMembersHead(QWidget* parent) {
         link->setObjectName(QLatin1String(name));
         makeLink(*link);
         connect(link, &QPushButton::clicked, this, [this, kind] { changeMembers(kind); });
+        CommandSet{*this, MenuSection::ViewPages, CommandContext::Visible, tr("Operate")}.addButton(
+            *link, std::string("operate.") + name, text);
         row->addWidget(link);
         return link;
     };

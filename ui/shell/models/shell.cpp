@@ -162,7 +162,7 @@ void Shell::take(const QString& line) {
     }
     if (!session_)
         return Q_EMIT printed(Kind::Error,
-                              tr("Not connected. Type connect HOST:PORT or press Ctrl+O to connect."));
+                              tr("Not connected. Type connect HOST:PORT or choose File > Connect."));
     if (command.spec->verb == Verb::Close) return Q_EMIT closeAsked();
     begin(command);
 }

@@ -34,7 +34,7 @@ AddressBar::AddressBar(QWidget* parent)
     chroot_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     makeQuiet(*chroot_);
     line_->setFont(fixedFont());
-    line_->setPlaceholderText(tr("Path (Ctrl+L)"));
+    line_->setPlaceholderText(tr("Path"));
     line_->setAccessibleName(tr("Path of the current znode"));
     line_->setObjectName(QStringLiteral("address"));
     auto* completer = new QCompleter(offered_, this);
@@ -61,7 +61,7 @@ AddressBar::AddressBar(QWidget* parent)
         for (const std::string& path : bookmarks())
             marks_->addAction(withoutKeys(fromUtf8(path)), this, [this, path] { open(path); });
         if (marks_->isEmpty())
-            marks_->addAction(tr("No bookmarks yet. Press Ctrl+D to add one."))->setEnabled(false);
+            marks_->addAction(tr("No bookmarks yet. Add one from the Znode menu."))->setEnabled(false);
     });
     refresh();
 }
@@ -104,8 +104,7 @@ void AddressBar::refresh() {
     const bool set = bookmarks_ != nullptr && bookmarks_->has(connection_, path_);
     star_->setChecked(set);
     const QString text = set ? tr("Remove the bookmark (Ctrl+D)") : tr("Bookmark this znode (Ctrl+D)");
-    star_->setToolTip(text);
-    star_->setAccessibleName(text);
+    describeButton(*star_, text);
 }
 
 std::vector<std::string> AddressBar::bookmarks() const {

@@ -14,8 +14,7 @@ BookmarkBar::BookmarkBar(AddressBar& address, QWidget* parent)
     : QWidget(parent), address_(address), more_(new QToolButton(this)) {
     setAccessibleName(tr("Bookmarks"));
     more_->setText(QStringLiteral("\u00bb"));
-    more_->setToolTip(tr("All bookmarks (Ctrl+B)"));
-    more_->setAccessibleName(more_->toolTip());
+    describeButton(*more_, tr("All bookmarks (Ctrl+B)"));
     connect(more_, &QToolButton::clicked, &address, &AddressBar::showBookmarks);
     connect(&address, &AddressBar::bookmarksChanged, this, &BookmarkBar::refresh);
     refresh();

@@ -116,7 +116,7 @@ void NodeTree::remove() {
 void NodeTree::removeMarked() {
     if (!session_ || session_->readOnly()) return;
     if (model_->marked() == 0)
-        return Q_EMIT missing(tr("No znodes are marked. Mark some first with Space or Ctrl+click."));
+        return Q_EMIT missing(tr("No znodes are marked. Mark some first with Ctrl+click or the Znode menu."));
     remove();
 }
 

@@ -110,9 +110,7 @@ void NodeTree::cut() {
 void NodeTree::paste() {
     if (!mayWrite()) return;
     const auto znodes = znodesOf(QGuiApplication::clipboard()->mimeData());
-    if (!znodes)
-        return Q_EMIT missing(
-            tr("There are no znodes on the clipboard. Select a znode and press Ctrl+C first."));
+    if (!znodes) return Q_EMIT missing(tr("There are no znodes on the clipboard. Copy a znode first."));
     bring(*znodes, currentPath());
 }
 

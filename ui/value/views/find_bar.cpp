@@ -1,6 +1,7 @@
 #include "ui/value/views/find_bar.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
@@ -28,8 +29,7 @@ FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     const auto button = [this](const QString& text, const QString& tip) {
         auto* made = new QToolButton(this);
         made->setText(text);
-        made->setToolTip(tip);
-        made->setAccessibleName(tip);
+        describeButton(*made, tip);
         made->setFocusPolicy(Qt::TabFocus);
         return made;
     };

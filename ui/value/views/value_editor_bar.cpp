@@ -40,7 +40,7 @@ QWidget* ValueEditor::makeViewModes() {
         auto* button = new QToolButton(frame);
         button->setText(name);
         button->setToolTip(tip);
-        button->setAccessibleName(tip);
+        button->setAccessibleName(name);
         button->setCheckable(true);
         set.addButton(*button, QStringLiteral("value.view%1").arg(int(face) + 1), name,
                       QStringLiteral("Alt+%1").arg(int(face) + 1));
@@ -90,6 +90,8 @@ void ValueEditor::makeBar() {
     row->addWidget(format_);
     set.addButton(*reading_, "value.readAs", tr("Read as"), "Alt+R");
     set.addButton(*format_, "value.format", tr("Format"), "Alt+F");
+    CommandSet{*this, set.section, set.context, set.group}.add(
+        "value.codecRule", tr("Codec &rule for this path…"), nullptr, {}, [this] { editCodecRules(); });
     auto* actions = new QWidget(bar_);
     actions_ = makeInnerRow(actions, 4);
     row->addWidget(actions);
@@ -141,8 +143,7 @@ void ValueEditor::fillReadingMenu() {
         ->setObjectName(QStringLiteral("rawBytes"));
     if (choices_ == nullptr || !edit_) return;
     menu->addSeparator();
-    menu->addAction(tr("Codec &rule for this path…"), this, &ValueEditor::editCodecRules)
-        ->setObjectName(QStringLiteral("codecRule"));
+    menu->addAction(findCommand(*this, "value.codecRule"));
     const QString pattern = withoutKeys(fromUtf8(patternOf(edit_->path())));
     const bool remembered = choices_->choiceFor(edit_->path()).has_value();
     auto* what = menu->addAction(remembered ? tr("&Forget the settings for %1").arg(pattern)

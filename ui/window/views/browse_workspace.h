@@ -1,5 +1,5 @@
 // BrowseWorkspace shows the open connections, with the sidebar and the docked panels, or else the welcome
-// page. Its current tab is the current connection of the whole window. Signals request labs and sessions.
+// page. Its current tab is the current connection of the whole window. GUI thread only.
 #pragma once
 
 #include "ui/labs/models/open_lab.h"
@@ -80,7 +80,7 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     void startLabRequested();
     void labRequested(viv::OpenLab* lab);
     void closeSessionRequested(viv::Session* session);
-    // These request details that another workspace shows.
+    // These signals request details that another workspace shows.
     void healthRequested();
     void sessionRequested(zk::SessionId id);
 

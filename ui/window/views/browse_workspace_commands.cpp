@@ -78,6 +78,11 @@ void BrowseWorkspace::addConnectionCommands() {
     set.section = MenuSection::ZnodeValue;
     set.add("value.save", tr("Save the value"), "save", standardKeys(QKeySequence::Save),
             [this] { page().save(); });
+    set.enabled = [this] { return page().mayDo("review"); };
+    set.add("value.review", tr("Review changes and save…"), nullptr, "Ctrl+Shift+S",
+            [this] { page().reviewAndSave(); });
+    set.add("value.collect", tr("Add the value to the pending changes"), nullptr, "Ctrl+Shift+P",
+            [this] { page().collect(); });
 }
 
 void BrowseWorkspace::addViewCommands() {

@@ -92,7 +92,7 @@ void CommandPalette::type(const QString& text) {
     none_->setText(text.trimmed().startsWith(QLatin1Char('/'))
                        ? tr("Press Enter to go to %1.").arg(text.trimmed())
                        : tr("Nothing matches “%1”. To go to a znode, type its path, which begins with /. "
-                            "Ctrl+Shift+F searches all znodes.")
+                            "To search all znodes, choose Edit > Search znodes.")
                              .arg(text.trimmed()));
 }
 

@@ -9,6 +9,7 @@
 #include <QHelpEvent>
 #include <QMenu>
 #include <QStackedLayout>
+#include <QTabBar>
 #include <QToolTip>
 #include <algorithm>
 
@@ -141,7 +142,9 @@ void CommandRegistry::resetShortcuts() {
 QString CommandRegistry::withCurrentShortcut(QString toolTip) {
     for (const CommandAction* command : commands()) {
         const QString named = QStringLiteral("(%1)").arg(command->defaultKeys.value(0).toString());
-        if (command->defaultKeys.isEmpty() || !command->owner().isVisible() || !toolTip.endsWith(named))
+        if (command->defaultKeys.isEmpty() || !toolTip.contains(named)) continue;
+        const auto isShown = [](const QObject* each) { return each->property("visible").toBool(); };
+        if (!isShown(&command->owner()) && std::ranges::none_of(command->associatedObjects(), isShown))
             continue;
         const QString keys = command->shortcut().toString(QKeySequence::NativeText);
         return toolTip.replace(named, keys.isEmpty() ? keys : QStringLiteral("(%1)").arg(keys));
@@ -154,11 +157,13 @@ bool CommandRegistry::eventFilter(QObject* watched, QEvent* event) {
     if (widget == nullptr) return false;
     // Qt sends this event just before it looks up a shortcut, so the commands are up to date by then.
     if (event->type() == QEvent::ShortcutOverride && widget->isWindow()) commands();
-    if (event->type() != QEvent::ToolTip || widget->window() != &window_ || widget->toolTip().isEmpty())
-        return false;
-    const QString toolTip = withCurrentShortcut(widget->toolTip());
-    if (toolTip == widget->toolTip()) return false;
-    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), toolTip, widget);
+    if (event->type() != QEvent::ToolTip || widget->window() != &window_) return false;
+    const auto* help = static_cast<QHelpEvent*>(event);
+    const auto* tabs = qobject_cast<QTabBar*>(widget);
+    const QString original = tabs != nullptr ? tabs->tabToolTip(tabs->tabAt(help->pos())) : widget->toolTip();
+    const QString toolTip = original.isEmpty() ? original : withCurrentShortcut(original);
+    if (toolTip == original) return false;
+    QToolTip::showText(help->globalPos(), toolTip, widget);
     return true;
 }
 

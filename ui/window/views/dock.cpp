@@ -1,5 +1,6 @@
 #include "ui/window/views/dock.h"
 
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
@@ -49,8 +50,7 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     const auto button = [&](const QString& tip) {
         auto* made = new QToolButton(bar);
         made->setIconSize(QSize(14, 14));
-        made->setToolTip(tip);
-        made->setAccessibleName(tip);
+        describeButton(*made, tip);
         row->addWidget(made);
         return made;
     };

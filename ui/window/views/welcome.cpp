@@ -1,6 +1,7 @@
 #include "ui/window/views/welcome.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connections.h"
@@ -30,21 +31,23 @@ Welcome::Welcome(QWidget* parent)
 
     auto* cards = new QHBoxLayout;
     cards->setSpacing(16);
-    cards->addWidget(makeCard("welcome-lab", labWords_, {tr("Start a lab"), &Welcome::startLabAsked},
-                              {{tr("New lab\u2026"), &Welcome::newLabAsked},
-                               {tr("Saved labs\u2026"), &Welcome::labsAsked}}),
+    cards->addWidget(makeCard("welcome-lab", labWords_, {tr("Start a &lab"), &Welcome::startLabAsked},
+                              {{tr("&New lab\u2026"), &Welcome::newLabAsked},
+                               {tr("&Saved labs\u2026"), &Welcome::labsAsked}}),
                      1);
     lab_ = findChild<QPushButton*>();
     cards->addWidget(makeCard("welcome-connect",
                               new QLabel(tr("Browse, edit and monitor an existing ZooKeeper ensemble.")),
-                              {tr("Connect\u2026"), &Welcome::connectAsked},
-                              {{tr("Open data directory\u2026"), &Welcome::directoryRequested}}),
+                              {tr("&Connect\u2026"), &Welcome::connectAsked},
+                              {{tr("Open &data directory\u2026"), &Welcome::directoryRequested}}),
                      1);
     cards->addWidget(makeCard("welcome-lesson",
                               new QLabel(tr("Watch simulated servers elect a leader, one vote at a time.")),
                               {tr("Take a lesson"), &Welcome::classroomAsked},
-                              {{tr("Open a recording\u2026"), &Welcome::openRecordingAsked}}),
+                              {{tr("&Open a recording\u2026"), &Welcome::openRecordingAsked}}),
                      1);
+    CommandSet{*this, MenuSection::FileOpen, CommandContext::Page}.add(
+        "lesson.first", tr("Take a lesson"), nullptr, "Alt+W", [this] { Q_EMIT classroomAsked(); });
     showLastLab({});
     recentGrid_->setHorizontalSpacing(16);
     for (int each = 0; each < kRecentColumns; ++each)
@@ -136,7 +139,7 @@ void Welcome::fill() {
     if (const int more = int(std::count_if(all.begin() + recentGrid_->count(), all.end(),
                                            [](const Connection& one) { return !one.name.isEmpty(); }));
         more > 0) {
-        auto* label = new QLabel(tr("and %1 more (press Ctrl+K to search)").arg(more), this);
+        auto* label = new QLabel(tr("and %1 more (use “Search commands” to find them)").arg(more), this);
         makeQuiet(*label);
         recentGrid_->addWidget(label, kRecentShown / kRecentColumns, 0, 1, -1);
     }

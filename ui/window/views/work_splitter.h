@@ -1,6 +1,5 @@
-// WorkSplitter: the sidebar with the labs and the saved connections, and the work area beside it. The sidebar
-// takes only the space that its content needs: it is wide while a lab is open, narrow if it has only a
-// connection's servers or saved connections, and hidden if it is empty.
+// WorkSplitter divides Browse into the sidebar and the work area. The sidebar is wide while a lab is open,
+// narrow if it has only a connection's servers or saved connections, and hidden if it is empty.
 #pragma once
 
 #include <QSplitter>

@@ -1,4 +1,4 @@
-// The interface between the window and a page that fills it, such as Browse. GUI thread only.
+// Workspace is the interface between the window and a page that fills it. GUI thread only.
 #pragma once
 
 #include <QWidget>
@@ -7,7 +7,7 @@ namespace viv {
 
 class Workspace {
   public:
-    // Commands whose meaning depends on the workspace.
+    // The meaning of these commands depends on the workspace.
     enum class Request { Find, Search, Refresh, Close, ShowConnection };
 
     virtual ~Workspace() = default;

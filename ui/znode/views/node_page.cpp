@@ -86,23 +86,20 @@ void NodePage::makeSaving() {
     saveOtherwise_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(saveOtherwise_);
     const CommandSet set{*this, MenuSection::ZnodeValue, CommandContext::Visible};
-    const auto add = [&](const char* name, const QString& text, const char* keys, void (NodePage::*run)()) {
-        const auto enabled = [this, name] { // Another tab may have edits of its own.
-            return edit_ && !shownPath_.empty() &&
-                   mayDo(QLatin1String(name), edit_->modified() || editor_->isHidden());
-        };
-        QAction* action = set.add(
-            std::string("value.") + name, text, nullptr, keys, [this, run] { (this->*run)(); }, enabled);
+    const auto add = [&](const char* name, const QString& text, void (NodePage::*run)()) {
+        QAction* action = set.add(std::string("value.") + name, text, nullptr, {}, std::bind_front(run, this),
+                                  [this, name] { return mayDo(name); });
         action->setObjectName(QLatin1String(name));
         menu->addAction(action);
     };
-    add("review", tr("Review changes and save…"), "Ctrl+Shift+S", &NodePage::reviewAndSave);
-    add("collect", tr("Add the value to the pending changes"), "Ctrl+Shift+P", &NodePage::collect);
-    add("collectDeletion", tr("Add this znode's deletion to pending changes"), "",
-        &NodePage::collectDeletion);
+    add("collectDeletion", tr("Add this znode's deletion to pending changes"), &NodePage::collectDeletion);
     menu->addSeparator();
-    add("toFile", tr("Save to a file…"), "", &NodePage::saveToFile);
-    add("fromFile", tr("Load from a file…"), "", &NodePage::takeFromFile);
+    add("toFile", tr("Save to a file…"), &NodePage::saveToFile);
+    add("fromFile", tr("Load from a file…"), &NodePage::takeFromFile);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        for (const char* id : {"value.collect", "value.review"}) // The workspace registers these.
+            if (QAction* command = findCommand(*this, id)) menu->insertAction(menu->actions()[0], command);
+    });
     refreshOnShow(*menu);
     saveOtherwise_->setMenu(menu);
     connect(save_, &QPushButton::clicked, this, &NodePage::save);
@@ -366,11 +363,11 @@ void NodePage::refreshHead() {
 }
 
 // Reading a value into a file needs no lock to be lifted.
-bool NodePage::mayDo(const QString& way, bool modified) const {
-    if (way == QLatin1String("toFile")) return true;
-    if (!lock().isEmpty()) return false;
-    if (way == QLatin1String("fromFile")) return true;
-    return way == QLatin1String("collectDeletion") ? path() != "/" : modified;
+bool NodePage::mayDo(std::string_view way) const {
+    if (!edit_ || shownPath_.empty() || (way != "toFile" && !lock().isEmpty())) return false;
+    if (way == "collectDeletion") return path() != "/";
+    // If the editor is hidden, another tab may have edits of its own.
+    return way == "toFile" || way == "fromFile" || edit_->modified() || editor_->isHidden();
 }
 
 void NodePage::find() {

@@ -49,6 +49,8 @@ class NodePage : public QWidget {
     void collect();
     // Likewise that this znode is to be deleted.
     void collectDeletion();
+    // Returns true if the command "value.WAY" can run now.
+    bool mayDo(std::string_view way) const;
     void setViewChoices(ViewChoices* choices);
     ViewChoices* viewChoices() const { return choices_; }
     void follow(Settings& settings);
@@ -97,7 +99,6 @@ class NodePage : public QWidget {
     QString protectedSentence(const std::string& path) const;
     QString lock() const; // why nothing may be written; empty: it may
     void refreshHead();
-    bool mayDo(const QString& way, bool modified) const;
 
     QPointer<Session> session_;
     QPointer<ZnodeEdit> edit_;

@@ -38,8 +38,9 @@ class StoredHistory : public ShopWindow {
         console->saved().put(shop);
         // This process lives on, so the log is unlocked only when the operation's last callback is destroyed.
         console->closeSession(console->session());
-        ASSERT_TRUE(wait(
-            [this] { return !zk::undo::OperationLog::findInterrupted(console->histories().folder().path()).empty(); }));
+        ASSERT_TRUE(wait([this] {
+            return !zk::undo::OperationLog::findInterrupted(console->histories().folder().path()).empty();
+        }));
         reopen();
         ASSERT_TRUE(notifies("Shop: /app was interrupted")) << notice().toStdString();
         pressNoticeButton();

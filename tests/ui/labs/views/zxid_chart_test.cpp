@@ -4,6 +4,7 @@
 #include "tests/ui/support/lab_window.h"
 #include "ui/operate/views/history_plot.h"
 
+#include <QComboBox>
 #include <QRegularExpression>
 #include <QTabBar>
 
@@ -42,6 +43,22 @@ TEST_F(LabChart, OffersLoadAndFollowsItThroughACrashOfTheLeader) {
     press("chart-lag");
     QTest::keyClick(&plot(), Qt::Key_End);
     EXPECT_TRUE(states(R"(CRASHED, \d\d)"));
+}
+
+TEST_F(LabChart, TheSelectorAndItsCommandsChangeTheTimeRange) {
+    ZxidChart chart;
+    std::chrono::seconds requested{};
+    chart.setSource([&requested](std::chrono::seconds range) {
+        requested = range;
+        return zk::health::MetricHistory();
+    });
+    chart.show();
+    EXPECT_TRUE(wait([&] { return requested.count() == 60; }));
+    QTest::keyClick(chart.findChild<QComboBox*>(), Qt::Key_Down);
+    EXPECT_EQ(requested.count(), 300);
+    findCommand(chart, "chart.last900Seconds")->trigger();
+    EXPECT_EQ(requested.count(), 900);
+    EXPECT_EQ(chart.findChild<QComboBox*>()->currentText().toStdString(), "Last 15 minutes");
 }
 
 TEST_F(LabChart, TheLoadRespectsTheLockAndLeavesNoZnode) {

@@ -140,7 +140,7 @@ TEST_F(ProtobufValues, ARuleFromTheDialogGivesFieldsTheirNames) {
     ASSERT_TRUE(go("/job-1"));
     EXPECT_EQ(editor().text().toStdString(), "1: 7\n");
     Q_EMIT child<QToolButton>("reading")->menu()->aboutToShow();
-    child<QAction>("codecRule")->trigger();
+    findCommand(editor(), "value.codecRule")->trigger();
     auto* dialog = shown<CodecRulesDialog>();
     ASSERT_NE(dialog, nullptr);
     EXPECT_EQ(child<QLineEdit>("pattern", dialog)->text().toStdString(), "/job-*");

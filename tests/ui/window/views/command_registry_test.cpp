@@ -18,7 +18,9 @@
 #include <QMenuBar>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QShortcut>
+#include <QTabBar>
 #include <QTabWidget>
 #include <QToolButton>
 #include <QToolTip>
@@ -180,6 +182,38 @@ TEST_F(Registry, TooltipsNameTheChangedShortcut) {
     QApplication::sendEvent(window().findChild<AddressBar*>()->findChild<QToolButton*>(), &event);
     EXPECT_EQ(QToolTip::text().toStdString(), "Back (F7)");
     QToolTip::hideText();
+}
+
+TEST_F(Registry, NoHintNamesARemovedShortcut) {
+    createAllPages();
+    for (const CommandAction* each : window().registry().commands())
+        console->settings().file().setValue(QStringLiteral("shortcuts/") + each->id, QStringLiteral(""));
+    const QRegularExpression keys(QStringLiteral(R"(Ctrl\+|Alt\+|\(F\d)"));
+    for (const char* workspace : {"workspace.browse", "operate.health", "workspace.classroom"}) {
+        command(workspace).trigger();
+        for (QWidget* each : window().findChildren<QWidget*>()) {
+            if (!each->isVisible()) continue;
+            QString hints = each->property("placeholderText").toString() + each->property("text").toString() +
+                            each->accessibleName();
+            const auto* tabs = qobject_cast<QTabBar*>(each);
+            if ((tabs != nullptr ? tabs->tabToolTip(0) : each->toolTip()).contains(keys)) {
+                QHelpEvent event(QEvent::ToolTip, {5, 5}, {});
+                QApplication::sendEvent(each, &event);
+                hints += QToolTip::text();
+            }
+            EXPECT_FALSE(hints.contains(keys)) << qPrintable(hints);
+        }
+    }
+    QToolTip::hideText();
+}
+
+TEST_F(Registry, TheSearchFindsTheCommandsOfContextMenus) {
+    createAllPages();
+    EXPECT_EQ(search("restore this subtree"), "Data directory: Restore this subtree…");
+    EXPECT_EQ(search("connection duplicate"), "Saved connection: Duplicate…");
+    window().showOperate(OperatePage::Health);
+    EXPECT_EQ(search("add member"), "Operate: Add member…");
+    EXPECT_TRUE(shown<QDialog>()->inherits("viv::MemberDialog"));
 }
 
 TEST_F(Registry, AboutSettingsAndQuitHaveTheirMacosRoles) {

@@ -59,6 +59,17 @@ TEST_F(Window, EnterPressesAButton) {
     EXPECT_TRUE(connected()) << "the lab is open";
 }
 
+TEST_F(Window, TheWelcomePageHasItsAltShortcuts) {
+    std::string keys;
+    for (const auto* each : console->window().findChildren<QPushButton*>())
+        if (each->isVisible()) keys += each->shortcut().toString().toStdString();
+    EXPECT_EQ(keys, "Alt+LAlt+NAlt+SAlt+CAlt+DAlt+O");
+    console->window().activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
+    QTest::keyClick(&console->window(), Qt::Key_W, Qt::AltModifier);
+    EXPECT_TRUE(console->window().findChild<ClassroomPage*>()->isVisible());
+}
+
 TEST_F(Window, LeadsToTheClassroomFromItsFirstPage) {
     auto* watch = button("Take a lesson");
     ASSERT_NE(watch, nullptr);
