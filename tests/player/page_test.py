@@ -327,9 +327,6 @@ class CommandLine(unittest.TestCase):
             self.assertEqual({path.name: path.read_text() for path in site.iterdir()}, {"index.html": content})
         self.assertFails(1, "Cannot create the directory", "--export-course", site / "index.html")
 
-    def test_the_lesson_of_the_readme_is_valid(self):
-        export("--export-lesson", HERE.parents[1] / "resources/screenshots/election.yaml", "--output", FOLDER / "readme.html")
-
     def test_errors_name_the_option_or_the_line(self):
         (FOLDER / "broken.yaml").write_text("title: Broken\nsteps:\n  - title: One\n    untill: all serve\n")
         output = ("--output", FOLDER / "broken.html")

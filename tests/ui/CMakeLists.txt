@@ -42,19 +42,6 @@ add_custom_target(pictures
   COMMENT "Pictures of every screen: ${CMAKE_BINARY_DIR}/pictures/index.html"
   VERBATIM USES_TERMINAL)
 
-# Regenerates the README's screenshots and its animation. The lab in them needs ports 2181 to 2183.
-set(captured ${CMAKE_BINARY_DIR}/screenshots)
-set(published ${PROJECT_SOURCE_DIR}/resources/screenshots)
-add_custom_target(screenshots
-  COMMAND ${CMAKE_COMMAND} -E make_directory ${captured}
-  COMMAND ${CMAKE_COMMAND} -E env VIV_PICTURES=${captured} $<TARGET_FILE:screens_test> --gtest_filter=*OfEveryScreen/light
-  COMMAND ${CMAKE_COMMAND} -E copy ${captured}/panel-search-light.png ${published}/browse.png
-  COMMAND ${CMAKE_COMMAND} -E copy ${captured}/browse-light.png ${published}/lab.png
-  COMMAND ${CMAKE_COMMAND} -E copy ${captured}/operate-light.png ${published}/operate.png
-  COMMAND ${CMAKE_COMMAND} -E copy ${captured}/lesson-light.png ${published}/classroom.png
-  COMMAND vivarium --export-lesson ${published}/election.yaml --output ${published}/election.gif
-  VERBATIM USES_TERMINAL)
-
 # `cmake --build --preset release --target benchmarks` builds these.
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_subdirectory(soak EXCLUDE_FROM_ALL)
