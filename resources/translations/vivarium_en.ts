@@ -245,23 +245,6 @@
     </message>
 </context>
 <context>
-    <name>viv::Console</name>
-    <message numerus="yes">
-        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
-        <translation>
-            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln change deleted or overwrote.</numerusform>
-            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
-        <translation>
-            <numerusform>You have %Ln unsaved change. Save or commit it, or close without saving.</numerusform>
-            <numerusform>You have %Ln unsaved changes. Save or commit them, or close without saving.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>viv::DeleteDialog</name>
     <message numerus="yes">
         <source>%Ln marked znodes</source>
@@ -722,6 +705,23 @@
         <translation>
             <numerusform>Changed the ACL of %Ln znode.</numerusform>
             <numerusform>Changed the ACL of %Ln znodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::Shutdown</name>
+    <message numerus="yes">
+        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
+        <translation>
+            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln change deleted or overwrote.</numerusform>
+            <numerusform>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
+        <translation>
+            <numerusform>You have %Ln unsaved change. Save or commit it, or close without saving.</numerusform>
+            <numerusform>You have %Ln unsaved changes. Save or commit them, or close without saving.</numerusform>
         </translation>
     </message>
 </context>

@@ -12055,10 +12055,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>为此节点添加书签 (Ctrl+D)</translation>
     </message>
     <message>
-        <source>Path (Ctrl+L)</source>
-        <translation>路径 (Ctrl+L)</translation>
-    </message>
-    <message>
         <source>Matching znodes</source>
         <translation>匹配的节点</translation>
     </message>
@@ -12071,12 +12067,16 @@ The rest of the value cannot be shown. %1</source>
         <translation>当前节点的路径</translation>
     </message>
     <message>
-        <source>No bookmarks yet. Press Ctrl+D to add one.</source>
-        <translation>还没有书签。按 Ctrl+D 添加。</translation>
-    </message>
-    <message>
         <source>The chroot of this connection. Paths are relative to it.</source>
         <translation>此连接的 chroot。所有路径都相对于它。</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>No bookmarks yet. Add one from the Znode menu.</source>
+        <translation>还没有书签。可以从“节点”菜单添加。</translation>
     </message>
 </context>
 <context>
@@ -12278,6 +12278,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>bookmark</source>
         <translation>书签</translation>
+    </message>
+    <message>
+        <source>Review changes and save…</source>
+        <translation>查看更改并保存…</translation>
+    </message>
+    <message>
+        <source>Add the value to the pending changes</source>
+        <translation>把值加入待提交的更改</translation>
     </message>
 </context>
 <context>
@@ -13261,16 +13269,16 @@ The rest of the value cannot be shown. %1</source>
         <translation>匹配项</translation>
     </message>
     <message>
-        <source>Nothing matches “%1”. To go to a znode, type its path, which begins with /. Ctrl+Shift+F searches all znodes.</source>
-        <translation>没有与“%1”匹配的项。要转到某个节点，请输入以 / 开头的路径。按 Ctrl+Shift+F 可搜索所有节点。</translation>
-    </message>
-    <message>
         <source>Search for an action, connection, znode or path</source>
         <translation>搜索操作、连接、节点或路径</translation>
     </message>
     <message>
         <source>Press Enter to go to %1.</source>
         <translation>按 Enter 转到 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing matches “%1”. To go to a znode, type its path, which begins with /. To search all znodes, choose Edit &gt; Search znodes.</source>
+        <translation>没有与“%1”匹配的项。要转到某个节点，请输入以 / 开头的路径。要搜索所有节点，请选择“编辑 &gt; 搜索节点”。</translation>
     </message>
 </context>
 <context>
@@ -14298,8 +14306,8 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <translation>%1 的副本</translation>
     </message>
     <message>
-        <source>Remove the saved connection</source>
-        <translation>移除已保存的连接</translation>
+        <source>Saved connection</source>
+        <translation>已保存的连接</translation>
     </message>
 </context>
 <context>
@@ -14323,85 +14331,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>An older version of Vivarium saved the passwords for “%1” without recording which hosts they are for. Check the hosts before you connect.</source>
         <translation>“%1”的密码由旧版 Vivarium 保存，没有记录对应的主机。请在连接前核对主机。</translation>
-    </message>
-</context>
-<context>
-    <name>viv::Console</name>
-    <message>
-        <source>The lab could not be opened: %1</source>
-        <translation>无法打开实验集群：%1</translation>
-    </message>
-    <message>
-        <source>Local lab</source>
-        <translation>本地实验集群</translation>
-    </message>
-    <message>
-        <source>Cannot connect to “%1”: %2</source>
-        <translation>无法连接到“%1”：%2</translation>
-    </message>
-    <message>
-        <source>Stopping the labs. Their data is kept.</source>
-        <translation>正在停止实验集群。数据会保留。</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>连接</translation>
-    </message>
-    <message>
-        <source>Close and discard the history</source>
-        <translation>关闭并丢弃历史</translation>
-    </message>
-    <message>
-        <source>Quit and discard the history</source>
-        <translation>退出并丢弃历史</translation>
-    </message>
-    <message>
-        <source>Lab “%1” already exists with a different number of servers (%2, not %3). Add or remove servers in the lab menu, or create another lab with --lab NAME.</source>
-        <translation>实验集群“%1”已存在，但服务器数量不同（%2 台，而不是 %3 台）。请在实验集群菜单中添加或移除服务器，或用 --lab NAME 新建一个实验集群。</translation>
-    </message>
-    <message>
-        <source>This lab runs in another process, so it keeps running when you close this window.</source>
-        <translation>此实验集群在另一个进程中运行，关闭此窗口后仍会继续运行。</translation>
-    </message>
-    <message>
-        <source>These servers belong to the saved connection “%1” (%2), so its safety settings also apply here.</source>
-        <translation>这些服务器属于已保存的连接“%1”（%2），因此该连接的保护设置同样适用于此连接。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
-        <translation>
-            <numerusform>%1 的撤销历史未保存到磁盘。如果现在关闭，将无法恢复 %Ln 项更改所删除或覆盖的数据。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Connect to finish or roll back the operation.</source>
-        <translation>连接后可以完成或回滚该操作。</translation>
-    </message>
-    <message>
-        <source>The lab could not be opened because %1 is not a writable directory. Choose another directory with --dir. Cause: %2</source>
-        <translation>无法打开实验集群，因为 %1 不是可写的目录。请用 --dir 选择其他目录。原因：%2</translation>
-    </message>
-    <message>
-        <source>Moving labs to the background…</source>
-        <translation>正在将实验集群移到后台…</translation>
-    </message>
-    <message>
-        <source>Lab “%1” already exists without the protection that --tls or --sasl requests. Create a secured lab under another name with --lab NAME.</source>
-        <translation>实验集群“%1”已存在，但没有 --tls 或 --sasl 所要求的保护。请用 --lab NAME 以其他名称创建安全的实验集群。</translation>
-    </message>
-    <message numerus="yes">
-        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
-        <translation>
-            <numerusform>您有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Close without saving</source>
-        <translation>不保存并关闭</translation>
     </message>
 </context>
 <context>
@@ -15823,6 +15752,10 @@ This lab runs in another process.</source>
         <source>Other information is also missing.</source>
         <translation>此外还缺少其他信息。</translation>
     </message>
+    <message>
+        <source>Operate</source>
+        <translation>运维</translation>
+    </message>
 </context>
 <context>
     <name>viv::HelpWindow</name>
@@ -17195,10 +17128,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>统计举手人数</translation>
     </message>
     <message>
-        <source>Continue (Page down or Alt+C)</source>
-        <translation>继续 (Page down 或 Alt+C)</translation>
-    </message>
-    <message>
         <source>Enter how many students raised their hands for each answer (Alt+H)</source>
         <translation>输入每个答案的举手人数 (Alt+H)</translation>
     </message>
@@ -17225,6 +17154,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Classroom</source>
         <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Continue (Alt+C); Page down also works</source>
+        <translation>继续 (Alt+C)，也可以按 Page down</translation>
     </message>
 </context>
 <context>
@@ -17555,10 +17488,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>日志</translation>
     </message>
     <message>
-        <source>Filter the log (Ctrl+F)</source>
-        <translation>筛选日志 (Ctrl+F)</translation>
-    </message>
-    <message>
         <source>All lines</source>
         <translation>所有行</translation>
     </message>
@@ -17609,6 +17538,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Log messages from the lab&apos;s servers appear here.</source>
         <translation>实验集群中各服务器的日志会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Filter the log</source>
+        <translation>筛选日志</translation>
     </message>
 </context>
 <context>
@@ -18456,14 +18389,6 @@ Uses Qt %1.</source>
         <translation>认证失败，无法读取 %1。</translation>
     </message>
     <message>
-        <source>Review changes and save…</source>
-        <translation>查看更改并保存…</translation>
-    </message>
-    <message>
-        <source>Add the value to the pending changes</source>
-        <translation>把值加入待提交的更改</translation>
-    </message>
-    <message>
         <source>Add this znode&apos;s deletion to pending changes</source>
         <translation>将删除此节点加入待提交的更改</translation>
     </message>
@@ -18594,10 +18519,6 @@ Uses Qt %1.</source>
         <source>%1 is protected: its ACL does not allow this connection to list its children.</source>
         <translation>%1 受保护：它的 ACL 不允许此连接列出子节点。</translation>
     </message>
-    <message>
-        <source>No znodes are marked. Mark some first with Space or Ctrl+click.</source>
-        <translation>没有已标记的节点。请先用空格键或 Ctrl+单击标记节点。</translation>
-    </message>
     <message numerus="yes">
         <source>Delete %Ln marked znodes…</source>
         <translation>
@@ -18625,10 +18546,6 @@ Uses Qt %1.</source>
     <message>
         <source>The file has changed and now contains different subtrees. Start the import again.</source>
         <translation>文件已更改，现在包含的子树与之前不同。请重新导入。</translation>
-    </message>
-    <message>
-        <source>There are no znodes on the clipboard. Select a znode and press Ctrl+C first.</source>
-        <translation>剪贴板中没有节点。请先选择节点并按 Ctrl+C。</translation>
     </message>
     <message>
         <source>The destination must differ from the source.</source>
@@ -18746,6 +18663,14 @@ Uses Qt %1.</source>
         <source>Mark or unmark the znode</source>
         <translation>标记或取消标记节点</translation>
     </message>
+    <message>
+        <source>No znodes are marked. Mark some first with Ctrl+click or the Znode menu.</source>
+        <translation>没有已标记的节点。请先用 Ctrl+单击或“节点”菜单标记节点。</translation>
+    </message>
+    <message>
+        <source>There are no znodes on the clipboard. Copy a znode first.</source>
+        <translation>剪贴板中没有节点。请先复制一个节点。</translation>
+    </message>
 </context>
 <context>
     <name>viv::NoteLine</name>
@@ -18754,20 +18679,20 @@ Uses Qt %1.</source>
         <translation>注释</translation>
     </message>
     <message>
-        <source>Previous note (Alt+Page up)</source>
-        <translation>上一条备注 (Alt+Page up)</translation>
-    </message>
-    <message>
-        <source>Next note (Alt+Page down)</source>
-        <translation>下一条备注 (Alt+Page down)</translation>
-    </message>
-    <message>
         <source>Describe what happens at this point</source>
         <translation>描述此刻发生的事</translation>
     </message>
     <message>
         <source>Delete this note</source>
         <translation>删除此备注</translation>
+    </message>
+    <message>
+        <source>Previous note (Alt+PgUp)</source>
+        <translation>上一条备注 (Alt+PgUp)</translation>
+    </message>
+    <message>
+        <source>Next note (Alt+PgDown)</source>
+        <translation>下一条备注 (Alt+PgDown)</translation>
     </message>
 </context>
 <context>
@@ -18910,6 +18835,44 @@ Uses Qt %1.</source>
     <message>
         <source>Another program is using a client port of this lab.</source>
         <translation>另一个程序正在使用此实验集群的某个客户端端口。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::OpenLabs</name>
+    <message>
+        <source>The lab could not be opened: %1</source>
+        <translation>无法打开实验集群：%1</translation>
+    </message>
+    <message>
+        <source>The lab could not be opened because %1 is not a writable directory. Choose another directory with --dir. Cause: %2</source>
+        <translation>无法打开实验集群，因为 %1 不是可写的目录。请用 --dir 选择其他目录。原因：%2</translation>
+    </message>
+    <message>
+        <source>Lab “%1” already exists without the protection that --tls or --sasl requests. Create a secured lab under another name with --lab NAME.</source>
+        <translation>实验集群“%1”已存在，但没有 --tls 或 --sasl 所要求的保护。请用 --lab NAME 以其他名称创建安全的实验集群。</translation>
+    </message>
+    <message>
+        <source>Lab “%1” already exists with a different number of servers (%2, not %3). Add or remove servers in the lab menu, or create another lab with --lab NAME.</source>
+        <translation>实验集群“%1”已存在，但服务器数量不同（%2 台，而不是 %3 台）。请在实验集群菜单中添加或移除服务器，或用 --lab NAME 新建一个实验集群。</translation>
+    </message>
+    <message>
+        <source>This lab runs in another process, so it keeps running when you close this window.</source>
+        <translation>此实验集群在另一个进程中运行，关闭此窗口后仍会继续运行。</translation>
+    </message>
+    <message>
+        <source>Local lab</source>
+        <translation>本地实验集群</translation>
+    </message>
+</context>
+<context>
+    <name>viv::OpenSessions</name>
+    <message>
+        <source>Cannot connect to “%1”: %2</source>
+        <translation>无法连接到“%1”：%2</translation>
+    </message>
+    <message>
+        <source>These servers belong to the saved connection “%1” (%2), so its safety settings also apply here.</source>
+        <translation>这些服务器属于已保存的连接“%1”（%2），因此该连接的保护设置同样适用于此连接。</translation>
     </message>
 </context>
 <context>
@@ -19194,6 +19157,10 @@ Uses Qt %1.</source>
     <message>
         <source>Copy the path</source>
         <translation>复制路径</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
     </message>
 </context>
 <context>
@@ -21296,10 +21263,6 @@ Double-click for details</source>
         <translation>会话已结束。无法确定命令是否已执行。</translation>
     </message>
     <message>
-        <source>Not connected. Type connect HOST:PORT or press Ctrl+O to connect.</source>
-        <translation>未连接。请输入 connect HOST:PORT 或按 Ctrl+O 进行连接。</translation>
-    </message>
-    <message>
         <source>This command changes the ensemble membership of %1. Enter it again to confirm.</source>
         <translation>此命令会更改 %1 的集群成员。再次输入该命令以确认。</translation>
     </message>
@@ -21354,6 +21317,10 @@ Double-click for details</source>
     <message>
         <source>Cancelled. The servers may already have received the command.</source>
         <translation>已取消。服务器可能已经收到该命令。</translation>
+    </message>
+    <message>
+        <source>Not connected. Type connect HOST:PORT or choose File &gt; Connect.</source>
+        <translation>未连接。请输入 connect HOST:PORT，或选择“文件 &gt; 连接”。</translation>
     </message>
 </context>
 <context>
@@ -21480,6 +21447,41 @@ Double-click for details</source>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>viv::Shutdown</name>
+    <message numerus="yes">
+        <source>The undo history of %1 is not saved on disk. If you close now, you can no longer restore the data that %Ln changes deleted or overwrote.</source>
+        <translation>
+            <numerusform>%1 的撤销历史未保存到磁盘。如果现在关闭，将无法恢复 %Ln 项更改所删除或覆盖的数据。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Close and discard the history</source>
+        <translation>关闭并丢弃历史</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
+        <translation>
+            <numerusform>您有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Close without saving</source>
+        <translation>不保存并关闭</translation>
+    </message>
+    <message>
+        <source>Quit and discard the history</source>
+        <translation>退出并丢弃历史</translation>
+    </message>
+    <message>
+        <source>Moving labs to the background…</source>
+        <translation>正在将实验集群移到后台…</translation>
+    </message>
+    <message>
+        <source>Stopping the labs. Their data is kept.</source>
+        <translation>正在停止实验集群。数据会保留。</translation>
     </message>
 </context>
 <context>
@@ -22091,6 +22093,21 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Logged in with SASL as %1</source>
         <translation>已通过 SASL 以 %1 的身份登录</translation>
+    </message>
+</context>
+<context>
+    <name>viv::StoredHistories</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Connect to finish or roll back the operation.</source>
+        <translation>连接后可以完成或回滚该操作。</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
     </message>
 </context>
 <context>
@@ -23284,36 +23301,12 @@ An address appears if Operate has recorded the session.</source>
         <translation>ZooKeeper 控制台，内置服务器。</translation>
     </message>
     <message>
-        <source>and %1 more (press Ctrl+K to search)</source>
-        <translation>另有 %1 个，按 Ctrl+K 查找</translation>
-    </message>
-    <message>
         <source>RECENT CONNECTIONS</source>
         <translation>最近的连接</translation>
     </message>
     <message>
-        <source>Start a lab</source>
-        <translation>启动实验集群</translation>
-    </message>
-    <message>
-        <source>New lab…</source>
-        <translation>新建实验集群…</translation>
-    </message>
-    <message>
-        <source>Saved labs…</source>
-        <translation>已保存的实验集群…</translation>
-    </message>
-    <message>
         <source>Browse, edit and monitor an existing ZooKeeper ensemble.</source>
         <translation>浏览、编辑和监控现有的 ZooKeeper 集群。</translation>
-    </message>
-    <message>
-        <source>Connect…</source>
-        <translation>连接…</translation>
-    </message>
-    <message>
-        <source>Open data directory…</source>
-        <translation>打开数据目录…</translation>
     </message>
     <message>
         <source>Watch simulated servers elect a leader, one vote at a time.</source>
@@ -23324,16 +23317,40 @@ An address appears if Operate has recorded the session.</source>
         <translation>开始上课</translation>
     </message>
     <message>
-        <source>Open a recording…</source>
-        <translation>打开录制文件…</translation>
-    </message>
-    <message>
         <source>Run three real servers on this machine, and crash them safely.</source>
         <translation>在本机运行三台真实的服务器，放心地让它们崩溃。</translation>
     </message>
     <message>
         <source>Reopen your last lab, “%1”.</source>
         <translation>重新打开上次使用的实验集群“%1”。</translation>
+    </message>
+    <message>
+        <source>Start a &amp;lab</source>
+        <translation>启动实验集群(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;New lab…</source>
+        <translation>新建实验集群(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Saved labs…</source>
+        <translation>已保存的实验集群(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Connect…</source>
+        <translation>连接(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>Open &amp;data directory…</source>
+        <translation>打开数据目录(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>&amp;Open a recording…</source>
+        <translation>打开录制文件(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>and %1 more (use “Search commands” to find them)</source>
+        <translation>还有 %1 个（可通过“搜索命令”查找）</translation>
     </message>
 </context>
 <context>
