@@ -150,7 +150,7 @@ void panels(Tour& tour) {
     tour.child<QLineEdit>("text", search)->setText(tour.text("lock"));
     tour.press("go", search);
     ASSERT_TRUE(tour.wait([&] { return tour.child<QTreeView>("results", search)->model()->rowCount() > 0; }));
-    ASSERT_TRUE(tour.go("/app/config/db")); // The README shows the search panel with this value.
+    ASSERT_TRUE(tour.go("/app/config/db"));
     // All that there are, whoever has added them.
     const QList<Dock*> all = tour.window().findChildren<Dock*>();
     for (Dock* dock : all) {
@@ -264,7 +264,7 @@ void trouble(Tour& tour) {
     auto* strip = tour.window().connections().findChild<LinkStrip*>();
     ASSERT_TRUE(tour.wait([&] { return !strip->sentence().isEmpty(); }));
     tour.look("link-lost", tour.window());
-    tour.window().showBusy(Console::tr("Stopping the labs. Their data is kept."));
+    tour.window().showBusy(Shutdown::tr("Stopping the labs. Their data is kept."));
     tour.look("busy", tour.window());
 }
 

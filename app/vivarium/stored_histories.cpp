@@ -1,0 +1,143 @@
+#include "vivarium/stored_histories.h"
+
+#include "client/target.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
+#include "vivarium/console.h"
+
+#include <QFileInfo>
+#include <algorithm>
+
+namespace viv {
+
+static constexpr std::string_view kLabKeyPrefix = "lab:";
+
+// Returns an empty string if the connection's hosts are invalid.
+static std::string historyKeyOf(const Connection& connection) {
+    const auto hosts = zk::client::parseServers(connection.hosts.toStdString());
+    if (!hosts) return {};
+    return zk::undo::historyKey(*hosts,
+                                connection.tunnel.on ? connection.tunnel.host.toStdString() : std::string());
+}
+
+StoredHistories::StoredHistories(Console& console, zk::ensemble::Dialer& dialer,
+                                 zk::health::MonitorService* monitors)
+    : console_(console), dialer_(dialer), saved_(console.saved()),
+      history_(QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/history")) {
+    if (monitors != nullptr)
+        monitored_ = std::make_unique<MonitoredEnsembles>(
+            *monitors, QFileInfo(console.settings().path()).absolutePath() + QStringLiteral("/health"));
+    connect(&saved_, &Connections::changed, this, &StoredHistories::applySettings);
+}
+
+void StoredHistories::erase(const std::string& key) {
+    if (monitored_) monitored_->moveHistory(key, {});
+    history_.post([history = zk::undo::ChangeHistory(history_.path(), key)] { history.erase(); });
+}
+
+// If a saved connection turns the history off, that also applies to other connections to the same servers.
+void StoredHistories::store(Session& session, const Connection& connection) {
+    const zk::client::Options& options = session.options();
+    const std::string key =
+        zk::undo::historyKey(options.connect, options.tunnel ? options.tunnel->host : std::string());
+    const int own = saved_.rowOf(connection.name);
+    const Connection* sharing = saved_.sharingServers(connection);
+    bool keeps =
+        (own < 0 ? connection : saved_.at(own)).keepHistory && (sharing == nullptr || sharing->keepHistory);
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        if (!saved_.at(row).keepHistory && historyKeyOf(saved_.at(row)) == key) keeps = false;
+    if (monitored_) monitored_->put(session, dialer_, keeps ? key : std::string());
+    if (keeps) return Journal::of(session).storeIn(history_, key);
+    Journal::of(session).stopStoring();
+    erase(key);
+}
+
+void StoredHistories::store(OpenLab& lab) {
+    if (lab.session() == nullptr) return;
+    const std::string key = lab.isKept() ? std::string(kLabKeyPrefix) + lab.place().toStdString() : "";
+    if (monitored_) monitored_->put(*lab.session(), lab.dialer(), key);
+    if (lab.isKept()) Journal::of(*lab.session()).storeIn(history_, key);
+}
+
+void StoredHistories::findClients(const std::vector<zk::SessionId>& ids,
+                                  std::function<void(OpenDirectory::Clients)> done) {
+    if (!monitored_) return done({});
+    std::map<std::string, QString> names;
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        names.emplace(historyKeyOf(saved_.at(row)), saved_.at(row).name);
+    monitored_->findClients(ids, std::move(names), std::move(done));
+}
+
+void StoredHistories::moveLab(const std::string& from, const std::string& to) {
+    if (from == to) return;
+    if (monitored_)
+        monitored_->moveHistory(std::string(kLabKeyPrefix) + from,
+                                to.empty() ? to : std::string(kLabKeyPrefix) + to);
+    history_.post([home = history_.path(), from, to] {
+        const zk::undo::ChangeHistory old(home, std::string(kLabKeyPrefix) + from);
+        if (!to.empty()) {
+            const zk::undo::ChangeHistory renamed(home, std::string(kLabKeyPrefix) + to);
+            for (const zk::undo::Change& change : old.load())
+                if (!renamed.save(change)) return;
+        }
+        old.erase();
+    });
+}
+
+void StoredHistories::applySettings() {
+    for (Browser* browser : console_.window().connections().browsers())
+        if (console_.openLabs().ownerOf(browser->session()) == nullptr)
+            store(*browser->session(), browser->connection());
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        if (!saved_.at(row).keepHistory) erase(historyKeyOf(saved_.at(row)));
+}
+
+void StoredHistories::open() {
+    applySettings();
+    if (monitored_) monitored_->removeUnused();
+    const auto found = guarded(this, [this](const Operation& operation) {
+        const QString where = tr("%1: %2").arg(fromUtf8(operation.connection), rootsText(operation.roots));
+        reportInterruption(operation.place, interruptionText(operation, where));
+    });
+    history_.post([home = history_.path(), found] {
+        zk::undo::pruneHistories(home, QDateTime::currentMSecsSinceEpoch());
+        const std::vector<Operation> operations = zk::undo::OperationLog::findInterrupted(home);
+        if (!operations.empty()) found(*std::ranges::max_element(operations, {}, &Operation::atMs));
+    });
+}
+
+// Reports an interrupted operation if its connection is not open. An open connection's tab reports it itself.
+void StoredHistories::reportInterruption(const std::string& key, const QString& sentence) {
+    const auto isOpen = [this, key] {
+        return std::ranges::any_of(console_.sessions().all(),
+                                   [&](const auto& each) { return Journal::of(*each).key() == key; });
+    };
+    if (console_.isClosing() || isOpen()) return;
+    // The window shows only one notice at a time, so this notice repeats any problem with the settings.
+    console_.window()
+        .notices()
+        .offer(oneAfterTheOther({console_.settings().problem(), sentence,
+                                 tr("Connect to finish or roll back the operation.")}),
+               tr("Connect"), [this, key] { connectByKey(key); })
+        ->until(&console_.window().connections(), &ConnectionTabs::currentChanged, isOpen);
+}
+
+void StoredHistories::connectByKey(const std::string& key) {
+    // The key of a host named "lab" looks like a lab's key, so check the saved connections first.
+    for (int row = 0; row < saved_.rowCount(); ++row)
+        if (historyKeyOf(saved_.at(row)) == key) return console_.window().connector().open(saved_.at(row));
+    if (key.starts_with(kLabKeyPrefix))
+        return void(console_.openLabs().open(OpenLab::existingAt(key.substr(kLabKeyPrefix.size()))));
+    const QString separator = QStringLiteral(" via ");
+    Connection unsaved =
+        saved_.recognised(console_.sessions().newConnection(fromUtf8(key).section(separator, 0, 0)));
+    unsaved.name.clear();
+    unsaved.tunnel.host = fromUtf8(key).section(separator, 1);
+    unsaved.tunnel.on = !unsaved.tunnel.host.isEmpty();
+    console_.window().askToConnectTo(unsaved);
+}
+
+} // namespace viv
