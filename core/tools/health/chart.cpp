@@ -114,12 +114,12 @@ void scaleChart(Chart& chart, double lowest, double highest, double smallestPowe
 
 // Moves the lines down to start at zero, and labels the axis with the round counters of each epoch.
 void scaleZxidChart(Chart& chart, double lowest, double highest, const EpochOffsets& offsets) {
-    constexpr double kSteps = 4;
+    constexpr double kSmallestSpan = 4, kMostSteps = 7;
     for (ChartRun& run : chart.runs)
         for (ChartPoint& point : run.points)
             point.value -= lowest;
-    chart.high = std::max(kSteps, highest - lowest);
-    const double rough = chart.high / kSteps, power = std::pow(10, std::floor(std::log10(rough)));
+    chart.high = std::max(kSmallestSpan, highest - lowest);
+    const double rough = chart.high / kMostSteps, power = std::pow(10, std::floor(std::log10(rough)));
     const auto step = std::int64_t(power * (rough <= power       ? 1
                                             : rough <= 2 * power ? 2
                                             : rough <= 5 * power ? 5

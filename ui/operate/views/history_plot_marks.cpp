@@ -11,6 +11,9 @@
 
 namespace viv {
 
+// Chinese text uses a fallback font, which is taller than a row.
+static constexpr int kMarkTextFlags = Qt::AlignVCenter | Qt::TextSingleLine | Qt::TextDontClip;
+
 QString HistoryPlot::laneText(zk::trace::ServerState state) const {
     if (history_->polled && state == zk::trace::ServerState::Crashed) return tr("NO RESPONSE");
     if (history_->polled && state == zk::trace::ServerState::Stopped) return tr("UNKNOWN");
@@ -99,7 +102,7 @@ void HistoryPlot::drawNotes(QPainter& painter, const Theme& theme) const {
         used += place.toRect();
         painter.fillRect(place, theme.ground);
         painter.setPen(note.member ? theme.quiet : theme.looking);
-        painter.drawText(place, Qt::TextSingleLine, text);
+        painter.drawText(place, kMarkTextFlags, text);
     }
 }
 
@@ -111,11 +114,11 @@ void HistoryPlot::drawEnds(QPainter& painter, const Theme& theme) const {
         place.moveTop(
             std::max(place.top(), positionAt(end.members[end.members.size() / 2], lines_.to).y() - row / 2));
         painter.setPen(end.members.size() == 1 ? theme.lineOf(keys_[end.members.front()].style) : theme.text);
-        painter.drawText(place, endText(end));
+        painter.drawText(place, kMarkTextFlags, endText(end));
         place.translate(0, row);
         if (!end.status) continue;
         painter.setPen(theme.quiet);
-        painter.drawText(place, fromCore(end.status));
+        painter.drawText(place, kMarkTextFlags, fromCore(end.status));
         place.translate(0, row);
     }
 }

@@ -1,6 +1,7 @@
 #include "ui/window/views/status_line.h"
 
 #include "base/time_format.h"
+#include "health/chart.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
@@ -135,7 +136,7 @@ void StatusLine::refresh() {
         timeout_->setText(tr("timeout %1").arg(spanText(status.timeout)));
         timeout_->setToolTip(tr("The session timeout granted by the server (requested: %1)")
                                  .arg(spanText(session_->options().sessionTimeout)));
-        zxid_->setText(tr("zxid %1").arg(zxidText(status.lastZxid)));
+        zxid_->setText(tr("zxid %1").arg(fromUtf8(zk::health::zxidLabel(status.lastZxid))));
         zxid_->setToolTip(fromUtf8(zk::hex(status.lastZxid)));
         watches_->setText(tr("%Ln watches", nullptr, int(status.watches)));
         watches_->setToolTip(tr("Znodes watched to keep the tree up to date: %1").arg(session_->following()));

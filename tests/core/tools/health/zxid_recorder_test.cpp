@@ -78,6 +78,8 @@ TEST_F(ZxidRecording, ACrashedLeaderStaysFlatWhileTheNextEpochRises) {
     for (const ChartLabel& label : chart.labels)
         axis += label.text + "=" + plainNumber(label.value) + " ";
     EXPECT_EQ(axis, "1·0=0 1·500=500 2·0=1180 2·500=1680 ");
+    commit({2, 1820});
+    EXPECT_EQ(chartOf(history(), Metric::Zxid).labels.size(), 6U) << "the step is still 500";
 }
 
 TEST_F(ZxidRecording, CatchingUpIsNotedButIsNoPeakOfCommits) {

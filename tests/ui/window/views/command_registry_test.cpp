@@ -191,8 +191,9 @@ TEST_F(Registry, NoHintNamesARemovedShortcut) {
     const QRegularExpression keys(QStringLiteral(R"(Ctrl\+|Alt\+|\(F\d)"));
     for (const char* workspace : {"workspace.browse", "operate.health", "workspace.classroom"}) {
         command(workspace).trigger();
-        for (QWidget* each : window().findChildren<QWidget*>()) {
-            if (!each->isVisible()) continue;
+        const auto all = window().findChildren<QWidget*>(); // A tooltip among them may be deleted.
+        for (QWidget* each : std::vector<QPointer<QWidget>>(all.begin(), all.end())) {
+            if (each == nullptr || !each->isVisible()) continue;
             QString hints = each->property("placeholderText").toString() + each->property("text").toString() +
                             each->accessibleName();
             const auto* tabs = qobject_cast<QTabBar*>(each);
