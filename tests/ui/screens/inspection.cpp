@@ -13,6 +13,7 @@
 #include <QAccessible>
 #include <QAction>
 #include <QApplication>
+#include <QButtonGroup>
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QImageReader>
@@ -120,6 +121,10 @@ bool hasKeyboard(const QWidget& widget) {
     // Tab stops on one card of the gallery, and the arrow keys lead to the others.
     if (widget.window()->inherits("viv::LessonGallery") && widget.objectName() == QLatin1String("lesson"))
         return true;
+    // The same applies to a group of exclusive buttons.
+    if (button != nullptr && button->group() != nullptr && button->group()->exclusive())
+        for (const QAbstractButton* other : button->group()->buttons())
+            if (other->focusPolicy() & Qt::TabFocus) return true;
     const QWidget* proxy = widget.focusProxy();
     return (widget.focusPolicy() & Qt::TabFocus) ||
            (proxy != nullptr && (proxy->focusPolicy() & Qt::TabFocus)) ||

@@ -50,6 +50,7 @@ ContainersPage::ContainersPage(std::shared_ptr<const zk::ensemble::DeploymentFin
     makeProblemText(*problem_);
     problem_->setObjectName(QStringLiteral("containerProblem"));
     problem_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    problem_->setFocusPolicy(Qt::NoFocus);
     auto* column = makeInnerColumn(this, 8);
     column->setContentsMargins(0, 12, 0, 0);
     column->addLayout(row);

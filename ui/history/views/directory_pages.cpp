@@ -91,7 +91,7 @@ QLayout* DirectoryPages::makeTabs() {
     for (const QString& title : {tr("History"), tr("Check"), tr("Space"), tr("Compare")}) {
         const int tab = tabs_->addTab(title);
         const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_1 + tab));
-        tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString()));
+        tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString(QKeySequence::NativeText)));
         set.add(QStringLiteral("directory.page%1").arg(tab + 1), title, nullptr, keys.toString(),
                 [this, tab] {
                     showPage(Page(tab));

@@ -54,7 +54,7 @@ EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections
          {tr("Health"), tr("Sessions"), tr("Activity"), tr("Space"), tr("Compare"), tr("Commands")}) {
         const int tab = tabs_->addTab(title);
         const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_1 + tab));
-        tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString()));
+        tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString(QKeySequence::NativeText)));
     }
     auto* tabsRow = new QHBoxLayout;
     tabsRow->setContentsMargins(8, 0, 8, 0);

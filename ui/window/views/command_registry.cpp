@@ -141,7 +141,9 @@ void CommandRegistry::resetShortcuts() {
 // Tooltips name a default shortcut in parentheses. This function substitutes the user's shortcut.
 QString CommandRegistry::withCurrentShortcut(QString toolTip) {
     for (const CommandAction* command : commands()) {
-        const QString named = QStringLiteral("(%1)").arg(command->defaultKeys.value(0).toString());
+        const QKeySequence usual = command->defaultKeys.value(0);
+        QString named = u'(' + usual.toString() + u')';
+        if (!toolTip.contains(named)) named = u'(' + usual.toString(QKeySequence::NativeText) + u')';
         if (command->defaultKeys.isEmpty() || !toolTip.contains(named)) continue;
         const auto isShown = [](const QObject* each) { return each->property("visible").toBool(); };
         if (!isShown(&command->owner()) && std::ranges::none_of(command->associatedObjects(), isShown))

@@ -95,7 +95,7 @@ void MainWindow::addWorkspace(Workspace& workspace, const char* id, const QStrin
                            .section = MenuSection::ViewWorkspaces,
                            .checked = [this, index = workspaces_.size()] { return current_ == index; },
                            .run = [this, page] { showWorkspace(page); }});
-    command->setToolTip(tr("%1 (%2)").arg(title, QLatin1String(keys)));
+    command->setToolTip(tr("%1 (%2)").arg(title, command->shortcut().toString(QKeySequence::NativeText)));
     auto* button = new QToolButton(this);
     button->setDefaultAction(command);
     button->setAccessibleName(title);

@@ -61,6 +61,17 @@ TEST_F(LabChart, TheSelectorAndItsCommandsChangeTheTimeRange) {
     EXPECT_EQ(chart.findChild<QComboBox*>()->currentText().toStdString(), "Last 15 minutes");
 }
 
+TEST_F(LabChart, TheArrowKeysSelectTheMetric) {
+    console->window().activateWindow();
+    auto* first = child<QAbstractButton>("chart-progress", child<QWidget>("zxids"));
+    first->setFocus();
+    ASSERT_TRUE(wait([&] { return first->hasFocus(); }));
+    for (const char* next : {"chart-lag", "chart-commits"}) {
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Right);
+        EXPECT_TRUE(child<QAbstractButton>(next, child<QWidget>("zxids"))->isChecked()) << next;
+    }
+}
+
 TEST_F(LabChart, TheLoadRespectsTheLockAndLeavesNoZnode) {
     press("generateLoad");
     ASSERT_TRUE(wait([this] { return rootChildren() == 2; }));
