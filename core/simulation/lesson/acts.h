@@ -25,7 +25,7 @@ struct Act {
     };
     // One of the lesson's clients runs a shell command.
     struct OfClient {
-        std::string client;    // Empty for the unnamed client.
+        std::string client;    // The name is empty for the unnamed client.
         std::optional<Sid> at; // If set, the client connects to this server only.
         std::string line;      // The shell command as written.
         shell::Command command;

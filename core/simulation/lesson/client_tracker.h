@@ -60,7 +60,7 @@ class ClientTracker {
     Connection nextConnection_ = 0;
     std::map<std::string, std::size_t> commands_; // The number of each client's latest command.
     std::map<SessionId, std::string> owners_;
-    std::map<Sid, Instant> lastCommit_; // Of each server.
+    std::map<Sid, Instant> lastCommit_;
     Zxid newestZxid_;
     Instant newestCommit_{}, lastSample_{};
     std::vector<ClientChange> changes_;

@@ -16,15 +16,15 @@ struct Played;
 
 struct SceneClient {
     enum class State { Connecting, Connected, Disconnected, Expired, Closed };
-    std::string name; // Empty for the unnamed client.
+    std::string name; // The name is empty for the unnamed client.
     State state = State::Connecting;
     Sid server = 0;        // The server that it is or was last connected to, or 0.
-    SessionId session = 0; // 0 until it has a session.
+    SessionId session = 0; // The ID is 0 until the client has a session.
     Text label;            // See Step::labels.
     // Its latest command in the current step, and the response once that has arrived. Both may be empty. The
     // response may have several lines. A command from an earlier step remains if it had no response then.
     std::string command, response;
-    bool pending = false; // True until `command` has a response. Some responses have no text.
+    bool pending = false; // `command` has no response yet. Some responses have no text.
     bool operator==(const SceneClient&) const = default;
 };
 
@@ -37,17 +37,17 @@ struct SceneWatch {
 
 struct Notification {
     std::string client, path;
-    std::string event;          // Such as "NodeDeleted".
+    std::string event;          // This is the event's type, such as "NodeDeleted".
     Instant sent{}, received{}; // `sent` is earlier than `received`.
     bool operator==(const Notification&) const = default;
 };
 
 struct ClientScene {
-    std::vector<SceneClient> clients;        // In the order of their names.
+    std::vector<SceneClient> clients;        // The clients are sorted by name.
     Znodes znodes;                           // Includes watched paths that do not exist.
-    Znodes deleted;                          // Deleted since the step started, and not created again.
+    Znodes deleted;                          // These were deleted during the step and not created again.
     std::vector<SceneWatch> watches;         // A one-time watch is removed when its notification is sent.
-    std::vector<Notification> notifications; // Sent since the step started. Some may still be in flight.
+    std::vector<Notification> notifications; // These were sent during the step, and may be in flight.
     bool operator==(const ClientScene&) const = default;
 };
 
@@ -66,7 +66,7 @@ struct ClientChange {
     };
     struct Watch {
         SceneWatch watch;
-        bool added = true; // False if the watch was removed.
+        bool added = true; // This is false if the watch was removed.
     };
     using What = std::variant<Session, Command, Response, Watch, Notification>;
 

@@ -27,17 +27,17 @@ struct Said {
 struct Message {
     std::string_view name; // One of messageNames().
     Sid from = 0, to = 0;
-    bool received = false; // False for the sender's report, true for the receiver's.
+    bool received = false; // This is true if the receiver reported it, and false if the sender did.
     bool operator==(const Message&) const = default;
 };
 
 // The state that conditions are evaluated against.
 struct Situation {
     const ensemble::ElectionScene& scene;
-    std::span<const Said> said;          // Since the start of the step.
-    Duration passed{0};                  // Since the step's last action finished.
-    std::span<const Message> messages{}; // Since the end of the previous step, without repetitions.
-    // Output of earlier steps that also counts as received in this step, because it may have arrived early.
+    std::span<const Said> said;          // This covers the time since the start of the step.
+    Duration passed{0};                  // The time counts from the end of the step's last action.
+    std::span<const Message> messages{}; // Each message since the previous step is listed once.
+    // This output of earlier steps also counts as received in this step, because it may have arrived early.
     std::span<const Said> saidEarly{};
 };
 
@@ -45,7 +45,7 @@ struct Condition {
     // Zxids compares the last zxids of servers, and Log tests for one entry.
     enum class Topic { Servers, Votes, Zxids, Log, Message, Client, Time };
     std::string line;   // The line as written.
-    std::string client; // The client whose output is tested. Empty if the condition is not about a client.
+    std::string client; // The condition tests this client's output, unless the name is empty.
     std::function<bool(const Situation&)> holds;
     Topic topic = Topic::Servers;
     std::string_view message{}; // The name of the message, if that is the topic.

@@ -29,7 +29,7 @@ struct Question {
     Text why;
 };
 
-// What the classroom shows during a step. The first three views also show the servers.
+// A view selects what the classroom shows during a step. The first three also show the servers.
 enum class View { Votes, Logs, Timeline, Clients };
 
 struct Step {
@@ -55,9 +55,9 @@ struct Lesson {
     Text group; // The heading under which the gallery lists the lesson. It may be empty.
     Seats seats;
     std::uint64_t seed = 1;     // The random seed of the simulated ensemble.
-    bool olderElection = false; // Use PolledElection instead of FastElection.
+    bool olderElection = false; // The servers use PolledElection instead of FastElection.
     std::vector<Step> steps;
-    std::vector<Condition> atEnd; // Must be true after the last step.
+    std::vector<Condition> atEnd; // These conditions must be true after the last step.
 
     ensemble::SimulationOptions simulation() const {
         ensemble::SimulationOptions options;

@@ -23,18 +23,18 @@ struct Seats {
 
 // The values of a form's placeholders.
 struct Given {
-    std::vector<std::vector<Sid>> servers;       // Each SERVERS ("1, 2 and 3", "all") and SERVER, in order.
-    bool all = false;                            // True if SERVERS was "all".
-    std::string client;                          // CLIENT, such as "A".
-    std::optional<Sid> at;                       // The server in CLIENT@SERVER.
-    ensemble::Verb verb = ensemble::Verb::Start; // VERB.
-    trace::ServerState state = trace::ServerState::Looking; // STATE.
-    std::int64_t number = 0;                                // NUMBER.
-    Duration time{0};                                       // TIME, such as "3 s" or "200 ms".
-    std::vector<std::string> words;                         // WORDS: the rest of the line, split.
-    std::string line;                                       // LINE: the rest of the line, as written.
-    std::string_view message;                               // MESSAGE: one of messageNames().
-    std::string path;                                       // PATH.
+    std::vector<std::vector<Sid>> servers; // Each SERVERS ("1, 2 and 3", "all") and SERVER, in order.
+    bool all = false;                      // SERVERS was written as "all".
+    std::string client;
+    std::optional<Sid> at; // The server in CLIENT@SERVER.
+    ensemble::Verb verb = ensemble::Verb::Start;
+    trace::ServerState state = trace::ServerState::Looking;
+    std::int64_t number = 0;
+    Duration time{0};
+    std::vector<std::string> words; // WORDS is the rest of the line, split into words.
+    std::string line;               // LINE is the rest of the line, as written.
+    std::string_view message;       // MESSAGE is one of messageNames().
+    std::string path;
 };
 
 // Returns the placeholder values, or nothing if the line does not match the form. If the line has this form

@@ -24,14 +24,14 @@ struct Played {
     std::vector<Said> said; // The clients' commands and output.
     // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
     std::vector<ZnodeChange> znodeChanges;
-    std::vector<ClientChange> clientChanges; // Also since the previous step ended. See clientsAt().
+    std::vector<ClientChange> clientChanges; // These cover the same period. See clientsAt().
     struct Link {
         Instant at{};
         ensemble::Link link;
         bool cut = false;
     };
     std::vector<Link> links;
-    Sentence problem; // The failed action or the unmet conditions. Empty on success.
+    Sentence problem; // This names the failed action or the unmet conditions, and is empty on success.
 };
 
 class Player {
@@ -68,17 +68,17 @@ class Player {
     const std::shared_ptr<Watch> watch_;
     ensemble::Subscription events_, transactions_;
     std::map<std::string, std::shared_ptr<Client>> clients_;
-    Znodes znodes_;                         // As last seen.
-    std::vector<ZnodeChange> znodeChanges_; // Not yet returned with a step.
-    bool hasPlayed_ = false;                // True once a step has been run.
-    bool precise_ = false;                  // Step::precise of the latest step.
-    bool awaitsResponse_ = true;            // False if the current client action does not wait.
+    Znodes znodes_;                         // This is the latest sample.
+    std::vector<ZnodeChange> znodeChanges_; // play() has not returned these changes yet.
+    bool hasPlayed_ = false;                // At least one step has run.
+    bool precise_ = false;                  // This is Step::precise of the latest step.
+    bool awaitsResponse_ = true;            // The current client action waits for its response.
 };
 
 // The result of each step of a lesson, up to and including the first step that failed.
 struct Story {
     std::vector<Played> steps;
-    Sentence problem; // The error, including the step that caused it. Empty on success.
+    Sentence problem; // This names the error and its step, and is empty on success.
 };
 Story play(const Lesson& lesson, ensemble::Stage::Opened on);
 

@@ -139,7 +139,7 @@ class Player::Watch : public ensemble::Observer {
         }
         queuesOutput_ = followsProtocol(step.until);
     }
-    // Forgets the messages that have been read, and will ignore the unread ones that are older than `from`.
+    // Discards the messages that have been read, and will ignore the unread ones that are older than `from`.
     void countMessagesFrom(Instant from) {
         const std::lock_guard lock(mutex_);
         previousMessages_ = std::exchange(stepMessages_, {});

@@ -13,9 +13,9 @@
 namespace zk::lesson {
 
 struct Read {
-    Lesson lesson; // Complete only if there are no faults.
+    Lesson lesson; // The lesson is complete only if there are no faults.
     std::vector<Fault> faults;
-    // Probable mistakes, in the order of their lines. They do not prevent the lesson from being played.
+    // Warnings report probable mistakes, in line order. They do not prevent the lesson from being played.
     std::vector<Fault> warnings{};
 };
 
@@ -23,7 +23,6 @@ inline constexpr std::size_t kMostBytes = 256 * 1024;
 
 // Reads a lesson from its text, in any encoding that decodeText() accepts.
 Read read(std::string_view text);
-// Reads a lesson from a file.
 Read readFile(const std::string& file);
 
 } // namespace zk::lesson

@@ -12,7 +12,7 @@
 namespace zk::lesson {
 
 // Returns the first syntax error in any document of the text. It tries small corrections near the error, and
-// describes the one with which libyaml gets furthest.
+// describes the one with which libyaml parses the most text.
 std::optional<Fault> findSyntaxError(std::string_view text);
 
 // Returns the lines that look like a list item or like one of the keys, but that YAML does not read that way:

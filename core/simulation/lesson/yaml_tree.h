@@ -19,7 +19,7 @@ struct yaml_node_s;     // NOLINT(readability-identifier-naming): declared by li
 namespace zk::lesson {
 
 struct Fault {
-    int line = 0; // Counted from 1. 0 if the fault concerns the whole file.
+    int line = 0; // Lines count from 1. The line is 0 if the fault concerns the whole file.
     Sentence what;
     bool operator==(const Fault&) const = default;
 };
@@ -29,13 +29,13 @@ class YamlNode {
     YamlNode() = default;
     YamlNode(yaml_document_s& tree, yaml_node_s* node) : tree_(&tree), node_(node) {}
 
-    bool isNull() const; // Also true for an empty scalar.
+    bool isNull() const; // An empty scalar also counts as null.
     bool isScalar() const;
     bool isMapping() const;
     bool isList() const;
-    bool isFlow() const;  // True for a mapping in braces or a list in brackets.
-    bool isPlain() const; // True for a scalar without quotation marks that is not a block of text.
-    int line() const;     // Counted from 1. 0 if there is no node.
+    bool isFlow() const;  // Returns true for a mapping in braces or a list in brackets.
+    bool isPlain() const; // Returns true for an unquoted scalar that is not a block of text.
+    int line() const;     // Returns the line, counted from 1, or 0 if there is no node.
     bool spansLines() const;
     std::string scalar() const;
     std::optional<std::int64_t> number() const;

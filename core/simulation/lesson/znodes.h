@@ -12,18 +12,18 @@ namespace zk::lesson {
 
 struct Znode {
     std::string path, value;
-    bool exists = true; // False if the path is watched but does not exist.
+    bool exists = true; // This is false if the path is watched but does not exist.
     bool ephemeral = false;
     std::string owner;              // The name of the client that owns an ephemeral znode.
     std::set<std::string> watchers; // The clients with a data, child or existence watch.
     bool operator==(const Znode&) const = default;
 };
-using Znodes = std::vector<Znode>; // In tree order: a parent precedes its children.
+using Znodes = std::vector<Znode>; // The list is in tree order: a parent precedes its children.
 
-// How the znodes changed at one moment. A lesson stores these instead of a copy of all znodes per step.
+// A lesson stores the changes of each moment instead of a copy of all znodes per step.
 struct ZnodeChange {
     Instant at{};
-    Znodes written; // Created or modified.
+    Znodes written; // These znodes were created or modified.
     std::vector<std::string> removed;
 };
 // Returns the change from one state to the next. Both are in tree order.

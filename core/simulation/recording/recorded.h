@@ -35,7 +35,7 @@ struct Recorded {
     std::vector<trace::Event> events; // Events, links and notes are each in chronological order.
     std::vector<Link> links;
     std::vector<Note> notes;
-    bool hasNewNotes = false; // True if some notes have not been saved.
+    bool hasNewNotes = false; // Some notes have not been saved.
 };
 
 // Adds `by` to every timestamp.

@@ -28,7 +28,7 @@ Hue hueOf(zk::trace::ServerState state);
 
 // An entry of a legend: a sample of a mark, and its meaning.
 struct LegendEntry {
-    Shape::Kind kind = Shape::Kind::Box; // Box, Ellipse, Arc or Line.
+    Shape::Kind kind = Shape::Kind::Box; // The sample is a Box, an Ellipse, an Arc or a Line.
     Tint fill{};
     Stroke stroke{};
     QString text{};

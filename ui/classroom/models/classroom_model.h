@@ -21,12 +21,12 @@ class ClassroomModel : public QObject {
     Q_OBJECT
 
   public:
-    // Something that the classroom can show.
+    // A source is an ensemble or a recording that the classroom can show.
     struct Source {
         enum class Kind { Simulated, Lab, Remote, Recording } kind = Kind::Simulated;
         QString name{};
-        QPointer<OpenLab> lab{};     // Set for a lab.
-        QPointer<Session> session{}; // Set for a remote ensemble.
+        QPointer<OpenLab> lab{};     // This is set only for a lab.
+        QPointer<Session> session{}; // This is set only for a remote ensemble.
     };
     // An open connection to an ensemble that is not a lab.
     struct Remote {
@@ -46,7 +46,8 @@ class ClassroomModel : public QObject {
     const std::vector<Source>& sources() const { return sources_; }
     // Returns the index of the selected source.
     int current() const { return current_; }
-    // Sets the labs and connections that are open. If the selected one is gone, the classroom becomes empty.
+    // Sets the labs and connections that are open. If the selected one has closed, the classroom becomes
+    // empty.
     void setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes = {});
     // Shows a source. Choosing the simulated ensemble starts a new simulation, which opens asynchronously.
     void choose(int index);
@@ -77,7 +78,7 @@ class ClassroomModel : public QObject {
     LessonPlay* lesson() const { return lesson_.get(); }
     const QString& lessonPlace() const { return lessonPlace_; }
     Problem problem() const { return problem_; }
-    // Returns the error behind Problem::Refused.
+    // Returns the error that caused Problem::Refused.
     const zk::Sentence& refusal() const { return refusal_; }
 
   Q_SIGNALS:
@@ -109,7 +110,7 @@ class ClassroomModel : public QObject {
     std::vector<Source> sources_{Source{}};
     int current_ = 0;
     int voters_ = 5, observers_ = 0;
-    std::unique_ptr<LiveEnsemble> owned_; // Null unless the ensemble is simulated.
+    std::unique_ptr<LiveEnsemble> owned_; // This is null unless the ensemble is simulated.
     std::unique_ptr<StagedEnsemble> staged_;
     std::unique_ptr<StagedEnsemble> hiddenRecording_;
     std::unique_ptr<LessonPlay> lesson_; // Refers to staged_.

@@ -14,18 +14,18 @@ namespace viv {
 
 using zk::lesson::View;
 
-// Everything that decides what a diagram shows.
+// The input fully determines what a diagram shows.
 struct DiagramInput {
     const Recording& recording;
     Instant moment{};
     View view = View::Votes;
     Instant since{};     // The start of the step, or of the recording. Older changes are not emphasised.
     Duration shortest{}; // The minimum time for which a message is visible, in recording time.
-    // True for the last frame of a step. It shows no messages in flight, except those named in `messages`.
+    // The last frame of a step is clean: it shows no messages in flight, except those named in `messages`.
     bool clean = false;
     std::vector<std::string> messages{}; // See Step::messages.
     bool reducedMotion = false;          // A message in flight stays in the middle of its path.
-    bool predicts = true;                // False while the predicted leader would give away an answer.
+    bool predicts = true; // The Votes view shows the card with the predicted or elected leader.
     std::optional<Sid> selected{};
     zk::lesson::ClientScene clients{};
     QString caption{}; // If space is short, paths and zxids that occur in it are dropped last.

@@ -13,7 +13,7 @@ namespace viv {
 struct ClientArrow {
     std::string client{}, path{};
     bool notification = false;
-    double progress = 1; // How far a notification has travelled, from 0 to 1.
+    double progress = 1; // A notification travels from 0 at the znode to 1 at the client.
     QString key{}, label{}, description{}, explanation{};
 };
 

@@ -25,10 +25,10 @@ struct LogRow {
     Sid sid = 0;
     zk::trace::ServerState state = zk::trace::ServerState::Stopped;
     std::int64_t epoch = 0;
-    bool polled = false;                         // The server does not report its log.
-    bool hasEarlier = false;                     // See SceneLog::hasEarlier.
-    std::vector<LogCell> cells{};                // In zxid order. Includes entries that were just removed.
-    std::optional<zk::ensemble::LogSync> sync{}; // Set only if it is in progress or part of the step.
+    bool polled = false;          // The server does not report its log.
+    bool hasEarlier = false;      // See SceneLog::hasEarlier.
+    std::vector<LogCell> cells{}; // The cells are in zxid order, and include just removed ones.
+    std::optional<zk::ensemble::LogSync> sync{}; // This is set if it is in progress or part of the step.
 };
 
 struct LogGrid {

@@ -14,7 +14,7 @@ namespace viv {
 
 struct ShownMessage {
     std::size_t index = 0;            // The index into Recording::messages().
-    std::optional<double> progress{}; // From 0 at the sender to 1 at the receiver. Empty on a clean frame.
+    std::optional<double> progress{}; // It runs from 0 (sender) to 1, and is empty on a clean frame.
     bool lost = false;
 };
 

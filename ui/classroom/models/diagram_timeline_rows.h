@@ -29,7 +29,7 @@ struct TimelineRow {
 
 struct TimelineRows {
     std::map<Sid, zk::trace::ServerState> before{}; // The state of each server before the first row.
-    std::vector<TimelineRow> rows{};                // In chronological order.
+    std::vector<TimelineRow> rows{};                // The rows are in chronological order.
     std::size_t hiddenMessages = 0;
 };
 

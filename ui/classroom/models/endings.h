@@ -14,15 +14,15 @@ class Endings {
   public:
     static constexpr std::size_t kMost = 8;
 
-    // Everything that is needed to show an ending again and to continue it.
+    // Saved holds everything that is needed to show an ending again and to continue it.
     struct Saved {
         Recording::Contents contents{};
         zk::ensemble::Forkable::Restore restore{};
     };
     struct Ending {
         int number = 1;                    // Numbers are not reused.
-        std::optional<Instant> forkedAt{}; // Empty for the first ending.
-        Saved saved{};                     // Empty for the current ending.
+        std::optional<Instant> forkedAt{}; // This is empty for the first ending.
+        Saved saved{};                     // This is empty for the current ending.
     };
 
     // Returns the endings in the order in which they were started.

@@ -61,11 +61,11 @@ struct TextStyle {
 
 struct Shape {
     enum class Kind {
-        Box,     // `box`, with corners of radius `amount`.
-        Ellipse, // Inside `box`.
+        Box,     // The rectangle fills `box`, with corners of radius `amount`.
+        Ellipse, // The ellipse fills `box`.
         Arc,     // The fraction `amount` of the ellipse inside `box`, clockwise from the top.
-        Polygon, // `points`, closed.
-        Line,    // `points`, open.
+        Polygon, // The outline joins `points` and is closed.
+        Line,    // The line joins `points`.
         Text,    // One line of plain text. `box` is its extent, and the baseline is `amount` below the top.
     };
     Kind kind = Kind::Box;
@@ -100,14 +100,14 @@ struct FrameItem {
     std::vector<Shape> shapes{};
     QString explanation{};              // The tooltip, as plain text. It may be empty.
     std::optional<zk::Sid> server{};    // The server that a click selects.
-    std::optional<zk::Sid> peer{};      // With `server`, the two ends of a link that the user can cut.
+    std::optional<zk::Sid> peer{};      // The user can cut the link between `server` and this peer.
     std::optional<std::size_t> index{}; // The index into Recording::messages(), or of an answer.
     bool operator==(const FrameItem&) const = default;
 };
 
 struct Frame {
     QSizeF size{};
-    std::vector<FrameItem> items{}; // In painting order.
+    std::vector<FrameItem> items{}; // The items are in painting order.
     QString description{};          // The content in sentences, for screen readers.
 
     // Returns the topmost item at this point that has an explanation, a server or an index, or null.

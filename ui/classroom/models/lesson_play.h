@@ -36,7 +36,7 @@ class LessonPlay : public QObject {
     bool isBusy() const { return stepRunning_ && !isLeft(); }
     // Returns true if the step has been played to its end at least once.
     bool isDone(std::size_t step) const { return step < done_; }
-    // Returns true if the step's title must be hidden, because it could give away the answer to an open
+    // Returns true if the step's title must be hidden, because it could reveal the answer to an open
     // question.
     bool isSecret(std::size_t step) const;
     // Returns true if playback has reached the end of the current step.
@@ -62,7 +62,7 @@ class LessonPlay : public QObject {
     // --- The step's question ---
     struct Answered {
         bool revealed = false;
-        std::optional<std::size_t> chosen; // Empty if the answer was revealed without a choice.
+        std::optional<std::size_t> chosen; // This is empty if the answer was revealed without a choice.
         std::map<std::size_t, int> hands;  // The number of raised hands for each answer.
     };
     // Returns true if the step has a question and playback has reached the end of the step.
@@ -83,7 +83,7 @@ class LessonPlay : public QObject {
     void countHands(std::size_t choice, int hands);
 
   Q_SIGNALS:
-    // Emitted when the step, its completion, an answer, the clients' output or the znodes change.
+    // This is emitted when the step, its completion, an answer, the clients' output or the znodes change.
     void changed();
 
   private:
@@ -104,7 +104,7 @@ class LessonPlay : public QObject {
     std::vector<Answered> answered_;
     const std::size_t from_;
     std::size_t step_ = 0, done_ = 0;
-    bool stepRunning_ = false;  // True while a step runs in the background.
+    bool stepRunning_ = false;  // A step is running in the background.
     std::deque<bool> deferred_; // The calls of goOn() (true) and goBack() that wait for that step.
     bool questionShown_ = false, countsHands_ = false;
     struct Shown { // The state at the last changed() signal.

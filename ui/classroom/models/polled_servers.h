@@ -24,7 +24,7 @@ class PolledServers : public QObject {
     Recording& recording_;
     zk::health::MonitorOptions options_;
     std::vector<zk::ensemble::ServerView> servers_;
-    std::unique_ptr<zk::health::Monitor> monitor_; // Null while polling is paused.
+    std::unique_ptr<zk::health::Monitor> monitor_; // This is null while polling is paused.
 };
 
 } // namespace viv

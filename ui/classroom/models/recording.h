@@ -41,7 +41,7 @@ class Recording : public QObject {
 
     struct Message {
         Sid from = 0, to = 0;
-        Instant sent{}, received = zk::kNever;      // kNever if it is lost or still in flight.
+        Instant sent{}, received = zk::kNever;      // `received` is kNever if it is lost or in flight.
         std::size_t sending = 0, receiving = kNone; // Indexes into events().
         std::uint64_t number = 0;
         std::size_t former = kNone; // The index of the previous copy, if this message was resent.
@@ -126,7 +126,7 @@ class Recording : public QObject {
   private:
     struct Kept {
         ElectionScene scene;
-        std::size_t events = 0, links = 0; // How many have been applied to the scene.
+        std::size_t events = 0, links = 0; // These count the items that have been applied to the scene.
     };
 
     void forgetFrom(std::size_t event);

@@ -24,7 +24,7 @@ struct Slide {
         std::size_t right = 0;
         bool revealed = false;
         std::optional<std::size_t> chosen{};
-        std::vector<int> hands{}; // The raised hands for each answer. Empty if they are not counted.
+        std::vector<int> hands{}; // Each answer has a count, or none has if hands are not counted.
         std::optional<std::size_t> counting{}; // The answer whose count is being typed.
     };
     QString title{};                    // The title of the lesson, or the name of the ensemble.
@@ -32,9 +32,9 @@ struct Slide {
     QString status{};                   // See statusOf().
     QString caption{};                  // The text of the step, or the latest note of a recording.
     std::size_t step = 0, steps = 0;    // `steps` is 0 without a lesson.
-    std::optional<Question> question{}; // Set while the question replaces the caption.
+    std::optional<Question> question{}; // This is set while the question replaces the caption.
     QString notice{};                   // A line below the caption, such as the error of a failed step.
-    bool isWarning = false;             // True if the notice reports a problem.
+    bool isWarning = false;             // The notice reports a problem.
     QString playback{}; // A line below the status, such as "Skipping idle time". slideOf() leaves it empty.
 };
 

@@ -40,7 +40,7 @@ class SlideWalk : public QObject {
 
     // Plays a lesson on a simulation of its own. The stage must outlive this object.
     SlideWalk(zk::ensemble::Stage& stage, zk::lesson::Lesson lesson);
-    // Plays a recording, in which each note starts a step. An empty title stands for a general one.
+    // Plays a recording, in which each note starts a step. An empty title selects the default.
     SlideWalk(const zk::recording::Recorded& recorded, QString title, double slowness, View view);
     ~SlideWalk() override;
 
@@ -71,8 +71,8 @@ class SlideWalk : public QObject {
     void finish(const QString& problem);
 
     const std::optional<zk::lesson::Lesson> lesson_;
-    const std::unique_ptr<ClassroomModel> model_;    // Set for a lesson.
-    const std::unique_ptr<StagedEnsemble> recorded_; // Set for a recording.
+    const std::unique_ptr<ClassroomModel> model_;    // This is set only for a lesson.
+    const std::unique_ptr<StagedEnsemble> recorded_; // This is set only for a recording.
     const QString title_;
     const View view_ = View::Votes;
     std::vector<Instant> starts_; // The start of each step of a recording.
@@ -82,7 +82,7 @@ class SlideWalk : public QObject {
     Stop latest_;
     std::size_t step_ = 0;
     std::size_t planned_ = 0; // The number of stops that were planned for the step, or 0 before that.
-    bool awaitsStep_ = false; // True while the lesson's step runs in the background.
+    bool awaitsStep_ = false; // The lesson's step is running in the background.
 };
 
 } // namespace viv

@@ -138,11 +138,11 @@ class StagedEnsemble : public QObject {
     std::unique_ptr<PolledServers> polled_;
     zk::ensemble::Links cuts_; // The cut links of a live ensemble at the end of the recording.
     QPointer<Session> lent_;
-    std::unique_ptr<Session> client_; // Created on first use.
+    std::unique_ptr<Session> client_; // client() creates the session on first use.
     Instant asked_{};                 // The time up to which the simulation has been asked to run.
     QTimer pass_;                     // Extends a live recording while a timeout is running.
     bool led_ = false;
-    bool switching_ = false; // True until the recording holds the ending that was requested.
+    bool switching_ = false; // The recording does not hold the requested ending yet.
     int turning_ = 0; // The number of actions waiting for a rewind. The simulation pauses until it is 0.
 };
 

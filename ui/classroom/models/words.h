@@ -15,8 +15,7 @@ class Words {
   public:
     // Returns the name of a phase, such as "election".
     static QString of(Phase phase);
-    // Returns the name of a state. A polled server that seems stopped may only be unreachable, and is named
-    // so.
+    // Returns the name of a state. A polled server that does not respond gets the name NO RESPONSE.
     static QString of(zk::trace::ServerState state, bool polled);
     // Returns the polled servers that do not respond.
     static std::set<Sid> unresponsive(const ElectionScene& scene);
@@ -24,9 +23,9 @@ class Words {
     static QString of(const zk::trace::Vote& vote);
     // The reason why a server changed its vote. All texts are empty if it has not changed it.
     struct Reason {
-        QString brief{};    // Such as "larger zxid".
+        QString brief{};    // An example is "larger zxid".
         QString compared{}; // Adds the numbers that decided, such as "larger zxid: 1·3 > 1·2".
-        QString detail{};   // A remark for a second line, such as "same epoch".
+        QString detail{};   // A second line can add, for example, "same epoch".
         QString sentence{}; // The whole reason.
     };
     static Reason reasonOf(const SceneServer& server);
@@ -40,8 +39,8 @@ class Words {
     struct Tally {
         Sid candidate = 0;
         std::set<Sid> votes{};
-        bool elected = false; // True if the candidate is LEADING.
-        bool even = false;    // True if there are several candidates, with one vote each.
+        bool elected = false; // The candidate is LEADING.
+        bool even = false;    // There are several candidates, with one vote each.
     };
     static Tally tallyOf(const ElectionScene& scene);
     // Describes that tally, such as "2 votes for server 3".

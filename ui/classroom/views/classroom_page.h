@@ -108,17 +108,17 @@ class ClassroomPage : public QWidget, public Workspace {
     ViewBar* viewBar_;
     QWidget* messages_; // Contains the timeline with its filters, and the comparison.
     HappenedView* happened_;
-    Comparison* comparison_; // Below the timeline.
+    Comparison* comparison_;
     TimeBar* time_;
     ZxidChart* chart_;
     std::unique_ptr<QObject> chartLink_; // Owns the connections from the ensemble to the chart.
     std::vector<OpenLab*> labs_;
-    QWidget* faultArea_; // Visible only in presentation mode. The bar in it hides itself if it is empty.
+    QWidget* faultArea_; // Only presentation mode shows this area. An empty bar in it hides itself.
     FaultBar* faults_;
     QuietMessage* done_;
-    std::optional<bool> wantsMessages_; // Empty until the user shows or hides the timeline.
+    std::optional<bool> wantsMessages_; // This is empty until the user shows or hides the timeline.
     bool presenting_ = false;
-    bool viewing_ = false; // True while the model counts this widget as a viewer.
+    bool viewing_ = false; // The model counts this widget as a viewer.
 };
 
 } // namespace viv

@@ -76,7 +76,7 @@ class HappenedView : public Picture {
     QString explainLogged(QPointF place) const;
     QLineF lineOf(const Message& message) const;
     std::optional<std::size_t> messageAt(QPointF point) const;
-    std::optional<std::size_t> lastArrived() const; // As of the playback position.
+    std::optional<std::size_t> lastArrived() const; // Ignores messages after the playback position.
 
     void draw();
     void drawTime(QPainter& painter);

@@ -64,8 +64,8 @@ class LessonPanel : public QFrame {
     LessonQuestion* question_;
     QPushButton *counts_, *on_;
     QAction *continue_, *countHands_;
-    QActionGroup* answers_; // Enabled while a question is open.
-    bool waits_ = false;    // True while a question is open.
+    QActionGroup* answers_; // These actions are enabled while a question is open.
+    bool waits_ = false;    // A question is open.
 };
 
 } // namespace viv

@@ -64,10 +64,10 @@ class Presenter : public QObject {
     QWidget* controls_;
     QToolButton* pen_ = nullptr;
     QTimer hideControls_;
-    std::vector<std::pair<QWidget*, QFont>> enlarged_; // With their usual fonts.
+    std::vector<std::pair<QWidget*, QFont>> enlarged_; // Each widget is stored with its usual font.
     bool isOn_ = false;
     std::size_t counted_ = 0;   // The answer whose count of hands is being typed.
-    bool replacesCount_ = true; // True until the first digit of that count has been typed.
+    bool replacesCount_ = true; // No digit of that count has been typed yet.
 };
 
 } // namespace viv

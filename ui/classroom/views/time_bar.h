@@ -36,7 +36,7 @@ class Scrubber : public QAbstractSlider {
 
   private:
     QRectF groove() const;
-    double shareOf(Instant moment) const; // As a fraction of the part played so far.
+    double shareOf(Instant moment) const; // Returns a fraction of the part played so far.
     double xOf(Instant moment) const;
     void take(double x);
     void drawMarks(QPainter& painter) const;
