@@ -85,6 +85,15 @@ void ZxidRecorder::take(const std::vector<trace::Event>& events) {
     }
 }
 
+void ZxidRecorder::addGap(Sid sid, Instant from, Instant to) {
+    const auto found = servers_.find(sid);
+    if (!polled_ || found == servers_.end() || from >= to) return;
+    Server& server = found->second;
+    server.states.emplace(to, recordedAt(server.states, to).value_or(ServerState::Stopped));
+    server.states[from] = ServerState::Stopped;
+    server.gaps.insert(from);
+}
+
 void ZxidRecorder::setZxid(Server& server, Zxid zxid, Instant at) {
     if (recordedAt(server.zxids, at) == zxid) return;
     server.zxids[at] = zxid;
@@ -167,6 +176,8 @@ void ZxidRecorder::addPoints(MetricHistory& history, Instant at) const {
                 point.values[std::size_t(metric)] = Extremes{*count / unit, *count / unit};
         };
         if (!polled_) set(Metric::Lag, point.zxid, awake ? std::min(settled, latest) : latest, 1);
+        // The transactions of a whole gap would count as those of one period.
+        if (polled_ && recordedAt(server.states, at - period) == ServerState::Stopped) continue;
         // Older transactions that a server receives while it catches up are not new commits.
         set(Metric::Writes, earlier, point.zxid, std::chrono::duration<double>(period).count());
     }
@@ -179,7 +190,7 @@ void ZxidRecorder::addPhases(MetricHistory& history, const Server& server, Insta
         const auto [from, state] = *phase;
         const Instant end =
             std::next(phase) == server.states.end() ? to : std::min(to, std::next(phase)->first);
-        if (recordedTime(end).ms < history.from.ms) continue;
+        if (recordedTime(end).ms < history.from.ms || server.gaps.contains(from)) continue;
         member.phases.push_back({recordedTime(from), recordedTime(end), state});
         if (polled_ || (state != ServerState::Following && state != ServerState::Observing)) continue;
         const auto own = recordedAt(server.zxids, from - Duration(1)), target = leaderZxid(from);

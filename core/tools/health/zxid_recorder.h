@@ -21,6 +21,9 @@ class ZxidRecorder {
     void sample(const std::vector<ensemble::ServerView>& servers, Instant at, bool eventsMissed = false);
     // Records events. It ignores those of servers that sample() has not seen.
     void take(const std::vector<trace::Event>& events);
+    // Marks a period in which a polled server was not polled, so that the history has no values and no state
+    // for it. Call this after take(). `to` is kNever if polling has not resumed.
+    void addGap(Sid sid, Instant from, Instant to);
 
     // Returns the zxids, lags and commit rates of at most `range` before `to`, and reveals nothing later. If
     // the record is younger than that, the history covers a shorter round span of at least `shortest`.
@@ -35,6 +38,7 @@ class ZxidRecorder {
         std::map<Instant, Zxid> zxids;
         std::map<Instant, ServerState> states; // Never empty.
         Zxid lastLogged;                       // At the latest change of state.
+        std::set<Instant> gaps;                // These entries of `states` start a gap.
         ServerState state() const { return states.rbegin()->second; }
     };
     struct Election {
