@@ -34,7 +34,7 @@ zk_program(past_trees SOURCES past_trees.cpp DEPENDS inspect)
 add_library(slow_disk MODULE slow_disk.cpp)
 set_target_properties(slow_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
-set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input inspect_log mixed znodes differential inspect_check words faults summary)
+set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input inspect_log mixed znodes differential inspect_check words faults summary lessons)
 if(TARGET vivarium_console)
   list(APPEND suites console)
   set(window_test "WINDOW_TEST=$<TARGET_FILE:window_test>;")

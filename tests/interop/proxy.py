@@ -14,12 +14,15 @@ class Proxy:
         self.port = peers.free_ports(1)[0]
         self.connections = []  # of each: what the dialler said, what the server said
         self.sockets = []
-        listener = socket.create_server(("127.0.0.1", self.port))
+        self.listener = listener = socket.create_server(("127.0.0.1", self.port))
         threading.Thread(target=self.serve, args=(listener, target, change, asked, patience), daemon=True).start()
 
     def serve(self, listener, target, change, change_asked, patience):
         while True:
-            dialler, _ = listener.accept()
+            try:
+                dialler, _ = listener.accept()
+            except OSError:  # The proxy was closed.
+                return
             try:
                 server = peers.wait_for("the server to listen", lambda: socket.create_connection(("127.0.0.1", target)), patience)
             except AssertionError:  # the dialler tries again
@@ -39,6 +42,11 @@ class Proxy:
         except OSError:  # one of them has gone
             pass
         hang_up(source, sink)
+
+    def close(self):
+        """Ends every connection and releases the port."""
+        hang_up(self.listener, *self.sockets)
+        self.listener.close()
 
     def cut(self):
         """Ends every connection that there is now."""
