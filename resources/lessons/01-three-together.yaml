@@ -29,7 +29,7 @@ steps:
     question:
       ask: {en: "Which server will become the leader?", zh: 哪台服务器会成为 Leader？}
       answers: [{en: Server 1, zh: 服务器 1}, {en: Server 2, zh: 服务器 2}, {en: Server 3, zh: 服务器 3}]
-      right: C
+      right: 3
       why:
         en: >-
           The server with the most recent data wins. None of these servers has any data yet, so the largest

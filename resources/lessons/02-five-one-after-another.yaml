@@ -29,10 +29,10 @@ steps:
     question:
       ask: {en: "Server 3 starts next. What happens?", zh: 接下来启动服务器 3，会发生什么？}
       answers:
+        - {en: They wait for more servers, zh: 继续等待其他服务器}
         - {en: Server 2 is elected, zh: 服务器 2 当选}
         - {en: Server 3 is elected, zh: 服务器 3 当选}
-        - {en: They wait for servers 4 and 5, zh: 继续等待服务器 4 和 5}
-      right: B
+      right: 3
       why:
         en: Server 3 has the largest ID of the running servers, and three votes out of five are a quorum.
         zh: 在运行中的服务器里，服务器 3 的 ID 最大，而五台中的三票已经达到法定人数。
@@ -56,7 +56,7 @@ steps:
         - {en: Server 3, zh: 服务器 3}
         - {en: Server 4, zh: 服务器 4}
         - {en: Server 5, zh: 服务器 5}
-      right: C
+      right: 3
       why:
         en: >-
           A leader keeps its role for as long as a quorum follows it. Server IDs are compared only during an

@@ -11,20 +11,21 @@ steps:
     text:
       en: >-
         Server 3 is the leader in epoch 1. Servers 1 and 2 are its followers, and each of them keeps a
-        connection to it.
-      zh: 服务器 3 是纪元 1 的 Leader。服务器 1 和服务器 2 是它的 Follower，各自与它保持着一条连接。
+        connection to it. A client has written some data, and all three servers have the same zxid.
+      zh: 服务器 3 是纪元 1 的 Leader。服务器 1 和服务器 2 是它的 Follower，各自与它保持着一条连接。客户端写入过一些数据，三台服务器的 zxid 相同。
     show: votes
-    do: start all
-    until: [3 is LEADING, all serve, epoch is 1]
+    # Without a write, an Apache follower that joined late has the zxid 1·0 and wins the next election.
+    do: [start all, "A@3: create /app", "A: quit"]
+    until: [3 is LEADING, all serve, epoch is 1, all have the same log, 50 ms have passed]
     question:
       ask:
         en: Server 3 crashes now. What do the other servers do?
         zh: 现在服务器 3 崩溃，其余服务器会怎么做？
       answers:
-        - {en: Wait for server 3, zh: 等待服务器 3 恢复}
         - {en: Elect server 1, zh: 选举服务器 1}
         - {en: Elect server 2, zh: 选举服务器 2}
-      right: C
+        - {en: Wait for server 3, zh: 等待服务器 3 恢复}
+      right: 2
       why:
         en: >-
           Two of three servers are still a quorum. Their epochs and zxids are equal, so the larger server ID
@@ -44,8 +45,9 @@ steps:
     text:
       en: >-
         Server 2 wins the election and starts epoch 2. The ensemble was unavailable for little more than the
-        final wait of 200 ms.
-      zh: 服务器 2 当选，并开启纪元 2。集群不可用的时间，只比最后等待的 200 ms 略长。
+        final wait of 200 ms. Apache ZooKeeper always waits. Outside the lessons, Vivarium's servers skip the
+        wait once all reachable servers agree.
+      zh: 服务器 2 当选，并开启纪元 2。集群不可用的时间，只比最后等待的 200 ms 略长。Apache ZooKeeper 总是等满这段时间；在课程之外，只要能连通的服务器意见一致，Vivarium 的服务器就不再等待。
     show: votes
     until: [2 is LEADING, 1 and 2 serve, epoch is 2]
   - title: {en: The old leader restarts, zh: 原来的 Leader 重启}

@@ -53,7 +53,7 @@ steps:
         - {en: Ignores it and replies, zh: 忽略它，并回复}
         - {en: Counts it, zh: 计入票数}
         - {en: Goes back to round 1, zh: 退回第 1 轮}
-      right: A
+      right: 1
       why:
         en: >-
           A vote from an older round may be out of date, so it is not counted. Server 1 replies with its own

@@ -21,7 +21,7 @@ steps:
   - title: {en: "Count, sleep and poll again", zh: 计票、休眠、再询问}
     text:
       en: >-
-        A server named by a majority of the replies becomes the leader. If there is none, the polling server
+        A server named by a majority of all servers becomes the leader. If there is none, the polling server
         switches to the best candidate, sleeps for one second and polls again. Server 3 wins, because it has
         the largest ID.
       zh: 如果过半的服务器都投给同一台，它就成为 Leader。否则，发起询问的服务器改投其中最优的候选者，休眠一秒后再次询问。服务器 3 的 ID 最大，最终当选。
@@ -45,7 +45,7 @@ steps:
         - {en: A few milliseconds, zh: 几毫秒}
         - {en: About 200 ms, zh: 约 200 ms}
         - {en: A second or more, zh: 一秒或更久}
-      right: C
+      right: 3
       why:
         en: The first poll of server 1 finds no majority, so it sleeps for a second before it polls again.
         zh: 服务器 1 第一次询问时还没有候选者过半，所以它要休眠一秒，才会再次询问。

@@ -53,8 +53,8 @@ steps:
       ask:
         en: How many followers must log the transaction before the leader can commit it?
         zh: 需要几个 Follower 把这个事务记入日志，Leader 才能提交？
-      answers: [{en: None, zh: 不需要}, {en: One, zh: 一个}, {en: Both, zh: 两个}]
-      right: B
+      answers: [{en: One, zh: 一个}, {en: Both, zh: 两个}, {en: None, zh: 不需要}]
+      right: 1
       why:
         en: >-
           A quorum must have the transaction on disk. The leader counts as one of the two servers that are

@@ -22,7 +22,7 @@ steps:
         en: The leader crashes, and another is elected. What is the zxid of the next transaction?
         zh: Leader 崩溃后选出了新 Leader，下一个事务的 zxid 是多少？
       answers: [1·3, 2·1, 2·3]
-      right: B
+      right: 2
       why:
         en: >-
           A new leader starts a new epoch and restarts the counter. Two leaders therefore never assign the
@@ -31,10 +31,10 @@ steps:
   - title: {en: A server's current epoch, zh: 服务器的当前纪元}
     text:
       en: >-
-        Server 2 is the new leader. Servers 1 and 2 now have the current epoch 2, but their last zxid is still
-        1·2. A server's current epoch belongs to the latest leader that it joined. The epoch inside a zxid
-        never changes.
-      zh: 服务器 2 成为新 Leader。服务器 1 和服务器 2 的当前纪元已经是 2，但最后的 zxid 仍是 1·2。当前纪元属于服务器最近加入的那任 Leader，而 zxid 中的纪元永远不变。
+        Server 2 is the new leader. Servers 1 and 2 now have the current epoch 2, that of the latest leader
+        that they joined, but their logs still end at 1·2. Until its first write, an Apache leader reports the
+        zxid 0x200000000, which is in no log.
+      zh: 服务器 2 成为新 Leader。服务器 1 和服务器 2 的当前纪元是 2，即最近加入的那任 Leader 的纪元，但日志仍以 1·2 结尾。首次写入前，Apache 的 Leader 报告的 zxid 是 0x200000000，日志中没有它。
     show: logs
     do: crash 3
     until: [2 is LEADING, 1 and 2 serve, epoch is 2, A receives SyncConnected]

@@ -35,7 +35,7 @@ steps:
         - {en: "The old value, 10", zh: 旧值 10}
         - {en: "The new value, 20", zh: 新值 20}
         - {en: An error, zh: 一个错误}
-      right: A
+      right: 1
       why:
         en: >-
           A server answers reads from its own copy of the data. Server 1 keeps serving until it notices that

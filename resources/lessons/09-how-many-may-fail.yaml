@@ -43,7 +43,7 @@ steps:
         - {en: Keep serving clients, zh: 继续提供服务}
         - {en: Elect a new leader, zh: 选出新 Leader}
         - {en: Stop serving clients, zh: 停止提供服务}
-      right: C
+      right: 3
       why:
         en: >-
           Two of five are not a quorum. For all they know, the other three are running elsewhere and have

@@ -19,7 +19,7 @@ steps:
       answers:
         - {en: It stops serving clients, zh: 停止提供服务}
         - {en: It continues by itself, zh: 独自继续提供服务}
-      right: A
+      right: 1
       why:
         en: >-
           One of two is not more than half. If it were enough, a broken link would leave two leaders that

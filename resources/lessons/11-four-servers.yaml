@@ -24,7 +24,7 @@ steps:
         - {en: The leader's side, zh: Leader 所在的一边}
         - {en: Both sides, zh: 两边都能}
         - {en: Neither side, zh: 两边都不能}
-      right: C
+      right: 3
       why:
         en: >-
           Half of the servers is not a quorum. With an odd number of servers, a split into two groups always

@@ -34,7 +34,7 @@ steps:
         en: Servers 1 and 2 crash. Can the three remaining servers continue?
         zh: 服务器 1 和服务器 2 崩溃后，剩下的三台能继续提供服务吗？
       answers: [{en: "Yes", zh: 能}, {en: "No", zh: 不能}]
-      right: B
+      right: 2
       why:
         en: >-
           Only voting servers count towards the quorum. It is 2 of 3 here, and only one voting server is left.

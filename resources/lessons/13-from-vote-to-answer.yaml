@@ -31,7 +31,7 @@ steps:
         - {en: Immediately, zh: 立即开始}
         - {en: When it has found the leader, zh: 找到 Leader 之后}
         - {en: When it has caught up, zh: 赶上进度之后}
-      right: C
+      right: 3
       why:
         en: >-
           Knowing the leader is not enough. A follower accepts clients only after it has synchronised its log

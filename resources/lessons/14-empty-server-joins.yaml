@@ -25,7 +25,7 @@ steps:
         - {en: Every transaction so far, zh: 迄今为止的每个事务}
         - {en: A copy of all the data, zh: 全部数据的副本}
         - {en: Only new transactions, zh: 只发送今后的事务}
-      right: B
+      right: 2
       why:
         en: >-
           A DIFF continues from the follower's last zxid. Server 3 has no transaction to continue from, so it

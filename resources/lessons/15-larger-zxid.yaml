@@ -38,7 +38,7 @@ steps:
         en: Servers 1 and 2 start together. Which one becomes the leader?
         zh: 同时启动服务器 1 和服务器 2，哪一台会成为 Leader？
       answers: [{en: Server 1, zh: 服务器 1}, {en: Server 2, zh: 服务器 2}]
-      right: A
+      right: 1
       why:
         en: >-
           Their epochs are equal, so the larger zxid wins. If server 2 became the leader, the committed write

@@ -42,12 +42,11 @@ steps:
   - title: {en: The logs diverge, zh: 日志出现分歧}
     text:
       en: >-
-        Another client opens a session on server 2 and creates /new. The logs now disagree after 1·2: servers
-        1 and 2 have transactions of epoch 2, and server 3 has /half.
-      zh: 另一个客户端在服务器 2 上建立会话，并创建 /new。现在日志在 1·2 之后出现了分歧：服务器 1 和服务器 2 有纪元 2 的事务，而服务器 3 有 /half。
+        Servers 1 and 2 are in epoch 2, and no client has written anything since. Their logs end at 1·2, but
+        the log of server 3 has one more entry: /half.
+      zh: 服务器 1 和服务器 2 已进入纪元 2，此后还没有客户端写入。它们的日志以 1·2 结尾，而服务器 3 的日志多出一条记录：/half。
     show: logs
-    do: "B@2: create /new"
-    until: [1 and 2 have committed /new, 3 has logged /half]
+    until: [3 is ahead of 1 and 2, 3 has logged /half]
     slower: 300
     question:
       ask: {en: "The network is repaired. What happens to /half?", zh: 网络恢复后，/half 会怎样？}
@@ -55,7 +54,7 @@ steps:
         - {en: All servers get it, zh: 所有服务器都会得到它}
         - {en: It is removed, zh: 被删除}
         - {en: Only server 3 keeps it, zh: 只保留在服务器 3 上}
-      right: B
+      right: 2
       why:
         en: >-
           A follower must adopt the leader's log, and the new leader does not have /half. No client was ever
@@ -76,11 +75,20 @@ steps:
   - title: {en: The logs agree again, zh: 日志恢复一致}
     text:
       en: >-
-        Server 3 has removed the entry and received the transactions of epoch 2. Apache ZooKeeper reaches the
-        same result, but if the new epoch already has transactions, as it does here, it sends a snapshot
-        instead of truncating.
-      zh: 服务器 3 删除了那条记录，并收到了纪元 2 的事务。Apache ZooKeeper 的最终结果相同；不过，如果像这里一样，新纪元中已经有了事务，它会改为发送快照，而不是截断日志。
+        Server 3 has removed the entry, and all three logs end at 1·2 again. Apache ZooKeeper does the same
+        in this situation.
+      zh: 服务器 3 删除了那条记录，三份日志又都以 1·2 结尾。在这种情况下，Apache ZooKeeper 的做法完全相同。
     show: logs
-    until: [all serve, 3 has not logged /half, all have committed /new]
+    until: [all serve, 3 has not logged /half, all have the same log]
+    slower: 300
+  - title: {en: If the write had come first, zh: 如果写入发生得更早}
+    text:
+      en: >-
+        Another client creates /new. If that had happened before server 3 returned, Apache ZooKeeper would
+        have sent it a snapshot, whereas Vivarium would still truncate its log. The resulting data is the same.
+      zh: 另一个客户端创建了 /new。如果这次写入发生在服务器 3 归来之前，Apache ZooKeeper 会向它发送快照，而 Vivarium 仍会截断它的日志。两种做法得到的数据相同。
+    show: logs
+    do: "B@2: create /new"
+    until: all have committed /new
     slower: 300
 end: [2 is LEADING, 3 is FOLLOWING, all have the same log, all have not logged /half]

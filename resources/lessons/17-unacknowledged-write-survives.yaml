@@ -46,7 +46,7 @@ steps:
         - {en: It is committed, zh: 被提交}
         - {en: It is removed, zh: 被删除}
         - {en: It stays uncommitted, zh: 一直保持未提交}
-      right: A
+      right: 1
       why:
         en: Server 3 has the larger zxid, so it wins the election. A new leader commits everything in its log.
         zh: 服务器 3 的 zxid 更大，所以会当选。新 Leader 会提交自己日志中的全部事务。

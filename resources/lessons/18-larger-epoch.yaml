@@ -30,8 +30,8 @@ steps:
     text:
       en: >-
         Server 3 steps down. Servers 1 and 2 elect server 2, and their current epoch becomes 2. No client
-        writes anything, so their last zxid is still 1·2.
-      zh: 服务器 3 主动退位。服务器 1 和服务器 2 选出服务器 2，它们的当前纪元变为 2。此后没有客户端写入，所以它们最后的 zxid 仍是 1·2。
+        writes anything, so their logs still end at 1·2.
+      zh: 服务器 3 主动退位。服务器 1 和服务器 2 选出服务器 2，它们的当前纪元变为 2。此后没有客户端写入，所以它们的日志仍以 1·2 结尾。
     show: logs
     until: [2 is LEADING, 1 and 2 serve, epoch is 2, 3 is LOOKING, 3 is ahead of 1 and 2]
     within: 60 s
@@ -50,8 +50,8 @@ steps:
       ask:
         en: Servers 1 and 3 start together. Which one becomes the leader?
         zh: 同时启动服务器 1 和服务器 3，哪一台会成为 Leader？
-      answers: [{en: Server 1, zh: 服务器 1}, {en: Server 3, zh: 服务器 3}]
-      right: A
+      answers: [{en: Server 1, zh: 服务器 1}, {en: Neither, zh: 都不会}, {en: Server 3, zh: 服务器 3}]
+      right: 1
       why:
         en: >-
           Votes are compared by the server's current epoch first, not by the epoch inside its zxid. Server 1

@@ -41,8 +41,8 @@ steps:
       ask:
         en: Client A closes its session. How many children of /work remain?
         zh: 客户端 A 关闭会话后，/work 还剩几个子节点？
-      answers: [{en: None, zh: 没有}, {en: One, zh: 一个}, {en: Two, zh: 两个}, {en: Three, zh: 三个}]
-      right: C
+      answers: [{en: One, zh: 一个}, {en: Two, zh: 两个}, {en: Three, zh: 三个}, {en: None, zh: 没有}]
+      right: 2
       why:
         en: Only the ephemeral znode is deleted with the session. The two sequential znodes are persistent.
         zh: 只有临时节点会随会话一起删除。那两个顺序节点是持久节点。

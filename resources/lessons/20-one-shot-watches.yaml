@@ -39,7 +39,7 @@ steps:
         - {en: Another notification, zh: 又一个通知}
         - {en: The new value, zh: 新的值}
         - {en: Nothing, zh: 什么也收不到}
-      right: C
+      right: 3
       why:
         en: >-
           A standard watch fires once and is then removed. To be notified again, the client must set a new

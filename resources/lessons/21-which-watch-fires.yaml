@@ -46,7 +46,7 @@ steps:
         - {en: Only client B, zh: 只有客户端 B}
         - {en: Only client C, zh: 只有客户端 C}
         - {en: Both, zh: 两者都会}
-      right: B
+      right: 2
       why:
         en: >-
           A watch on the children fires when a child is created or deleted, but not when the value of a child

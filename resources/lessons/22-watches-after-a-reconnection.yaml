@@ -43,7 +43,7 @@ steps:
         - {en: Only /config, zh: 只有 /config}
         - {en: Only /alarm, zh: 只有 /alarm}
         - {en: Neither, zh: 都不会}
-      right: B
+      right: 2
       why:
         en: >-
           The client sends its watches and the last zxid that it saw. The server finds that /config is newer,

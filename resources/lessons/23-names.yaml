@@ -28,7 +28,7 @@ steps:
         - {en: The request fails, zh: 请求失败}
         - {en: It replaces the znode, zh: 取代原来的节点}
         - {en: Each server has its own znode, zh: 两台服务器各有一个节点}
-      right: A
+      right: 1
       why:
         en: The leader puts all writes in one order, so a path can be created only once in the whole ensemble.
         zh: 所有写入都由 Leader 统一排序，所以同一个路径在整个集群中只能创建一次。

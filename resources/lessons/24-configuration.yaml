@@ -68,7 +68,7 @@ steps:
         - {en: It overwrites the value, zh: 覆盖现有的值}
         - {en: The write fails, zh: 写入失败}
         - {en: The changes are merged, zh: 两次修改被合并}
-      right: B
+      right: 2
       why:
         en: >-
           A write that specifies a version succeeds only if the znode still has that version. The znode is now

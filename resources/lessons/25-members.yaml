@@ -44,7 +44,7 @@ steps:
         - {en: Nothing, zh: 什么也收不到}
         - {en: The name of the worker, zh: 该工作进程的名称}
         - {en: Only that the list changed, zh: 只知道列表变了}
-      right: C
+      right: 3
       why:
         en: >-
           ZooKeeper deletes the ephemeral znode, which fires the watch. The notification names the parent, not

@@ -37,7 +37,7 @@ steps:
         en: The worker exits before it has finished. What does the manager receive?
         zh: 工作进程还没完成就退出了，管理进程会收到什么？
       answers: [NodeDeleted, NodeDataChanged, {en: Nothing, zh: 什么也收不到}]
-      right: A
+      right: 1
       why:
         en: >-
           The ephemeral znode is deleted with the session, and a watch on the value also fires when the znode

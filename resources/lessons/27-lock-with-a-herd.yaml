@@ -17,6 +17,7 @@ steps:
     do: [start all, "A@1: create -e /lock"]
     until: A receives Created /lock
     slower: 30
+    holders: [A]
     labels:
       A: {en: holds the lock, zh: 持有锁}
   - title: {en: Three clients wait, zh: 三个客户端等待}
@@ -43,7 +44,7 @@ steps:
         en: Suppose that 1,000 clients are waiting. How many requests fail after one release?
         zh: 假设有 1000 个客户端在等待，释放一次锁会导致多少个请求失败？
       answers: [{en: None, zh: 没有}, {en: About 10, zh: 约 10 个}, {en: "999", zh: 999 个}]
-      right: C
+      right: 3
       why:
         en: Every waiting client is notified and tries to create the znode, but only one of them can succeed.
         zh: 每个等待中的客户端都会收到通知，并尝试创建节点，但只有一个能成功。
@@ -57,6 +58,7 @@ steps:
     do: "A: delete /lock"
     until: [B receives NodeDeleted, C receives NodeDeleted, D receives NodeDeleted]
     slower: 300
+    holders: []
     labels:
       A: {en: released the lock, zh: 已释放锁}
       B: {en: notified, zh: 收到通知}
@@ -77,6 +79,7 @@ steps:
       - "D: create -e /lock"
       - "D: stat -w /lock"
     until: [C receives Created /lock, B receives already exists, D receives already exists]
+    holders: [C]
     labels:
       B: {en: waiting again, zh: 继续等待}
       C: {en: holds the lock, zh: 持有锁}

@@ -35,6 +35,7 @@ steps:
       - B receives n-0000000000 n-0000000001
       - C receives n-0000000000 n-0000000001 n-0000000002
     slower: 1000
+    holders: [A]
     labels:
       A: {en: holds the lock, zh: 持有锁}
       B: {en: waiting, zh: 等待中}
@@ -47,7 +48,7 @@ steps:
         - {en: "The parent, /lock", zh: 父节点 /lock}
         - {en: The znode of client A, zh: 客户端 A 的节点}
         - {en: The znode of client B, zh: 客户端 B 的节点}
-      right: C
+      right: 3
       why:
         en: >-
           Client C cannot get the lock while the znode just before its own exists. If every client watches its
@@ -76,6 +77,7 @@ steps:
     do: "A: delete /lock/n-0000000000"
     until: [B receives NodeDeleted /lock/n-0000000000, C receives nothing, 15 ms have passed]
     slower: 300
+    holders: []
     labels:
       A: {en: released the lock, zh: 已释放锁}
       B: {en: notified, zh: 收到通知}
@@ -89,6 +91,7 @@ steps:
     do: "B: ls /lock"
     until: B receives [n-0000000001, n-0000000002]
     slower: 1000
+    holders: [B]
     labels:
       B: {en: holds the lock, zh: 持有锁}
   - title: {en: One more precaution, zh: 还有一项预防措施}

@@ -27,6 +27,7 @@ steps:
       - "C: stat -w /lock/n-0000000001"
     until: ["A receives [n-0000000000]", B receives cZxid, C receives cZxid]
     slower: 30
+    holders: [A]
     labels:
       A: {en: holds the lock, zh: 持有锁}
       B: {en: waiting for A, zh: 等待 A}
@@ -37,7 +38,7 @@ steps:
         - {en: Client A releases the lock, zh: 客户端 A 释放锁}
         - {en: Client B exits, zh: 客户端 B 退出}
         - {en: A fourth client joins, zh: 第四个客户端加入}
-      right: B
+      right: 2
       why:
         en: >-
           The znode of client B is deleted when its session ends, even though it never held the lock. That
@@ -53,6 +54,7 @@ steps:
     do: "B: quit"
     until: [C receives NodeDeleted /lock/n-0000000001, A receives nothing]
     slower: 1000
+    holders: [A, C]
     labels:
       B: {en: has left, zh: 已退出}
       C: {en: also holds the lock!, zh: 也持有锁！}
@@ -67,6 +69,7 @@ steps:
     do: ["C: ls /lock", "C: stat -w /lock/n-0000000000"]
     until: ["C receives [n-0000000000, n-0000000002]", C receives cZxid]
     slower: 1000
+    holders: [A]
     labels:
       C: {en: waiting for A, zh: 等待 A}
   - title: {en: Client C gets the lock safely, zh: 客户端 C 安全地获得锁}
@@ -79,6 +82,7 @@ steps:
     do: ["A: delete /lock/n-0000000000", "C: sync /lock", "C: ls /lock"]
     until: [C receives NodeDeleted /lock/n-0000000000, "C receives [n-0000000002]"]
     slower: 300
+    holders: [C]
     labels:
       A: {en: released the lock, zh: 已释放锁}
       C: {en: holds the lock, zh: 持有锁}

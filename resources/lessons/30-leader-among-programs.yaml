@@ -72,7 +72,7 @@ steps:
       answers:
         - {en: Pause its work, zh: 暂停工作}
         - {en: Keep working until it is notified, zh: 继续工作，直到收到通知}
-      right: A
+      right: 1
       why:
         en: >-
           A disconnected client receives no notifications. Its session could expire, and client C could take

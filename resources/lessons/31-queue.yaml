@@ -40,7 +40,7 @@ steps:
         - {en: Both requests succeed, zh: 两次删除都成功}
         - {en: One request fails, zh: 有一次删除失败}
         - {en: Both requests fail, zh: 两次删除都失败}
-      right: B
+      right: 2
       why:
         en: >-
           All writes are applied in one order, and a znode can be deleted only once. The consumer whose

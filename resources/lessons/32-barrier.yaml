@@ -54,7 +54,7 @@ steps:
         en: Will the three clients be notified at exactly the same time?
         zh: 三个客户端会在完全相同的时刻收到通知吗？
       answers: [{en: "Yes, always", zh: 一定会}, {en: Not necessarily, zh: 不一定}]
-      right: B
+      right: 2
       why:
         en: >-
           Each server notifies its own clients when it applies the transaction, and the servers do that at

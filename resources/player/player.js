@@ -12,8 +12,8 @@
  * @typedef {{ask: string, why: string, answers: string[], keys: string[], right: number}} Question
  * @typedef {{title: string, caption: string, question?: Question}} StepTexts
  *
- * `texts` has an entry for each language. `revealed` replaces the last sample when the answer has been revealed.
- * @typedef {{texts: StepTexts[], samples: Sample[], revealed?: Sample}} Step
+ * `texts` has an entry for each language.
+ * @typedef {{texts: StepTexts[], samples: Sample[]}} Step
  * @typedef {{steps: Step[], pool: Pool, views: string[], view: number, index?: string, next?: string}} Show
  */
 
@@ -56,8 +56,7 @@ const isFinished = () => isOver() && state.step + 1 === show.steps.length && (!s
 
 function renderDiagram() {
   const all = samples(), index = Math.max(0, all.filter(({ms}) => ms <= state.ms).length - 1);
-  const revealed = isOver() && isRevealed() && show.steps[state.step].revealed;
-  const sample = revealed || all[index], next = all[index + 1] || sample;
+  const sample = all[index], next = all[index + 1] || sample;
   const view = language * show.views.length + state.view, frame = view * 2 + (isUpright.matches ? 1 : 0);
   // Only playback moves items between two samples, so a paused diagram is exactly what the console laid out.
   const moves = state.animation !== 0 && !reducesMotion.matches && next.ms > sample.ms;
@@ -266,7 +265,8 @@ function actionOf({key, target, ctrlKey, altKey, metaKey}) {
     Object.assign(actions, {ArrowRight: goForward, ArrowLeft: goBack, Home: () => pauseAt(0), End: () => pauseAt(duration())});
   if (!hasFocus('button, select, a')) Object.assign(actions, {' ': playOrPause, Enter: goForward});
   if (hasFocus('#diagram')) Object.assign(actions, {ArrowDown: () => diagram.explainNext(1), ArrowUp: () => diagram.explainNext(-1)});
-  const {question} = stepTexts(), choice = question && state.asks && !isRevealed() ? question.keys.indexOf(key.toUpperCase()) : -1;
+  const {question} = stepTexts(), keys = question && state.asks && !isRevealed() ? question.keys : [];
+  const choice = keys.findIndex((each, index) => [each, 'ABCDEFGHI'[index]].includes(key.toUpperCase()));
   return choice >= 0 ? () => reveal(choice) : actions[key];
 }
 

@@ -130,6 +130,10 @@
         <source>(unnamed)</source>
         <translation>（未命名）</translation>
     </message>
+    <message>
+        <source>holds the lock</source>
+        <translation>持有锁</translation>
+    </message>
 </context>
 <context>
     <name>ClientsPanel</name>
@@ -9337,6 +9341,10 @@
         <source>This connection has no access to server %1</source>
         <translation>此连接无法访问服务器 %1</translation>
     </message>
+    <message>
+        <source>The value of “holders” must list clients that have already run a command, such as [A, B].</source>
+        <translation>“holders”的值必须列出已执行过命令的客户端，例如 [A, B]。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -10047,10 +10055,6 @@
         <translation>横条表示领先候选者的得票。得票到达刻度线即达到法定人数，该候选者便可成为 Leader。</translation>
     </message>
     <message>
-        <source>The console predicts the leader from each server&apos;s data and the working links. After the election, it shows whether the prediction was correct and, if not, why.</source>
-        <translation>控制台根据各服务器的数据和连通情况预测 Leader。选举结束后会显示预测是否正确；若不正确，还会说明原因。</translation>
-    </message>
-    <message>
         <source>Each line shows one server over time, coloured by its state. The line is dotted while the server is down.</source>
         <translation>每条线表示一台服务器随时间的变化，颜色表示状态。虚线表示服务器没有运行。</translation>
     </message>
@@ -10117,6 +10121,10 @@
     <message>
         <source>This ensemble uses groups and weighted votes, and ×2 is a weight of 2. A quorum needs more than half of the weight in more than half of the groups.</source>
         <translation>这个集群使用分组和加权投票，×2 表示权重为 2。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
+    </message>
+    <message>
+        <source>The console predicts the leader from each server&apos;s data and the working links. After the election, it lists the leader&apos;s voters, or explains why the prediction was wrong.</source>
+        <translation>控制台根据各服务器的数据和连通情况预测 Leader。选举结束后会列出支持 Leader 的服务器；若预测有误，则说明原因。</translation>
     </message>
 </context>
 <context>
@@ -11164,14 +11172,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>各得 1 票</translation>
     </message>
     <message>
-        <source>A majority of the servers follow this leader.</source>
-        <translation>过半服务器跟随这个 Leader。</translation>
-    </message>
-    <message>
-        <source>The prediction was correct. Servers that join later follow this leader, regardless of their ID and zxid.</source>
-        <translation>与预测一致。之后加入的服务器都跟随这个 Leader，无论 ID 和 zxid 多大。</translation>
-    </message>
-    <message>
         <source>Server %1 was predicted to win, but a majority had already chosen another server.</source>
         <translation>原本预测服务器 %1 当选，但过半服务器此前已选定了另一台。</translation>
     </message>
@@ -11384,14 +11384,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>服务器 %1 的纪元最大。</translation>
     </message>
     <message>
-        <source>The epochs are tied, and server %1 has the largest zxid.</source>
-        <translation>纪元相同，服务器 %1 的 zxid 最大。</translation>
-    </message>
-    <message>
-        <source>The epochs and zxids are tied, and server %1 has the largest ID.</source>
-        <translation>纪元和 zxid 都相同，服务器 %1 的 ID (myid) 最大。</translation>
-    </message>
-    <message>
         <source>Server %1 is still LEADING, but without a quorum it cannot commit writes.</source>
         <translation>服务器 %1 仍处于 LEADING 状态，但已失去多数派，无法提交写入。</translation>
     </message>
@@ -11458,6 +11450,18 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Servers without a response: %1. They may be down or only unreachable.</source>
         <translation>没有响应的服务器：%1。它们可能已停止，也可能只是无法访问。</translation>
+    </message>
+    <message>
+        <source>Of the candidates with the largest epoch, server %1 has the largest zxid.</source>
+        <translation>在纪元最大的候选者中，服务器 %1 的 zxid 最大。</translation>
+    </message>
+    <message>
+        <source>Of the candidates with the newest data, server %1 has the largest ID.</source>
+        <translation>在数据最新的候选者中，服务器 %1 的 ID (myid) 最大。</translation>
+    </message>
+    <message>
+        <source>A quorum supports this leader. Its voters: %1.</source>
+        <translation>支持这个 Leader 的服务器已达到法定人数：%1。</translation>
     </message>
 </context>
 <context>

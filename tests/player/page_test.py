@@ -55,9 +55,38 @@ SEEN = """(() => {
     misfits: all('#diagram text').filter((each) => each.getBBox().width > each.textLength.baseVal.value + 6)
       .map((each) => each.textContent),
     outside: all('header > *, #band p, #answers button, footer > *').filter(isOutside).map((each) => each.id),
-    overflow: root.scrollWidth - root.clientWidth, height: root.scrollHeight, scale: svg.getScreenCTM().a,
+    overflow: root.scrollWidth - root.clientWidth,
   };
 })()"""
+
+# Visits every stop of a lesson in both languages, and lists the texts that are covered, off the screen, too small or too faint.
+UNREADABLE = """((leastSize) => {
+  const faults = [], all = (selector) => [...document.querySelectorAll(selector)].filter((each) => each.getClientRects().length);
+  const luminance = (colour) => colour.match(/[0-9.]+/g).slice(0, 3).map((part) => ((part / 255 + 0.055) / 1.055) ** 2.4)
+    .reduce((sum, part, index) => sum + part * [0.2126, 0.7152, 0.0722][index], 0.05);
+  const ground = (element, colour = getComputedStyle(element).backgroundColor) =>
+    colour.startsWith('rgba') ? ground(element.parentElement) : colour;
+  const check = () => {
+    const fail = (what) => faults.push(`${stepLabel(state.step)}: ${what}`), scale = byId('diagram').getScreenCTM().a;
+    if (document.documentElement.scrollHeight > innerHeight) fail('the page scrolls');
+    if (byId('band').getBoundingClientRect().bottom > all('footer')[0].getBoundingClientRect().top + 0.5) fail('the footer covers it');
+    if (all('#diagram text').some((each) => parseFloat(getComputedStyle(each).fontSize) * scale < leastSize)) fail(`scale ${scale}`);
+    for (const each of all('#heading *, #band p, #answers button *, #status, #clock, #forward')) {
+      const style = getComputedStyle(each), ratio = luminance(style.color) / luminance(ground(each));
+      if (parseFloat(style.fontSize) < leastSize || Math.max(ratio, 1 / ratio) < 4.5) fail(each.textContent);
+    }
+  };
+  for (const _ of pageData.languages) {
+    state.chosen.clear();
+    for (startStep(0); ; goForward()) {
+      if (isOver()) check();
+      if (isFinished()) break;
+    }
+    byId('language').click();
+    byId('theme').click();
+  }
+  return faults;
+})"""
 
 scratch = tempfile.TemporaryDirectory()
 FOLDER = pathlib.Path(scratch.name)
@@ -153,9 +182,6 @@ class Course(BrowserTest):
             self.assertEqual((seen["caption"], seen["ask"], seen["why"], seen["plays"]), (caption, ask, why, False))
             self.assertEqual(seen["drawn"], texts_of(data["pool"], sample["frames"][2 * spoken + (screen == "phone")]))
             self.assertTrue(seen["drawn"] and seen["description"])
-            if screen == "projector":
-                self.assertEqual(seen["height"], 720, "A built-in lesson must not scroll on a projector.")
-                self.assertGreater(seen["scale"], 0.995, "No text may be smaller than 18 pixels.")
             return seen
 
         for number, step in enumerate(data["steps"]):
@@ -168,7 +194,8 @@ class Course(BrowserTest):
             if question := texts.get("question"):
                 seen = check(last, ask=question["ask"])
                 self.assertEqual((seen["answers"], set(seen["marks"])), (question["answers"], {""}))
-                seen = check(step["revealed"], ask=question["ask"], why=question["why"])
+                self.assertEqual("".join(question["keys"]), "12345"[:len(question["answers"])])
+                seen = check(last, ask=question["ask"], why=question["why"])
                 self.assertEqual(seen["marks"].index("right"), question["right"])
                 self.picture(f"{file[:-5]}-{number + 1}-{language}-{screen}-answer")
 
@@ -186,6 +213,10 @@ class Course(BrowserTest):
             for screen, language in setups if number == 0 else [setups[number % len(setups)]]:
                 with self.subTest(file=file, language=language, screen=screen):
                     self.play(file, language, screen)
+            for size, least_text in ((SCREENS["projector"], 22), ((390, 844, True), 10)):
+                with self.subTest(file=file, size=size):
+                    self.browser.set_screen(*size)
+                    self.assertEqual(self.browser.evaluate(f"{UNREADABLE}({least_text})"), [])
             self.assertEqual(data_of(self.course / file)["next"], [*self.files, ""][number + 1])
 
     def test_links_keep_the_language_and_the_theme(self):

@@ -54,8 +54,9 @@ class SceneReplay {
         }
     }
 
-    void label(const std::map<std::string, Text>& labels) {
-        for (const auto& [name, text] : labels)
+    void endStep(const Step& step) {
+        if (step.holders) holders_ = *step.holders;
+        for (const auto& [name, text] : step.labels)
             if (const auto found = clients_.find(name); found != clients_.end()) found->second.label = &text;
     }
 
@@ -69,6 +70,7 @@ class SceneReplay {
             client.state = state.session.state;
             client.server = state.session.server;
             client.session = state.session.id;
+            client.holdsLock = std::ranges::count(holders_, name) > 0;
             if (state.label != nullptr) client.label = *state.label;
             if (state.command != nullptr) client.command = *state.command;
             if (state.response != nullptr) client.response = *state.response;
@@ -104,6 +106,7 @@ class SceneReplay {
     }
 
     std::map<std::string_view, ClientState> clients_;
+    std::span<const std::string> holders_;
     ZnodesByPath znodes_, deleted_;
     std::vector<const Notification*> notifications_;
 };
@@ -122,7 +125,7 @@ ClientScene clientsAt(const Lesson& lesson, std::span<const Played> played, std:
             if (ended || change.at <= moment) replay.apply(change);
         for (const ClientChange& change : played[each].clientChanges)
             if (ended || change.at <= moment) replay.apply(change);
-        if (ended) replay.label(lesson.steps[each].labels);
+        if (ended) replay.endStep(lesson.steps[each]);
     }
     return replay.scene();
 }

@@ -18,9 +18,10 @@ struct SceneClient {
     enum class State { Connecting, Connected, Disconnected, Expired, Closed };
     std::string name; // The name is empty for the unnamed client.
     State state = State::Connecting;
-    Sid server = 0;        // The server that it is or was last connected to, or 0.
-    SessionId session = 0; // The ID is 0 until the client has a session.
-    Text label;            // See Step::labels.
+    Sid server = 0;         // The server that it is or was last connected to, or 0.
+    SessionId session = 0;  // The ID is 0 until the client has a session.
+    Text label;             // See Step::labels.
+    bool holdsLock = false; // See Step::holders.
     // Its latest command in the current step, and the response once that has arrived. Both may be empty. The
     // response may have several lines. A command from an earlier step remains if it had no response then.
     std::string command, response;

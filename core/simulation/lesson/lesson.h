@@ -45,6 +45,8 @@ struct Step {
     // A short status for a client, such as "holds the lock". It appears when the step ends, and remains until
     // a later step replaces it.
     std::map<std::string, Text> labels;
+    // If this is set, exactly these clients are marked with a padlock from the end of the step onwards.
+    std::optional<std::vector<std::string>> holders;
     // If true, a simulation stops within 0.1 ms of the event that meets `until`, before any message that this
     // event sent can arrive. read() sets it if followsProtocol() is true for this step or the next one.
     bool precise = false;

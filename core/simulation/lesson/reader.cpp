@@ -186,6 +186,17 @@ class LessonReader : private FieldReader {
         return all;
     }
 
+    std::vector<std::string> holders(YamlNode node) {
+        std::vector<std::string> all;
+        for (const YamlNode each : node.items()) {
+            if (faults.size() > kMostFaults) break;
+            if (!clients_.contains(all.emplace_back(each.scalar())) || all.back().empty())
+                failValue(each, Core::tr("The value of “holders” must list clients that have already run a "
+                                         "command, such as [A, B]."));
+        }
+        return all;
+    }
+
     void checkWidth(const Fields& keys, std::string_view key, const Text& shown, std::size_t most) {
         if (std::max(displayWidth(trimmed(shown.en)), displayWidth(trimmed(shown.zh))) > most)
             warn(keys[key],
@@ -215,6 +226,7 @@ class LessonReader : private FieldReader {
         views_.push_back(view ? std::optional(static_cast<View>(*view)) : std::nullopt);
         made.messages = messages(keys["messages"]);
         made.labels = labels(keys["labels"]);
+        if (keys.values.contains("holders")) made.holders = holders(keys["holders"]);
         if (const YamlNode asked = keys["question"]; !asked.isNull()) made.question = question(asked);
         return made;
     }

@@ -47,7 +47,7 @@ TEST_P(LessonPictures, OfWhatEachIsAbout) {
         LessonPlay& lesson = *classroom->lesson();
         const std::size_t key = keyStep(lesson.lesson());
         ASSERT_TRUE(tour.wait([&] {
-            if (lesson.step() == key && lesson.isOver() && !lesson.keepsQuiet()) return true;
+            if (lesson.step() == key && lesson.isOver() && !lesson.isUnanswered()) return true;
             if (!lesson.isBusy()) lesson.goOn();
             return false;
         })) << name;

@@ -78,8 +78,8 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
         servers.setHeight(std::max(std::min(wanted, available), leastServersHeight(count)));
         panel.setTop(servers.bottom() + kDiagramMargin);
     } else {
-        // Many servers need more room for the messages between them.
-        const double wanted = area.width() * (count <= 5 ? 0.46 : 0.48);
+        // Many servers need more room for the messages between them, and the votes for their reasons.
+        const double wanted = area.width() * (count > 5 ? 0.48 : input.view == View::Votes ? 0.42 : 0.46);
         servers.setWidth(
             std::max(std::min(wanted, area.width() - side - least.width()), leastServersWidth(count)));
         panel.setLeft(servers.right() + side);
@@ -97,7 +97,7 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
 QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available) {
     const bool stacked = isStackedDiagram(available);
     const QSizeF margins(2 * kNarrowSideMargin, 2 * kDiagramMargin);
-    const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 480);
+    const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 400);
     if (input.view == View::Clients) return usual.expandedTo(leastClientsSize(stacked) + margins);
     const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
     const QSizeF panel = leastPanelSize(input, count);

@@ -336,7 +336,7 @@ void ClientsPanel::drawEnsemble(const QRectF& area) {
 } // namespace
 
 QSizeF leastClientsSize(bool stacked) {
-    return stacked ? QSizeF(490, 700) : QSizeF(840, 430);
+    return stacked ? QSizeF(490, 700) : QSizeF(840, 384);
 }
 
 void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area) {

@@ -53,7 +53,8 @@ void ClientCardPainter::draw() {
     const QRectF& box = card_.box;
     const bool ended = client_.state == State::Closed || client_.state == State::Expired;
     canvas_.begin(FrameItem::Role::Client, QStringLiteral("client:") + fromUtf8(client_.name), explanation());
-    canvas_.box(box, {Hue::Ground}, {{hue()}, 3, ended ? Stroke::Dash::Dashed : Stroke::Dash::Solid}, 12);
+    canvas_.box(box, client_.holdsLock ? Tint{Hue::Leading, 12} : Tint{Hue::Ground},
+                {{hue()}, 3, ended ? Stroke::Dash::Dashed : Stroke::Dash::Solid}, 12);
     const double left = drawName(), width = box.right() - 12 - left;
     const auto room = qsizetype((box.height() - kClientCardPadding) / kClientCardLine);
 
@@ -86,7 +87,8 @@ void ClientCardPainter::draw() {
     canvas_.describe(tr("Client %1: %2.").arg(clientNameText(client_.name), listed(facts)));
 }
 
-// Draws the name, inside a countdown ring if the session is about to expire. Returns where the text starts.
+// Draws the name, on a padlock if the client holds a lock, or inside a countdown ring if the session is
+// about to expire. Returns where the text starts.
 double ClientCardPainter::drawName() {
     const QRectF& box = card_.box;
     const QString name = fromUtf8(client_.name);
@@ -98,7 +100,14 @@ double ClientCardPainter::drawName() {
     const QString text = elideText(name, style, box.width() / 4);
     const double width = isLetter ? diameter : std::max(diameter, widthOfText(text, style));
     const QPointF centre(box.left() + 8 + width / 2, box.center().y());
-    canvas_.text(text, style, centre, Qt::AlignCenter);
+    if (client_.holdsLock && !isExpiring()) {
+        const QRectF body(centre.x() - width / 2, centre.y() - 8, width, 30);
+        canvas_.box({centre.x() - 11, body.top() - 14, 22, 30}, {}, {{Hue::Leading}, 5}, 11);
+        canvas_.box(isLetter ? body.adjusted(width / 8, 0, -width / 8, 0) : body, {Hue::Leading}, {}, 5);
+        canvas_.text(text, {std::min(style.size, 24), {Hue::Ground}, true}, body.center(), Qt::AlignCenter);
+    } else {
+        canvas_.text(text, style, centre, Qt::AlignCenter);
+    }
     if (isExpiring() && isLetter) {
         const Wait& wait = card_.expiry;
         QRectF ring(0, 0, diameter - 4, diameter - 4);
@@ -143,13 +152,15 @@ Hue ClientCardPainter::hue() const {
     case State::Connecting:
     case State::Connected: break;
     }
+    if (client_.holdsLock) return Hue::Leading;
     return card_.notified ? Hue::Looking : card_.watching ? Hue::Accent : Hue::Quiet;
 }
 
 QString ClientCardPainter::stateText() const {
     switch (client_.state) {
     case State::Connecting: return tr("connecting");
-    case State::Connected: return card_.notified ? tr("notified") : tr("connected");
+    case State::Connected:
+        return client_.holdsLock ? tr("holds the lock") : card_.notified ? tr("notified") : tr("connected");
     case State::Disconnected: return tr("disconnected");
     case State::Expired: return tr("session expired");
     case State::Closed: return tr("session closed");

@@ -1,7 +1,7 @@
 // A Frame describes one image of the classroom as a list of shapes. The window, exported images and exported
 // HTML pages all draw the same frames, so they cannot differ in content or layout.
 //
-// Coordinates are in units: one unit is one pixel on a 1280×720 projector. A view scales the whole frame to
+// Coordinates are in units: a 1280×720 projector shows 1040×585 units. A view scales the whole frame to
 // its own text size. Frames are plain values.
 #pragma once
 
@@ -17,7 +17,7 @@
 
 namespace viv {
 
-// No text in a frame is smaller than this, in units.
+// No text in a frame is smaller than this, in units. It is 22 pixels on a 1280×720 projector.
 inline constexpr int kSmallestText = 18;
 
 // A colour of the theme. A frame has no fixed colours, so it can be drawn in any theme.

@@ -70,8 +70,8 @@ class LessonPlay : public QObject {
     const Answered& answered() const { return answered_[step_]; }
     // Returns true if goOn() has moved past the step's caption to its question or its answer.
     bool showsQuestion() const { return questionShown_ && asks() && !isLeft(); }
-    // Returns true if the predicted leader must be hidden, because the step's question is still unanswered.
-    bool keepsQuiet() const { return shown().question && !answered().revealed && !isLeft(); }
+    // Returns true if the step has a question that is still unanswered.
+    bool isUnanswered() const { return shown().question && !answered().revealed && !isLeft(); }
     // These two show the question with its correct answer.
     void answer(std::size_t choice);
     void reveal();

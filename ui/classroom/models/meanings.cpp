@@ -138,7 +138,7 @@ QString Meanings::of(OfVotes thing) {
                   "candidate has a quorum and can become the leader.");
     case OfVotes::Prediction:
         return tr("The console predicts the leader from each server's data and the working links. After the "
-                  "election, it shows whether the prediction was correct and, if not, why.");
+                  "election, it lists the leader's voters, or explains why the prediction was wrong.");
     }
     return {};
 }

@@ -39,12 +39,28 @@ PolledServers::PolledServers(zk::health::MonitorService& monitors, const zk::cli
 }
 
 void PolledServers::setPolling(bool polling) {
-    if (!polling) return monitor_.reset();
-    if (!monitor_)
+    if (polling && !monitor_)
         monitor_ = monitors_.start(options_, guarded(this, [this](const auto& report) { take(*report); }));
+    if (polling) return;
+    monitor_.reset();
+    for (const ServerView& server : servers_)
+        if (unpolled_.insert(server.sid).second)
+            recording_.take({{LiveEnsemble::now(), {}, server.sid, zk::trace::Log{}}});
+}
+
+void PolledServers::markGaps(const Recording& recording, zk::health::ZxidRecorder& recorder) {
+    const auto& events = recording.events();
+    for (auto event = events.begin(); event != events.end(); ++event) {
+        const auto* const log = event->as<zk::trace::Log>();
+        if (log == nullptr || !log->text.empty()) continue;
+        const auto next =
+            std::ranges::find(event + 1, events.end(), event->server, &zk::trace::Event::server);
+        recorder.addGap(event->server, event->at, next == events.end() ? zk::kNever : next->at);
+    }
 }
 
 void PolledServers::take(const zk::health::Report& report) {
+    if (!monitor_) return; // The report was queued before the pause.
     std::vector<zk::trace::Event> events;
     const auto add = [&, at = LiveEnsemble::now()](const ServerView& server, zk::trace::What what) {
         events.push_back({at, report.time, server.sid, std::move(what)});
@@ -55,6 +71,7 @@ void PolledServers::take(const zk::health::Report& report) {
         const auto member = std::ranges::find(report.members, address, &zk::health::Member::address);
         if (member == report.members.end() || member->polled.ms == 0) continue;
         const ServerView before = server;
+        const bool resumed = unpolled_.erase(server.sid) > 0;
         server.state = polledStateOf(*member);
         server.serving = zk::health::isServing(member->state);
         server.observer = member->observer;
@@ -63,14 +80,15 @@ void PolledServers::take(const zk::health::Report& report) {
         if (server.state != before.state) {
             statesChanged = true;
             add(server, zk::trace::StateChanged{server.state, server.zxid, server.epoch, member->problem});
-        } else if (server.zxid != before.zxid) {
+        } else if (server.zxid != before.zxid || resumed) {
             add(server, zk::trace::Committed{server.zxid});
         }
     }
     // srvr does not name the leader, so every serving server is assumed to follow the one that is leading.
     const auto leader = std::ranges::find(servers_, ServerState::Leading, &ServerView::state);
     for (const ServerView& server : servers_) {
-        if (!statesChanged || leader == servers_.end() || !server.serving) continue;
+        if (!statesChanged || leader == servers_.end() || !server.serving || unpolled_.contains(server.sid))
+            continue;
         add(server, zk::trace::ElectionDecided{server.state, {leader->sid, leader->zxid, 0, leader->epoch}});
         add(server, zk::trace::Serving{leader->epoch});
     }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "health/monitor.h"
+#include "health/zxid_recorder.h"
 #include "ui/classroom/models/recording.h"
 
 namespace viv {
@@ -14,8 +15,11 @@ class PolledServers : public QObject {
     PolledServers(zk::health::MonitorService& monitors, const zk::client::Options& connection,
                   Recording& recording);
 
-    // Pauses or resumes polling.
+    // Pauses or resumes polling. A pause is recorded as a Log event without text for each server, and lasts
+    // until that server's next event.
     void setPolling(bool polling);
+    // Marks those pauses as gaps in a recorder that has taken the events of the recording.
+    static void markGaps(const Recording& recording, zk::health::ZxidRecorder& recorder);
 
   private:
     void take(const zk::health::Report& report);
@@ -24,6 +28,7 @@ class PolledServers : public QObject {
     Recording& recording_;
     zk::health::MonitorOptions options_;
     std::vector<zk::ensemble::ServerView> servers_;
+    std::set<Sid> unpolled_; // These servers have not been polled since the latest pause.
     std::unique_ptr<zk::health::Monitor> monitor_; // This is null while polling is paused.
 };
 

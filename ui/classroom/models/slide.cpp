@@ -45,15 +45,16 @@ QString plainTextOf(const zk::lesson::Text& text) {
 }
 
 QStringList answerKeys(const QStringList& answers) {
-    const bool areDigits = std::ranges::all_of(answers, [&answers](const QString& answer) {
-        return answer.size() == 1 && answer[0] >= QLatin1Char('0') && answer[0] <= QLatin1Char('9') &&
-               answers.count(answer) == 1;
-    });
-    if (areDigits) return answers;
-    QStringList keys;
-    for (qsizetype each = 0; each < answers.size(); ++each)
-        keys += QString(QLatin1Char(char('A' + each)));
-    return keys;
+    QStringList numbers, letters;
+    bool areDigits = true, conflicts = false;
+    for (const QString& answer : answers) {
+        numbers += QString::number(numbers.size() + 1);
+        letters += QString(QLatin1Char(char('A' + letters.size())));
+        const bool isDigit = answer.size() == 1 && answer[0] >= u'0' && answer[0] <= u'9';
+        areDigits = areDigits && isDigit && answers.count(answer) == 1;
+        conflicts = conflicts || (isDigit && answer != numbers.back());
+    }
+    return areDigits ? answers : conflicts ? letters : numbers;
 }
 
 Slide::Question questionOf(const LessonPlay& lesson) {
@@ -98,7 +99,8 @@ DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* less
     input.view = step.view;
     input.clean = lesson->isOver() || lesson->isBusy();
     input.messages = step.messages;
-    input.predicts = !lesson->keepsQuiet();
+    // A question is about a later moment than the card, which would reveal the answer or contradict it.
+    input.predicts = !step.question;
     input.caption = plainTextOf(step.text);
     if (hasRun)
         input.clients = zk::lesson::clientsAt(lesson->lesson(), lesson->played(), index, input.moment);

@@ -41,8 +41,9 @@ struct Slide {
 // Returns a lesson's text in the language of the user interface. A line feed separates its paragraphs.
 QString plainTextOf(const zk::lesson::Text& text);
 
-// Returns the keys that choose these answers. If every answer is a different single digit, each key is that
-// digit. Otherwise the keys are the letters A, B, C and so on.
+// Returns the keys that choose these answers. They are the numbers 1, 2, 3 and so on. If every answer is a
+// different single digit, each key is that digit. If a number would contradict an answer that is a digit,
+// the keys are letters.
 QStringList answerKeys(const QStringList& answers);
 // Returns the question of the lesson's current step, which must have one.
 Slide::Question questionOf(const LessonPlay& lesson);
@@ -55,7 +56,7 @@ Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson);
 // Returns the size in units at which to lay out the slide for a screen of this size in pixels. The result has
 // the proportions of the screen. It is larger than usual if the text or the diagram needs more space.
 QSizeF slideSizeFor(const Slide& slide, const DiagramInput& input, QSizeF screen);
-// Returns the whole slide with its diagram. The size is at least 1024×720 units. If the text leaves no room
+// Returns the whole slide with its diagram. The size is at least 900×585 units. If the text leaves no room
 // for the diagram, the frame is taller than `size`.
 Frame layOutSlide(const Slide& slide, const DiagramInput& input, QSizeF size);
 

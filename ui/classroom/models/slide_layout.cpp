@@ -8,20 +8,19 @@
 namespace viv {
 namespace {
 
-constexpr double kSlideHeader = 64, kSlideBand = 150, kSlideMargin = 32, kSlideLeastDiagram = 240;
-constexpr QSizeF kSmallestSlide(1024, 720);
-constexpr double kBandBottom = 8, kSmallLine = 22, kProgressPitch = 24;
+constexpr double kSlideHeader = 43, kSlideBand = 122, kSlideMargin = 16, kSlideLeastDiagram = 240;
+constexpr QSizeF kSmallestSlide(900, 585);
+constexpr double kBandBottom = 4, kSmallLine = 22, kProgressPitch = 20;
 constexpr std::size_t kMostProgressDots = 12; // A longer lesson shows its progress as numbers.
-constexpr double kAnswerGap = 10, kAnswerPadding = 10, kAnswerKey = 28, kHandsBar = 8;
+constexpr double kAnswerGap = 8, kAnswerPadding = 8, kAnswerKey = 26, kHandsBar = 6;
 
 // The text sizes and the spacing of the band. The band uses the first of kBandStyles that fits.
 struct BandStyle {
     int main, detail;
     double top, gap, leading; // `leading` is the extra space between lines.
 };
-constexpr std::array kBandStyles{BandStyle{24, 22, 16, 10, 4}, BandStyle{24, 20, 12, 8, 3},
-                                 BandStyle{22, 20, 8, 5, 1}, BandStyle{20, 18, 6, 4, 0},
-                                 BandStyle{18, 18, 6, 3, 0}};
+constexpr std::array kBandStyles{BandStyle{20, 18, 10, 6, 2}, BandStyle{20, 18, 6, 4, 0},
+                                 BandStyle{18, 18, 4, 2, 0}};
 
 // Wrapped text in one style.
 class SlideText {
@@ -53,7 +52,7 @@ class AnswerCards {
   public:
     AnswerCards(const Slide::Question& question, const BandStyle& style, double width)
         : question_(question), textStyle_{.size = style.detail},
-          countStyle_{.size = style.detail + 12, .bold = true} {
+          countStyle_{.size = style.detail + 4, .bold = true} {
         if (isCounted()) {
             const int most = std::max(10, std::ranges::max(question.hands));
             countWidth_ = measureText(QString::number(most), countStyle_).width() + kAnswerPadding;
@@ -66,7 +65,7 @@ class AnswerCards {
         }
         contentHeight_ = content + style.gap + 3;
     }
-    double height() const { return contentHeight_ + (isCounted() ? kHandsBar + 5 : 0); }
+    double height() const { return contentHeight_ + (isCounted() ? kHandsBar + 3 : 0); }
     void draw(Canvas& canvas, QPointF topLeft) const {
         for (std::size_t each = 0; each < widths_.size(); ++each) {
             drawCard(canvas, each, QRectF(topLeft, QSizeF(widths_[each], height())));
@@ -229,7 +228,7 @@ Frame layOutBand(const Slide& slide, const DiagramInput& input, double width) {
 }
 
 void drawSlideHeader(Canvas& canvas, const Slide& slide, double width) {
-    const double whole = width - 2 * kSlideMargin, middle = kSlideHeader / 2 - 1;
+    const double whole = width - 2 * kSlideMargin, middle = 18;
     double used = 0;
     const auto addRight = [&](const char* key, const QString& text, Hue hue, double y) {
         if (text.isEmpty()) return;
@@ -242,17 +241,17 @@ void drawSlideHeader(Canvas& canvas, const Slide& slide, double width) {
     addRight("status", slide.status, Hue::Quiet, middle);
     addRight("playback", slide.playback, Hue::Accent, middle + kSmallLine);
     if (slide.title.isEmpty()) return;
-    TextStyle style{.size = 26, .bold = true};
+    TextStyle style{.size = 22, .bold = true};
     const QString title = slide.title.simplified();
-    while (style.size > 20 && measureText(title, style).width() > whole - used)
+    while (style.size > kSmallestText && measureText(title, style).width() > whole - used)
         style.size -= 2;
     QStringList lines = wrapText(title, style, whole - used);
     if (lines.size() > 2)
         lines = QStringList{lines[0], elideText(title.mid(lines[0].size()).trimmed(), style, whole - used)};
     canvas.begin(FrameItem::Role::Label, QStringLiteral("title"));
-    canvas.text(lines.value(0), style, {kSlideMargin, middle},
+    canvas.text(lines.value(0), style, {kSlideMargin, lines.size() > 1 ? kSmallLine : middle},
                 Qt::AlignLeft | (lines.size() > 1 ? Qt::AlignBottom : Qt::AlignVCenter));
-    canvas.text(lines.value(1), style, {kSlideMargin, middle}, Qt::AlignLeft | Qt::AlignTop);
+    canvas.text(lines.value(1), style, {kSlideMargin, kSmallLine}, Qt::AlignLeft | Qt::AlignTop);
 }
 
 void describeSlide(Canvas& canvas, const Slide& slide) {

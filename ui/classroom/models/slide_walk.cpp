@@ -133,7 +133,7 @@ void SlideWalk::continueLesson() {
     if (play()->isFinished()) return finish({});
     play()->goOn();
     if (play()->step() == step_) {
-        latest_.kind = play()->keepsQuiet() ? Stop::Kind::Question : Stop::Kind::Answer;
+        latest_.kind = play()->isUnanswered() ? Stop::Kind::Question : Stop::Kind::Answer;
         return Q_EMIT reached(latest_);
     }
     step_ = play()->step();

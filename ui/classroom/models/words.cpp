@@ -100,9 +100,10 @@ QString whyPredicted(const Prediction& prediction) {
     switch (prediction.edge) {
     case Edge::Epoch: return Words::tr("Server %1 has the largest epoch.").arg(prediction.leader);
     case Edge::Zxid:
-        return Words::tr("The epochs are tied, and server %1 has the largest zxid.").arg(prediction.leader);
+        return Words::tr("Of the candidates with the largest epoch, server %1 has the largest zxid.")
+            .arg(prediction.leader);
     case Edge::Id:
-        return Words::tr("The epochs and zxids are tied, and server %1 has the largest ID.")
+        return Words::tr("Of the candidates with the newest data, server %1 has the largest ID.")
             .arg(prediction.leader);
     case Edge::None: break;
     }
@@ -125,15 +126,15 @@ std::set<Sid> votersFor(const ElectionScene& scene, Sid candidate) {
     return voters;
 }
 
-// Explains how the current leader was elected, compared with the prediction.
-QString historyOf(const ElectionScene& scene, Sid leader) {
+// Lists the voters that support the leader now, or explains why the predicted server lost the election.
+QString explainLeader(const ElectionScene& scene, Sid leader) {
+    if (scene.servers.at(leader).state == ServerState::Standalone)
+        return Words::tr("There is no other candidate.");
     const auto& outcome = scene.outcome;
-    if (!outcome || outcome->leader != leader)
-        return Words::tr("A majority of the servers follow this leader.");
+    if (!outcome || outcome->leader != leader || outcome->cameTrue())
+        return Words::tr("A quorum supports this leader. Its voters: %1.")
+            .arg(Words::list(votersFor(scene, leader)));
     const Sid expected = outcome->expected.leader;
-    if (outcome->cameTrue())
-        return Words::tr("The prediction was correct. Servers that join later follow this leader, regardless "
-                         "of their ID and zxid.");
     return outcome->heard
                ? Words::tr(
                      "Server %1 was predicted to win, but a majority had already chosen another server.")
@@ -188,7 +189,7 @@ Words::Told Words::of(const Prediction& prediction, const ElectionScene& scene) 
                                  .arg(prediction.leader))};
     case Prediction::Kind::Leads:
         return {tr("Leader: server %1").arg(prediction.leader),
-                oldLeader.isEmpty() ? historyOf(scene, prediction.leader) : oldLeader};
+                oldLeader.isEmpty() ? explainLeader(scene, prediction.leader) : oldLeader};
     case Prediction::Kind::Will:
         if (std::ranges::any_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
             return {tr("No prediction"), tr("These servers do not report which transactions they have.")};

@@ -1,6 +1,7 @@
 // Feeds the classroom's zxid chart, which ends at the playback position.
 #include "ui/classroom/views/classroom_page.h"
 
+#include "ui/classroom/models/polled_servers.h"
 #include "ui/labs/views/zxid_chart.h"
 
 namespace viv {
@@ -18,6 +19,7 @@ static zk::health::ZxidRecorder replayedZxids(const Recording& recording) {
     zk::health::ZxidRecorder recorder;
     recorder.sample(servers, recording.start());
     recorder.take(recording.events());
+    PolledServers::markGaps(recording, recorder);
     return recorder;
 }
 

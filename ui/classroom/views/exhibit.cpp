@@ -142,8 +142,9 @@ QByteArray svgOfFrame(const Frame& frame, const Theme& theme, const QString& tit
     svg.writeStartElement(QStringLiteral("svg"));
     svg.writeDefaultNamespace(QStringLiteral("http://www.w3.org/2000/svg"));
     const QString width = svgNumber(frame.size.width()), height = svgNumber(frame.size.height());
-    svg.writeAttribute(QStringLiteral("width"), width);
-    svg.writeAttribute(QStringLiteral("height"), height);
+    const QSizeF pixels = frame.size.scaled(kExportedSlideSize, Qt::KeepAspectRatio);
+    svg.writeAttribute(QStringLiteral("width"), svgNumber(pixels.width()));
+    svg.writeAttribute(QStringLiteral("height"), svgNumber(pixels.height()));
     svg.writeAttribute(QStringLiteral("viewBox"), QStringLiteral("0 0 %1 %2").arg(width, height));
     svg.writeAttribute(QStringLiteral("stroke-linecap"), QStringLiteral("round"));
     svg.writeAttribute(QStringLiteral("stroke-linejoin"), QStringLiteral("round"));

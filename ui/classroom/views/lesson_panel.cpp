@@ -258,8 +258,9 @@ void LessonPanel::refreshAnswerKeys() {
     const QStringList keys = answerKeys(answers);
     const QList<QAction*> actions = answers_->actions();
     for (qsizetype each = 0; each < actions.size(); ++each) {
-        actions[each]->setShortcut(each < keys.size() ? QKeySequence(keys[each])
-                                                      : QKeySequence(Qt::Key_A + int(each)));
+        QList<QKeySequence> shortcuts{QKeySequence(Qt::Key_A + int(each))}; // The letter always works.
+        if (each < keys.size() && keys[each][0].isDigit()) shortcuts.prepend(QKeySequence(keys[each]));
+        actions[each]->setShortcuts(shortcuts);
         actions[each]->setEnabled(each < keys.size());
     }
 }

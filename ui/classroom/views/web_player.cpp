@@ -12,7 +12,7 @@ namespace viv {
 namespace {
 
 constexpr SlideWalk::Sampling kPageSampling{SlideWalk::ScreenTime(80), 60, 400};
-constexpr std::array kPageDiagramSizes{QSize(1280, 506), QSize(540, 760)};
+constexpr std::array kPageDiagramSizes{QSize(1040, 420), QSize(540, 760)};
 // The reader of a recording chooses among these views. A lesson's step has its own.
 constexpr std::array kPageViews{View::Votes, View::Logs, View::Timeline};
 constexpr std::array kPageViewNames{"votes", "logs", "timeline"};
@@ -50,7 +50,6 @@ void WebPlayer::add(const SlideWalk::Stop& stop) {
     steps_.resize(stop.step + 1);
     Step& step = steps_.back();
     if (stop.kind == Playing || stop.kind == End) step.samples.append(sample(stop));
-    if (stop.kind == Answer) step.revealed = sample(stop);
     if (stop.kind == End || stop.kind == Answer) step.texts = stepTexts();
     if (frames_.size() <= kMostMegabytes * 1000 * 1000) return;
     walk_->cancel();
@@ -126,11 +125,9 @@ QJsonObject WebPlayer::pageTexts() const {
 void WebPlayer::finish(const QString& problem) {
     if (!problem.isEmpty()) return Q_EMIT finished(problem);
     QJsonArray steps, views;
-    for (const Step& step : steps_) {
-        QJsonObject encoded{{QStringLiteral("texts"), step.texts}, {QStringLiteral("samples"), step.samples}};
-        if (!step.revealed.isEmpty()) encoded[QStringLiteral("revealed")] = step.revealed;
-        steps.append(encoded);
-    }
+    for (const Step& step : steps_)
+        steps.append(
+            QJsonObject{{QStringLiteral("texts"), step.texts}, {QStringLiteral("samples"), step.samples}});
     for (std::size_t view = 0; view < (walk_->isLesson() ? 1 : kPageViews.size()); ++view)
         views.append(QLatin1String(kPageViewNames[view]));
     const auto first = std::ranges::find(kPageViews, walk_->diagramInput().view) - kPageViews.begin();

@@ -31,7 +31,6 @@ class WebPlayer : public ExportJob {
   private:
     struct Step {
         QJsonArray texts{}, samples{};
-        QJsonObject revealed{};
     };
     void add(const SlideWalk::Stop& stop);
     QJsonObject sample(const SlideWalk::Stop& stop);

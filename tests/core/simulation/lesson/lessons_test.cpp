@@ -54,6 +54,9 @@ TEST_P(Lessons, PassWithTwoSeeds) {
         for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
             if (lesson.steps[step].view != View::Clients) continue;
             const ClientScene scene = clientsAt(lesson, story.steps, step, story.steps[step].until);
+            for (const SceneClient& client : scene.clients)
+                EXPECT_EQ(client.holdsLock, client.label.en.find("holds the lock") != std::string::npos)
+                    << lesson.steps[step].title.en;
             EXPECT_LE(scene.clients.size(), 4U) << lesson.steps[step].title.en;
             EXPECT_LE(scene.znodes.size() + scene.deleted.size(), 6U) << lesson.steps[step].title.en;
         }
@@ -135,6 +138,22 @@ TEST_P(Lessons, SayWhatEachDigitMeans) {
             const bool isDigit = std::isdigit(static_cast<unsigned char>(word[0])) != 0 &&
                                  word.find_first_not_of(".,:?", 1) == std::string::npos;
             EXPECT_TRUE(!isDigit || before.contains(previous)) << previous << " " << word << ": " << text.en;
+        }
+    }
+}
+
+// The answers are numbered, so answer 2 must not read "Server 3" or "One".
+TEST_P(Lessons, HaveNoAnswerThatContradictsItsNumber) {
+    const std::array counts{"one", "two", "three", "four", "five"};
+    for (const Step& step : lessonOf(GetParam()).steps) {
+        for (std::size_t position = 0; step.question && position < step.question->answers.size();
+             ++position) {
+            const std::string answer = inLowerCase(step.question->answers[position].en);
+            for (std::size_t other = 0; other < counts.size(); ++other) {
+                const bool names = answer == counts[other] ||
+                                   answer.find("server " + std::to_string(other + 1)) != std::string::npos;
+                EXPECT_TRUE(!names || other == position) << answer;
+            }
         }
     }
 }

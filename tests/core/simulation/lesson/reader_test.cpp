@@ -70,6 +70,13 @@ TEST(Reader, ReadsWhatAStepShows) {
     EXPECT_EQ(steps[3].view, View::Votes);
 }
 
+TEST(Reader, RejectsHoldersThatAreNotClients) {
+    for (const std::string value : {"B", "[A, B]", "{A: yes}", "[[A]]"})
+        EXPECT_EQ(read("title: T\nsteps: [{title: S, do: [A: ls /], holders: " + value + "}]").faults.size(),
+                  1U)
+            << value;
+}
+
 TEST(Reader, TakesFilesAsEditorsSaveThem) {
     std::string windows = "\xEF\xBB\xBF";
     for (const char each : kGood)

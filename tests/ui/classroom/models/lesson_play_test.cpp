@@ -59,14 +59,14 @@ TEST_F(LessonPlayTest, AStepIsShownToItsEndAndStops) {
 }
 
 TEST_F(LessonPlayTest, ItsQuestionWaitsForAnAnswer) {
-    EXPECT_TRUE(play.keepsQuiet()) << "the picture does not tell what is asked";
+    EXPECT_TRUE(play.isUnanswered());
     ASSERT_TRUE(wait([&] { return play.asks(); }));
     play.countHands(0, 7);
     play.answer(5); // This answer does not exist.
     EXPECT_FALSE(play.answered().revealed);
     play.answer(0);
     EXPECT_TRUE(play.answered().revealed);
-    EXPECT_FALSE(play.keepsQuiet());
+    EXPECT_FALSE(play.isUnanswered());
     play.answer(1); // Ignored after the answer is revealed.
     EXPECT_EQ(play.answered().chosen, 0U);
     EXPECT_EQ(play.answered().hands.at(0), 7);
@@ -125,7 +125,7 @@ TEST_F(LessonPlayTest, MovesThroughTheSameStopsInBothDirections) {
         EXPECT_FALSE(staged.playback().plays());
         EXPECT_EQ(staged.playback().moment(), play.played()[play.step()].until);
     }
-    EXPECT_TRUE(play.keepsQuiet());
+    EXPECT_TRUE(play.isUnanswered());
 }
 
 TEST_F(LessonPlayTest, QueuesMovesWhileAStepRuns) {

@@ -1,7 +1,10 @@
 // Tests how StagedEnsemble follows a live lab.
+#include "health/chart.h"
+#include "recording/file.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
+#include "ui/classroom/models/polled_servers.h"
 #include "ui/classroom/models/staged_ensemble.h"
 #include "ui/classroom/models/words.h"
 
@@ -63,6 +66,39 @@ TEST(StagedEnsemble, PollsARemoteEnsembleOnlyWhileItIsWatched) {
     report.members[2].reachable = false;
     monitors.publish(report);
     EXPECT_EQ(server(1).state, ServerState::Stopped);
+}
+
+TEST(StagedEnsemble, TheZxidChartHasAGapWhileNothingWasPolled) {
+    using std::chrono::seconds;
+    FakeMonitorService monitors;
+    const zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    remote.connect.servers = {report.members[0].address};
+    StagedEnsemble staged(monitors, remote);
+    monitors.publish(report);
+    staged.setWatched(false);
+    staged.setWatched(true);
+    monitors.publish(report);
+
+    // The gap survives in a file. The first poll, the pause and the next poll are moved to 0, 10 and 20 s.
+    auto saved = zk::recording::read(zk::recording::write(staged.kept()), "polled.jsonl");
+    ASSERT_TRUE(saved) << saved.error().message();
+    ASSERT_EQ(saved->events.size(), 3U);
+    for (std::size_t each = 0; each < 3; ++each)
+        saved->events[each].at = saved->end = Instant(seconds(10 * each));
+    Recording recording;
+    recording.begin(*saved);
+    zk::health::ZxidRecorder recorder;
+    recorder.sample(saved->servers, saved->start);
+    recorder.take(saved->events);
+    PolledServers::markGaps(recording, recorder);
+
+    const auto history = recorder.history(Instant(seconds(30)), seconds(40), {});
+    EXPECT_EQ(zk::health::chartOf(history, zk::health::Metric::Zxid).runs.size(), 2U);
+    for (const auto& point : history.members.at(0).points)
+        EXPECT_EQ(point.zxid.has_value(), point.time.ms < 10'000 || point.time.ms >= 20'000) << point.time.ms;
+    for (const auto& phase : history.members.at(0).phases)
+        EXPECT_TRUE(phase.to.ms <= 10'000 || phase.from.ms >= 20'000);
 }
 
 TEST(StagedEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {

@@ -417,6 +417,20 @@ TEST(ClientsPanel, FitsFourClientsSixZnodesAndAHerd) {
     EXPECT_TRUE(wide.frame.description.contains(QStringLiteral("Client A watches /lock (child watch).")));
 }
 
+TEST(ClientsPanel, MarksTheHolderOfALockUntilALaterStepRemovesTheMark) {
+    PanelLesson lesson(3, 0,
+                       "- {title: S, do: [start all, 'A: create -e /lock'], holders: A}\n"
+                       "- {title: S, do: 'B: stat -w /lock'}\n"
+                       "- {title: S, do: 'A: delete /lock', holders: []}\n");
+    const auto hasPadlock = [](const FrameItem& card) {
+        return std::ranges::count(card.shapes, Tint{Hue::Leading}, &Shape::fill) == 1;
+    };
+    const DrawnPanel held(drawClients, lesson.endOf(1), kWideClients);
+    EXPECT_TRUE(hasPadlock(held.item("client:A")) && held.shows("holds the lock"));
+    EXPECT_FALSE(hasPadlock(held.item("client:B")));
+    EXPECT_FALSE(hasPadlock(DrawnPanel(drawClients, lesson.endOf(2), kWideClients).item("client:A")));
+}
+
 TEST(ClientsPanel, DropsWhatTheCaptionNamesLast) {
     const PanelRecording made(3);
     DiagramInput input = panelHerd(made, 12, 30);

@@ -211,7 +211,6 @@ TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
     EXPECT_EQ(steps[0][u"texts"][0][u"caption"].toString(), slideOf(*model.staged(), &lesson).caption);
     EXPECT_EQ(steps[0][u"texts"][0][u"question"][u"right"].toInt(), 1);
     lesson.reveal();
-    expectFrame(steps[0][u"revealed"]);
     lesson.goOn();
     awaitStep();
     if (!lesson.isOver()) lesson.goOn();

@@ -1,9 +1,11 @@
-// Checks every frame on which a lesson stops, and free play, as a projector shows them. If VIV_PICTURES names
+// Checks every frame of every lesson, and free play, as a projector shows them. If VIV_PICTURES names
 // a directory, the frames at 1280×720 are saved in it. VIV_LESSON selects the lessons whose name contains it.
 #include "tests/ui/classroom/views/classroom_fixture.h"
 #include "tests/ui/classroom/views/painted_texts.h"
+#include "tests/ui/support/contrast.h"
 
 #include "lesson/shipped.h"
+#include "ui/classroom/models/frame_painter.h"
 #include "ui/classroom/models/words.h"
 
 #include <QLabel>
@@ -52,6 +54,46 @@ QStringList layoutCollisions(const Frame& frame) {
         }
     }
     return faults;
+}
+
+// Describes the texts of a slide that are smaller than 22 pixels per 720 lines, or whose contrast with the
+// shape behind them is below 4.5:1 in any theme.
+QStringList faintTexts(const Frame& frame) {
+    QStringList faults;
+    std::vector<const Shape*> filled;
+    for (const FrameItem& item : frame.items)
+        for (const Shape& shape : item.shapes) {
+            if (shape.fill.hue != Hue::None) filled.push_back(&shape);
+            if (shape.kind != Shape::Kind::Text) continue;
+            if (shape.style.size * 720 / frame.size.height() < 22)
+                faults += QStringLiteral("too small: %1").arg(shape.text);
+            Tint ground{Hue::Ground};
+            for (const Shape* each : filled)
+                if (each->box.contains(shape.box.center()) ||
+                    each->points.containsPoint(shape.box.center(), Qt::OddEvenFill))
+                    ground = each->fill;
+            for (const Theme* theme : themes())
+                if (contrast(colourOf(shape.style.tint, *theme), colourOf(ground, *theme)) < 4.5)
+                    faults += QStringLiteral("low contrast (%1): %2").arg(theme->name, shape.text);
+        }
+    return faults;
+}
+
+// Describes how the card with the election's result contradicts the rest of the slide.
+QStringList resultCardConflicts(const Frame& frame, const ElectionScene& scene) {
+    const auto card = std::ranges::find(frame.items, QStringLiteral("prediction"), &FrameItem::key);
+    if (card == frame.items.end()) return {};
+    if (!layoutTextOf(frame, QStringLiteral("ask")).isEmpty())
+        return {QStringLiteral("the card accompanies a question about a later moment")};
+    const Words::Tally tally = Words::tallyOf(scene);
+    const bool led = tally.elected && scene.isMajority(tally.votes);
+    if (led != layoutTextOf(*card).startsWith(Words::tr("Leader: server %1").arg(tally.candidate)))
+        return {QStringLiteral("the card and the tally disagree about the leader")};
+    const bool deposed = std::ranges::any_of(
+        scene.servers, [&](const auto& each) { return Words::lacksQuorum(scene, each.first); });
+    if (led && !deposed && !card->explanation.contains(Words::list(tally.votes)))
+        return {QStringLiteral("the card does not list the current voters")};
+    return {};
 }
 
 // Describes the things that the caption names and the diagram does not show.
@@ -126,7 +168,8 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
     void checkFrame(const QString& name, const QString& caption = {}) {
         view.refresh();
         const Frame frame = view.frame();
-        const QStringList faults = unreadableTexts(*classroom) + layoutCollisions(frame) +
+        const QStringList faults = unreadableTexts(*classroom) + layoutCollisions(frame) + faintTexts(frame) +
+                                   resultCardConflicts(frame, classroom->staged()->scene()) +
                                    invisibleReferences(frame, caption) +
                                    missingServerFacts(frame, classroom->staged()->scene(), view.view());
         if (!faults.empty()) ADD_FAILURE() << name.toStdString() << ": " << faults.join(u"; ").toStdString();
@@ -134,6 +177,24 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
         if (folder.isEmpty() || GetParam().height != 720) return;
         const QString file = QStringLiteral("%1-%2.png").arg(QLatin1String(GetParam().language), name);
         EXPECT_TRUE(classroom->grab().save(QDir(folder).filePath(file)));
+    }
+
+    // Checks the frame at each event of the step's animation, without painting it.
+    void checkAnimation(const QString& name, const Slide& slide) {
+        DiagramInput input = diagramInputOf(*classroom->staged(), &lesson());
+        input.clean = false;
+        std::set<Instant> moments{input.since};
+        for (const zk::trace::Event& event : input.recording.events())
+            if (input.since < event.at && event.at < input.moment) moments.insert(event.at);
+        QStringList faults;
+        for (const Instant moment : moments) {
+            input.moment = moment;
+            input.clients = zk::lesson::clientsAt(lesson().lesson(), lesson().played(), slide.step, moment);
+            const Frame frame = layOutSlide(slide, input, slideSizeFor(slide, input, view.size()));
+            faults += faintTexts(frame) + resultCardConflicts(frame, input.recording.sceneAt(moment));
+        }
+        faults.removeDuplicates();
+        EXPECT_EQ(faults.join(u"; ").toStdString(), "") << name.toStdString() << ", step " << slide.step + 1;
     }
 
     void checkLesson(const QString& name) {
@@ -146,6 +207,7 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
             const char* const stop = !slide.question ? "" : slide.question->revealed ? "r" : "q";
             checkFrame(QStringLiteral("%1-%2%3").arg(name).arg(lesson().step() + 1).arg(QLatin1String(stop)),
                        slide.question ? QString() : slide.caption);
+            if (!slide.question && GetParam().height == 720) checkAnimation(name, slide);
             finished = lesson().isFinished();
         }
     }
@@ -217,9 +279,10 @@ TEST(LayoutChecks, ReportEachKindOfFault) {
     canvas.tag(QStringLiteral("TRUNC"), Hue::Crashed, {100, 100});
     canvas.begin(Role::Entry, QStringLiteral("two"));
     canvas.box({110, 90, 40, 40}, {Hue::Raised});
-    canvas.text(QStringLiteral(u"/a-long-na…"), {}, {112, 110});
-    const std::string found = layoutCollisions(canvas.frame()).join(u'\n').toStdString();
-    for (const char* fault : {"overlap", "elided", "outside its box"})
+    canvas.text(QStringLiteral(u"/a-long-na…"), {.tint = {Hue::Line}}, {112, 110});
+    const std::string found =
+        (layoutCollisions(canvas.frame()) + faintTexts(canvas.frame())).join(u'\n').toStdString();
+    for (const char* fault : {"overlap", "elided", "outside its box", "too small", "low contrast"})
         EXPECT_NE(found.find(fault), std::string::npos) << fault;
     EXPECT_EQ(invisibleReferences(canvas.frame(),
                                   QStringLiteral(u"Server 2 sends TRUNC 1·2, and client B loses /half."))

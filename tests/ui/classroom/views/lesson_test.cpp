@@ -30,14 +30,21 @@ class LessonWindow : public ClassroomFixture {
     }
 };
 
-TEST_F(LessonWindow, AnswersHaveLettersUnlessTheyAreDigits) {
+TEST_F(LessonWindow, AnswersAreNumberedUnlessTheyAreDigits) {
+    for (const auto& [answers, keys] : {std::pair(u"B A", "123"), {u"1 2", "123"}, {u"2 3", "ABC"}})
+        EXPECT_EQ(answerKeys(QString::fromUtf16(answers).split(u' ') << QStringLiteral("Neither"))
+                      .join(QString())
+                      .toStdString(),
+                  keys);
     teach(kTwoQuestions);
     press("PgDown A");
     EXPECT_FALSE(lesson().answered().revealed) << "The question is not shown yet.";
     press("Alt+C");
     EXPECT_EQ(mainButton().text(), QStringLiteral("Show the answer"));
     saveScreenshot("question");
-    press("1 D A");
+    press("4 2");
+    EXPECT_EQ(lesson().answered().chosen, 1U);
+    press("PgUp D A");
     EXPECT_EQ(lesson().answered().chosen, 0U);
     EXPECT_TRUE(wait([&] { return showsWhole("The correct answer is “Server 2"); }));
     saveScreenshot("answer");

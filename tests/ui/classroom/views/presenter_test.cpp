@@ -36,7 +36,7 @@ class Presentation : public ClassroomFixture {
                 ASSERT_EQ(lesson().problem().english(), "");
                 ASSERT_TRUE(lesson().answered().hands.empty());
                 if (classroom->isWindow()) { // The counts and the notices must not shrink the diagram.
-                    EXPECT_EQ(itemWithKey(view, "band").bounds, QRectF(0, 570, 1280, 150)) << lesson().step();
+                    EXPECT_EQ(itemWithKey(view, "band").bounds, QRectF(0, 463, 1040, 122)) << lesson().step();
                 }
             }
             press("PgDown");
@@ -72,8 +72,8 @@ TEST_F(Presentation, ShowsOnlyTheSlideAtAnyResolution) {
     press("Space");
     saveScreenshot("slide");
     for (const auto& [pixels, units] :
-         {std::pair(QSize(1366, 768), QSize(1281, 720)), std::pair(QSize(1920, 1080), QSize(1280, 720)),
-          std::pair(QSize(1024, 768), QSize(1024, 768))}) {
+         {std::pair(QSize(1366, 768), QSize(1041, 585)), std::pair(QSize(1920, 1080), QSize(1040, 585)),
+          std::pair(QSize(1024, 768), QSize(900, 675))}) {
         classroom->resize(pixels);
         EXPECT_TRUE(wait([&, size = pixels] { return view.size() == size; }));
         EXPECT_EQ(view.frame().size.toSize(), units);
@@ -92,15 +92,15 @@ TEST_F(Presentation, CountsHandsAndTakesAnswers) {
     teach(kTwoQuestions);
     present();
     press("Right Down");
-    EXPECT_EQ(textWithKey(view, "answer:0"), "A Server 1 is elected");
+    EXPECT_EQ(textWithKey(view, "answer:0"), "1 Server 1 is elected");
     saveScreenshot("slide-question");
     press("Alt+H 1 7 Tab 9 Backspace 4 Tab 3");
     EXPECT_EQ(lesson().answered().hands, (std::map<std::size_t, int>{{0, 17}, {1, 4}, {2, 3}}));
-    EXPECT_EQ(textWithKey(view, "answer:0"), "A Server 1 is elected 17");
+    EXPECT_EQ(textWithKey(view, "answer:0"), "1 Server 1 is elected 17");
     saveScreenshot("slide-hands");
     press("PgDown");
     EXPECT_TRUE(says("ask", "What happens?") && says("why", "the larger ID wins") && says("answer:0", "17"));
-    EXPECT_EQ(itemWithKey(view, "band").bounds.height(), 150);
+    EXPECT_EQ(itemWithKey(view, "band").bounds.height(), 122);
     saveScreenshot("slide-hands-answer");
     press("Alt+H Left");
     QTest::mouseClick(&view, Qt::LeftButton, {},

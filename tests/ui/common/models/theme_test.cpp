@@ -1,5 +1,6 @@
 // What can be read and told apart: contrast of every colour on its ground, and how far the colours are from
 // one another, also for the colour-blind.
+#include "tests/ui/support/contrast.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/models/theme.h"
 
@@ -16,24 +17,12 @@
 namespace viv {
 namespace {
 
+using test::contrast;
 using zk::trace::ServerState;
 
 constexpr ServerState kStates[] = {ServerState::Looking,    ServerState::Following, ServerState::Leading,
                                    ServerState::Observing,  ServerState::Stopped,   ServerState::Crashed,
                                    ServerState::Standalone, ServerState::Paused};
-
-// Returns WCAG's contrast ratio, from 1 to 21.
-double contrast(const QColor& a, const QColor& b) {
-    const auto luminance = [](const QColor& colour) {
-        const auto linear = [](double part) {
-            return part <= 0.04045 ? part / 12.92 : std::pow((part + 0.055) / 1.055, 2.4);
-        };
-        return 0.2126 * linear(colour.redF()) + 0.7152 * linear(colour.greenF()) +
-               0.0722 * linear(colour.blueF());
-    };
-    const double one = luminance(a), other = luminance(b);
-    return (std::max(one, other) + 0.05) / (std::min(one, other) + 0.05);
-}
 
 // Red, green and blue in linear light, as they come to eyes of each kind: the usual ones, and those that lack
 // the cones for red, for green and for blue (Machado, Oliveira and Fernandes, 2009).
