@@ -29,7 +29,7 @@ struct Question {
     Text why;
 };
 
-// What the classroom shows during a step. The first three views also show the servers.
+// A view selects what the classroom shows during a step. The first three also show the servers.
 enum class View { Votes, Logs, Timeline, Clients };
 
 struct Step {
@@ -45,6 +45,8 @@ struct Step {
     // A short status for a client, such as "holds the lock". It appears when the step ends, and remains until
     // a later step replaces it.
     std::map<std::string, Text> labels;
+    // If this is set, exactly these clients are marked with a padlock from the end of the step onwards.
+    std::optional<std::vector<std::string>> holders;
     // If true, a simulation stops within 0.1 ms of the event that meets `until`, before any message that this
     // event sent can arrive. read() sets it if followsProtocol() is true for this step or the next one.
     bool precise = false;
@@ -55,9 +57,9 @@ struct Lesson {
     Text group; // The heading under which the gallery lists the lesson. It may be empty.
     Seats seats;
     std::uint64_t seed = 1;     // The random seed of the simulated ensemble.
-    bool olderElection = false; // Use PolledElection instead of FastElection.
+    bool olderElection = false; // The servers use PolledElection instead of FastElection.
     std::vector<Step> steps;
-    std::vector<Condition> atEnd; // Must be true after the last step.
+    std::vector<Condition> atEnd; // These conditions must be true after the last step.
 
     ensemble::SimulationOptions simulation() const {
         ensemble::SimulationOptions options;

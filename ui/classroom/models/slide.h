@@ -24,7 +24,7 @@ struct Slide {
         std::size_t right = 0;
         bool revealed = false;
         std::optional<std::size_t> chosen{};
-        std::vector<int> hands{}; // The raised hands for each answer. Empty if they are not counted.
+        std::vector<int> hands{}; // Each answer has a count, or none has if hands are not counted.
         std::optional<std::size_t> counting{}; // The answer whose count is being typed.
     };
     QString title{};                    // The title of the lesson, or the name of the ensemble.
@@ -32,17 +32,18 @@ struct Slide {
     QString status{};                   // See statusOf().
     QString caption{};                  // The text of the step, or the latest note of a recording.
     std::size_t step = 0, steps = 0;    // `steps` is 0 without a lesson.
-    std::optional<Question> question{}; // Set while the question replaces the caption.
+    std::optional<Question> question{}; // This is set while the question replaces the caption.
     QString notice{};                   // A line below the caption, such as the error of a failed step.
-    bool isWarning = false;             // True if the notice reports a problem.
+    bool isWarning = false;             // The notice reports a problem.
     QString playback{}; // A line below the status, such as "Skipping idle time". slideOf() leaves it empty.
 };
 
 // Returns a lesson's text in the language of the user interface. A line feed separates its paragraphs.
 QString plainTextOf(const zk::lesson::Text& text);
 
-// Returns the keys that choose these answers. If every answer is a different single digit, each key is that
-// digit. Otherwise the keys are the letters A, B, C and so on.
+// Returns the keys that choose these answers. They are the numbers 1, 2, 3 and so on. If every answer is a
+// different single digit, each key is that digit. If a number would contradict an answer that is a digit,
+// the keys are letters.
 QStringList answerKeys(const QStringList& answers);
 // Returns the question of the lesson's current step, which must have one.
 Slide::Question questionOf(const LessonPlay& lesson);
@@ -55,7 +56,7 @@ Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson);
 // Returns the size in units at which to lay out the slide for a screen of this size in pixels. The result has
 // the proportions of the screen. It is larger than usual if the text or the diagram needs more space.
 QSizeF slideSizeFor(const Slide& slide, const DiagramInput& input, QSizeF screen);
-// Returns the whole slide with its diagram. The size is at least 1024×720 units. If the text leaves no room
+// Returns the whole slide with its diagram. The size is at least 900×585 units. If the text leaves no room
 // for the diagram, the frame is taller than `size`.
 Frame layOutSlide(const Slide& slide, const DiagramInput& input, QSizeF size);
 
