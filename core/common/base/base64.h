@@ -8,7 +8,6 @@
 
 namespace zk {
 
-// Returns the Base64 text of the bytes.
 std::string base64(std::string_view bytes);
 // Returns the decoded bytes, or nothing if the text is not valid Base64. White space is not valid.
 std::optional<std::string> fromBase64(std::string_view text);

@@ -30,7 +30,7 @@ class TextDecoder {
     void appendLines(std::string_view text, std::string& out);
 
     std::string kept_;
-    std::size_t unitBytes_ = 0; // 1, 2 or 4. It is 0 until the encoding is known.
+    std::size_t unitBytes_ = 0; // A code unit has 1, 2 or 4 bytes. 0 means that the encoding is unknown.
     bool bigEndian_ = false, afterReturn_ = false;
 };
 

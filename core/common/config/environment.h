@@ -13,7 +13,7 @@ inline constexpr const char* kContainerVariable = "VIV_CONTAINER";
 
 // Returns the value of an environment variable, or an empty text if it is not set.
 using Environment = std::function<std::string(const char* name)>;
-// The environment of this process.
+// Returns a variable of this process's environment, or an empty text if it is not set.
 std::string processVariable(const char* name);
 
 // Returns the -D options in a list of JVM options. Quotation marks group words. `origin` is used in messages.

@@ -1,4 +1,4 @@
-// Details of how Apache ZooKeeper reads the text of a zoo.cfg.
+// These functions reproduce details of how Apache ZooKeeper reads a zoo.cfg.
 #pragma once
 
 #include <string_view>

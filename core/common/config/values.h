@@ -12,14 +12,14 @@ namespace zk::config {
 // valid.
 using Wrong = std::optional<Sentence>;
 
-Wrong readText(const std::string& value, std::string& to);               // unchanged
-Wrong readHost(const std::string& value, std::string& to);               // removes IPv6 brackets
-Wrong readNames(const std::string& value, std::vector<std::string>& to); // comma-separated
-Wrong readShare(const std::string& value, double& to);                   // from 0 to 1
-Wrong readFactor(const std::string& value, double& to);                  // any number
+Wrong readText(const std::string& value, std::string& to);               // Copies the value unchanged.
+Wrong readHost(const std::string& value, std::string& to);               // Removes IPv6 brackets.
+Wrong readNames(const std::string& value, std::vector<std::string>& to); // Splits the value at commas.
+Wrong readShare(const std::string& value, double& to);                   // Accepts a number from 0 to 1.
+Wrong readFactor(const std::string& value, double& to);                  // Accepts any number.
 Wrong readCommandUrl(const std::string& value, std::string& to);
 Wrong readCompression(const std::string& value, Compression& to);
-Wrong readVersion(const std::string& value, std::uint64_t& to); // hexadecimal
+Wrong readVersion(const std::string& value, std::uint64_t& to); // Accepts a hexadecimal number.
 // Reads hours, or a number with a unit: ms, s, m, h or d. A negative number counts as 0.
 Wrong readInterval(const std::string& value, std::chrono::milliseconds& to);
 // Writes whole hours without a unit, as Apache ZooKeeper 3.9 requires.

@@ -74,8 +74,8 @@ struct Target {
 // Returns the target of a client that connects to this host.
 Target targetOf(const SaslOptions& options, const std::string& host);
 
-// These two never block. Unusable credentials are reported by the first step. Kerberos tickets that come from
-// a keytab are shared within the process, and are obtained again before they expire. On Linux, a renewable
+// Neither function blocks. The first step reports unusable credentials. Kerberos tickets that come from a
+// keytab are shared within the process, and are obtained again before they expire. On Linux, a renewable
 // ticket in a cache is renewed in the background from its first use on.
 std::unique_ptr<Exchange> initiate(const SaslLogin& login, const Target& target);
 std::unique_ptr<Exchange> accept(const SaslLogin& login, const Target& target = {});

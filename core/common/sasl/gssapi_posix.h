@@ -38,7 +38,7 @@ using Status = std::uint32_t;
 using Handle = void*;                // A name, credentials or a context.
 using Owned = std::shared_ptr<void>; // A handle that releases itself.
 
-#if defined(__APPLE__) && defined(__x86_64__) // As in Apple's headers.
+#if defined(__APPLE__) && defined(__x86_64__) // Apple's headers pack these structs in the same way.
 #pragma pack(push, 2)
 #endif
 struct Bytes {
@@ -74,7 +74,7 @@ Result<Owned> importName(const std::string& principal);
 // Takes ownership of credentials. `source` is kept alive as long as they are.
 Owned ownCredentials(Handle credentials, std::shared_ptr<const void> source = nullptr);
 
-// `server` is the principal of the service, in both cases.
+// These create the client's and the server's context. For both, `server` is the principal of the service.
 Result<std::unique_ptr<KerberosContext>> initiator(Owned credentials, const std::string& server);
 std::unique_ptr<KerberosContext> acceptor(Owned credentials, const std::string& server);
 

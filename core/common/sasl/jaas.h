@@ -13,13 +13,13 @@
 
 namespace zk::sasl {
 
-inline constexpr std::size_t kJaasLimit = std::size_t{1024} * 1024; // In bytes.
+inline constexpr std::size_t kJaasLimit = std::size_t{1024} * 1024; // Limits the bytes of a file.
 
 struct JaasSection {
-    std::string name; // Such as "Client" or "QuorumServer".
+    std::string name; // Typical names are "Client" and "QuorumServer".
     // The error applies only if the section is used: a file may have sections for other products.
     Result<SaslLogin> login;
-    std::vector<Sentence> warnings; // Such as an option that has no effect. They have the file and the line.
+    std::vector<Sentence> warnings; // Each names the file and line, for example of an ignored option.
 };
 
 // Returns the value for "${name}", or nothing if the property is not defined. The parser itself then

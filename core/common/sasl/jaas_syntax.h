@@ -11,13 +11,13 @@ namespace zk::sasl {
 struct JaasOption {
     std::string key, value; // Escapes are resolved. Properties are not.
     int line = 0;
-    bool needsQuotes = false;  // Java would not read the value as it is written.
-    bool hasOddEscape = false; // A backslash was probably meant literally, as in a Windows path.
+    bool needsQuotes = false;  // True if Java would not read the value as it is written.
+    bool hasOddEscape = false; // True if a backslash was probably meant literally, as in a Windows path.
 };
 
 struct JaasModule {
     std::string className;
-    std::string flag; // In lower case: required, requisite, sufficient or optional.
+    std::string flag; // The flag is in lower case: required, requisite, sufficient or optional.
     int line = 0;
     std::vector<JaasOption> options;
 };

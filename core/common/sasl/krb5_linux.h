@@ -11,9 +11,9 @@ namespace zk::sasl::krb5 {
 
 // The ticket-granting ticket in a cache.
 struct Ticket {
-    std::string cache;  // With its type, such as "FILE:/tmp/krb5cc_1000".
-    std::string client; // With its realm.
-    // In seconds since 1970 by the KDC's clock. The first three are 0 if the cache has only service tickets.
+    std::string cache;  // The name includes the cache's type, as in "FILE:/tmp/krb5cc_1000".
+    std::string client; // The client's principal includes its realm.
+    // Times are seconds since 1970 by the KDC's clock. All but `now` are 0 if there are only service tickets.
     std::int64_t start = 0, end = 0, renewUntil = 0, now = 0;
 };
 

@@ -1,4 +1,4 @@
-// What the mechanisms share. This header is private to the module.
+// Declares the code that DIGEST-MD5 and GSSAPI share. This header is private to the module.
 #pragma once
 
 #include "base/characters.h"

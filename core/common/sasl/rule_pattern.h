@@ -13,7 +13,7 @@ namespace zk::sasl {
 // Fails if the pattern is invalid, or if the replacement refers to a group that the pattern lacks.
 Result<void> checkPattern(const std::string& pattern, std::string_view replacement = {});
 
-// The next two subtract their work from `steps`, and fail when it is used up.
+// The next two functions subtract the steps that they take from `steps`, and fail if none are left.
 
 // Returns true if the pattern matches the whole text.
 Result<bool> matchesPattern(const std::string& pattern, std::string_view text, std::size_t& steps);
