@@ -30,14 +30,14 @@ struct LoginStep {
 
 class Login {
   public:
-    // Send a request with OpCode::Sasl and this body, and pass its reply to replied().
+    // The caller must send a request with OpCode::Sasl and this body, and pass the reply to replied().
     struct Send {
         std::string body;
     };
     struct Succeeded {};
     struct Failed {
         AuthProblem problem = AuthProblem::None; // None if another connection may succeed.
-        Sentence why;                            // It names the server, the cause and the remedy.
+        Sentence why;                            // The message names the server, the cause and the remedy.
     };
     // After a LoginStep, call stepped(). After Succeeded or Failed, the object must not be used.
     using Next = std::variant<LoginStep, Send, Succeeded, Failed>;

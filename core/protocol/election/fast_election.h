@@ -59,7 +59,7 @@ class FastElection final : public Election {
     ServerState state_ = ServerState::Looking;
     Vote vote_;
     std::int64_t round_ = 0;
-    std::set<Sid> unreachable_; // Contains voters only.
+    std::set<Sid> unreachable_; // This set contains only voters.
     Ready ready_;
     bool started_ = false;
     Vote own_;        // The vote that start() proposed: for this server, or for nobody if it is not a voter.

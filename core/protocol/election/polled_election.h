@@ -47,10 +47,10 @@ class PolledElection final : public Election {
     ServerState state_ = ServerState::Looking;
     std::int64_t round_ = 0; // The number of polls so far.
     Vote own_, vote_;
-    std::vector<Sid> unasked_; // Still to be polled in this round. The next one is at the back.
+    std::vector<Sid> unasked_; // This round has yet to poll these servers, from the back.
     Sid asked_ = 0;            // The server whose response is awaited, or 0.
     std::map<Sid, Vote> answers_;
-    Instant wakeAt_ = kNever; // When to poll the next server or start a new round.
+    Instant wakeAt_ = kNever; // The next poll or the next round starts at this time.
     Ready ready_;
 };
 

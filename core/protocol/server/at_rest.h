@@ -12,7 +12,7 @@
 namespace zk::server {
 
 enum class AtRest {
-    Look,    // Changes no transaction.
+    Look,    // Reads the data without changing any transaction.
     Wipe,    // Deletes everything except the server ID.
     Advance, // Appends one transaction, as if a leader had logged it and crashed before sending it.
 };

@@ -56,7 +56,7 @@ class AuditTrail {
     std::string serverUser_;
     const WallTime& clock_;
     std::string& out_;
-    Requests requests_; // By session, connection and Pending::number.
+    Requests requests_; // The key is the session, the connection and Pending::number.
 };
 
 } // namespace zk::server

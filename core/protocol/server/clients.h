@@ -180,14 +180,15 @@ class Clients {
     RequestProbe* probe_ = nullptr; // Null unless a lab is tracing a session or is about to lose a response.
     Service service_ = Service::Nobody;
     Instant turnsAwayAt_{};            // Without a leader, clients are rejected from this time on.
-    std::vector<std::uint64_t> early_; // Connections that wait for a leader until then.
+    std::vector<std::uint64_t> early_; // These connections wait for a leader until turnsAwayAt_.
 
     std::unordered_map<std::uint64_t, Connection> connections_;
     std::size_t closing_ = 0; // The number of connections in Stage::Closed.
     std::unordered_map<SessionId, std::uint64_t> bySession_;
     std::unordered_map<std::string, int> perAddress_;
-    std::deque<std::pair<Instant, std::uint64_t>> sessionless_; // Deadline and connection ID.
-    int handshakes_ = 0;                                        // TLS handshakes in progress.
+    // Each pair is a deadline and a connection ID.
+    std::deque<std::pair<Instant, std::uint64_t>> sessionless_;
+    int handshakes_ = 0; // TLS handshakes in progress.
     std::optional<SessionIds> ids_;
     SessionTokens tokens_;
     Pipeline pipeline_;
@@ -196,10 +197,10 @@ class Clients {
     tree::Watches watches_;
 
     std::string defaultRealm_;
-    std::multimap<Instant, std::uint64_t> loginDeadlines_; // Of connections that must authenticate.
+    std::multimap<Instant, std::uint64_t> loginDeadlines_; // These connections must log in by a deadline.
     std::unordered_set<SessionId> renewedBeforeLogin_;     // See deferSession().
 
-    std::int64_t authFailures_ = 0; // Not reset by srst.
+    std::int64_t authFailures_ = 0; // The srst command does not reset this count.
     Latency latency_;
     std::int64_t packetsReceived_ = 0, packetsSent_ = 0, bytesReceived_ = 0, bytesSent_ = 0, watchBytes_ = 0;
     Sizes responses_;

@@ -19,9 +19,9 @@ class TxnHistory : public zab::History {
     // thousands.
     struct Waiting {
         Zxid zxid;
-        zab::TxnBytes bytes; // Known to be decodable.
+        zab::TxnBytes bytes; // The bytes are known to be decodable.
         Origin origin;
-        std::vector<Origin> syncs{}; // Standalone only: sync requests that complete after this transaction.
+        std::vector<Origin> syncs{}; // On a standalone server, these syncs complete after the transaction.
     };
     struct Committed {
         const jute::Txn& txn; // Valid until the next transaction is applied.
@@ -44,7 +44,7 @@ class TxnHistory : public zab::History {
     void truncationEnded() { truncating_ = false; }
     // Writes the current tree to disk before any later transaction is logged.
     void save();
-    // Writes the ensemble's members to /zookeeper/config. Not for a standalone server.
+    // Writes the ensemble's members to /zookeeper/config. Do not call it on a standalone server.
     void writeMembers();
     // Queues the member lists for the disk, if they have changed.
     void saveMembers();
@@ -91,7 +91,7 @@ class TxnHistory : public zab::History {
     Zxid logBegins() const override { return logBegins_; }
     std::unique_ptr<zab::SnapshotSource> openSnapshot() override;
 
-    // The amount applied since the last snapshot was started.
+    // Volume measures the transactions that were applied since the last snapshot was started.
     struct Volume {
         std::uint64_t transactions = 0, bytes = 0;
     };

@@ -55,7 +55,7 @@ class Leading final : public Proposing {
 
     zab::Leader leader_;
     Instant servingSince_{};
-    bool exhausted_ = false;                // The epoch has no more zxids.
+    bool exhausted_ = false;                // True if the epoch has no more zxids.
     std::map<std::uint64_t, Origin> syncs_; // Syncs of local clients, keyed by the leader's token.
     std::uint64_t lastSync_ = 0;
     std::map<LinkId, Missed> missed_;

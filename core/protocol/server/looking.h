@@ -19,8 +19,8 @@ class Looking final : public State {
     void closeReader(SessionId session) override;
 
   private:
-    Instant earlyUntil_ = kNever; // When learners that connected during the election are disconnected.
-    Instant readersAt_ = kNever;  // When read-only mode starts.
+    Instant earlyUntil_ = kNever; // Learners that connected early are disconnected at this time.
+    Instant readersAt_ = kNever;  // Read-only mode starts at this time.
     // Set in read-only mode. The sessions are local to this server and end when a leader is found.
     std::optional<Sessions> readers_;
 };

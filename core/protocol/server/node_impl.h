@@ -42,7 +42,7 @@ struct Node::Impl {
 
     WallTime startedWall{};
     std::int64_t traceMask = kUsualTraceMask;
-    Instant snapshotsAllowedFrom{}; // Rate limit of the AdminServer's snapshot command.
+    Instant snapshotsAllowedFrom{}; // The AdminServer refuses its snapshot command until this time.
     std::function<void(admin::NodeStatus&, admin::Parts)> completeStatus;
     std::function<void()> resetDriver;
 };

@@ -45,7 +45,7 @@ class Standalone final : public Proposing {
   private:
     bool mayCommit() const;
 
-    bool submittedLast_ = false; // The previous turn submitted a batch instead of committing.
+    bool submittedLast_ = false; // True if the previous turn submitted a batch instead of committing.
 };
 
 } // namespace zk::server

@@ -11,9 +11,9 @@ namespace zk::server {
 class QuorumPort {
   public:
     struct Link {
-        std::string address; // Incoming links only.
-        WallTime since{};    // Incoming links only.
-        std::string early;   // Input that arrived before this server became the leader.
+        std::string address; // Only an incoming link has `address` and `since`.
+        WallTime since{};
+        std::string early; // Input that arrived before this server became the leader.
     };
 
     explicit QuorumPort(Common& common) : common_(common) {}
@@ -21,7 +21,7 @@ class QuorumPort {
     void accepted(LinkId link, std::string address) { links_[link] = {std::move(address), common_.wall, {}}; }
     // Asks the driver to connect to a server, and returns the new link.
     LinkId dial(Sid to);
-    // Forgets a link that the driver reports as closed. Returns false if this server had already hung up.
+    // Forgets a link that the driver reports as closed. Returns false if this server had already closed it.
     bool closed(LinkId link) { return links_.erase(link) > 0; }
     std::unordered_map<LinkId, Link>& links() { return links_; }
 
@@ -29,7 +29,7 @@ class QuorumPort {
     // Sends once everything that is queued for the disk is durable, unless the term has ended by then.
     void sendAfterSync(LinkId link, zab::Output output);
     void hangUp(LinkId link);
-    // Keeps the input of a learner that has connected early, or hangs up if there is too much of it.
+    // Buffers the input of a learner that has connected early, or closes the link if there is too much input.
     void keepEarly(LinkId link, std::string_view bytes);
     // Closes the links that other servers have opened.
     void hangUpIncoming();

@@ -1,5 +1,5 @@
-// The leader's checks of a reconfig request. They and their order are those of Apache's PrepRequestProcessor.
-// Preparer adds the checks that every write has: the session before these, and the ACL after them.
+// The leader checks a reconfig request in the same way and order as Apache's PrepRequestProcessor. Preparer
+// adds the checks that every write has: the session before these, and the ACL after them.
 #pragma once
 
 #include "server/common.h"
@@ -16,8 +16,8 @@ struct ReconfigPlan {
     zab::MemberChange change = {};
 };
 
-// Decides on the request `body`, whose transaction will have this zxid. `synced` contains the leader and its
-// synchronised followers, with or without a vote.
+// Accepts or rejects the request `body`, whose transaction will have this zxid. `synced` contains the leader
+// and its synchronised followers, with or without a vote.
 ReconfigPlan planReconfig(std::string_view body, Zxid zxid, const Common& common,
                           const std::set<Sid>& synced);
 

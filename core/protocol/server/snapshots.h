@@ -45,7 +45,7 @@ class Snapshots {
     Common& common_;
     TxnHistory& history_;
     std::shared_ptr<tree::View> view_; // The snapshot in progress, or null.
-    Instant since_{};                  // When it was started.
+    Instant since_{};                  // The snapshot in progress started at this time.
     std::vector<Done> waiting_, next_; // Callbacks for this snapshot and the next.
     std::size_t inBackground_ = 0;
     std::vector<std::function<void()>> afterBackground_;

@@ -35,7 +35,7 @@ class DirectAppender {
     int descriptor_;
     State state_ = State::Unused;
     std::uint64_t end_ = 0;
-    std::unique_ptr<Block[]> buffer_; // It begins with the incomplete block that ends at end_.
+    std::unique_ptr<Block[]> buffer_; // The buffer begins with the incomplete block that ends at end_.
 };
 
 } // namespace zk::storage

@@ -22,15 +22,15 @@ struct LogRecord {
     // Torn means that the length is invalid, or that the end marker is missing.
     enum class State { Whole, Torn, BadChecksum } state = State::Torn;
     Zxid zxid;
-    std::string_view txn; // Also set for BadChecksum. It is valid until the next call to the LogFile.
+    std::string_view txn; // The bytes are set for BadChecksum too, and valid until the next LogFile call.
 };
 
 // Returns true if all bytes are zero, or if there are none.
 bool allZero(std::string_view bytes);
 
 struct LogReading {
-    // The number of bytes that are read at once. It starts at the first number, and doubles up to the second
-    // while reading is sequential.
+    // LogFile reads `leastWindow` bytes at once, and doubles that up to `mostWindow` while reading is
+    // sequential.
     std::size_t leastWindow = 1 << 20, mostWindow = 1 << 20;
     std::int32_t largestTxn = INT32_MAX; // A record with a greater length counts as torn.
 };

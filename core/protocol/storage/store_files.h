@@ -41,7 +41,7 @@ class StoreFiles {
 
     Disk& disk_;
     std::string dataDir_, dataLogDir_;
-    std::string snapDir_, logDir_; // The "version-2" directories below them.
+    std::string snapDir_, logDir_; // These are the "version-2" subdirectories of the two above.
     std::vector<std::unique_ptr<DirectoryLock>> locks_;
 };
 
