@@ -14,7 +14,7 @@ struct FaultRequest {
     std::int32_t op = 0;
     std::int64_t subject = 0; // The session, the server, or the sender of a link.
     Sid receiver = 0;         // The other end of a link.
-    bool on = false;          // For Trace and for faults with FaultSetting::Switch.
+    bool on = false;          // Trace and the faults with FaultSetting::Switch use this flag.
     std::int64_t delayNs = 0, jitterNs = 0;
     std::string body; // An encoded FaultPlan or SessionQuery.
     ZK_FIELDS(FaultRequest, op, subject, receiver, on, delayNs, jitterNs, body);

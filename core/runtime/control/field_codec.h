@@ -13,7 +13,7 @@
 
 namespace zk::control {
 
-// On some systems, these are two different types.
+// True for std::size_t and std::uint64_t, which are different types on some systems.
 template <class Value>
 inline constexpr bool kIsUnsignedLong =
     std::is_same_v<Value, std::size_t> || std::is_same_v<Value, std::uint64_t>;

@@ -12,13 +12,13 @@ namespace zk::ensemble {
 struct Instance {
     std::string name;
     std::string host; // The server's name in its own network. TLS and Kerberos verify this name.
-    std::string uid;  // It changes when a pod is replaced.
+    std::string uid;  // The UID changes when a pod is replaced.
     std::uint16_t port = 0, tlsPort = 0; // The client ports, or 0 if they are not declared.
     std::optional<std::uint16_t> adminPort;
     std::map<std::uint16_t, client::Address> published; // A container's ports, as this machine reaches them.
     bool ready = false;
     std::int64_t restarts = 0;
-    std::optional<Error> problem; // Why it cannot be reached, if that is known without trying.
+    std::optional<Error> problem; // Set if the instance is known to be unreachable without trying.
 
     // Returns the client address to use with or without TLS.
     client::Address address(bool tls) const {
@@ -28,7 +28,7 @@ struct Instance {
 
 struct Deployment {
     client::Target target;
-    std::vector<Instance> instances; // Sorted by name, and never empty.
+    std::vector<Instance> instances; // The list is sorted by name, and is never empty.
     std::string selector;            // Narrows a later search for this ensemble. It may be empty.
 
     // Returns the client addresses of all members.
@@ -44,7 +44,7 @@ struct Deployment {
 // any thread. Their errors state the cause and the remedy.
 class DeploymentFinder {
   public:
-    // Is called many times per second, unless it is empty. Returning false cancels the search.
+    // The finder calls this many times per second, unless it is empty. Returning false cancels the search.
     using Proceed = std::function<bool()>;
 
     virtual ~DeploymentFinder() = default;

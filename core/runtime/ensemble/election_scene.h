@@ -38,14 +38,14 @@ struct SceneServer : Seat {
     State state = State::Stopped;
     Phase phase = Phase::Down;
     std::int64_t epoch = 0;
-    Zxid zxid;                        // The last zxid in its log.
-    std::optional<Vote> vote, before; // Its current vote and its previous one.
-    bool joined = false;              // It joined an elected leader, even if its own vote was better.
+    Zxid zxid;                        // The server's log ends with this zxid.
+    std::optional<Vote> vote, before; // These are the server's current and previous votes.
+    bool joined = false;              // True if the server joined an elected leader, even with a better vote.
     std::map<Sid, Vote> heard;        // The latest vote received from each other server.
-    Wait lastWait;                    // The wait for a better vote after a quorum agrees.
-    Wait notice;                      // The delay until it resends its vote.
+    Wait lastWait;                    // The server awaits a better vote after a quorum agrees.
+    Wait notice;                      // The server resends its vote when this timer ends.
     Wait patience;                    // The timeout for a silent leader or silent followers.
-    bool polls = false; // It uses the older election, which has neither `notice` nor `lastWait`.
+    bool polls = false; // True for the older election, which has neither `notice` nor `lastWait`.
     SceneLog log;
 
     bool isUp() const;
@@ -56,7 +56,7 @@ struct SceneServer : Seat {
 struct SceneSession {
     Duration timeout{};
     Sid server = 0; // The server that the client last connected to.
-    Wait left;      // Runs while the client is disconnected.
+    Wait left;      // The expiry timer runs while the client is disconnected.
     bool operator==(const SceneSession&) const = default;
 };
 
@@ -70,7 +70,7 @@ struct Share {
     bool operator==(const Share&) const = default;
 };
 
-// Which server will become leader, or why none will.
+// A Prediction states which server will become leader, or why none will.
 struct Prediction {
     enum class Kind {
         TooFew, // The running servers are not a quorum.
@@ -80,7 +80,7 @@ struct Prediction {
     };
     Kind kind = Kind::TooFew;
     Sid leader = 0;         // The server that a quorum votes for, or 0.
-    Edge edge = Edge::None; // Why `leader` beats the runner-up. None if there is no runner-up.
+    Edge edge = Edge::None; // `leader` beats the runner-up in this field. None if there is no runner-up.
     std::set<Sid> out;      // Voters that are down or that `leader` cannot reach.
     bool operator==(const Prediction&) const = default;
 };
@@ -105,7 +105,7 @@ class ElectionScene {
     struct Outcome {
         Sid leader = 0;
         Prediction expected;
-        bool heard = true; // The leader had received the predicted winner's vote.
+        bool heard = true; // True if the leader had received the predicted winner's vote.
         bool cameTrue() const { return expected.kind != Prediction::Kind::Will || expected.leader == leader; }
         bool operator==(const Outcome&) const = default;
     };
@@ -122,7 +122,7 @@ class ElectionScene {
 
     int voters() const { return int(quorum_.voters().size()); }
     int needed() const { return voters() / 2 + 1; } // Assumes equal weights.
-    std::set<Sid> running() const;                  // Voters only.
+    std::set<Sid> running() const;                  // Returns the running voters.
     bool votesInGroups() const;
     bool isMajority(const std::set<Sid>& votes) const { return quorum_.contains(votes); }
     // Returns how close these votes are to a majority: one share, or one per voting group in group order.

@@ -25,9 +25,9 @@ struct TracedRequest {
     SessionId session = 0;
     Sid server = 0;
     WallTime received;
-    Duration took{};        // From the arrival of the request until its response was ready.
-    std::string operation;  // ZooKeeper's name for it, such as "getData" or "multi".
-    std::string path;       // Empty if the operation has none. For a multi, the path of its first operation.
+    Duration took{};        // The server took this long from receiving the request to having the response.
+    std::string operation;  // This is ZooKeeper's name, such as "getData" or "multi".
+    std::string path;       // A multi has the path of its first operation. The path may be empty.
     std::string result;     // "OK", or ZooKeeper's name for the error, such as "NoNode".
     Zxid zxid;              // The zxid in the response.
     bool replyLost = false; // True if FaultKind::LoseReply dropped the response.

@@ -31,7 +31,7 @@ class Observers {
   private:
     struct Entry {
         Observer* observer;
-        bool ofTransactions; // True: only transaction events. False: all other events.
+        bool ofTransactions; // If true, the observer gets only transaction events, and otherwise all others.
         bool operator==(const Entry&) const = default;
     };
     struct State {

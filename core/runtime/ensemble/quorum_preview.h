@@ -8,11 +8,11 @@
 
 namespace zk::ensemble {
 
-// What is known about the servers at the moment.
+// MemberStates holds the currently known states of the servers.
 struct MemberStates {
     enum class State {
         Down,
-        Unsynchronised, // It runs, but is not connected to this ensemble's leader.
+        Unsynchronised, // The server runs, but is not connected to this ensemble's leader.
         Serving,
     };
     std::map<Sid, State> servers = {}; // A server whose state is unknown has no entry.
@@ -38,7 +38,7 @@ struct QuorumWarning {
 
 struct QuorumPreview {
     QuorumSummary before, after;
-    std::vector<QuorumWarning> warnings; // The most serious one is first.
+    std::vector<QuorumWarning> warnings; // The most serious warning is first.
 };
 
 // Fails, with a message for the user, if `before` is standalone or uses groups, or if `after` has no voter.

@@ -11,7 +11,7 @@ namespace zk::ensemble {
 // The contents of /zookeeper/config.
 struct Configuration {
     std::vector<std::string> lines; // The server.N lines as they are stored, with all their addresses.
-    config::Members members;        // It has no servers if the server is standalone.
+    config::Members members;        // The list is empty if the server is standalone.
 };
 // Fails if the text is not a valid member list.
 Result<Configuration> parseConfiguration(std::string_view text);

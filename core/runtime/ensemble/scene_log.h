@@ -26,10 +26,10 @@ struct LogSync {
     Sid leader = 0;
     Zxid zxid;                // The zxid in the packet. After a TRUNC, it is the last entry that remains.
     Zxid before;              // The server's last zxid when the synchronisation started.
-    Instant started{};        // When the leader sent the packet.
-    Instant applied = kNever; // When the server truncated its log, or installed the snapshot or the DIFF.
+    Instant started{};        // The leader sent the packet at this time.
+    Instant applied = kNever; // The server applied the TRUNC, SNAP or DIFF at this time.
     std::vector<LogEntry> removed; // The entries that the server discards. They leave the log at `applied`.
-    std::vector<Zxid> added;       // The entries that it has received from the leader so far.
+    std::vector<Zxid> added;       // The server has received these entries from the leader so far.
     Zxid committed{}; // The leader's latest commit during the synchronisation. It takes effect at UPTODATE.
     bool operator==(const LogSync&) const = default;
 };
@@ -38,7 +38,7 @@ struct SceneLog {
     // Only this many entries are kept.
     static constexpr std::size_t kMostEntries = 24;
 
-    std::vector<LogEntry> entries; // In zxid order.
+    std::vector<LogEntry> entries; // The entries are in zxid order.
     bool hasEarlier = false;       // True if the log has older entries that are not listed.
     std::optional<LogSync> sync;   // The latest synchronisation. Cleared by an election, a stop or a crash.
     bool operator==(const SceneLog&) const = default;

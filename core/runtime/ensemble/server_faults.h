@@ -13,7 +13,7 @@
 
 namespace zk::ensemble {
 
-// What a server reports about one session.
+// A SessionPlan specifies what a server must report about one session.
 struct SessionPlan {
     std::int64_t lossTicket = 0; // Identifies one FaultKind::LoseReply until its last step. Otherwise 0.
     bool traced = false;
@@ -26,7 +26,7 @@ inline constexpr Sid kThisServer = -1;
 
 // All faults that one server applies.
 struct FaultPlan {
-    Faults faults; // Those of all sessions, of kThisServer, and of its links.
+    Faults faults; // These are the faults of all sessions, of kThisServer, and of its links.
     std::map<SessionId, SessionPlan> sessions = {};
 
     bool operator==(const FaultPlan&) const = default;
@@ -65,10 +65,10 @@ struct ServerSessions {
     };
 
     bool serving = false, paused = false;
-    bool leads = false; // The server is the leader or standalone.
+    bool leads = false; // True if the server is the leader or standalone.
     std::int64_t epoch = 0;
     Zxid zxid;
-    std::vector<Session> sessions; // In the order of their IDs.
+    std::vector<Session> sessions; // The sessions are sorted by ID.
     std::vector<Connection> connections;
     ZK_FIELDS(ServerSessions, serving, paused, leads, epoch, zxid, sessions, connections);
 };

@@ -29,7 +29,7 @@ class DelayLine {
     struct Message {
         std::string bytes;
         Instant pushed;
-        double jitterShare = 0; // From 0 to 1.
+        double jitterShare = 0; // This fraction of the jitter, from 0 to 1, is added to the latency.
     };
     Instant nextDue() const;
     void schedule();

@@ -16,9 +16,9 @@ class OwnPorts {
   public:
     struct Port {
         Sentence name;
-        std::optional<config::Endpoint> bound; // Nothing if the port is closed.
+        std::optional<config::Endpoint> bound; // The address is empty while the port is closed.
         std::function<Result<std::unique_ptr<net::Listener>>(const config::Endpoint&)> open;
-        std::function<void(std::unique_ptr<net::Listener>)> use; // Null closes the port.
+        std::function<void(std::unique_ptr<net::Listener>)> use; // Passing null closes the port.
         std::optional<config::Endpoint> wanted = {};
         Sentence problem = {}; // The last failure, which is logged once.
     };

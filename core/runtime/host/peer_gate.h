@@ -76,7 +76,7 @@ class PeerGate {
     config::Server own_; // This server's entry in the last member list that had one.
     std::vector<std::string> memberHosts_;
     CutPeers cuts_;
-    std::set<std::string> logged_; // The keys of the current interval.
+    std::set<std::string> logged_; // These keys of logOnce() were logged in the current interval.
     std::size_t notLogged_ = 0;
     net::Timer logInterval_;
     Incoming electionHandshakes_, quorumHandshakes_;

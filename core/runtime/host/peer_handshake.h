@@ -33,7 +33,7 @@ struct PeerStream {
     election::Handshake initial; // Set only for an incoming connection to the election port.
 };
 
-// Returns the code of an error that occurred after the connection was established. It is already in the log.
+// Returns the error code for a failure after the connection was established. The cause is already logged.
 inline boost::system::error_code peerHandshakeFailed() {
     return boost::system::errc::make_error_code(boost::system::errc::protocol_error);
 }
@@ -41,7 +41,7 @@ inline boost::system::error_code peerHandshakeFailed() {
 // PeerGate creates these objects. Destroying one cancels the handshake and closes its connection.
 class PeerHandshake : net::StreamUser {
   public:
-    // It is called once, and may destroy the handshake.
+    // The callback is called once, and may destroy the handshake.
     using Done = std::function<void(Result<PeerStream>)>;
 
     PeerHandshake(PeerGate& gate, trace::Port port, Done done);
@@ -106,10 +106,10 @@ class PeerHandshake : net::StreamUser {
     std::unique_ptr<PeerHostCheck> hostCheck_;
     std::unique_ptr<net::SaslStepper> sasl_;
     election::Handshake initial_;
-    int saslPackets_ = 0;        // The number received so far.
+    int saslPackets_ = 0;        // This many SASL packets have been received.
     bool peerHasSent_ = false;   // A peer that closes without sending anything only probed the port.
     bool loginAccepted_ = false; // The peer has reported success, but may still have to prove its identity.
-    Sentence refusal_;           // Why the login is refused, while the last packet is being written.
+    Sentence refusal_; // Holds the reason for refusing the login while the last packet is being written.
 };
 
 } // namespace zk::host

@@ -42,7 +42,7 @@ class PeerHostCheck {
     const Duration timeout_;
     Done done_;
     std::string dialledHost_;        // Empty for an incoming connection.
-    std::vector<std::string> names_; // They match the certificate, but are not yet confirmed by DNS.
+    std::vector<std::string> names_; // These names match the certificate, but DNS has yet to confirm them.
     Sentence lookupFailure_;
     std::unique_ptr<net::Lookup> lookup_;
 };

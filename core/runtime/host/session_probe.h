@@ -40,7 +40,7 @@ class SessionProbe final : public server::RequestProbe {
         Instant arrived;
     };
     struct Connection {
-        std::deque<Request> requests; // The unanswered ones, oldest first.
+        std::deque<Request> requests; // These requests await a response. The oldest is first.
         std::uint64_t skipped = 0;
         std::int64_t lossTicket = 0; // Set once the connection has lost a response.
     };
@@ -51,7 +51,7 @@ class SessionProbe final : public server::RequestProbe {
     Sid sid_ = 0;
     ensemble::FaultPlan plan_;
     ensemble::ReportSink sink_;
-    std::map<const server::ClientLink*, Connection> connections_; // Only those of probed sessions.
+    std::map<const server::ClientLink*, Connection> connections_; // Only probed sessions have entries.
 };
 
 } // namespace zk::host

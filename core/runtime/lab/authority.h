@@ -15,9 +15,9 @@ struct CertifiedKey {
 
 struct LabCertificates {
     CertifiedKey authority;
-    // All servers share this one. It is valid for localhost and the loopback addresses, in both directions.
+    // All servers use this certificate to accept and to connect. It covers localhost and loopback addresses.
     CertifiedKey server;
-    // Each has the subject CN=NAME. It names no host, so a user cannot pose as a server.
+    // Each user's certificate has the subject CN=NAME and names no host, so a user cannot pose as a server.
     std::vector<CertifiedKey> users;
 };
 

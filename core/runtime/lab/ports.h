@@ -9,10 +9,11 @@
 namespace zk::lab {
 
 inline constexpr const char* kHost = "127.0.0.1";
-inline constexpr std::uint16_t kClientPort = 2181, kQuorumPort = 2888, kElectionPort = 3888; // Of server 1.
+// Server 1 uses these ports by default.
+inline constexpr std::uint16_t kClientPort = 2181, kQuorumPort = 2888, kElectionPort = 3888;
 inline constexpr int kLastPort = 65535;
 
-// Returns true if a server can listen there now. This module has no sockets; callers pass net::portIsFree().
+// Returns true if a server can bind the port now. This module has no sockets; callers pass net::portIsFree().
 using PortIsFree = std::function<bool(const std::string& host, std::uint16_t port)>;
 
 // Allocates ports, never the same one twice.

@@ -10,7 +10,7 @@ namespace zk::launch {
 
 class Program {
   public:
-    // All three must be set. Each of them may destroy the program.
+    // All three callbacks must be set. Each of them may destroy the program.
     struct Events {
         std::function<void(std::string_view)> out, err;
         std::function<void(int status)> ended; // Called after the last output.
@@ -29,7 +29,7 @@ struct ProgramOutput {
     int status = 0;
 };
 inline constexpr std::size_t kOutputMax = 128 * 1024 * 1024; // The limit of ProgramOutput::out, in bytes.
-inline constexpr std::size_t kPrintedMax = 16 * 1024;        // The bytes that are kept of other output.
+inline constexpr std::size_t kPrintedMax = 16 * 1024;        // appendTail() keeps this many bytes.
 
 // Appends the bytes, and keeps only the last kPrintedMax of the text.
 void appendTail(std::string& text, std::string_view bytes);

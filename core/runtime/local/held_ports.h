@@ -29,7 +29,7 @@ class HeldPorts {
 
     struct Claim;
     std::mutex mutex_;
-    net::Loop loop_; // Never run, because early connections need no response.
+    net::Loop loop_; // The loop never runs, because early connections need no response.
     std::map<std::uint16_t, std::unique_ptr<net::Listener>> held_;
     std::map<std::uint16_t, std::shared_ptr<Claim>> claimed_;
 };

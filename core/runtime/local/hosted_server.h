@@ -1,4 +1,4 @@
-// HostedServer: a member of a lab whose server runs in this process, on a Host of its own.
+// HostedServer is a lab member whose server runs in this process, on its own Host.
 #pragma once
 
 #include "host/host.h"

@@ -11,7 +11,7 @@
 
 namespace zk::local {
 
-// How long an operation waits for a server's response, and for an expiry to be committed.
+// An operation waits this long for a server's response, and for an expiry to be committed.
 inline constexpr Duration kFaultTimeout = std::chrono::seconds(20);
 
 class LabFaults final : public ensemble::FaultInjector {

@@ -26,7 +26,7 @@ class SessionSurvey {
     // Returns the serving server that is most up to date, or null if there is none.
     const ensemble::ServerSessions* reference() const;
 
-    std::map<Sid, ensemble::ServerSessions> servers_; // Only those that are serving.
+    std::map<Sid, ensemble::ServerSessions> servers_; // This map has only the servers that are serving.
 };
 
 } // namespace zk::local

@@ -14,7 +14,7 @@ inline constexpr std::size_t kHttpResponseHeadBytes = std::size_t{64} * 1024;
 // The status line and the header fields of a response.
 struct HttpHead {
     unsigned status = 0;
-    std::map<std::string, std::string> fields; // The first field of each name. The names are in lower case.
+    std::map<std::string, std::string> fields; // Maps each lower-case name to its first value.
     std::size_t bytes = 0;                     // The offset of the body in the response.
 };
 

@@ -18,15 +18,15 @@
 namespace zk::net {
 
 inline constexpr std::string_view kJksMagic = "\xFE\xED\xFE\xED";
-inline constexpr std::size_t kJksLimit = std::size_t{16} * 1024 * 1024; // The size of a file, in bytes.
-inline constexpr std::size_t kJksKeyLimit = std::size_t{32} * 1024;     // The size of a key, in bytes.
-inline constexpr std::size_t kJksItemLimit = 20000; // The number of keys and certificates in a file.
+inline constexpr std::size_t kJksLimit = std::size_t{16} * 1024 * 1024; // Limits the bytes of a file.
+inline constexpr std::size_t kJksKeyLimit = std::size_t{32} * 1024;     // Limits the bytes of a key.
+inline constexpr std::size_t kJksItemLimit = 20000; // Limits the number of keys and certificates in a file.
 
 // A private key with its certificate chain, or a trusted certificate. The views point into the file's bytes.
 struct JksEntry {
     std::string_view alias;
-    std::optional<std::string_view> encryptedKey; // It is empty for a trusted certificate.
-    std::vector<std::string_view> certificates;   // In DER format. A key's own certificate comes first.
+    std::optional<std::string_view> encryptedKey; // A trusted certificate has no key.
+    std::vector<std::string_view> certificates; // These are in DER format. A key's own certificate is first.
 };
 
 struct JksFile {

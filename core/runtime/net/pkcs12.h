@@ -13,14 +13,14 @@ struct Pkcs12Certificate {
     // True for a trusted certificate entry, as "keytool -importcert" creates it. The certificates in the
     // chain of a key are not trusted.
     bool isTrusted = false;
-    std::string alias; // In lower case. It is empty if the certificate has none.
+    std::string alias; // The alias is in lower case, or empty if the certificate has none.
 };
 
 // The contents of a file, in the file's order.
 struct Pkcs12Contents {
     std::vector<Owned<EVP_PKEY>> keys;
     std::vector<Pkcs12Certificate> certificates;
-    bool hasUnreadableKey = false; // A key is missing from `keys`, because it could not be decrypted.
+    bool hasUnreadableKey = false; // True if a key is missing from `keys` because it could not be decrypted.
 };
 
 // Decrypts a file whose checksum the caller has verified. Secret keys are skipped. Fails with Errc::Malformed

@@ -19,7 +19,7 @@ class Resolver {
     // Calls `found` once, in a later turn of the loop, unless cancel() is called first. It fails if
     // getaddrinfo fails or no thread can be created. The thread lives until getaddrinfo returns.
     void resolve(const std::string& host, std::uint16_t port, Found found);
-    // Does the same for a reverse lookup. The name is empty if the address has none, or if the lookup fails.
+    // Works like resolve(), for a reverse lookup. The name is empty if there is none or the lookup fails.
     void resolveAddress(const std::string& address, std::function<void(const std::string& name)> found);
     void cancel();
 

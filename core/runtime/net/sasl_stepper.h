@@ -16,7 +16,7 @@ namespace zk::net {
 // threads of their own, so that an unreachable KDC does not keep a server from accepting tickets. A thread
 // exists only while it has work.
 inline constexpr std::size_t kSaslThreads = 8;
-// If so many steps are already waiting for a thread, another one fails with sasl::Errc::Busy.
+// If this many steps are already waiting for a thread, another one fails with sasl::Errc::Busy.
 inline constexpr std::size_t kSaslQueueLimit = 1024;
 
 // Use it on the loop's thread, and destroy it before the loop.
