@@ -42,10 +42,10 @@ class Reconfigurer {
     World& world_;
     Rng rng_;
     const std::function<void(const std::string&)> onRequest_;
-    std::map<Sid, config::Server> lines_; // The line that each server was last given.
+    std::map<Sid, config::Server> lines_; // Holds the latest server.N line of each server.
     int nextPort_ = 10000;
     bool stopped_ = false;
-    config::Members acknowledged_; // The newest members in a response.
+    config::Members acknowledged_; // This is the newest member list that a response contained.
     std::size_t changes_ = 0;
     std::vector<std::string> complaints_;
     std::optional<SimSession> session_;

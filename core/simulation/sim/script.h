@@ -25,7 +25,6 @@ class Script {
     // Runs one command. For a client command, returns the result, such as "created /a". Fails with
     // Errc::Malformed if the command is invalid.
     Result<std::string> play(const std::string& command);
-    // Returns World::faults().
     std::vector<std::string> faults() const { return world_ ? world_->faults() : std::vector<std::string>(); }
 
   private:
@@ -33,7 +32,7 @@ class Script {
 
     const std::function<void(const trace::Event&)> onEvent_;
     std::unique_ptr<World> world_;
-    std::unique_ptr<SimSession> session_; // Used by the create command.
+    std::unique_ptr<SimSession> session_;
 };
 
 } // namespace zk::sim

@@ -13,7 +13,7 @@
 
 namespace zk::sim {
 
-// Must be used on the ensemble's thread.
+// Use SimClients only on the ensemble's thread.
 class SimClients {
   public:
     // `step` runs the next event if it is due at or before the given time.

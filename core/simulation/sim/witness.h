@@ -14,9 +14,9 @@ struct Request {
     jute::OpCode op = jute::OpCode::Sync;
     std::string path;
     std::int64_t value = -1; // The last number that the client has sent to its own register.
-    bool watch = false;      // The read sets a watch.
-    bool own = false;        // Only this client creates or deletes the znode.
-    bool ephemeral = false;  // The request creates an ephemeral znode.
+    bool watch = false;      // True if the read sets a watch.
+    bool own = false;        // True if only this client creates or deletes the znode.
+    bool ephemeral = false;  // True if the request creates an ephemeral znode.
 };
 
 struct Answer {
