@@ -21,7 +21,7 @@ namespace zk::health {
 
 class SqlDatabase;
 
-// How long history is kept.
+// The archive keeps history for this long.
 inline constexpr std::chrono::hours kHistoryKept{7 * 24};
 
 // These limits bound the size of the file. The rows that are furthest from the present are deleted first.
@@ -29,7 +29,7 @@ struct ArchiveLimits {
     std::int64_t samplesPerTier = 100'000;
     std::int64_t events = 10'000;
     std::int64_t sessions = 100'000;
-    std::size_t unwritten = 20'000; // The changes that record() collects before it calls flush().
+    std::size_t unwritten = 20'000; // record() calls flush() when it has collected this many changes.
     std::chrono::milliseconds lockTimeout{2000};
 };
 

@@ -36,7 +36,7 @@ struct ChartLabel {
 struct Chart {
     WallTime from, to; // The time axis. For an archived history, it spans at least a minute.
     double low = 0, high = 2;
-    std::vector<ChartLabel> labels; // From the bottom to the top.
+    std::vector<ChartLabel> labels; // The labels are ordered from the bottom to the top.
     std::vector<ChartRun> runs;
 };
 
@@ -57,7 +57,7 @@ std::vector<HistoryNote> chartNotes(const MetricHistory& history);
 struct ChartEnd {
     std::vector<std::size_t> members;
     Zxid zxid;            // The latest zxid that all of these members are known to have reached.
-    Sentence status = {}; // Such as "640 behind". It may be empty.
+    Sentence status = {}; // The status is a text such as "640 behind", or empty.
     bool inSync = false;
 };
 // Returns the labels, the highest zxid first. The members that are in sync with the leader share one.

@@ -17,21 +17,21 @@ enum class CommandRisk {
 };
 
 struct RequestRow {
-    // A `Command` is both a four-letter word and an AdminServer command. A `Session` request is a client's.
+    // A `Command` is both a four-letter word and an AdminServer command. `Session` is a client request.
     enum class Route { Command, Word, AdminServer, Session };
     using Version = std::array<int, 3>;
     // A range of Apache ZooKeeper's versions. It includes `from` and excludes `before`.
     struct Versions {
-        std::string_view label; // For the manual. It is empty if the row applies to all other servers.
+        std::string_view label; // The manual shows this. It is empty if the row covers all other servers.
         Version from = {}, before = {};
     };
 
     Route route;
-    std::vector<std::string_view> names; // For an AdminServer command, any one of its aliases.
+    std::vector<std::string_view> names; // An AdminServer command may be listed under any of its aliases.
     Versions versions;
     CommandRisk risk;
     bool automatic;        // True if the request may be sent without an action by the user.
-    std::string_view cost; // For the manual: the work that Apache ZooKeeper does, and known defects.
+    std::string_view cost; // The manual shows this text on Apache ZooKeeper's work and known defects.
     Sentence refusal = {}; // The reason and the alternative, if the risk is Refused.
 };
 
@@ -42,7 +42,7 @@ std::span<const RequestRow> requestTable();
 // known defect. A query string is ignored. An unknown command counts as ChangesState, because newer servers
 // add such commands, and because an HTTP server accepts many spellings of one path.
 CommandRisk riskOf(const Command& command);
-// Does the same for a client request, which is named like the function of client::Client.
+// Returns the risk of a client request. `name` is the name of its function in client::Client.
 CommandRisk riskOfRequest(std::string_view name);
 
 // Returns true if the monitor may send the command to this server without an action by the user.

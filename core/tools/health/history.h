@@ -15,7 +15,7 @@ struct Extremes {
     bool operator==(const Extremes&) const = default;
 };
 
-// What the polls of one member found during one period.
+// A HistoryPoint summarises the polls of one member during one period.
 struct HistoryPoint {
     WallTime time;                        // The start of the period.
     std::chrono::milliseconds interval{}; // The longest configured time between polls.
@@ -47,8 +47,8 @@ struct HistoryNote {
 struct MemberHistory {
     client::Address address;
     std::optional<Sid> id;               // The latest known myid.
-    std::vector<HistoryPoint> points;    // Oldest first. A period without polls has no point.
-    std::vector<StatePhase> phases = {}; // Oldest first. Only a recorded history has them.
+    std::vector<HistoryPoint> points;    // The oldest point is first. A period without polls has none.
+    std::vector<StatePhase> phases = {}; // Only a recorded history has phases. The oldest is first.
 
     // Returns the last phase that began at or before `time`, or null.
     const StatePhase* phaseAt(WallTime time) const;
@@ -57,8 +57,8 @@ struct MemberHistory {
 struct MetricHistory {
     WallTime from, to;                    // `from` is later than requested if the record starts later.
     std::chrono::milliseconds step{1000}; // The length of each point's period.
-    std::vector<MemberHistory> members;   // Sorted by id, then by address.
-    std::vector<WallTime> elections;      // Oldest first.
+    std::vector<MemberHistory> members;   // The members are sorted by id, then by address.
+    std::vector<WallTime> elections;      // The oldest election is first.
     // True if the history comes from a ZxidRecorder. Its times are then not times of day, and it has notes
     // instead of `elections`.
     bool recorded = false;

@@ -10,8 +10,8 @@ struct HtmlReportInput {
     std::string title; // The name of the ensemble. Do not include passwords.
     Report report;
     std::optional<MetricHistory> history{}; // If it is empty, the page has no charts.
-    std::vector<Event> events{};            // Newest first. If there are none, the page omits the section.
-    std::string language = "en";            // The language tag of the page, such as "zh-CN".
+    std::vector<Event> events{}; // The newest is first. Without events, the page omits the section.
+    std::string language = "en"; // The language tag of the page, such as "zh-CN".
     // Translates the text of a Sentence, as in Sentence::translated(). If it is null, the page is in English.
     std::string (*translate)(std::string_view text) = nullptr;
     std::chrono::seconds utcOffset{}; // The time zone in which times are shown. The page names it.

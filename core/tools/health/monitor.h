@@ -41,7 +41,7 @@ struct Command {
 struct Reply {
     MemberInfo member;
     std::string text; // The response. Empty if `problem` is set.
-    Sentence problem; // Why there is no response, or why the server refused the command and how to allow it.
+    Sentence problem; // Explains a missing response, or a refusal and how to allow the command.
     Duration took{};
 };
 
@@ -66,10 +66,10 @@ class Monitor {
 // A request for a new snapshot from an AdminServer.
 struct SnapshotRequest {
     client::Options connection; // Only its TLS settings and its tunnel are used.
-    client::Address server;     // The AdminServer.
+    client::Address server;     // This is the address of the AdminServer.
     std::string authorization;  // "digest USER:PASSWORD", "x509" or "ip".
     std::string directory;      // The data directory to create. It must not exist.
-    // How long the server may be silent. It writes the whole snapshot before it responds.
+    // The server may be silent for this long. It writes the whole snapshot before it responds.
     Duration timeout = std::chrono::minutes(5);
     AdminTransport transport = {};
 };

@@ -18,7 +18,7 @@ struct OwnedPaths {
     static constexpr std::size_t kPathsKept = 10'000;
 
     std::size_t count = 0;
-    std::vector<std::string> paths; // At most kPathsKept of them, sorted. They include the client's chroot.
+    std::vector<std::string> paths; // Holds at most kPathsKept sorted paths, including the client's chroot.
 };
 using PathsBySession = std::map<SessionId, OwnedPaths>;
 

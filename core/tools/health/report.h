@@ -10,7 +10,7 @@
 
 namespace zk::health {
 
-// The figures that are shown, charted and archived for each member. The archive stores them by name.
+// These metrics are shown, charted and archived for each member. The archive stores them by name.
 enum class Metric {
     Zxid,        // The counter of the zxid, which restarts with each epoch.
     Lag,         // The transactions by which the member is behind the leader.
@@ -35,16 +35,16 @@ constexpr std::string_view name(Metric metric) {
 // The pod or container in which a member runs.
 struct Pod {
     std::string name;
-    std::optional<bool> ready; // These two are empty while the pods cannot be listed.
+    std::optional<bool> ready; // `ready` and `restarts` are empty while the pods cannot be listed.
     std::optional<std::int64_t> restarts;
 };
 
 struct Member : MemberInfo {
-    // The state as the whole ensemble shows it. For example, a leader with leaderServes=no is Leading.
+    // The polls of all members decide the state. For example, a leader with leaderServes=no is Leading.
     State state = State::Unknown;
     bool reachable = true; // False if the latest poll received no valid response.
-    WallTime since;        // When the monitor first saw this state.
-    WallTime polled;       // When the latest poll ended; 0 before the first one.
+    WallTime since;        // The monitor first saw this state at this time.
+    WallTime polled;       // The latest poll ended at this time, which is 0 before the first poll.
     Sentence problem;      // The cause, if the state is Unknown, Down or NotResponding.
     bool noAccess = false; // See Sample::noAccess.
     std::optional<Pod> pod;
@@ -53,7 +53,7 @@ struct Member : MemberInfo {
     Sources sources;
     std::optional<Zxid> zxid; // Empty unless the latest poll reported it.
     std::optional<Duration> uptime;
-    std::array<std::optional<double>, kMetrics> values; // A figure is empty if it is unknown.
+    std::array<std::optional<double>, kMetrics> values; // A value is empty if it is unknown.
 
     std::optional<double> value(Metric metric) const { return values[static_cast<std::size_t>(metric)]; }
 };
@@ -65,28 +65,28 @@ constexpr std::string_view name(Severity severity) {
     return kNames[static_cast<int>(severity)];
 }
 
-// Something that is wrong now, with the evidence and the remedy.
+// A Finding describes a current problem, with the evidence and the remedy.
 struct Finding {
     // The page that helps to investigate the finding.
     enum class Page { None, Sessions, Activity, Space, Commands };
 
     std::string id; // The id of the rule, such as "member-down". The ids are stable.
     Severity severity = Severity::Warning;
-    Sentence title;    // What is wrong, in one line without a full stop.
-    Sentence evidence; // The measurements, in whole sentences.
-    Sentence remedy;   // What to do, in whole sentences.
+    Sentence title;    // States the problem in one line without a full stop.
+    Sentence evidence; // States the measurements in whole sentences.
+    Sentence remedy;   // States what to do in whole sentences.
     WallTime since;
     std::optional<client::Address> member; // The member that the finding is about, if any.
-    std::optional<Metric> metric;          // The figure of that member to highlight, if any.
-    std::string path;                      // The znode that it is about, if any, without the chroot.
-    std::string client;                    // The IP address of the client that it is about, if any.
+    std::optional<Metric> metric;          // If set, this metric of the member is highlighted.
+    std::string path;                      // Names the affected znode, if any, without the chroot.
+    std::string client;                    // Holds the IP address of the affected client, if any.
     Page page = Page::None;
     // True if the condition has ended, and the finding remains only so that it does not flap. The title and
     // the evidence are then worded accordingly.
     bool clearing = false;
 };
 
-// Something that happened. The archive stores the kinds by number, so add new ones at the end.
+// An Event records a change in the ensemble. The archive stores kinds by number, so add new ones at the end.
 struct Event {
     enum class Kind { Started, Election, StateChanged, FindingRaised, FindingCleared, SessionsEnded };
     WallTime time;
@@ -98,7 +98,7 @@ struct Event {
 // Information that the servers do not provide, and how to enable it.
 struct Gap {
     Sentence missing;    // A whole sentence that names the members and what is missing.
-    Sentence remedy;     // Whole sentences.
+    Sentence remedy;     // Explains in whole sentences how to enable the information.
     std::string setting; // The line to add to the servers' configuration, if there is one.
     bool affectsSessions = false;
 };
@@ -107,8 +107,8 @@ struct Quorum {
     std::size_t voters = 0;    // The size of the ensemble, as far as it is known.
     std::size_t serving = 0;   // The voters that are known to be leading or following.
     bool exists = false;       // True if the ensemble is known to accept writes.
-    std::size_t tolerated = 0; // How many more voters may fail.
-    Sentence summary;          // Such as "Quorum: 3 of 3 voters, tolerates 1 failure".
+    std::size_t tolerated = 0; // The quorum survives the failure of this many more voters.
+    Sentence summary;          // An example is "Quorum: 3 of 3 voters, tolerates 1 failure".
 };
 
 struct Report {
@@ -117,9 +117,9 @@ struct Report {
     // The number of polls that every member has completed, successfully or not. Rates need two.
     std::size_t rounds = 0;
     bool surveyed = false; // True once the first survey of the tree has ended, or if there will be none.
-    std::vector<Member> members; // Sorted by id, then by address.
+    std::vector<Member> members; // The members are sorted by id, then by address.
     Quorum quorum;
-    std::vector<Finding> findings; // The most severe one is first.
+    std::vector<Finding> findings; // The most severe finding is first.
     std::vector<Event> events;     // The events since the previous report, oldest first.
     std::vector<Gap> gaps;
     std::optional<std::uint16_t> adminPort; // The AdminServer port in use, which a pod may have declared.

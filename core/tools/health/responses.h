@@ -8,7 +8,7 @@
 
 namespace zk::health {
 
-// What a monitor asks a server, in the order in which it asks.
+// A monitor requests these topics from a server, in this order.
 enum class Topic { Status, Metrics, Settings, Clients, Directories };
 inline constexpr std::size_t kTopics = 5;
 
@@ -30,7 +30,7 @@ enum class Parsed {
 // four-letter word are not listed as clients, and the one that asked is not counted. A response that
 // contradicts the earlier ones sets Sample::mixed.
 Parsed parseWordResponse(Topic topic, std::string_view text, Sample& sample);
-// Does the same for the JSON body of an AdminServer response.
+// Works like parseWordResponse(), for the JSON body of an AdminServer response.
 Parsed parseAdminResponse(Topic topic, std::string_view json, Sample& sample);
 
 // Returns true if the text says that a four-letter word is not in the whitelist.

@@ -3,9 +3,8 @@
 //
 // It follows three rules, which prevent false alarms:
 // - A server is listed once, however many names it has. If `conf` is allowed, two addresses are the same
-// server
-//   if it reports the same id, ports and directory for both. Otherwise they must lead to the same IP address
-//   and port.
+//   server if it reports the same id, ports and directory for both. Otherwise they must lead to the same IP
+//   address and port.
 // - An address from the configuration is listed only if there is evidence that it leads from this machine to
 //   this ensemble. Behind NAT or a tunnel, it may lead nowhere or to an unrelated server.
 // - An address that leads to several servers in turn is listed only if no other address responds.
@@ -55,23 +54,24 @@ class Roster {
     Plan plan();
 
   private:
-    // What is known about one address.
+    // Facts holds what is known about the server at one address.
     struct Facts {
         bool polled = false, responded = false, standalone = false;
-        bool hasZxid = false;    // True once it has reported a zxid.
+        bool hasZxid = false;    // True once the server has reported a zxid.
         bool inStep = false;     // True once its zxid has matched that of an address from the user.
         bool shared = false;     // See MemberInfo::shared.
         std::string endpoint;    // The IP address and port of the last connection.
         std::string fingerprint; // The settings that identify the server.
-        std::optional<Sid> reportedId, sessionId, matchedId; // From `conf`, a session, and an equal endpoint.
+        // The server's ID comes from `conf`, from a session ID, or from a matching configured server.
+        std::optional<Sid> reportedId, sessionId, matchedId;
         bool operator==(const Facts&) const = default;
     };
     // The recent polls of one address.
     struct Sightings {
-        std::optional<Sid> id;                     // These two are forgotten when the server stops serving.
-        std::optional<std::int64_t> followedEpoch; // The latest epoch in which it was a follower.
-        int sharedPolls = 0;                       // The remaining polls for which it counts as shared.
-        // A zxid that awaits the next poll of an address from the user, and that of the previous such poll.
+        std::optional<Sid> id; // `id` and `followedEpoch` are reset when the server stops serving.
+        std::optional<std::int64_t> followedEpoch; // The server was last a follower in this epoch.
+        int sharedPolls = 0;                       // The address counts as shared for this many more polls.
+        // `zxid` is compared with the previous (`givenZxid`) and next zxid from a user-supplied address.
         std::optional<Zxid> zxid, givenZxid;
         Instant at;
 
@@ -105,9 +105,9 @@ class Roster {
     std::vector<ConfiguredServer> servers_;
     client::Address source_; // The server that reported `servers_`.
     bool fromZnode_ = false;
-    std::map<std::string, Facts> facts_;         // By canonical address.
-    std::map<std::string, Sightings> sightings_; // By canonical address.
-    std::optional<Zxid> givenZxid_;              // The latest zxid from an address that the user gave.
+    std::map<std::string, Facts> facts_; // The keys of both maps are canonical addresses.
+    std::map<std::string, Sightings> sightings_;
+    std::optional<Zxid> givenZxid_; // The latest zxid from an address that the user gave.
 };
 
 } // namespace zk::health

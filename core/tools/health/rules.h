@@ -13,7 +13,7 @@ class Alarm;
 
 struct Rule {
     std::string_view id;
-    Severity severity; // The usual severity. The function may change it.
+    Severity severity; // This is the default severity, which `check` may override.
     int holdPolls;     // After its condition has ended, a finding is clearing for this many polls.
     Finding::Page page;
     void (*check)(const Situation& situation, Alarm& alarm);
@@ -35,18 +35,18 @@ class Alarm {
     // Appends the findings. Those that are clearing are worded so that they do not claim a present problem.
     void appendTo(std::vector<Finding>& findings) const;
 
-    // The rule's function calls the following ones.
+    // Rule::check calls the following functions.
 
-    // Reports that the condition holds now. The result may be completed until the function returns.
+    // Reports that the condition holds now. Rule::check may modify the returned finding until it returns.
     Finding& raise(const std::string& subject, Sentence title, Sentence evidence);
-    // Does the same for a finding about a member, whose subject is subjectOf(member).
+    // Raises a finding about a member, with the subject subjectOf(member).
     Finding& raise(const MemberTrend& member, Sentence title, Sentence evidence);
     // Returns the current finding, or null. A rule may use a lower threshold for clearing than for raising.
     const Finding* active(const std::string& subject) const;
     // Keeps a current finding unchanged, because this poll can neither confirm nor refute it.
     void keep(const std::string& subject);
     // Removes a finding at once and without an event, because another finding replaces it, or because the
-    // monitor has lost sight of its subject. Neither means that the problem is resolved.
+    // monitor can no longer observe its subject. Neither means that the problem is resolved.
     void withdraw(const std::string& subject) { active_.erase(subject); }
 
   private:
@@ -67,7 +67,7 @@ inline std::string subjectOf(const MemberTrend& member) {
 
 // The functions of the rules. The table documents their conditions.
 
-// rules_members.cpp
+// These are defined in rules_members.cpp.
 void checkQuorum(const Situation& situation, Alarm& alarm);
 void checkVisibility(const Situation& situation, Alarm& alarm);
 void checkLogin(const Situation& situation, Alarm& alarm);
@@ -81,13 +81,13 @@ void checkEnsembleSize(const Situation& situation, Alarm& alarm);
 void checkLag(const Situation& situation, Alarm& alarm);
 void checkElections(const Situation& situation, Alarm& alarm);
 
-// rules_load.cpp
+// These are defined in rules_load.cpp.
 void checkDisk(const Situation& situation, Alarm& alarm);
 void checkExpiries(const Situation& situation, Alarm& alarm);
 void checkWrites(const Situation& situation, Alarm& alarm);
 void checkWatches(const Situation& situation, Alarm& alarm);
 
-// rules_limits.cpp
+// These are defined in rules_limits.cpp.
 void checkConnections(const Situation& situation, Alarm& alarm);
 void checkDescriptors(const Situation& situation, Alarm& alarm);
 void checkTree(const Situation& situation, Alarm& alarm);

@@ -18,7 +18,7 @@
 namespace zk::health {
 
 enum class State {
-    Unknown,       // Not polled yet, or the polls do not reveal the state.
+    Unknown,       // The member has not been polled yet, or the polls do not reveal its state.
     Down,          // The connection was refused or could not be made.
     NotResponding, // The connection or the request timed out.
     Looking,       // The server runs, but serves no clients, or only read-only ones.
@@ -42,7 +42,7 @@ constexpr std::string_view name(State state) {
 
 enum class Product { Unknown, Apache, Vivarium, Keeper };
 
-// Where a sample's data came from.
+// Sources records which commands supplied a sample's data.
 struct Sources {
     bool srvr = false, mntr = false, cons = false, adminServer = false;
     bool operator==(const Sources&) const = default;
@@ -56,13 +56,13 @@ struct ClientConnection {
     std::int64_t timeoutMs = 0;
     std::int64_t received = 0, sent = 0; // The packets that the server has received and sent.
     std::int64_t queued = 0;             // The requests that are waiting for a response.
-    WallTime established;                // By the server's clock; 0 if it is unknown.
+    WallTime established;                // This time is by the server's clock, or 0 if it is unknown.
     std::string lastOperation;           // The server's abbreviation, such as "PING", "GETD" or "CREA".
 };
 
 struct Sample {
-    Instant at;    // When the first response arrived, or when the poll failed.
-    WallTime time; // The same moment by this machine's calendar clock.
+    Instant at;    // The first response arrived, or the poll failed, at this time.
+    WallTime time; // This is `at` by this machine's wall clock.
     State state = State::Unknown;
     // The cause, if the state is Unknown, Down or NotResponding. It starts in lower case and has no full
     // stop.

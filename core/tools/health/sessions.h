@@ -32,7 +32,7 @@ class SessionBook {
     // The number of ended sessions that are kept in memory. The oldest ones are dropped first.
     static constexpr std::size_t kEndedKept = 10'000;
 
-    // The number of sessions that have not ended. Further ones are ignored.
+    // At most this many open sessions are tracked. Further ones are ignored.
     static constexpr std::size_t kOpenKept = 100'000;
     // A session may be alive on a member that does not respond or does not list its clients. It is then
     // Unknown for this long, and afterwards Ended without being returned by take().
@@ -72,7 +72,7 @@ class SessionBook {
     std::vector<Source> sources_;
     std::optional<Instant> servingSince_; // Empty while no member is serving.
     std::map<SessionId, Entry> entries_;
-    std::map<std::uint64_t, SessionId> ended_; // In the order in which the sessions ended.
+    std::map<std::uint64_t, SessionId> ended_; // The keys increase in the order in which the sessions ended.
     std::uint64_t samples_ = 0, endings_ = 0;
     SessionId monitor_ = 0;
     SessionList list_; // Null if the entries have changed since the last call of list().

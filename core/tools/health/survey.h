@@ -10,7 +10,7 @@ namespace zk::health {
 
 // The measurements of one znode.
 struct ZnodeSize {
-    std::string path; // Relative to the chroot.
+    std::string path; // The path is relative to the chroot.
     std::int64_t valueBytes = 0, children = 0;
     std::int64_t listBytes = 0; // The size of the response that lists the children. It may be an estimate.
     std::int64_t sequence = 0;  // The number that the next sequential child would get.
@@ -23,9 +23,9 @@ class Survey {
     // This many znodes are kept for each of the three limits, and are measured in every run.
     static constexpr std::size_t kLargestKept = 12;
     static constexpr std::size_t kIncludedKept = 64;
-    // A longer child list is requested again only when it has grown fourfold.
+    // A list with more children than this is requested again only when it has grown fourfold.
     static constexpr std::int64_t kShortList = 1000;
-    // A longer child list is never requested. Its size is estimated.
+    // A list with more children than this is never requested. Its size is estimated.
     static constexpr std::int64_t kLongestList = 50'000;
     // A search is repeated after this many runs, but not before kSearchPause has passed.
     static constexpr int kRunsPerSearch = 10;

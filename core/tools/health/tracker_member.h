@@ -1,4 +1,4 @@
-// MemberTrend keeps the recent polls of one member, and turns the server's counters into current figures.
+// MemberTrend keeps the recent polls of one member, and turns the server's counters into current metrics.
 #pragma once
 
 #include "health/report.h"
@@ -8,7 +8,7 @@
 
 namespace zk::health::rules {
 
-// What one poll of a serving member showed. A figure is empty if it is unknown.
+// A Reading holds the metrics from one poll of a serving member. A metric is empty if it is unknown.
 struct Reading {
     Instant at;
     bool continues = false; // True unless the server stopped serving or restarted since the previous reading.
@@ -26,9 +26,9 @@ struct ClientLoad {
     SessionId session = 0;
     std::string host;
     std::int64_t received = 0;
-    std::optional<double> perSecond; // Smoothed over about three polls.
-    int writingPolls = 0;            // The consecutive polls in which its last operation was a write.
-    std::optional<Instant> wroteAt;  // The latest such poll.
+    std::optional<double> perSecond; // The request rate is smoothed over about three polls.
+    int writingPolls = 0;            // The last operation was a write in this many consecutive polls.
+    std::optional<Instant> wroteAt;  // The latest poll that showed a write was at this time.
 };
 
 // Returns the number of transactions from one zxid to another; it is negative if `to` is older. Across epochs
@@ -48,31 +48,31 @@ class MemberTrend {
     std::optional<double> metric(std::string_view key) const;
     // Returns the reading `age` polls before the latest one. Precondition: age < readings.size().
     const Reading& before(std::size_t age) const { return readings[readings.size() - 1 - age]; }
-    // Returns the sum of a figure over the readings since `from`.
+    // Returns the sum of a field over the readings since `from`.
     double sumSince(Instant from, double Reading::* figure) const;
-    // Returns the number of rates that show a condition to be lasting: 3, or 2 if monitoring has just begun.
+    // Returns for how many polls a condition must hold to count as lasting: 3, or 2 early in monitoring.
     std::size_t lastingPolls() const { return readings.size() <= 3 ? 2 : 3; }
 
     // Returns true if the server persistently counts connections that it does not list.
     bool hasUnlistedClients() const { return pollsWithUnlisted >= lastingPolls(); }
 
-    Member member; // What the polls of this address show. Situation::describe() completes it.
-    State reportedState = State::Unknown; // The state after that completion, as the latest event has it.
+    Member member; // Holds only the results of this address's polls. Situation::describe() adds the rest.
+    State reportedState = State::Unknown; // The latest event reported this state from describe().
     bool isAlias =
         false; // True if the address is shared, or seems to lead to the same server as another one.
     std::size_t polls = 0;
     Instant polledAt, stateSince;
-    std::deque<Reading> readings; // The oldest is first. It is not empty if serves() is true.
+    std::deque<Reading> readings; // The oldest is first. There is at least one if serves() is true.
     // The latest metrics and settings. A single poll that lacks one does not remove it.
     decltype(Sample::metrics) metrics;
     decltype(Sample::settings) settings;
     std::size_t pollsWithoutMetrics = 0, pollsWithoutClients = 0, pollsWithUnlisted = 0;
-    std::vector<ClientLoad> clients; // Sorted by session.
+    std::vector<ClientLoad> clients; // The clients are sorted by session.
     // The address with the most connections, and their number.
     std::string mostConnectedHost;
     std::size_t mostConnections = 0;
     std::optional<double> directoryBytes; // The size of the snapshots and logs.
-    Series directory;                     // The same over two days, with polls 5 s apart.
+    Series directory;                     // Tracks directoryBytes, for two days if polls are 5 s apart.
 
   private:
     void takeState(const Sample& sample);

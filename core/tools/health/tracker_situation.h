@@ -9,7 +9,7 @@ namespace zk::health::rules {
 
 // The quorum, and how certain its numbers are.
 struct Voting {
-    // What is known if no quorum can be seen.
+    // Loss specifies how certain it is that the quorum is lost.
     enum class Loss {
         None,           // There is a quorum, or nothing suggests otherwise.
         Unknown,        // The monitored servers have failed, but the others may form a quorum.
@@ -25,8 +25,8 @@ struct Voting {
     bool exact = false;      // False if more voters than `serving` may be serving.
     bool standalone = false; // True if the only voter is a standalone server.
     std::size_t seen = 0;    // The voters whose own polls show that they are in the quorum.
-    std::size_t failed =
-        0; // The polled voters that are not serving, or that cannot be reached and may not be.
+    // Counts the polled voters that are not serving, or are unreachable and may be down.
+    std::size_t failed = 0;
     std::optional<client::Address>
         silentLeader; // The leader, if it does not serve clients (leaderServes=no).
 
@@ -38,7 +38,7 @@ struct ZnodeTrend {
     explicit ZnodeTrend(Duration interval) : valueBytes(interval), children(interval), sequence(interval) {}
 
     ZnodeSize size;
-    std::int64_t addedChildren = 0; // Since the previous survey.
+    std::int64_t addedChildren = 0; // This many children were added since the previous survey.
     Trend valueBytes, children, sequence;
 };
 
@@ -52,7 +52,7 @@ struct Situation {
     // Returns the servers that were leading or standalone at the same time, or nothing if there is only one.
     std::vector<const MemberTrend*> rivalLeaders() const;
     // Returns the most recent leader or standalone server, or else any serving member, or else null. The
-    // figures of the whole ensemble come from it.
+    // metrics of the whole ensemble come from it.
     const MemberTrend* reference() const;
     // Returns the leader, or null if it is not polled or has a rival.
     const MemberTrend* leader() const;
@@ -78,19 +78,19 @@ struct Situation {
 
     Duration interval;
     std::int64_t packetLimit;
-    Instant now;   // When the latest data arrived.
-    WallTime time; // The same moment by the calendar clock.
+    Instant now;   // The latest data arrived at this time.
+    WallTime time; // This is `now` by the wall clock.
     std::vector<MemberTrend> members;
     std::optional<std::size_t> configuredVoters;
     // After the number of voters has changed, samples from before this time may count the former voters.
     Instant votersSettleAt;
     Voting voting;
-    Sentence loginProblem;         // Why the servers rejected the monitor's credentials, if they did.
-    std::deque<Instant> elections; // The latest ones, oldest first.
+    Sentence loginProblem; // Explains why the servers rejected the monitor's credentials, if they did.
+    std::deque<Instant> elections; // Holds the times of the latest elections, oldest first.
     Series writes, watches;        // Transactions per second, and the watches on all members.
     Trend znodeCount, dataBytes, zxidCounter;
-    std::map<std::string, ZnodeTrend> znodes; // By path.
-    mutable SessionBook sessions;             // Listing the sessions updates a cache.
+    std::map<std::string, ZnodeTrend> znodes; // The key is the path.
+    mutable SessionBook sessions;             // This is mutable because listing the sessions updates a cache.
 };
 
 } // namespace zk::health::rules

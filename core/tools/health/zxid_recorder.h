@@ -34,7 +34,7 @@ class ZxidRecorder {
     struct Server {
         std::map<Instant, Zxid> zxids;
         std::map<Instant, ServerState> states; // Never empty.
-        Zxid lastLogged;                       // At the latest change of state.
+        Zxid lastLogged;                       // The log ended with this zxid at the latest change of state.
         ServerState state() const { return states.rbegin()->second; }
     };
     struct Election {

@@ -40,7 +40,7 @@ struct Finding {
     Severity severity = Severity::Note;
     Kind kind = Kind::Unreadable;
     std::string file;                         // The path of a file or directory.
-    std::optional<std::uint64_t> offset = {}; // In bytes. Empty if the finding concerns the whole file.
+    std::optional<std::uint64_t> offset = {}; // The offset is in bytes, or empty for the whole file.
     std::optional<Zxid> zxid = {};            // The nearest transaction that can be read, if there is one.
     Sentence problem = {}, consequence = {}, remedy = {};
     std::string apacheError = {}; // A part of the error that Apache ZooKeeper logs, if this finding stops it.
@@ -48,16 +48,16 @@ struct Finding {
 // These return the names that JSON output uses, such as "warning" and "torn-tail".
 std::string_view name(Finding::Severity severity);
 std::string_view name(Finding::Kind kind);
-// Returns the text that users read.
+// Returns the severity's name for display.
 Sentence describe(Finding::Severity severity);
 
-// What one kind of server does when it starts on the directory.
+// A Verdict predicts what one kind of server does when it starts on the directory.
 struct Verdict {
     // Apache38 stands for 3.8.0 to 3.9.2, and Apache39 for 3.9.3 and later.
     enum class Server { Apache38, Apache39, Vivarium };
     enum class Outcome {
         Starts,
-        StartsIncomplete, // It starts, but lacks transactions that were logged.
+        StartsIncomplete, // The server starts, but lacks transactions that were logged.
         Fails,
     };
     Server server = Server::Vivarium;
@@ -68,14 +68,14 @@ struct Verdict {
 // These return the names that JSON output uses, such as "apache-3.8" and "fails".
 std::string_view name(Verdict::Server server);
 std::string_view name(Verdict::Outcome outcome);
-// These return the text that users read.
+// These return the names for display.
 Sentence describe(Verdict::Server server);
 Sentence describe(Verdict::Outcome outcome);
 
 // The latest state that the files can reproduce without skipping a transaction.
 struct Recoverable {
     std::optional<DataFile> snapshot; // The snapshot to start from. Empty if the logs start at an empty tree.
-    Position first = 0, end = 0;      // The transactions to apply to it, excluding `end`.
+    Position first = 0, end = 0;      // These transactions, excluding `end`, are applied to the snapshot.
     Zxid zxid;                        // The zxid of the resulting tree.
     std::size_t znodes = 0;
     std::vector<std::string> oversized; // The znodes whose values Apache ZooKeeper cannot load.
@@ -89,7 +89,7 @@ struct CheckReport {
     CheckOptions options;
     std::vector<Finding> findings; // The most severe come first.
     std::size_t omittedFindings = 0;
-    // Each server as a standalone server and then as a member. Empty if only a single file was checked.
+    // Each server has a standalone verdict and then one as a member. A check of a single file has none.
     std::vector<Verdict> verdicts;
     std::optional<Recoverable> recoverable; // Empty if there is no state to start from.
     std::size_t digestsCompared = 0;

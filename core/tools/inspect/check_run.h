@@ -14,10 +14,10 @@ using ServerSet = unsigned;
 inline constexpr ServerSet kApache38Servers = 0b11, kApacheServers = 0b1111, kVivariumServers = 0b110000,
                            kMemberServers = 0b101010, kAllServers = 0b111111;
 
-// What a finding does to the servers that start on the directory.
+// A StartupEffect specifies how a finding affects the servers that start on the directory.
 struct StartupEffect {
     ServerSet stops = 0;
-    ServerSet incomplete = 0; // These lack data, unless something stops them.
+    ServerSet incomplete = 0; // These servers lack data if they start at all.
 };
 
 // The point up to which one kind of server has loaded the directory.
@@ -33,7 +33,7 @@ struct CheckRun {
     void add(Finding finding, StartupEffect effect = {});
     // Returns the size of the largest record or value that Apache ZooKeeper reads from a file.
     std::uint64_t apacheLimit() const;
-    // Returns true if no transaction can be missing between the two.
+    // Returns true if no transaction can be missing between `last` and `next`.
     bool continues(Zxid last, Zxid next) const;
     // Returns the position of the first transaction that cannot be applied to the snapshot with this zxid,
     // because an earlier one is missing. Returns the number of transactions if all can be applied.
@@ -43,7 +43,7 @@ struct CheckRun {
     const OnProgress& progress;
     const std::unique_ptr<storage::Disk> disk = storage::systemDisk(); // Used only for reading.
     CheckReport report;
-    std::vector<Zxid> damagedSnapshots; // Those that are newer than the newest intact one, in order.
+    std::vector<Zxid> damagedSnapshots; // Lists, in order, the snapshots after the newest intact one.
     LoadedRange apache, vivarium;
 
   private:

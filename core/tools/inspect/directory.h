@@ -37,7 +37,7 @@ struct Damage {
     Kind kind = Kind::Unreadable;
     std::size_t log = 0;                 // The index in Files::logs.
     std::uint64_t offset = 0, bytes = 0; // The range that was skipped.
-    Position next = 0;                   // The first readable transaction after it, or size() if none is.
+    Position next = 0;                   // Reading resumes at this transaction, or at size() if none is left.
     Sentence text;                       // Names the file, the offset and the problem.
 };
 
@@ -102,7 +102,7 @@ class DataDirectory {
     // multi or a closeSession. The result may include a few others.
     std::vector<Position> candidatesFor(std::string_view path) const;
 
-    // For use within this module.
+    // Only tools/inspect may use the index.
     const TxnIndex& index() const { return *index_; }
 
   private:

@@ -12,8 +12,8 @@ struct ZnodeDifference {
     std::string path;
     // These describe a Changed znode, and at least one of them is true.
     bool value = false, acl = false;
-    bool recreated = false; // The two were created by different transactions.
-    bool rewritten = false; // The value or ACL has another version, but is the same.
+    bool recreated = false; // True if different transactions created the two znodes.
+    bool rewritten = false; // True if the value and ACL are equal, but a version differs.
 };
 // Calls `take` in tree order for each znode at or below `root` that differs, until it returns false. A znode
 // does not differ merely because its children do. The znodes below /zookeeper are compared only if `root` is
@@ -34,7 +34,7 @@ struct Divergence {
     Kind kind = Kind::Transaction;
     Zxid zxid;
     std::size_t first = 0, second = 0; // The indexes of the two members.
-    // For Tree, the first kMaxDivergentZnodes differences. The first member is the left side.
+    // For Kind::Tree, this holds the first kMaxDivergentZnodes differences. `first` is the left side.
     std::vector<ZnodeDifference> znodes = {};
 };
 // Returns the name that JSON output uses, such as "uncommitted".
@@ -42,15 +42,15 @@ std::string_view name(Divergence::Kind kind);
 
 struct MemberComparison {
     struct Member {
-        std::string name;                // Unique among the members.
-        std::optional<Zxid> firstLogged; // Empty if it has no transactions.
+        std::string name;                // The name is unique among the members.
+        std::optional<Zxid> firstLogged; // Empty if the member has no transactions.
         Zxid last;
-        // If there is a divergence, the first kMaxDivergentOperations operations from its zxid on.
+        // If there is a divergence, this holds up to kMaxDivergentOperations operations from its zxid on.
         std::vector<Operation> operations;
     };
     std::vector<Member> members;
-    std::optional<Divergence> divergence;   // The one with the lowest zxid.
-    std::uint64_t transactionsCompared = 0; // Summed over all pairs of members.
+    std::optional<Divergence> divergence;   // This is the divergence with the lowest zxid.
+    std::uint64_t transactionsCompared = 0; // The count is summed over all pairs of members.
     std::size_t treesCompared = 0;          // The number of pairs whose trees were compared.
     Sentence summary, advice;               // The advice is empty if there is no divergence.
     std::vector<Sentence> notes;

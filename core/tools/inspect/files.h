@@ -20,9 +20,9 @@ struct Location {
 
 struct DataFile {
     std::string path;
-    Zxid zxid; // From the file's name, or from its contents if it has been renamed.
+    Zxid zxid; // The zxid comes from the file's name, or from its contents if it has been renamed.
     std::uint64_t bytes = 0;
-    std::int64_t modifiedMs = 0; // In milliseconds since 1970.
+    std::int64_t modifiedMs = 0; // The time is in milliseconds since 1970.
     // True if the name contains no zxid. For a snapshot, `zxid` is then the highest one that it mentions.
     bool renamed = false;
 };
@@ -31,7 +31,7 @@ struct Files {
     std::string name; // A short name to show, such as that of the directory.
     // The directories that hold the files, normally named version-2. The epoch files are in the first.
     std::string snapshotDirectory, logDirectory;
-    std::vector<DataFile> snapshots, logs; // Oldest first.
+    std::vector<DataFile> snapshots, logs; // Each list starts with the oldest file.
     std::optional<Sid> myid;
     bool singleFile = false; // True if the location names one snapshot or log.
 };

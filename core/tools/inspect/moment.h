@@ -22,13 +22,13 @@ struct TypedMoment {
 Result<TypedMoment> readMoment(std::string_view text, const DataDirectory& directory);
 
 // Returns the moment's zxid, or that of the last transaction which is not later than its time. A truncated
-// time includes its whole second. Fails with the available range if the moment is outside it, unless it only
-// follows a start.
+// time includes its whole second. Fails with the available range if the moment is outside it, except that a
+// time with `followsStart` may be later than the logs.
 Result<Zxid> zxidOfMoment(const TypedMoment& moment, const DataDirectory& directory);
 // Combines readMoment() and zxidOfMoment().
 Result<Zxid> parseMoment(std::string_view text, const DataDirectory& directory);
 
-// An end that is empty has no limit.
+// The range is unbounded on a side whose moment is empty.
 struct TypedRange {
     std::optional<TypedMoment> from, to;
 };

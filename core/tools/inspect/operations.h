@@ -18,7 +18,7 @@ struct Operation {
     // One of create, delete, setData, setACL, check, reconfig, createSession, closeSession and error. A multi
     // without any operation has the single row "multi".
     std::string_view op;
-    std::string path;        // Empty if the operation has none.
+    std::string path;        // Empty if the operation has no path.
     jute::OpCode txn{};      // The type of the whole transaction, such as Multi.
     std::string details;     // Text that is not translated, such as "ephemeral, 12 bytes" or "NodeExists".
     bool rolledBack = false; // True for each part of a multi that failed, and therefore changed nothing.
@@ -64,15 +64,15 @@ class Selection {
   private:
     explicit Selection(std::shared_ptr<const DataDirectory> directory) : directory_(std::move(directory)) {}
     Result<void> select(const Filter& filter, const OnProgress& progress);
-    // Returns how many of `count` operations, from number `first` of the directory on, are selected.
+    // Returns how many of the directory's `count` operations that start at index `first` are selected.
     std::size_t countSelected(std::uint64_t first, std::size_t count) const;
     // Calls `take` for each row from `first` on, until it returns false.
     using TakeRow = std::function<bool(const jute::TxnHeader& header, const TxnPart& part)>;
     Result<void> visit(std::size_t first, const TakeRow& take) const;
 
     std::shared_ptr<const DataDirectory> directory_;
-    std::vector<bool> selected_; // For each operation of the directory. It is empty if all are selected.
-    std::vector<std::size_t> rowsBefore_; // For each block of the index, followed by the total.
+    std::vector<bool> selected_; // Has one flag per operation of the directory, or none if all are selected.
+    std::vector<std::size_t> rowsBefore_; // Counts the rows before each index block, and then all rows.
 };
 
 } // namespace zk::inspect

@@ -23,8 +23,8 @@ struct AccuracyVerdict {
 
 // A replay on an intact snapshot, or on the empty tree, without a certain gap.
 struct FinishedReplay {
-    const DataFile* file;         // Null if it started with the empty tree.
-    const SnapshotTree& snapshot; // Its tree has the transactions applied.
+    const DataFile* file;         // Null if the replay started with the empty tree.
+    const SnapshotTree& snapshot; // The transactions have been applied to this tree.
     bool sealed;                  // True if isSealed() was true before the replay.
     Zxid zxid;
     ReplayEvidence evidence;

@@ -7,7 +7,7 @@
 
 namespace zk::inspect {
 
-// It points into the transaction, and is valid only during the call that receives it.
+// A ZnodeChange points into its transaction, and is valid only during the call that receives it.
 struct ZnodeChange {
     enum class Kind { Create, SetData, SetAcl, Delete };
     Kind kind = Kind::Create;

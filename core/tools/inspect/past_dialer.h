@@ -1,4 +1,4 @@
-// Opens read-only sessions on a PastTree, so that everything that works on a client also works on the past.
+// Opens read-only sessions on a PastTree, so that any code that uses a client can also read a past tree.
 #pragma once
 
 #include "ensemble/ensemble.h"

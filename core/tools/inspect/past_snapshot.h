@@ -10,7 +10,7 @@ namespace zk::inspect {
 
 // The ACL ID of world:anyone with all permissions. It is not listed in a snapshot's table of ACLs.
 inline constexpr std::int64_t kOpenAclId = -1;
-// The path that ends the znodes of a snapshot, with its length.
+// These bytes follow the last znode of a snapshot: the path "/" with its length prefix.
 inline constexpr std::string_view kEndOfZnodes{"\0\0\0\1/", 5};
 
 struct SnapshotZnode {

@@ -36,7 +36,7 @@ class PastTree {
     Zxid zxid() const;
     std::optional<WallTime> time() const; // Empty if the logs do not contain zxid().
     Accuracy accuracy() const;
-    const Sentence& caveat() const; // Explains why the tree is not exact. Empty if it is.
+    const Sentence& caveat() const; // Returns why the tree is not exact, or an empty message.
 
     // Copies a subtree for an export or a restore. Ephemeral znodes are counted and left out, and /zookeeper
     // is left out. Containers and TTL znodes keep their type. Fails with NoNode if the path does not exist.

@@ -12,15 +12,14 @@
 namespace zk::inspect {
 
 struct Progress {
-    Sentence stage;                    // What is being done, such as "Reading log.100000001".
-    std::uint64_t done = 0, total = 0; // In any unit. A total of 0 means that it is unknown.
+    Sentence stage;                    // Describes the current step, such as "Reading log.100000001".
+    std::uint64_t done = 0, total = 0; // The unit is arbitrary. The total is 0 if it is unknown.
 };
 
 // Called on the working thread, at least ten times per second. If it returns false, the work stops and fails
 // with cancelled(). It may be empty.
 using OnProgress = std::function<bool(const Progress&)>;
 
-// Returns the error of work that was cancelled.
 inline Error cancelled() {
     return {make_error_code(boost::system::errc::operation_canceled),
             Core::tr("The operation was cancelled.")};

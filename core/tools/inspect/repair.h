@@ -12,7 +12,7 @@ namespace zk::inspect {
 // Consecutive transactions that the copy lacks.
 struct LostRange {
     Zxid first, last;
-    bool readable = false; // True if they can still be read in the original.
+    bool readable = false; // True if the transactions can still be read in the original.
 
     std::uint64_t count() const { return std::uint64_t{last.counter()} - first.counter() + 1; }
 };
@@ -26,7 +26,7 @@ struct RepairPlan {
     };
     std::optional<Epochs> epochs; // Empty if the original has no epoch files.
 
-    // The first kMaxLostRanges ranges. The two totals also include the others.
+    // Only the first kMaxLostRanges ranges are listed, but the two totals cover all ranges.
     std::vector<LostRange> lostRanges;
     std::uint64_t lostReadable = 0, lostMissing = 0;
     // The first kMaxLostPaths paths that the lost, readable transactions change, sorted.

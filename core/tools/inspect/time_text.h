@@ -18,9 +18,9 @@ struct TimeText {
     std::optional<int> weekday;           // Sunday is 0.
     std::int64_t clockMs = 0;             // The time since midnight.
     std::int64_t precisionMs = kDayMs;    // The length of the period that the text covers.
-    std::optional<std::int64_t> offsetMs; // How far the zone is ahead of UTC.
+    std::optional<std::int64_t> offsetMs; // The zone is this far ahead of UTC.
     std::string zone;                     // The name of the zone, as plainZoneName() returns it.
-    bool zoneBeforeYear = false;          // True if the position of `zone` shows that it is a zone.
+    bool zoneBeforeYear = false;          // True if `zone` precedes the year, so it must be a time zone.
     // True for the formats of stat and zkTxnLogToolkit, which omit the milliseconds of a transaction's time.
     bool truncated = false;
 };

@@ -28,8 +28,8 @@ struct Timeline {
     struct Bar {
         std::uint32_t transactions = 0, deletes = 0;
     };
-    std::vector<Bar> bars;           // Equal intervals between `from` and `to`.
-    std::vector<Landmark> landmarks; // In the order of their zxids. A gap has the zxid that follows it.
+    std::vector<Bar> bars;           // The bars divide the time from `from` to `to` into equal intervals.
+    std::vector<Landmark> landmarks; // These are sorted by zxid. A gap has the zxid that follows it.
 };
 // Returns the activity in a range of time, or in the whole directory if no range is given.
 Timeline timelineOf(const DataDirectory& directory, std::size_t bars,

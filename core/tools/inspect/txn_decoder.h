@@ -78,7 +78,7 @@ class TxnDecoder {
     static TxnPart partOf(jute::OpCode type, const jute::TxnBody& body);
     TxnPart decodePart(const jute::SubTxn& sub);
 
-    // There is one for each type, because a body can reuse only the memory of a body of the same type.
+    // Each transaction type has its own element, because a body can reuse only memory of the same type.
     std::array<jute::Txn, kTypes> txns_;
     std::array<jute::TxnBody, kTypes> parts_;
 };

@@ -31,24 +31,23 @@ class ChunkedArray {
     std::size_t size_ = 0;
 };
 
-// Records up to this size are read. A greater length is taken for damage, which bounds the memory that it
-// costs.
+// Records of up to 256 MiB are read. A greater length counts as damage, so that memory use is bounded.
 inline constexpr storage::LogReading kInspectedLogReading{4096, 256 << 10, 256 << 20};
 
 class TxnIndex {
   public:
-    // One operation.
+    // A Key summarises one operation.
     struct Key {
-        std::uint32_t path = 0; // A hash.
+        std::uint32_t path = 0; // Holds hashOfPath() of the path.
         OpKind kind = OpKind::Error;
         bool last = false; // True for the last operation of a transaction.
     };
-    // One transaction.
+    // An Entry summarises one transaction.
     struct Entry {
-        std::uint32_t offset = 0; // Relative to the block, like the time.
+        std::uint32_t offset = 0; // `offset` and `timeMs` are relative to those of the block.
         std::int32_t timeMs = 0;
-        std::uint32_t keys = 0;    // The Key itself or, if there are several, the number of the first.
-        std::uint16_t session = 0; // A hash.
+        std::uint32_t keys = 0;    // Holds the packed Key or, if `several`, the index of the first in keys_.
+        std::uint16_t session = 0; // Holds hashOfSession() of the session ID.
         std::int8_t type = 0;
         bool several : 1 = false;
         bool rolledBack : 1 = false; // True for a failed multi.

@@ -5,7 +5,7 @@
 
 namespace zk::inspect {
 
-// A znode after one change.
+// A Version is the state of a znode after one change.
 struct Version {
     enum class Change {
         Snapshot, // The state in the oldest snapshot. The change that led to it is no longer in the logs.
@@ -13,12 +13,12 @@ struct Version {
         ValueSet,
         AclSet,
         Deleted,
-        Expired, // It was deleted with its session, or as an empty container or an expired TTL znode.
+        Expired, // The znode was deleted with its session, or as an empty container or expired TTL znode.
     };
     Change change = Change::Created;
     Zxid zxid;
     WallTime time;
-    SessionId session = 0; // 0 if it is unknown.
+    SessionId session = 0; // The ID is 0 if the session is unknown.
     // Null if the value is unknown or the znode was deleted. Versions with the same value share it.
     std::shared_ptr<const Buffer> value;
     std::optional<std::vector<jute::Acl>> acl; // Empty if it is unknown.
@@ -28,7 +28,7 @@ struct Version {
 };
 
 struct Versions {
-    std::vector<Version> list; // Oldest first.
+    std::vector<Version> list; // The oldest version is first.
     std::size_t omitted = 0;   // The approximate number of older versions that exceeded the limits.
 };
 struct VersionLimits {
@@ -45,10 +45,10 @@ struct Deletion {
     Zxid zxid;
     WallTime time;
     SessionId session = 0;
-    std::size_t znodes = 1; // Includes the descendants that were deleted along with it.
+    std::size_t znodes = 1; // The count includes the descendants that were deleted with the znode.
     // The last zxid at which the subtree was still complete. A recursive delete takes many transactions.
     Zxid lastIntact;
-    bool ephemeral = false; // True if it is known to have been deleted with its session.
+    bool ephemeral = false; // True if the znode is known to have been deleted with its session.
     bool recreated = false; // True if the path was created again later.
 };
 // Returns the latest deletions whose path contains `text`, ignoring case, newest first. Znodes that were
@@ -69,7 +69,7 @@ class LaterChanges {
                                                           const OnProgress& progress = {});
     struct Mark {
         bool deleted = false, changed = false;          // These describe the znode itself.
-        std::size_t deletedBelow = 0, changedBelow = 0; // The second includes znodes that were created.
+        std::size_t deletedBelow = 0, changedBelow = 0; // `changedBelow` includes znodes that were created.
     };
     Mark markOf(std::string_view path) const;
 

@@ -29,8 +29,8 @@ class Access {
 
     // Returns the tunnel, or null if the connection has none or the program does not support tunnels.
     const std::shared_ptr<net::Route>& route() const { return route_; }
-    // Returns the tunnel for the monitor's session. A target gets a new one, because a poll can end a
-    // forward.
+    // Returns the tunnel for the monitor's session. A target gets a separate one, because a poll can end a
+    // port forward.
     std::shared_ptr<net::Route> sessionRoute() const {
         return isTarget() ? net::routeFor(loop_, connection_, tunnels_) : route_;
     }
@@ -40,7 +40,7 @@ class Access {
     // null for a plain connection. Fails if the key or trust store cannot be read.
     Result<std::shared_ptr<const net::TlsContext>> tls(const health::AdminTransport* admin);
 
-    Duration timeout{}; // How long a server may be silent.
+    Duration timeout{}; // A request fails if the server sends nothing for this long.
     health::AdminTransport adminTransport;
     std::vector<health::MemberInfo> identities; // The members, with their IDs if those are known.
     // Returns the proxy settings. It is called for each connection, so that a change takes effect.
@@ -56,7 +56,7 @@ class Access {
     const std::shared_ptr<Secrets> secrets_;
     std::vector<client::Address> members_, forwarded_;
     std::shared_ptr<net::Route> route_;
-    std::map<std::string, std::unique_ptr<net::TlsSource>> tls_; // By AdminTransport::trustFile.
+    std::map<std::string, std::unique_ptr<net::TlsSource>> tls_; // The key is AdminTransport::trustFile.
 };
 
 } // namespace zk::monitor

@@ -12,10 +12,10 @@ Sentence adminServerAdvice(const health::AdminTransport& transport, const client
 
 class Channel {
   public:
-    // Is called once, in a later turn of the loop. It may send the next command or destroy the channel.
+    // Done is called once, in a later turn of the loop. It may send the next command or destroy the channel.
     using Done = Exchange::Done;
 
-    // The fields of `transport` that are set override those of the access.
+    // The fields of `transport` that are set override those of Access::adminTransport.
     Channel(std::shared_ptr<Access> access, client::Address member, health::AdminTransport transport = {});
 
     void sendWord(std::string_view word, Done done);

@@ -8,8 +8,8 @@
 
 namespace zk::monitor {
 
-inline constexpr std::size_t kMaxCommands = 64;        // The commands that may be in progress at once.
-inline constexpr std::size_t kMaxIncludedPaths = 1000; // The znodes that can be added to the survey.
+inline constexpr std::size_t kMaxCommands = 64;        // Limits the commands in progress at once.
+inline constexpr std::size_t kMaxIncludedPaths = 1000; // Limits the znodes that are added to the survey.
 
 class EnsembleMonitor {
   public:
@@ -30,7 +30,7 @@ class EnsembleMonitor {
         std::unique_ptr<Poller> poller;
         bool isMember = false;
         bool polled = false;
-        std::optional<health::State> state; // From the last sample that the tracker received.
+        std::optional<health::State> state; // This is the state in the last sample sent to the tracker.
     };
 
     bool isPolling() const { return options_.interval > Duration::zero(); }
@@ -66,7 +66,7 @@ class EnsembleMonitor {
     health::Roster roster_;
     health::Roster::Plan plan_;
     std::unique_ptr<health::Tracker> tracker_;
-    std::map<std::string, Target> targets_; // By address.
+    std::map<std::string, Target> targets_; // The key is the address.
     std::unique_ptr<OwnSession> session_;
     std::vector<std::string> included_;
 
@@ -79,7 +79,7 @@ class EnsembleMonitor {
     bool configurationKnown_ = false, discovered_ = false;
     bool surveyed_ = false;
     bool podsListed_ = false; // True once the first listing of a target has succeeded or failed.
-    Sentence podsProblem_;    // Why the latest listing failed.
+    Sentence podsProblem_;    // Explains why the latest listing failed.
     bool roundOpen_ = false;  // True from a tick until the next report.
     std::uint64_t ticks_ = 0;
     Instant nextTick_{}, reportAt_ = kNever, firstReportAt_{}, discoveryEndsAt_{};

@@ -52,12 +52,12 @@ class Exchange : private net::StreamUser {
     Access& access_;
     const client::Address server_;
     const std::shared_ptr<net::Route> route_;
-    const Instant giveUpAt_; // Ends a response that never pauses for long, but never ends.
+    const Instant giveUpAt_; // The exchange times out at this time, even if data is still arriving.
     Done done_;
     const Sink sink_;
     std::shared_ptr<const net::TlsContext> tls_;
     std::string out_;
-    std::string repeatable_; // The request, while it may be sent once more.
+    std::string repeatable_; // Holds a copy of the request while one retry is still allowed.
     Response response_;
     bool securing_ = false, responded_ = false;
     net::Timer timer_;

@@ -44,7 +44,7 @@ class OwnSession {
     // Starts a survey that includes these znodes, unless the session is disconnected or a survey is in
     // progress.
     void survey(const std::vector<std::string>& paths);
-    SessionId id() const { return id_; } // Is 0 until a server has accepted the session.
+    SessionId id() const { return id_; } // Returns 0 until a server has accepted the session.
     // Returns why the servers refuse the session, or an empty message. A lost connection does not count.
     const Sentence& problem() const { return problem_; }
     // Returns true if authentication has failed. The session is then not opened again.

@@ -11,9 +11,9 @@
 namespace zk::monitor {
 
 // These periods are numbers of polls.
-inline constexpr std::uint64_t kRareTopicPeriod = 12; // Between two readings of conf and dirs.
-inline constexpr std::uint64_t kRefusalPeriod = 60;   // Until a refused word is sent again.
-inline constexpr std::uint64_t kAdminRetryPeriod = 6; // Until an AdminServer that failed is asked again.
+inline constexpr std::uint64_t kRareTopicPeriod = 12; // conf and dirs are sent once per period.
+inline constexpr std::uint64_t kRefusalPeriod = 60;   // A refused word is retried after this period.
+inline constexpr std::uint64_t kAdminRetryPeriod = 6; // A failed AdminServer is retried after this period.
 
 class Poller {
   public:
@@ -54,7 +54,7 @@ class Poller {
     bool closed_ = false;       // True if the server closed the connection in response to srvr.
     bool notServing_ = false;   // True if the server responded to srvr that it serves no clients.
     std::uint64_t polls_ = 0;
-    // The numbers of the polls from which a topic is due, its word is tried, and the AdminServer is tried.
+    // These hold the poll number at which each topic, each word and the AdminServer are next due.
     std::array<std::uint64_t, health::kTopics> topicDue_{}, wordDue_{};
     std::uint64_t adminDue_ = 0;
     Sentence adminProblem_;
