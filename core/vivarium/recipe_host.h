@@ -14,7 +14,7 @@ std::string recipePath(const std::string& parent, const std::string& name);
 // Returns a random ID by which a contender recognises its znode.
 std::string newContenderId();
 
-// Declare it as the last member, so that the recipe is destroyed before anything that its callbacks use.
+// Declare a RecipeHost as the last member, so that the recipe is destroyed before anything its callbacks use.
 template <class Recipe>
 struct RecipeHost {
     RecipeHost(Client& client, const std::string& znode)

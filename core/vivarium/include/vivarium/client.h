@@ -98,11 +98,11 @@ struct SaslOptions {
     enum class Mechanism { Digest, Kerberos }; // DIGEST-MD5 and GSSAPI.
     Mechanism mechanism = Mechanism::Digest;
 
-    std::string user = {}, password = {}; // For DIGEST-MD5, in UTF-8.
+    std::string user = {}, password = {}; // DIGEST-MD5 uses these. They are UTF-8.
 
     // The other members are for Kerberos.
     std::string principal = {};   // If it is empty, the default principal of the keytab or the cache is used.
-    std::string keyTab = {};      // A file. If it is empty, the ticket cache is used.
+    std::string keyTab = {};      // If this path is empty, the ticket cache is used.
     std::string ticketCache = {}; // If it is empty, the user's default cache is used.
     // The server's principal is `service`/HOST@`serverRealm`, unless `serverPrincipal` is set. HOST is the
     // name in the connect string, or its canonical name in DNS if `canonicalizeHost` is true.

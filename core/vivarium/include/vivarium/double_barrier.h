@@ -6,8 +6,8 @@
 
 namespace vivarium {
 
-// One participant. It can enter and leave repeatedly. Every participant that enters must also leave: if none
-// does, the barrier stays open.
+// A DoubleBarrier is one participant, which can enter and leave repeatedly. Every participant that enters
+// must also leave: if none does, the barrier stays open.
 class DoubleBarrier {
   public:
     // Does not enter the barrier. Throws BadArguments if `participants` is less than 1.

@@ -47,7 +47,7 @@ struct TracedRequest {
     std::int64_t receivedMs = 0;      // The arrival time, in milliseconds since the Unix epoch.
     std::chrono::nanoseconds took{0}; // The time from the arrival until the response was ready.
     std::string operation;            // ZooKeeper's name for the operation, such as "getData" or "multi".
-    std::string path;                 // For a multi, the path of its first operation. It may be empty.
+    std::string path;                 // A multi has the path of its first operation. The path may be empty.
     std::string result;               // "OK", or ZooKeeper's name for the error, such as "NoNode".
     std::int64_t zxid = 0;            // The zxid in the response.
     bool replyLost = false;           // True if Ensemble::loseReply() dropped the response.

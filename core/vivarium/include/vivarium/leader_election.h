@@ -6,7 +6,7 @@
 
 namespace vivarium {
 
-// One participant. If another client deletes its znode, it joins again as the newest participant.
+// Each object is one participant. If another client deletes its znode, it joins again as the newest one.
 class LeaderElection {
   public:
     // Joins the election, and returns once isLeader() is known. `id` appears in participants().
@@ -26,7 +26,7 @@ class LeaderElection {
     // Calls `callback` with the value of isLeader(), and again after each change. Replaces any previous
     // callback.
     void onChange(std::function<void(bool isLeader)> callback);
-    // Calls `callback` once if the participant has left for good, for example because the session has
+    // Calls `callback` once if the participant has left permanently, for example because the session has
     // expired.
     void onError(std::function<void(const Error&)> callback);
     // Returns the IDs of all participants in order, starting with the leader.
