@@ -19,7 +19,6 @@
 
 namespace zk::acts {
 
-// One entry of the feed.
 struct ActivityEntry {
     enum class Kind {
         Created,
@@ -29,11 +28,11 @@ struct ActivityEntry {
         ConnectionLost, // The changes from here to the next Resumed are missing.
         Resumed,
     };
-    // Why a created or changed znode has no new value.
+    // Unread is the reason why a created or changed znode has no new value.
     enum class Unread { Overwritten, Deleted, Denied, Failed, TooBusy };
 
     Kind kind = Kind::Changed;
-    WallTime time; // When the notification arrived.
+    WallTime time; // The notification arrived at this time.
     std::string path;
     SharedValue before, after; // Null if there is no such value, or if it is unknown.
     bool beforeIsExact =
@@ -64,14 +63,14 @@ class Activity : public std::enable_shared_from_this<Activity> {
         Stage stage = Stage::Starting;
         Sentence problem; // Set in the stage Failed.
         bool preloading = false;
-        bool rootIsMissing = false; // The watch works nevertheless, and reports the creation of the root.
+        bool rootIsMissing = false; // The watch works even if the root is missing, and reports its creation.
         std::size_t denied = 0;     // The preloaded znodes whose ACL denied access.
-        std::int64_t changes = 0;   // Including those that were not listed.
+        std::int64_t changes = 0;   // The count includes changes that were not listed.
         double perSecond = 0;
     };
     struct Update {
         Status status;
-        std::vector<ActivityEntry> entries;           // The new ones, oldest first.
+        std::vector<ActivityEntry> entries; // Holds the entries since the last take(), oldest first.
         std::optional<std::vector<BusyPath>> busiest; // Set once per second.
     };
 
@@ -87,7 +86,7 @@ class Activity : public std::enable_shared_from_this<Activity> {
     void resetCounts();
 
   private:
-    // The use of the limits in the current second.
+    // A Period tracks how much of each limit has been used in the current second.
     struct Period {
         WallTime start;
         std::int64_t changes = 0, skipped = 0;
@@ -120,7 +119,7 @@ class Activity : public std::enable_shared_from_this<Activity> {
     Period period_;
     ActivityCounts counts_;
     ActivityValues values_;
-    std::deque<ActivityEntry> entries_;                       // They have not been taken yet.
+    std::deque<ActivityEntry> entries_;                       // take() has not returned these entries yet.
     std::unordered_map<std::string, ActivityEntry*> waiting_; // The entries that wait for their new value.
     std::optional<Window> window_;
     std::deque<std::string> toRead_, toPreload_;

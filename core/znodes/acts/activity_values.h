@@ -16,7 +16,7 @@ namespace zk::acts {
 struct ObservedValue {
     static constexpr std::size_t kBytesKept = 1 << 20;
 
-    std::string bytes; // At most kBytesKept. The full length is in `stat`.
+    std::string bytes; // Holds at most kBytesKept bytes of the value. The full length is in `stat`.
     jute::Stat stat;
 };
 using SharedValue = std::shared_ptr<const ObservedValue>;

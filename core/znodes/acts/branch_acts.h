@@ -8,7 +8,7 @@
 
 namespace zk::acts {
 
-using Revisions = std::map<std::string, Revision>; // Keyed by path.
+using Revisions = std::map<std::string, Revision>; // The key is the path.
 
 struct PlanOptions {
     std::size_t ancestors = 0; // The number of leading images that are created only if they are missing.

@@ -27,7 +27,6 @@ constexpr WhichSide otherSide(WhichSide side) {
     return side == WhichSide::Left ? WhichSide::Right : WhichSide::Left;
 }
 
-// Holds one value for each side of a comparison.
 template <class T>
 struct PerSide {
     T left{}, right{};
@@ -38,7 +37,7 @@ struct PerSide {
 struct Difference {
     // Unreadable means that the comparison of the znode or of its children is incomplete; see `problem`.
     enum class Kind { OnlyLeft, OnlyRight, Value, Acl, ValueAndAcl, Unreadable };
-    std::string path; // Relative to the roots: "" for the roots themselves, otherwise "/a/b".
+    std::string path; // The path is relative to the roots: "" for the roots themselves, otherwise "/a/b".
     Kind kind = Kind::Value;
     // Explains what could not be compared. It is set for Unreadable, and for a Value whose ACL is hidden.
     Sentence problem = {};
@@ -92,8 +91,8 @@ struct CompareOptions {
 void compareSubtrees(CompareSide left, CompareSide right, Stopped stopped,
                      client::Callback<CompareResult> done);
 
-// Likewise, for sides that are read in some other way. All callbacks run on the calling thread. If a reader
-// drops its callback, the comparison is abandoned and `done` is not called.
+// Compares two subtrees through the given readers. All callbacks run on the calling thread. If a reader drops
+// its callback, the comparison is abandoned and `done` is not called.
 void compareSubtrees(CompareScope scope, PerSide<SideReader> readers, CompareOptions options,
                      client::Callback<CompareResult> done);
 

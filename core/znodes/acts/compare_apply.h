@@ -16,7 +16,7 @@ constexpr bool isCopyableTo(WhichSide target, Difference::Kind kind) {
 
 struct CopySelection {
     std::vector<std::string> paths; // The absolute paths at the source, in tree order.
-    std::size_t parents = 0;        // How many of them were added because they are missing at the target.
+    std::size_t parents = 0;        // Counts the ancestors that were added because the target lacks them.
     std::size_t refused = 0;        // Selected znodes that would be written to /zookeeper or into the source.
     bool overwrites = false;        // True if any of the znodes existed at the target.
     // The states that the comparison found, keyed by the absolute paths at the source and at the target.
@@ -31,8 +31,8 @@ CopySelection selectForCopy(const CompareScope& scope, const std::vector<Differe
 std::vector<std::string> changedSinceComparison(const CopySelection& selection, const Images& read);
 
 struct DeletionSelection {
-    Images znodes;           // In tree order. Each has only its absolute path, its czxid and its version.
-    std::size_t refused = 0; // Selected znodes that must stay because of a descendant, or are ZooKeeper's.
+    Images znodes; // The znodes are in tree order, and have only an absolute path, a czxid and a version.
+    std::size_t refused = 0; // Counts the selected znodes that are reserved or have a remaining descendant.
 };
 // Returns the selected znodes that exist only on `side`. It never adds a znode. It leaves out each znode that
 // has a listed descendant which is not deleted.

@@ -1,5 +1,5 @@
-// How a comparison (compare.h) reads one of its two sides. It sends batches of queries and receives batches
-// of replies. Both are plain values, so the two sides may be read on different threads.
+// A comparison (compare.h) reads each of its two sides by sending batches of queries and receiving batches of
+// replies. Both are plain values, so the two sides may be read on different threads.
 #pragma once
 
 #include "acts/branch.h"
@@ -23,11 +23,11 @@ struct ZnodeReply {
         TooLarge, // The response exceeds the client's limit.
     };
     Status status = Status::Missing;
-    // A file has no stats. It reports the value's length, the type, and 1 for any number of children.
+    // For an export file, the stat has only the value's length, the type, and a numChildren of 0 or 1.
     jute::Stat stat;
     std::vector<jute::Acl> acl;
     Buffer value;
-    // The sorted names, each followed by a slash. One string takes far less memory than a million.
+    // Holds the sorted names, each followed by a slash. This takes far less memory than one string per name.
     std::string children;
 };
 

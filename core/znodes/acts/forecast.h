@@ -10,7 +10,7 @@ namespace zk::acts {
 
 // Completes `found`, which has one entry for each image of `known`, and calls back with notes for the
 // preview. Both arguments must outlive the call. Runs on the client's thread, and fails if the connection is
-// lost for good or `stopped` returns true.
+// lost permanently or `stopped` returns true.
 void forecast(client::Client& client, const Subtree::Known& known, std::vector<Subtree::Found>& found,
               Stopped stopped, client::Callback<Subtree::Notes> done);
 

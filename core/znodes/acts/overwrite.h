@@ -11,7 +11,7 @@ namespace zk::acts {
 // it does not exist.
 void checkSame(client::Client& client, const std::string& path, Zxid czxid, client::Callback<void> done);
 
-// Identifies one state of a znode's value and ACL. A missing znode has the default.
+// Identifies one state of a znode's value and ACL. A missing znode has a default Revision.
 struct Revision {
     Zxid czxid = {};
     std::int32_t version = 0, aversion = 0;

@@ -5,7 +5,7 @@
 
 namespace zk::acts {
 
-// Numbers of znodes, by what their ACL contains.
+// Protection counts znodes by the contents of their ACLs.
 struct Protection {
     std::size_t restricted = 0;  // The ACL is not world:anyone:cdrwa.
     std::size_t unreadable = 0;  // The ACL does not let world:anyone read the value.

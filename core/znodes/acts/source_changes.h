@@ -10,11 +10,11 @@ namespace zk::acts {
 // tree order. May be called on any thread.
 std::vector<std::string> changedPaths(const Images& before, const Images& now);
 
-// What remains at the source of a move. The paths are in tree order.
+// A Remainder describes the znodes that are left at the source of a move. The paths are in tree order.
 struct Remainder {
     std::size_t znodes = 0;
-    std::vector<std::string> onlyAtSource; // Never copied: new, ephemeral or unreadable.
-    std::vector<std::string> modified;     // Changed after the copy was made.
+    std::vector<std::string> onlyAtSource; // These were not copied: they are new, ephemeral or unreadable.
+    std::vector<std::string> modified;     // These were changed after the copy was made.
 };
 // Lists the roots again and compares them with the znodes that were copied. Runs on the client's thread. It
 // fails if a znode cannot be listed for another reason than its ACL.

@@ -12,7 +12,7 @@ namespace zk::acts {
 // The size of a znode and its descendants.
 struct SubtreeSize {
     std::string path;
-    std::int64_t znodes = 0;     // The znode itself is included.
+    std::int64_t znodes = 0;     // The count includes the znode itself.
     std::int64_t valueBytes = 0; // The total size of the values.
     std::int64_t ephemerals = 0;
 };

@@ -83,8 +83,8 @@ class SpaceScan : public std::enable_shared_from_this<SpaceScan> {
         std::size_t pathBytes = 0;
         std::string names; // The children's names, each followed by a slash.
         std::size_t nextName = 0;
-        std::size_t unfinished = 0, inFlight = 0, answered = 0; // Numbers of children.
-        std::int64_t largestResponse = 1;                       // Of the children, in bytes.
+        std::size_t unfinished = 0, inFlight = 0, answered = 0; // These count the children in each state.
+        std::int64_t largestResponse = 1; // The largest response for a child had this many bytes.
 
         std::string path() const;
         bool mayRequestChild() const;
@@ -117,8 +117,8 @@ class SpaceScan : public std::enable_shared_from_this<SpaceScan> {
     Status status_;
     Window window_{kWindow};
     std::size_t granted_ = 0;
-    std::deque<Request> waiting_;             // The root, repeated requests and requests for stats.
-    std::map<std::uint64_t, Parent> parents_; // By id, so every znode comes after its ancestors.
+    std::deque<Request> waiting_;             // The root's request, retries and stat requests wait here.
+    std::map<std::uint64_t, Parent> parents_; // The key is Parent::id, so ancestors come first.
     std::vector<Parent*> listing_;            // The parents with names left to request, newest last.
     std::uint64_t lastId_ = 0;
 };

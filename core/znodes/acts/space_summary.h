@@ -7,11 +7,11 @@
 
 namespace zk::acts {
 
-// How much a figure has grown since an earlier scan.
+// Growth is the increase of a measurement since an earlier scan.
 struct Growth {
     enum class Kind {
         Unknown, // The earlier scan did not keep the znode, which may have been as large as it is now.
-        Exact,   // A new znode has grown from zero.
+        Exact,   // The amount is exact. A new znode counts as having grown from zero.
         AtLeast, // The earlier scan did not keep the znode, so it was smaller than all that were kept.
     };
     Kind kind = Kind::Unknown;
@@ -22,20 +22,20 @@ struct Growth {
 struct SpaceSummary {
     enum class Figure { Znodes, SubtreeBytes, OwnBytes, Children };
 
-    // The limit for each of the three kinds of subtrees.
+    // Each of the three rankings (by znodes, by bytes and by depth) keeps at most this many subtrees.
     static constexpr std::size_t kSubtrees = 2000;
-    // The limit for the values, and that for the child lists.
+    // At most this many of the largest values are kept, and as many of the largest child lists.
     static constexpr std::size_t kLargest = 200;
-    // The limit for the total size of the paths of each kind. Fewer znodes are kept if the paths are long.
+    // The paths in each ranking may take this many bytes in total. Fewer znodes are kept if paths are long.
     static constexpr std::size_t kPathBytes = 1024 * 1024;
 
     std::string root;
-    WallTime time;               // When the scan ended.
+    WallTime time;               // The scan ended at this time.
     bool complete = false;       // False if the scan was cancelled or failed.
     std::int64_t unreadable = 0; // The znodes whose children could not be listed.
-    // Sorted with tree::inTreeOrder, so the root is first. Empty if not even the root was measured.
+    // The order is tree::inTreeOrder, so the root is first. The list is empty if the root was not measured.
     std::vector<ZnodeUsage> znodes;
-    // Upper bounds for the figures of the znodes that were not kept. The path and the ephemerals are unused.
+    // Holds upper bounds for the sizes of the znodes that were not kept. Its path and ephemerals are unused.
     ZnodeUsage omitted;
 
     // Returns the znode, or null if it was not kept.
@@ -45,7 +45,7 @@ struct SpaceSummary {
     // Each of these returns at most kLargest znodes, largest first. Empty values and lists are left out.
     std::vector<const ZnodeUsage*> largestValues() const;
     std::vector<const ZnodeUsage*> largestLists() const;
-    // Compares a figure of a znode in a later scan with this one. Both scans must be complete.
+    // Compares a measurement of a znode in a later scan with this one. Both scans must be complete.
     Growth growthTo(const ZnodeUsage& later, Figure figure) const;
 };
 

@@ -19,7 +19,7 @@ namespace zk::acts {
 class Subtree : public std::enable_shared_from_this<Subtree> {
   public:
     enum class Stage { Counting, Counted, Working, Finished, Cancelled, Failed, TooMany };
-    // Why a znode cannot be restored, or how the existing znode relates to the one to be written.
+    // An Obstacle states why a znode cannot be restored, or how it compares with the one to be written.
     enum class Obstacle : std::uint8_t {
         None,
         ThereAgain,
@@ -35,7 +35,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         HiddenAcl, // The value is the same, and the ACLs differ at most in digests that the server hides.
         KeptAcl,   // Only the ACL differs, and the operation keeps existing ACLs.
     };
-    // Why a znode is expected to fail. See forecast.h.
+    // A Risk is the reason why the operation is expected to fail on a znode. See forecast.h.
     enum class Risk : std::uint8_t {
         None,
         NoParent,
@@ -45,7 +45,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         Denied,
         ChildRemains,
     };
-    // What an operation does to a znode that has no obstacle.
+    // An Edit is the change that an operation makes to a znode that has no obstacle.
     enum class Edit : std::uint8_t { None, Create, Overwrite, Delete };
     // perform() runs these passes in this order. A pass starts when all requests of the previous one have
     // ended.
@@ -63,27 +63,27 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // The state of a znode when count() inspected it.
     struct Found {
         std::string path;
-        std::int32_t version = -1; // -1 if it is unknown.
+        std::int32_t version = -1; // The version is -1 if it is unknown.
         std::int32_t aversion = -1;
         std::int32_t bytes = 0;
         Zxid czxid{};             // Distinguishes znodes that had the same path.
         std::int64_t session = 0; // The owner of an ephemeral znode, or 0.
         bool isProtected = false; // True if its ACL denies listing its children.
         Obstacle obstacle = Obstacle::None;
-        // How often the connection was lost while this znode was being worked on. If it is above 0, an
+        // Counts the connections that were lost while this znode was being processed. If it is above 0, an
         // earlier attempt may have succeeded.
         std::uint8_t losses = 0;
         Risk risk = Risk::None;
         std::uint8_t passes = Main; // The passes that have not ended for this znode.
         Pass pass = Main;           // The pass in which the operation is being called.
         bool failed = false;        // True if an earlier pass has failed.
-        bool resumes = false;       // True if an interrupted operation has created it with a temporary ACL.
-        std::shared_ptr<const jute::Id> grantee = {}; // If set, it needs a temporary ACL for this identity.
+        bool resumes = false; // True if an interrupted operation created the znode with a temporary ACL.
+        std::shared_ptr<const jute::Id> grantee = {}; // If set, a temporary ACL must admit this identity.
 
         // Returns true if the current pass is the last one that writes the znode itself.
         bool completes() const { return pass != Counter && (passes & ~Counter) == pass; }
     };
-    // What a preview must mention in addition to the znodes.
+    // Notes holds the information that a preview must show in addition to the znodes.
     struct Notes {
         std::vector<Sentence> details;
         Sentence warning;         // A problem that the operation will leave behind.
@@ -96,13 +96,13 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::size_t differing = 0;       // The obstacles for which differs() is true.
         std::int64_t bytes = 0;          // The total size of the values.
         std::int64_t pathBytes = 0;
-        std::vector<Found> first; // The first kFirst znodes at most. Each parent precedes its children.
+        std::vector<Found> first; // Holds at most the first kFirst znodes. Each parent precedes its children.
         std::vector<Found> firstDiffering;
-        std::vector<Found> firstUnobstructed; // The first ones without an obstacle.
+        std::vector<Found> firstUnobstructed; // Holds the first znodes with neither an obstacle nor a risk.
         // The znodes that are expected to fail: those without an obstacle, and those that differ.
         std::size_t atRisk = 0, differingAtRisk = 0;
-        std::vector<Found> firstAtRisk; // The first ones without an obstacle.
-        std::size_t otherAcls = 0;      // The existing znodes whose ACL overwriting would change.
+        std::vector<Found> firstAtRisk; // Holds the first znodes with a risk but no obstacle.
+        std::size_t otherAcls = 0;      // Counts the existing znodes whose ACL an overwrite would change.
         std::size_t changed = 0;        // The znodes with Obstacle::Changed.
         Notes notes;
     };
@@ -115,8 +115,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::size_t kept = 0;           // Znodes that were skipped because a descendant failed.
         std::size_t unfinished = 0;     // In Stage::Cancelled, the znodes that keep a temporary ACL.
         bool waiting = false;           // True while the client is reconnecting.
-        std::vector<Failure> failures;  // The first kFailuresKept failures at most.
-        std::optional<Failure> problem; // Why count() failed. Set in Stage::Failed.
+        std::vector<Failure> failures;  // Only the first kFailuresKept failures are listed.
+        std::optional<Failure> problem; // In Stage::Failed, this explains why count() failed.
     };
     // The operation to run on each znode. `at` is the znode's index, in the order in which the subtree was
     // listed.
@@ -184,7 +184,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     const std::int64_t session_;
     const Stopped stopped_;
     Report report_;
-    std::vector<Found> found_; // parents before children
+    std::vector<Found> found_; // Each parent precedes its children.
     Window window_{kMaxInFlight};
     bool sessionOver_ = false;
     // The index of the next znode to request, while counting images or performing the operation.

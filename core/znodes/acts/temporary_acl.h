@@ -26,7 +26,7 @@ bool isUnfinished(const Image& wanted, const std::vector<jute::Acl>& acl, const 
 void createWithTemporaryAcl(client::Client& client, const Image& wanted, const Subtree::Found& one,
                             const std::shared_ptr<Kept>& kept, const client::Callback<void>& done);
 
-// Replaces both the value and the ACL. In between, only those whom both ACLs allow it can read the znode. If
+// Replaces both the value and the ACL. In between, a client can read the znode only if both ACLs allow it. If
 // the value cannot be written, the previous ACL is restored. `before` has the stat from before the first
 // attempt.
 void replaceWithTemporaryAcl(client::Client& client, const Image& wanted, Image before,

@@ -57,7 +57,7 @@ struct Walk {
     std::function<void(const std::string& path, Result<client::Children>& children)> listed;
     // Called once, after the last response. `whole` is true if every znode was listed.
     std::function<void(bool whole)> over;
-    // How often a znode is listed again after a lost connection, before `listed` gets the error.
+    // A listing is retried this many times after a lost connection before `listed` receives the error.
     int retries = 0;
 };
 void walk(client::Client& client, const std::vector<std::string>& roots, Walk told);

@@ -26,16 +26,15 @@ struct Chain {
 
 // The codecs that a user has assigned to a path.
 struct Assignment {
-    // Indexed by Layer. An empty entry is detected, and a null one means that the value lacks the layer.
+    // The index is a Layer. An empty entry requests detection, and null means that the value lacks the layer.
     std::array<std::optional<const Codec*>, kLayers.size()> codecs{};
     std::shared_ptr<const MessageType> messageType{};
 };
 
-// The result of detect().
 struct Detected {
     Chain chain{};
-    std::string content{};   // The bytes inside the compression and the framing.
-    Sentence problem{};      // Why an assigned codec, or one whose magic number is present, was not used.
+    std::string content{}; // The bytes inside the compression and the framing.
+    Sentence problem{};    // Explains why an assigned codec, or one whose magic number matches, was not used.
     bool isAssigned = false; // True if the assignment fits the value.
 };
 
@@ -47,12 +46,11 @@ Detected detect(std::string_view bytes, std::string_view path, const Assignment&
 // Returns true if decoding may take long even though the value is small.
 bool mayExpandGreatly(std::string_view bytes);
 
-// The result of decodeValue().
 struct DecodedValue {
     std::string content{}; // The bytes inside the compression and the framing, or the input if those fail.
     std::string text{};    // The output of the format, if there is one.
     const Codec* failed = nullptr; // The codec that could not decode its layer.
-    // Why the content or the text cannot be edited. If the content cannot, neither can the text.
+    // These explain why the content or the text is read-only. Read-only content implies read-only text.
     Sentence contentReadOnly{}, textReadOnly{};
 };
 

@@ -25,13 +25,12 @@ inline constexpr std::array kLayers{Layer::Compression, Layer::Framing, Layer::F
 // The largest output of a decoder. It keeps a small value from filling the memory.
 inline constexpr std::size_t kMaxDecodedBytes = std::size_t(64) * 1024 * 1024;
 
-// What a codec may need in addition to its input.
+// A Context holds the parameters that a codec may need in addition to its input.
 struct Context {
     const MessageType* messageType = nullptr;
     std::size_t limitBytes = kMaxDecodedBytes;
 };
 
-// The output of a decoder.
 struct Decoded {
     std::string content;
     std::size_t trailerBytes = 0; // The size of unknown data after a compressed stream.
@@ -45,7 +44,7 @@ struct Encoded {
     int line = 0, column = 0; // Both count from 1. The column counts characters.
 };
 
-// One row of the table.
+// A Codec is one row of allCodecs().
 struct Codec {
     std::string_view id{}; // Stored in the settings file, so it must never change.
     Layer layer = Layer::Format;

@@ -30,7 +30,6 @@ class MessageType {
     virtual Encoded toBytes(std::string_view text) const = 0;
 };
 
-// The result of loading .proto files.
 struct Schema {
     // The message types of the listed files, by name. A type may outlive its Schema.
     std::map<std::string, std::shared_ptr<const MessageType>> types{};

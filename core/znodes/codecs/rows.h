@@ -34,7 +34,7 @@ Error limitError(const Context& context);
 // Returns an encoder's error at a byte offset of its text.
 Encoded errorAtOffset(std::string_view text, std::size_t offset, Sentence error);
 
-// The levels of LZ4 in the order for formats::compressionLevelOf(). Those from 3 use the HC compressor.
+// formats::compressionLevelOf() tries LZ4's levels in this order. Levels 3 and up use the HC compressor.
 inline constexpr std::initializer_list<int> kLz4Levels{1, 3, 6, 9, 10, 12, 2, 4, 5, 7, 8, 11};
 
 // Removes a protobuf varint from the start of `bytes`. Returns nothing if it is incomplete or too long.

@@ -19,7 +19,7 @@ struct EntriesRead {
     acts::Images entries;
     std::vector<int> lines; // The first line of each entry. Empty for JSON.
     Sentence problem;       // The first error, with its position.
-    Sentence warning;       // What the user should know before importing the entries.
+    Sentence warning;       // The user should see this before importing the entries.
 };
 
 // Parses one format from UTF-8 text that arrives in pieces. Use each object on one thread at a time.

@@ -20,7 +20,6 @@ inline constexpr std::size_t kMaxImportZnodes = 500'000, kMaxImportDepth = 100;
 std::string branchAsLines(const acts::Images& znodes);
 std::string branchAsJson(const acts::Images& znodes);
 
-// The result of reading an export file.
 struct BranchFile {
     // The znodes of a zkui file have an empty ACL, which means "not specified". Writing such a znode keeps
     // the existing ACL, or creates the znode with the open ACL. A comparison ignores it.

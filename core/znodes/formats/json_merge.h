@@ -14,7 +14,6 @@ namespace zk::formats {
 // The version that a colliding key takes its value from.
 enum class JsonSide { Base, Mine, Theirs };
 
-// The result of mergeJson().
 struct JsonMerge {
     std::string text;
     std::vector<std::string> collisions; // The keys that both sides changed differently, as "db.pool".

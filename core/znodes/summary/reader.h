@@ -15,16 +15,16 @@
 namespace zk::summary {
 
 // The limits of one summary.
-inline constexpr std::size_t kMaxZnodes = 2'000;                // Each takes at most three requests.
-inline constexpr std::size_t kMaxBytes = std::size_t{8} << 20;  // The total size of the values.
-inline constexpr std::size_t kMaxChildren = 10'000;             // A znode with more is never listed.
-inline constexpr std::size_t kMaxRows = 500;                    // The rows of one table.
-inline constexpr std::size_t kMaxUnpackedBytes = kMaxBytes * 2; // The size of a decompressed value.
+inline constexpr std::size_t kMaxZnodes = 2'000;                // Each znode takes at most three requests.
+inline constexpr std::size_t kMaxBytes = std::size_t{8} << 20;  // Limits the total size of the values.
+inline constexpr std::size_t kMaxChildren = 10'000;             // A znode with more children is never listed.
+inline constexpr std::size_t kMaxRows = 500;                    // Limits the rows of one table.
+inline constexpr std::size_t kMaxUnpackedBytes = kMaxBytes * 2; // Limits a decompressed value.
 
-// The result of a read. The values from Denied on make a summary incomplete.
+// Access is the result of a read. Denied and all later enumerators make a summary incomplete.
 enum class Access { Pending, Ok, Missing, Denied, TooManyChildren, OverBudget, Invalid };
 
-// Refers to something in the Reader, which must outlive it.
+// A Read points to data that its Reader owns, so the Reader must outlive it.
 template <class T>
 struct Read {
     Access access = Access::Pending;

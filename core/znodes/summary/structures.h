@@ -17,7 +17,7 @@ using Structure = std::optional<Summary>(Reader& reader, const std::string& path
 
 Structure summariseLock, summariseSemaphore, summariseQueue, summariseDiscovery, summariseDubbo;
 Structure summariseKafka, summariseSolr, summariseClickHouse, summarisePatroni;
-// Accepts every znode.
+// This is the fallback, which can summarise any znode.
 Structure summariseChildren;
 
 // Returns the parent of `path` if the znode has one of these names, and otherwise `path`. It lets a structure

@@ -7,13 +7,12 @@
 
 namespace zk::summary {
 
-// A summary, and the number of requests that were sent to read it.
 struct Summarised {
     Summary summary;
     std::size_t requests = 0;
 };
 
-// The summary of an unknown structure: a table of its children, or an empty one without a kind.
+// An unrecognised structure yields either a table of its children, or an empty summary without a kind.
 enum class Fallback { Children, Empty };
 
 // Recognises the structure at `path` and summarises it.

@@ -11,7 +11,7 @@
 
 namespace zk::undo {
 
-// One change, with what it takes to undo it. The numbers of the enumerators are part of the file format.
+// A Change holds the data needed to undo one edit. The enumerators' values are part of the file format.
 struct Change {
     enum class Kind { Set, Create, Acl, Delete, PutBack, Quota, Write };
     enum class Stage { Done, UnderWay, Undone, InPart };
@@ -29,12 +29,12 @@ struct Change {
     // `left` is the version after a Set or Create. `stoodOn` is the version before a Set.
     Mark left{}, stoodOn{};
     std::optional<acts::QuotaLimits> quotaBefore{}, quotaAfter{};
-    std::string movedTo{}; // If this change deleted the source of a move: the target path.
-    std::string copy{};    // In that case, also the `name` of the change that wrote the target.
+    std::string movedTo{}; // If this change deleted the source of a move, this is the target path.
+    std::string copy{};    // With `movedTo`, this is the `name` of the change that wrote the target.
     Stage stage = Stage::Done;
-    bool reverts = false;  // True if it undid another change.
+    bool reverts = false;  // True if this change undid another one.
     std::int64_t atMs = 0; // Milliseconds since 1970.
-    std::string name{};    // From uniqueName(). It names the file.
+    std::string name{};    // uniqueName() supplies this name, which is also the stem of the file's name.
 };
 
 // The limits of each connection's history. The oldest changes are deleted first.

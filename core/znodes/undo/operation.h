@@ -10,14 +10,14 @@
 
 namespace zk::undo {
 
-// What an operation was meant to do. The numbers of the enumerators are part of the file format.
+// An Operation records the intent of a bulk operation. The enumerators' values are part of the file format.
 struct Operation {
     // A move has two operations: Move writes the target, and then DeleteSource deletes the source.
     enum class Kind { Delete, Import, Copy, Move, DeleteSource, SetAcl };
 
     Kind kind = Kind::Delete;
-    std::vector<std::string> roots; // The subtrees that it changes.
-    // For the two parts of a move, the subtrees of the other part, in the same order.
+    std::vector<std::string> roots; // The operation changes these subtrees.
+    // In each of the two operations of a move, these are the roots of the other one, in the same order.
     std::vector<std::string> others = {};
     bool sameConnection = false; // True for a move within one connection.
     std::string connection = {}; // The connection's name.
@@ -36,7 +36,7 @@ class OperationLog {
 
     const Operation& operation() const { return operation_; }
 
-    // Records what it takes to finish the operation. Call it at most once, before announce(). For Import,
+    // Records the data needed to finish the operation. Call it at most once, before announce(). For Import,
     // Copy and Move these are the znodes to write; for DeleteSource, the znodes as they were read; and for
     // SetAcl, the root with the new ACL. A Delete has a plan only if it is limited to these znodes.
     Result<void> plan(const acts::Images& wanted);

@@ -14,7 +14,7 @@
 namespace zk::undo {
 
 inline constexpr std::int32_t kFileVersion = 1;
-inline constexpr std::uint64_t kLargestFile = std::uint64_t{1} << 30; // In bytes.
+inline constexpr std::uint64_t kLargestFile = std::uint64_t{1} << 30; // The limit is in bytes.
 
 // Writes a new file. The records survive the end of the process as soon as add() returns, but they are not
 // synced.
@@ -40,7 +40,7 @@ Result<void> replaceRecordFile(const std::string& path, std::string_view record)
 // another format or version.
 Result<std::vector<std::string>> readRecords(const std::string& path, std::size_t most = SIZE_MAX);
 
-// Encode and decode the images of znodes. After malformed input, the reader's ok() is false.
+// These encode and decode the images of znodes. After malformed input, the reader's ok() is false.
 void writeImage(jute::Writer& out, const acts::Image& image);
 acts::Image readStoredImage(jute::Reader& in);
 void writeImages(jute::Writer& out, const acts::Images& images);

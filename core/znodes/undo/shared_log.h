@@ -1,5 +1,5 @@
-// An OperationLog for two threads: one starts and finishes it in the background, while the client's thread
-// announces changes. Whichever comes first creates the log.
+// SharedLog lets two threads use an OperationLog: one starts and finishes it in the background, while the
+// client's thread announces changes. Whichever comes first creates the log.
 //
 // The constructor does not touch the disk. All other calls block, and may be made on any thread.
 #pragma once
