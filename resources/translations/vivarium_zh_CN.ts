@@ -418,7 +418,7 @@
         <translation>服务器的状态</translation>
     </message>
     <message>
-        <source>a frame of %1 bytes</source>
+        <source>a frame of %1 {byte|bytes}</source>
         <translation>%1 字节的帧</translation>
     </message>
     <message>
@@ -1042,7 +1042,7 @@
         <translation>无法启动服务器 %1：%2</translation>
     </message>
     <message>
-        <source>A lab of %1 servers needs about %2 open files, but the limit is %3. Use fewer servers, or raise the limit (ulimit -n).</source>
+        <source>A lab of %1 {server|servers} needs about %2 open files, but the limit is %3. Use fewer servers, or raise the limit (ulimit -n).</source>
         <translation>%1 台服务器的实验集群大约需要打开 %2 个文件，但上限是 %3。请减少服务器数量，或提高上限（ulimit -n）。</translation>
     </message>
     <message>
@@ -1142,7 +1142,7 @@
         <translation>已删除 1 个节点</translation>
     </message>
     <message>
-        <source>%1 znodes were deleted</source>
+        <source>%1 {znode was|znodes were} deleted</source>
         <translation>已删除 %1 个节点</translation>
     </message>
     <message>
@@ -1162,7 +1162,7 @@
         <translation>已找到 1 个节点</translation>
     </message>
     <message>
-        <source>%1 znodes were found</source>
+        <source>%1 {znode was|znodes were} found</source>
         <translation>已找到 %1 个节点</translation>
     </message>
     <message>
@@ -1298,7 +1298,7 @@
         <translation>%1 对请求 %2 的响应顺序有误</translation>
     </message>
     <message>
-        <source>%1 sent an unexpected packet of %2 bytes</source>
+        <source>%1 sent an unexpected packet of %2 {byte|bytes}</source>
         <translation>%1 发来了意外的数据包（%2 字节）</translation>
     </message>
     <message>
@@ -2362,7 +2362,7 @@
         <translation>类型为 %1 的事件</translation>
     </message>
     <message>
-        <source>An election notification of %1 bytes is too short. The peer may be running an unsupported version.</source>
+        <source>An election notification of %1 {byte|bytes} is too short. The peer may be running an unsupported version.</source>
         <translation>选举通知只有 %1 字节，长度不足。对方运行的版本可能不受支持。</translation>
     </message>
     <message>
@@ -3206,7 +3206,7 @@
         <translation>无法创建 %1：%2</translation>
     </message>
     <message>
-        <source>The server responded to only %2 of %1 requests</source>
+        <source>The server responded to only %2 of %1 {request|requests}</source>
         <translation>%1 个请求中只有 %2 个得到响应</translation>
     </message>
     <message>
@@ -3752,7 +3752,7 @@
         <translation>-b 的参数必须大于 0</translation>
     </message>
     <message>
-        <source>some ACLs may already have changed (requests sent: %1)</source>
+        <source>%1 {ACL|ACLs} may already have changed</source>
         <translation>部分 ACL 可能已更改（已发送的请求数：%1）</translation>
     </message>
     <message>
@@ -4474,7 +4474,7 @@
         <translation>ssh 无法监听本机端口 %1。如果 SSH 配置中 %2 的 LocalForward 行使用此端口，请结束占用该端口的另一个 ssh 进程，或改用不含该行的 Host 配置</translation>
     </message>
     <message>
-        <source>a request of %1 bytes would exceed largeRequestMaxBytes (%3); other large requests already use %2 bytes</source>
+        <source>a request of %1 {byte|bytes} would exceed largeRequestMaxBytes (%3); other large requests already use %2 {byte|bytes}</source>
         <translation>%1 字节的请求会超出 largeRequestMaxBytes（%3）；其他大请求已占用 %2 字节</translation>
     </message>
     <message>
@@ -4546,7 +4546,7 @@
         <translation>%1 和 %2 都不存在。请检查这两个路径。</translation>
     </message>
     <message>
-        <source>znodes measured: %1</source>
+        <source>%1 {znode was|znodes were} measured</source>
         <translation>已测量的节点数：%1</translation>
     </message>
     <message>
@@ -4818,7 +4818,7 @@
         <translation>已解决：%1</translation>
     </message>
     <message>
-        <source>Client %1 holds %2 of the %3 connections that one address may have (maxClientCnxns).</source>
+        <source>Client %1 holds %2 of the %3 {connection|connections} that one address may have (maxClientCnxns).</source>
         <translation>每个地址最多可有 %3 个连接（maxClientCnxns），客户端 %1 已占用 %2 个。</translation>
     </message>
     <message>
@@ -4882,7 +4882,7 @@
         <translation>其大小为 %1，上限为 %2（jute.maxbuffer）。</translation>
     </message>
     <message>
-        <source>Listing its %1 children takes about %2, and the limit is %3 (jute.maxbuffer).</source>
+        <source>Listing its %1 {child|children} takes about %2, and the limit is %3 (jute.maxbuffer).</source>
         <translation>列出它的 %1 个子节点约需 %2，上限为 %3（jute.maxbuffer）。</translation>
     </message>
     <message>
@@ -4966,15 +4966,15 @@
         <translation>大量会话已过期</translation>
     </message>
     <message>
-        <source>The ensemble commits %1 writes per second; the usual rate is %2.</source>
+        <source>The ensemble commits %1 {write|writes} per second; the usual rate is %2.</source>
         <translation>集群每秒提交 %1 次写入，平时为 %2 次。</translation>
     </message>
     <message>
-        <source>The ensemble commits %1 writes per second.</source>
+        <source>The ensemble commits %1 {write|writes} per second.</source>
         <translation>集群每秒提交 %1 次写入。</translation>
     </message>
     <message>
-        <source>Session %1 sends %2 requests per second.</source>
+        <source>Session %1 sends %2 {request|requests} per second.</source>
         <translation>会话 %1 每秒发送 %2 个请求。</translation>
     </message>
     <message>
@@ -4982,11 +4982,11 @@
         <translation>最繁忙的客户端是 %1。</translation>
     </message>
     <message>
-        <source>The tree grows by %1 znodes per second.</source>
+        <source>The tree grows by %1 {znode|znodes} per second.</source>
         <translation>树每秒增加 %1 个节点。</translation>
     </message>
     <message>
-        <source>The tree grows by %1 znodes per second, fastest under %2.</source>
+        <source>The tree grows by %1 {znode|znodes} per second, fastest under %2.</source>
         <translation>树每秒增加 %1 个节点，其中 %2 下增长最快。</translation>
     </message>
     <message>
@@ -5054,7 +5054,7 @@
         <translation>以下服务器各自独立地接受写入：%1。客户端连接到不同的服务器时会看到不同的数据。</translation>
     </message>
     <message>
-        <source>At zxid %1 it has %2 znodes, but the leader has %3.</source>
+        <source>At zxid %1 it has %2 {znode|znodes}, but the leader has %3.</source>
         <translation>在 zxid %1 时，它有 %2 个节点，而 Leader 有 %3 个。</translation>
     </message>
     <message>
@@ -5130,7 +5130,7 @@
         <translation>两个投票成员中的任何一个发生故障时，服务就会停止。</translation>
     </message>
     <message>
-        <source>It is %1 transactions behind, so its clients read stale data.</source>
+        <source>It is %1 {transaction|transactions} behind, so its clients read stale data.</source>
         <translation>它落后 %1 个事务，因此它的客户端会读到旧数据。</translation>
     </message>
     <message>
@@ -5206,7 +5206,7 @@
         <translation>1 个会话已结束（%1）</translation>
     </message>
     <message>
-        <source>%1 sessions ended (%2)</source>
+        <source>%1 {session|sessions} ended (%2)</source>
         <translation>%1 个会话已结束（%2）</translation>
     </message>
     <message>
@@ -5226,11 +5226,11 @@
         <translation>法定人数：已达到，投票成员总数未知</translation>
     </message>
     <message>
-        <source>Quorum: at least %1 of %2 voters</source>
+        <source>Quorum: at least %1 of %2 {voter|voters}</source>
         <translation>法定人数：%2 个投票成员中至少 %1 个在线</translation>
     </message>
     <message>
-        <source>Quorum: %1 of %2 voters, tolerates no failure</source>
+        <source>Quorum: %1 of %2 {voter|voters}, tolerates no failure</source>
         <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
     </message>
     <message>
@@ -5238,7 +5238,7 @@
         <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 1 个故障</translation>
     </message>
     <message>
-        <source>Quorum: %1 of %2 voters, tolerates %3 failures</source>
+        <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}</source>
         <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 %3 个故障</translation>
     </message>
     <message>
@@ -6266,7 +6266,7 @@
         <translation>已在%1接受来自 %2 的连接（%3）</translation>
     </message>
     <message>
-        <source>further failed connections between servers in the last minute: %1</source>
+        <source>%1 more {connection|connections} between servers failed in the last minute</source>
         <translation>最近一分钟内服务器之间其他失败的连接数：%1</translation>
     </message>
     <message>
@@ -6878,7 +6878,7 @@
         <translation>服务器 %1 正在运行，但尚未与此集群的 Leader 同步。请检查它的 zoo.cfg 和日志。</translation>
     </message>
     <message>
-        <source>The quorum would be lost, so the change will be refused. Running voters after it: %1; required: %2. Start more servers first.</source>
+        <source>The quorum would be lost, so the change will be refused. It leaves %1 running {voter|voters}, and the quorum is %2. Start more servers first.</source>
         <translation>更改后将达不到法定人数，因此会被拒绝。更改后运行中的投票成员：%1；需要：%2。请先启动更多服务器。</translation>
     </message>
     <message>
@@ -7662,7 +7662,7 @@
         <translation>%1 没有发送快照（HTTP %2）。请检查 AdminServer 端口和服务器日志。</translation>
     </message>
     <message>
-        <source>The connection to %1 was closed after %2 of %3 bytes. Try again.</source>
+        <source>The connection to %1 was closed after %2 of %3 {byte|bytes}. Try again.</source>
         <translation>与 %1 的连接已关闭，只收到 %2 字节，共 %3 字节。请重试。</translation>
     </message>
     <message>
@@ -7678,7 +7678,7 @@
         <translation>快照需要 %1 MB，但磁盘只剩 %2 MB。请选择其他目录。</translation>
     </message>
     <message>
-        <source>%1 sent more than the %2 bytes that it announced.</source>
+        <source>%1 sent more than the %2 {byte|bytes} that it announced.</source>
         <translation>%1 发送的数据超过了它声明的 %2 字节。</translation>
     </message>
     <message>
@@ -8514,15 +8514,15 @@
         <translation>%1 的顺序计数器仍将小于其子节点的序号，因为它落后超过 %2，或者 ACL 不允许推进它。在那里新建的顺序节点会排在现有节点之前，并可能因 NodeExists 而失败。受影响的父节点：%3。</translation>
     </message>
     <message>
-        <source>Parents that get a temporary ACL entry (%1, without read permission) until their children exist: %2.</source>
+        <source>%2 {parent gets|parents get} a temporary ACL entry (%1, without read permission) until the children have been created.</source>
         <translation>在子节点创建完毕之前带有临时 ACL 条目（%1，不含读权限）的父节点：%2。</translation>
     </message>
     <message>
-        <source>New znodes that this connection will not be able to delete again, because of their parent&apos;s ACL: %1.</source>
+        <source>This connection will not be able to delete %1 new {znode|znodes}, because of {its|their} parent&apos;s ACL.</source>
         <translation>因父节点的 ACL 而无法再由此连接删除的新节点：%1。</translation>
     </message>
     <message>
-        <source>Sequence counters to advance: %1. Temporary children to create and delete for that: %2.</source>
+        <source>To advance %1 sequence {counter|counters}, %2 temporary {child|children} will be created and deleted.</source>
         <translation>要推进的顺序计数器：%1。为此要创建并删除的辅助子节点：%2。</translation>
     </message>
     <message>
@@ -9194,7 +9194,7 @@
         <translation>%1 意外退出。</translation>
     </message>
     <message>
-        <source>Only text in gzip, zlib or Snappy can be decoded unless the console, vivarium, is installed next to viv.</source>
+        <source>Only text in gzip, zlib or Snappy can be decoded. For other formats, install the console (vivarium) in the same directory as viv.</source>
         <translation>如果 viv 所在目录中没有安装控制台 vivarium，则只能解码 gzip、zlib 或 Snappy 压缩的文本。</translation>
     </message>
     <message>

@@ -42,6 +42,14 @@ NOT_IN_LIBCXX = re.compile(
     r"|\b(?:double|float)&?\s+(\w+)\b[^}]*?\bstd::from_chars\([^;]*?,\s*\3\s*[,)]")
 CLOCK = re.compile(r"\b(steady_clock|system_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device)\b"
                    r"|(?<![\w.>:])(s?rand|time)\s*\(\s*(\)|NULL|nullptr|0\s*\))")
+# A count before a plural noun, as in "%1 znodes", "{} znodes" or `count << " znodes"`, and the workaround "znode(s)".
+COUNTED = re.compile(r'(%\d|\{\}|^") (more |voting )?(children|watches|(byte|connection|event|failure|file|finding|member|observer'
+                     r'|request|server|session|snapshot|transaction|version|voter|write|znode)s)\b|\w\(s\)')
+# These messages need no singular, because the count is a limit, or is reported only above a threshold.
+NEVER_ONE = re.compile(r"limit|at most|(more|longer|larger) than|exceeds|between 1 and|1 to %|[Oo]nly %1 of|transactions from"
+                       r"|voters tolerate|grew steadily|transactions behind\.|sessions expired|servers hold|caught up")
+# Scripts parse the output of the first two files. The third formats millions of lines, so it does not allocate a Sentence.
+FIXED_WORDING = ("core/protocol/admin/words.cpp", "app/viv/bench/bench_nodes.cpp", "core/tools/inspect/txn_decoder.cpp")
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 
 
@@ -146,6 +154,8 @@ class Tree:
                 self.check_include(path, number, match.group(2), match.group(1) == '"')
         if not path.startswith("tests/") and "_linux" not in path and "_windows" not in path:
             self.check_macos(path, text, code)
+        if place(path, ("core/", "app/viv/")) and path not in FIXED_WORDING:
+            self.check_plurals(path, text)
         if place(path, MACHINES):
             for match in CLOCK.finditer(code):
                 self.say(path, code.count("\n", 0, match.start()) + 1,
@@ -154,6 +164,13 @@ class Tree:
             for line, length, body in functions(code):
                 if length > FUNCTION_LINES_MAX and not is_flat_switch(body):
                     self.say(path, line, f"the function has {length} lines; the limit is {FUNCTION_LINES_MAX}")
+
+    def check_plurals(self, path, text):
+        for match in re.finditer(r"""//.*|'\\?.'|((?:"(?:\\.|[^"\\\n])*"\s*)+)""", text):
+            message = re.sub(r'"\s+"', "", match[1] or "")
+            if COUNTED.search(message) and not NEVER_ONE.search(message):
+                self.say(path, text.count("\n", 0, match.start()) + 1,
+                         'a count needs a singular form, as in Core::tr("%1 {znode|znodes}", count)')
 
     def check_macos(self, path, text, code):
         for match in NOT_IN_LIBCXX.finditer(code):

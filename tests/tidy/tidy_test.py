@@ -47,6 +47,11 @@ class Planted(unittest.TestCase):
             self.assertFinds("ui/tree/models/a.h", HEAD + f'#include "ui/{feature}/views/b.h"\n', "does not depend on views")
         self.assertClean("ui/tree/views/a.h", HEAD + '#include "ui/labs/models/b.h"\n#include "tree/path.h"\n')
 
+    def test_a_count_needs_a_singular(self):
+        for message in ('tr("Found %1 "\n "znodes", n)', 'format("{} bytes", n)', 'n << " servers"', '"znode(s)"'):
+            self.assertFinds("app/viv/a.cpp", message, "needs a singular")
+        self.assertClean("app/viv/a.cpp", 'tr("%1 {znode|znodes}", n); tr("at most %1 bytes", kMax); // "%1 znodes"')
+
     def test_asio(self):
         self.assertFinds("core/protocol/tree/a.cpp", "#include <boost/asio/io_context.hpp>\n", "only in net")
         self.assertFinds("core/runtime/net/a.cpp", "#include <boost/asio.hpp>\n", "not the whole library")

@@ -58,9 +58,11 @@ std::string shapeProblem(const EnsembleArguments& arguments, const ensemble::Ens
     const auto voters = std::ssize(view.servers) - observers;
     if (!arguments.shaped || (voters == arguments.lab.servers && observers == arguments.lab.observers))
         return {};
-    return "This lab already exists and keeps its size (voting servers: " + std::to_string(voters) +
-           ", observers: " + std::to_string(observers) +
-           "). To resize it, use viv ensemble add-server or remove-server. To create another lab, pass a "
+    return Core::tr("This lab already exists and keeps its %1 voting {server|servers} and %2 "
+                    "{observer|observers}.",
+                    voters, observers)
+               .english() +
+           " To resize it, use viv ensemble add-server or remove-server. To create another lab, pass a "
            "different --name or --dir.\n";
 }
 

@@ -58,7 +58,8 @@ std::int64_t printRequests(control::ReportQueue& queue, bool json, std::int64_t 
     for (const ensemble::RequestReport& report : queue.take()) {
         if (printed == left) break;
         if (report.skipped > 0)
-            std::cerr << "The trace could not keep up. Requests left out: " << report.skipped << "\n";
+            std::cerr << Core::tr("The trace could not keep up, and skipped %1 {request|requests}.\n",
+                                  report.skipped);
         std::cout << (json ? boost::json::serialize(requestJson(report.request, report.skipped)) + "\n"
                            : requestLine(report.request));
         ++printed;

@@ -62,8 +62,8 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
     noteLinks(recorded, known, view.cuts);
     // Save once now, so that an unwritable path fails before the recording starts.
     if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
-    std::cout << "Recording the lab's events (servers: " << recorded.servers.size()
-              << "). Press Ctrl+C to stop.\n"
+    std::cout << Core::tr("Recording the lab's events on %1 {server|servers}. Press Ctrl+C to stop.\n",
+                          recorded.servers.size())
               << std::flush;
 
     const Instant until = seconds > 0 ? recorded.start + std::chrono::seconds(seconds) : kNever;
@@ -83,7 +83,7 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
     std::erase_if(recorded.events, [&](const trace::Event& event) { return event.at < recorded.start; });
     recorded.end = recorded.events.empty() ? now() : std::max(now(), recorded.events.back().at);
     if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
-    std::cout << "Saved the recording to " << file << " (events: " << recorded.events.size() << ")\n";
+    std::cout << Core::tr("Saved the recording to %1 (%2 {event|events})\n", file, recorded.events.size());
     return 0;
 }
 

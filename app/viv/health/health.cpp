@@ -114,8 +114,8 @@ int checkStatus(const health::Report& report) {
         if (denied != report.members.end())
             std::cerr << "No server is reachable: " << withoutControls(denied->problem.english()) << ".\n";
         else
-            std::cerr
-                << "No server is reachable. Check the addresses in -server, and whether the servers run.\n";
+            std::cerr << "No server is reachable. Check the addresses in -server, and that the servers are "
+                         "running.\n";
         return kHealthUnreachable;
     }
     return !report.quorum.exists || std::ranges::any_of(report.findings, isWarning) ? kHealthFindings : 0;

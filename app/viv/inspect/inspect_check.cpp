@@ -115,7 +115,7 @@ void printCheckReport(const inspect::CheckReport& report, const inspect::DataDir
         if (finding.remedy) std::cout << "  Remedy:      " << asPrintableUtf8(finding.remedy) << "\n";
     }
     if (report.omittedFindings > 0)
-        std::cout << "\nSimilar findings that are not listed: " << report.omittedFindings << "\n";
+        std::cout << Core::tr("\n%1 similar {finding is|findings are} not listed.\n", report.omittedFindings);
 }
 
 void printRepairPlan(const inspect::RepairPlan& plan) {
@@ -221,7 +221,7 @@ Result<std::pair<Zxid, Zxid>> comparedZxids(const DiffArguments& arguments,
 
 int diffMoments(DiffArguments arguments) {
     if (arguments.others.size() > 1 || arguments.logDirectories.size() > 1) {
-        fail("--at compares two moments of one directory. Give one DIR and at most one PATH.");
+        fail("--at compares two points in time in one directory. Give one DIR and at most one PATH.");
         return 2;
     }
     const std::string path = arguments.others.empty() ? "/" : arguments.others.front();
@@ -245,7 +245,8 @@ int diffMoments(DiffArguments arguments) {
         trees.push_back(std::move(*past));
     }
     if (trees[0]->tree().find(path) == nullptr && trees[1]->tree().find(path) == nullptr)
-        return fail(asPrintableUtf8(path) + " exists at neither " + hex(from) + " nor " + hex(to) + ".");
+        return fail(asPrintableUtf8(path) + " does not exist at zxid " + hex(from) + " or at " + hex(to) +
+                    ".");
     const auto print = [&](const inspect::ZnodeDifference& difference) {
         constexpr DifferenceNames kNames{"deleted", "created", "changed"};
         if (!arguments.json) {
@@ -315,7 +316,7 @@ void printMemberComparison(const inspect::MemberComparison& result) {
                                      asPrintableUtf8(operation.path), asPrintableUtf8(operation.details));
     }
     if (!result.divergence || result.divergence->znodes.empty()) return;
-    std::cout << "\nZnodes that differ, after the members that have them:\n";
+    std::cout << "\nZnodes that differ (each line starts with the members that have the znode):\n";
     for (const inspect::ZnodeDifference& difference : result.divergence->znodes)
         printZnodeDifference(difference, kMemberDifferenceNames);
 }
@@ -335,7 +336,7 @@ int diffMembers(const DiffArguments& arguments) {
                                 : Result<inspect::MemberComparison>(members.error());
     if (!result && locations.size() <= 2)
         return fail(asPrintableUtf8(result.error().sentence()) +
-                    "\nTo compare two moments of one directory, add --at.");
+                    "\nTo compare two points in time in one directory, add --at.");
     if (!result) return failInspection(result.error());
     if (arguments.json)
         std::cout << boost::json::serialize(memberComparisonJson(*result)) << "\n";

@@ -75,10 +75,10 @@ int reportMissingZnode(const PastArguments& arguments, const PastTree& past) {
     boost::json::object out = pastStateJson(past, arguments.path);
     if (deletion && *deletion) {
         const inspect::Deletion& found = **deletion;
-        message += fmt::format(
-            " It was deleted at {} (zxid {}, session {}). Use --at {} to read it as it was "
-            "before.",
-            inspect::isoTime(found.time), hex(found.zxid), hex(found.session), hex(found.lastIntact));
+        message += fmt::format(" It was deleted at {} (zxid {}, session {}). Use --at {} to read it as it "
+                               "was before the deletion.",
+                               inspect::isoTime(found.time), hex(found.zxid), hex(found.session),
+                               hex(found.lastIntact));
         out["deletion"] = deletionJson(found);
     } else {
         message +=
@@ -192,10 +192,10 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
     if (const auto written = writePastExportFile(arguments.file, text); !written)
         return failInspection(written.error());
     if (const auto counts = acts::protectionOf(branch->znodes); counts.unreadable + counts.withDigests > 0)
-        std::cerr << fmt::format(
-            "The export contains protected data. Values with restricted read access: {}. "
-            "ACLs with password digests: {}.\n",
-            counts.unreadable, counts.withDigests);
+        std::cerr << Core::tr("The export contains protected data: %1 {value|values} with restricted read "
+                              "access and %2 {ACL|ACLs} with password digests.",
+                              counts.unreadable, counts.withDigests)
+                  << "\n";
     const std::size_t count = branch->znodes.size();
     boost::json::object out = pastStateJson(past, arguments.path);
     out.insert({{"file", arguments.file},
@@ -205,9 +205,8 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
     if (arguments.json)
         printPastJson(out);
     else
-        std::cout << fmt::format("Exported {} {} ({} bytes) at zxid {} to {}\n", count,
-                                 count == 1 ? "znode" : "znodes", text.size(), hex(past.zxid()),
-                                 arguments.file);
+        std::cout << Core::tr("Exported %1 {znode|znodes} (%2 {byte|bytes}) at zxid %3 to %4\n", count,
+                              text.size(), hex(past.zxid()), arguments.file);
     return 0;
 }
 
@@ -268,7 +267,8 @@ std::string versionDetails(const inspect::Version& version) {
     const Buffer& value = *version.value;
     std::string text = fmt::format("version {}{}: ", version.version, version.ephemeral ? ", ephemeral" : "");
     if (!value) return text + "null";
-    if (!shell::isPlainText(*value)) return text + fmt::format("binary, {} bytes", value->size());
+    if (!shell::isPlainText(*value))
+        return text + Core::tr("binary, %1 {byte|bytes}", value->size()).english();
     return text + '"' + withoutControls(shortened(*value, kLongestValue)) + '"';
 }
 
@@ -288,8 +288,9 @@ int inspectHistory(const PastArguments& arguments) {
                         "name.",
                         arguments.path, hex(*zxid)));
     if (versions->omitted > 0)
-        std::cerr << fmt::format("Older versions not shown: about {}. Use --limit or --at to see them.\n",
-                                 versions->omitted);
+        std::cerr << Core::tr(
+            "About %1 older {version is|versions are} not shown. Use --limit or --at to see {it|them}.\n",
+            versions->omitted);
     for (const inspect::Version& version : versions->list) {
         if (arguments.json) {
             printVersionJson(arguments.path, version);
@@ -318,10 +319,10 @@ int inspectDeleted(const PastArguments& arguments) {
             printPastJson(out);
         else
             std::cout << fmt::format(
-                "{}  {:<18}  --at {:<12}  {} ({} {}{}{})\n", inspect::isoTime(deletion.time),
-                hex(deletion.session), hex(deletion.lastIntact), deletion.path, deletion.znodes,
-                deletion.znodes == 1 ? "znode" : "znodes", deletion.ephemeral ? ", ephemeral" : "",
-                deletion.recreated ? ", created again" : "");
+                "{}  {:<18}  --at {:<12}  {} ({}{}{})\n", inspect::isoTime(deletion.time),
+                hex(deletion.session), hex(deletion.lastIntact), deletion.path,
+                Core::tr("%1 {znode|znodes}", deletion.znodes).english(),
+                deletion.ephemeral ? ", ephemeral" : "", deletion.recreated ? ", created again" : "");
     }
     if (found->size() == arguments.limit)
         std::cerr << "There may be older deletions. Use --limit to see more.\n";

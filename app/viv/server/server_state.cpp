@@ -78,8 +78,9 @@ std::string whyLooking(const config::ServerConfig& config) {
             missing += (missing.empty() ? " Unreachable: " : ", ") + std::string("server ") +
                        std::to_string(sid) + " (" + server.election.host + ")";
     const std::size_t voters = quorum.voters().size();
-    std::string text = "No leader yet: " + std::to_string(reachable.size()) + " of " +
-                       std::to_string(voters) + " voting servers reachable";
+    std::string text =
+        Core::tr("No leader yet: %1 of %2 voting {server|servers} reachable", reachable.size(), voters)
+            .english();
     const bool plain = config.groups.empty() && config.weights.empty();
     if (plain) text += ", quorum " + std::to_string(voters / 2 + 1);
     text += quorum.contains(reachable) ? ". An election is in progress." : ".";

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "base/ids.h"
+#include "base/sentence.h"
 
 #include <array>
 #include <cstdio>
@@ -57,7 +58,8 @@ std::string shortened(std::string_view text, std::size_t most) {
     if (text.size() <= most) return std::string(text);
     while (most > 0 && (static_cast<unsigned char>(text[most]) & 0xC0) == 0x80) // within a letter
         --most;
-    return std::string(text.substr(0, most)) + "... (" + std::to_string(text.size() - most) + " more bytes)";
+    return std::string(text.substr(0, most)) +
+           Core::tr("... (%1 more {byte|bytes})", text.size() - most).english();
 }
 
 std::string hex(std::int64_t id) {

@@ -1,6 +1,24 @@
 #include "base/sentence.h"
 
+#include <optional>
+
 namespace zk {
+namespace {
+
+struct PluralForms {
+    std::string_view singular, plural;
+    std::size_t end; // The position of the closing brace.
+};
+
+// Parses "{singular|plural}" at this position. Returns nothing for any other text.
+std::optional<PluralForms> pluralFormsAt(std::string_view text, std::size_t at) {
+    if (text[at] != '{') return std::nullopt;
+    const std::size_t bar = text.find_first_of("{|}", at + 1), end = text.find_first_of("{}", at + 1);
+    if (end == std::string_view::npos || text[bar] != '|' || text[end] != '}') return std::nullopt;
+    return PluralForms{text.substr(at + 1, bar - at - 1), text.substr(bar + 1, end - bar - 1), end};
+}
+
+} // namespace
 
 Sentence::Sentence(Said said) : said_(std::make_shared<const Said>(std::move(said))) {}
 Sentence::Sentence(std::string_view text, std::initializer_list<Sentence> values)
@@ -33,14 +51,21 @@ std::string Sentence::translated(std::string (*translate)(std::string_view text)
     if (isData() || empty()) return std::string(text());
     const std::string pattern = translate(text());
     std::string made;
+    std::string_view count; // The argument of the most recent placeholder.
     for (std::size_t at = 0; at < pattern.size(); ++at) {
         const std::size_t place = pattern[at] == '%' && at + 1 < pattern.size()
                                       ? static_cast<std::size_t>(pattern[at + 1] - '1')
                                       : values().size();
-        if (place < values().size())
-            made += values()[place].translated(translate), ++at;
-        else
+        if (place < values().size()) {
+            made += values()[place].translated(translate);
+            count = values()[place].text();
+            ++at;
+        } else if (const auto forms = pluralFormsAt(pattern, at); forms && !count.empty()) {
+            made += count == "1" ? forms->singular : forms->plural;
+            at = forms->end;
+        } else {
             made += pattern[at];
+        }
     }
     return made;
 }

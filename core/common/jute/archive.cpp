@@ -94,7 +94,7 @@ void print(std::string& out, const std::string& value) {
 
 void print(std::string& out, const Buffer& value) {
     if (value)
-        out += std::to_string(value->size()) + " bytes";
+        out += Core::tr("%1 {byte|bytes}", value->size()).english();
     else
         out += "null";
 }

@@ -145,7 +145,7 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
 // Fails the request whose reply is too large to read. A server sends no other packet of that size.
 bool SessionMachine::tooLarge(const jute::ReplyHeader& header, std::size_t size) {
     if (awaited_ == 0 || pending_.front().xid != header.xid)
-        return drop(Core::tr("%1 sent an unexpected packet of %2 bytes", toString(server_), size));
+        return drop(Core::tr("%1 sent an unexpected packet of %2 {byte|bytes}", toString(server_), size));
     lastZxid_ = std::max(lastZxid_, header.zxid);
     const Pending pending = std::move(pending_.front());
     pending_.pop_front();

@@ -64,7 +64,7 @@ Result<Notification> decodeNotification(std::string_view payload) {
         }
     }
     if (!in.ok())
-        return malformed(Core::tr("An election notification of %1 bytes is too short. The peer may be "
+        return malformed(Core::tr("An election notification of %1 {byte|bytes} is too short. The peer may be "
                                   "running an unsupported version.",
                                   payload.size()));
     if (state < 0 || state > static_cast<std::int32_t>(ServerState::Observing))

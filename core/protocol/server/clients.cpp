@@ -235,8 +235,8 @@ std::size_t Clients::received(ClientLink& link, std::string_view bytes) {
         if (pipeline_.tooMuch(size)) {
             ++common_.counters[Counter::LargeRequestsRejected];
             const Sentence why =
-                Core::tr("a request of %1 bytes would exceed largeRequestMaxBytes (%3); other large requests "
-                         "already use %2 bytes",
+                Core::tr("a request of %1 {byte|bytes} would exceed largeRequestMaxBytes (%3); other large "
+                         "requests already use %2 {byte|bytes}",
                          length, pipeline_.largeBytes(), common_.config.limits.largeRequestMaxBytes);
             refuse(connection, withRequest(why, connection, rest.substr(lengthSize)));
             break;

@@ -168,7 +168,7 @@ Result<std::optional<std::string_view>> takeFrame(std::string_view stream, std::
     if (stream.size() - at < sizeof(std::int32_t)) return std::nullopt;
     const auto length = loadBigEndian<std::int32_t>(stream.data() + at);
     if (length < 0 || static_cast<std::size_t>(length) > kControlFrameLimit)
-        return jute::malformed(Core::tr("a frame of %1 bytes", length), at);
+        return jute::malformed(Core::tr("a frame of %1 {byte|bytes}", length), at);
     const auto size = static_cast<std::size_t>(length);
     if (stream.size() - at - sizeof length < size) return std::nullopt;
     const std::string_view payload = stream.substr(at + sizeof length, size);

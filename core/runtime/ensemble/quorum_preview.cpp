@@ -50,9 +50,10 @@ void addAvailabilityWarnings(QuorumPreview& preview, const config::Members& befo
         }));
     if (available < next.quorum())
         preview.warnings.push_back(
-            {Kind::QuorumLost, Core::tr("The quorum would be lost, so the change will be refused. Running "
-                                        "voters after it: %1; required: %2. Start more servers first.",
-                                        available, next.quorum())});
+            {Kind::QuorumLost,
+             Core::tr("The quorum would be lost, so the change will be refused. It leaves %1 running "
+                      "{voter|voters}, and the quorum is %2. Start more servers first.",
+                      available, next.quorum())});
     else if (available - promoted < next.quorum())
         preview.warnings.push_back(
             {Kind::QuorumLost, Core::tr("The new quorum depends on the observer, so the change will be "

@@ -177,7 +177,8 @@ void PeerGate::logOnce(trace::Severity severity, std::string key, Sentence text)
             if (const std::size_t count = std::exchange(notLogged_, 0); count > 0)
                 turn_.log(
                     trace::Severity::Warning,
-                    Core::tr("further failed connections between servers in the last minute: %1", count));
+                    Core::tr("%1 more {connection|connections} between servers failed in the last minute",
+                             count));
         });
     if (logged_.size() < kPeerLogLimit && logged_.insert(std::move(key)).second)
         turn_.log(severity, std::move(text));

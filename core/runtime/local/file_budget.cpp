@@ -27,11 +27,10 @@ Result<void> checkFileBudget(std::size_t servers, std::size_t hosted, bool ownPr
                                 filesFor(hosted, ownProcesses) + kFilesForClients +
                                 std::min(net::kReservedFiles, *limit / 4);
     if (needed <= *limit) return {};
-    return Error{
-        make_error_code(boost::system::errc::too_many_files_open),
-        Core::tr("A lab of %1 servers needs about %2 open files, but the limit is %3. Use fewer servers, "
-                 "or raise the limit (ulimit -n).",
-                 servers, needed, *limit)};
+    return Error{make_error_code(boost::system::errc::too_many_files_open),
+                 Core::tr("A lab of %1 {server|servers} needs about %2 open files, but the limit is %3. Use "
+                          "fewer servers, or raise the limit (ulimit -n).",
+                          servers, needed, *limit)};
 }
 
 } // namespace zk::local

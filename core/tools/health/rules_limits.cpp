@@ -91,8 +91,8 @@ void checkConnections(const Situation& situation, Alarm& alarm) {
         if (!close && rejected < 3) continue;
         Sentence evidence;
         if (close)
-            evidence = Core::tr("Client %1 holds %2 of the %3 connections that one address may have "
-                                "(maxClientCnxns).",
+            evidence = Core::tr("Client %1 holds %2 of the %3 {connection|connections} that one address may "
+                                "have (maxClientCnxns).",
                                 each.mostConnectedHost, grouped(perHost.value), grouped(perHost.limit));
         if (rejected > 0)
             evidence =
@@ -198,7 +198,7 @@ void checkChildLists(const Situation& situation, Alarm& alarm) {
     const auto describe = [&](const ZnodeTrend& znode, const Approach& size) -> Finding& {
         const std::string& path = znode.size.path;
         Sentence evidence = Core::tr(
-            "Listing its %1 children takes about %2, and the limit is %3 (jute.maxbuffer).",
+            "Listing its %1 {child|children} takes about %2, and the limit is %3 (jute.maxbuffer).",
             grouped(static_cast<double>(znode.size.children)), sizeText(size.value), sizeText(limit));
         if (const auto rate = znode.children.rate())
             evidence = followedBy(evidence, Core::tr("The number of children grows by %1.", rateText(*rate)));

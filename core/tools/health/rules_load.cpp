@@ -86,7 +86,7 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
 
 Sentence describeSource(const WriteSource& source) {
     if (source.session)
-        return Core::tr("Session %1 sends %2 requests per second.", hex(source.session->session),
+        return Core::tr("Session %1 sends %2 {request|requests} per second.", hex(source.session->session),
                         grouped(*source.session->perSecond));
     if (!source.host.empty()) return Core::tr("The busiest client is %1.", source.host);
     if (source.outOfSight) return Core::tr("The writer is not among the visible sessions.");
@@ -221,18 +221,19 @@ void checkWrites(const Situation& situation, Alarm& alarm) {
     if (!serious && !writer && !unexplained) return;
 
     Sentence evidence =
-        surges ? Core::tr("The ensemble commits %1 writes per second; the usual rate is %2.",
+        surges ? Core::tr("The ensemble commits %1 {write|writes} per second; the usual rate is %2.",
                           grouped(load->perSecond), grouped(*usual))
-               : Core::tr("The ensemble commits %1 writes per second.", grouped(load->perSecond));
+               : Core::tr("The ensemble commits %1 {write|writes} per second.", grouped(load->perSecond));
     evidence = followedBy(evidence, describeSource(source));
     const std::string& host = source.host;
     const std::string path = fills ? fastestGrowingParent(situation, *load) : std::string();
     if (fills)
         evidence = followedBy(
             evidence,
-            path.empty() ? Core::tr("The tree grows by %1 znodes per second.", grouped(load->znodesPerSecond))
-                         : Core::tr("The tree grows by %1 znodes per second, fastest under %2.",
-                                    grouped(load->znodesPerSecond), path));
+            path.empty()
+                ? Core::tr("The tree grows by %1 {znode|znodes} per second.", grouped(load->znodesPerSecond))
+                : Core::tr("The tree grows by %1 {znode|znodes} per second, fastest under %2.",
+                           grouped(load->znodesPerSecond), path));
     const Sentence title = writer && serious ? Core::tr("Client %1 floods the ensemble with writes", host)
                            : writer          ? Core::tr("Client %1 sends most of the writes", host)
                            : serious         ? Core::tr("A flood of writes is filling the tree")

@@ -129,8 +129,9 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
         }
         Sentence evidence;
         if (differs)
-            evidence = Core::tr("At zxid %1 it has %2 znodes, but the leader has %3.", hex(*reading.zxid),
-                                grouped(*reading.znodes), grouped(*leader->before(0).znodes));
+            evidence =
+                Core::tr("At zxid %1 it has %2 {znode|znodes}, but the leader has %3.", hex(*reading.zxid),
+                         grouped(*reading.znodes), grouped(*leader->before(0).znodes));
         if (mismatches > 0)
             evidence = followedBy(evidence,
                                   Core::tr("Digest mismatches since it started: %1.", grouped(mismatches)));
@@ -259,8 +260,8 @@ void checkLag(const Situation& situation, Alarm& alarm) {
             lasting = situation.lag(each, each.before(age)) >= kManyTransactions;
         const Duration behind = timeBehind(*leader, each.before(0));
         if (behind < kDelay && !lasting) continue;
-        Sentence evidence =
-            Core::tr("It is %1 transactions behind, so its clients read stale data.", grouped(lag));
+        Sentence evidence = Core::tr(
+            "It is %1 {transaction|transactions} behind, so its clients read stale data.", grouped(lag));
         if (behind >= kDelay)
             evidence = followedBy(evidence, Core::tr("The delay is at least %1.", durationText(behind)));
         alarm.raise(each, Core::tr("Server %1 lags behind the leader", shortName(each.member)), evidence)

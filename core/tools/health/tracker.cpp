@@ -222,9 +222,7 @@ class Tracker::Impl {
         if (endedSessions_ == 0 || endedNotedAt_ > situation.ago(12)) return;
         const Sentence hosts = rules::listText({endedHosts_.begin(), endedHosts_.end()});
         record({situation.time, Event::Kind::SessionsEnded, Severity::Info,
-                endedSessions_ == 1
-                    ? Core::tr("1 session ended (%1)", hosts)
-                    : Core::tr("%1 sessions ended (%2)", rules::grouped(endedSessions_), hosts)});
+                Core::tr("%1 {session|sessions} ended (%2)", rules::grouped(endedSessions_), hosts)});
         endedNotedAt_ = situation.now;
         endedSessions_ = 0;
         endedHosts_.clear();

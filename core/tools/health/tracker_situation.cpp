@@ -117,13 +117,13 @@ Sentence quorumSummary(const Voting& voting) {
     if (!quorum.exists) return Core::tr("Quorum: unknown");
     if (voting.standalone) return Core::tr("Standalone server");
     if (!voting.sizeKnown) return Core::tr("Quorum: yes, the number of voters is unknown");
-    if (!voting.exact) return Core::tr("Quorum: at least %1 of %2 voters", quorum.serving, quorum.voters);
+    if (!voting.exact)
+        return Core::tr("Quorum: at least %1 of %2 {voter|voters}", quorum.serving, quorum.voters);
     if (quorum.tolerated == 0)
-        return Core::tr("Quorum: %1 of %2 voters, tolerates no failure", quorum.serving, quorum.voters);
-    if (quorum.tolerated == 1)
-        return Core::tr("Quorum: %1 of %2 voters, tolerates 1 failure", quorum.serving, quorum.voters);
-    return Core::tr("Quorum: %1 of %2 voters, tolerates %3 failures", quorum.serving, quorum.voters,
-                    quorum.tolerated);
+        return Core::tr("Quorum: %1 of %2 {voter|voters}, tolerates no failure", quorum.serving,
+                        quorum.voters);
+    return Core::tr("Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}", quorum.serving,
+                    quorum.voters, quorum.tolerated);
 }
 
 } // namespace

@@ -97,8 +97,8 @@ class NodeLoad {
             session->feed({});
         if (!done) return done.error();
         if (answered < static_cast<std::uint64_t>(options_.count))
-            return missing(
-                Core::tr("The server responded to only %2 of %1 requests", options_.count, answered));
+            return missing(Core::tr("The server responded to only %2 of %1 {request|requests}",
+                                    options_.count, answered));
         return refused;
     }
 

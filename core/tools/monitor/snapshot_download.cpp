@@ -97,8 +97,9 @@ class SnapshotReceiver {
     Result<void> finish() {
         if (!file_) return refusal();
         if (received_ < size_)
-            return downloadError(Core::tr("The connection to %1 was closed after %2 of %3 bytes. Try again.",
-                                          server_, received_, size_));
+            return downloadError(
+                Core::tr("The connection to %1 was closed after %2 of %3 {byte|bytes}. Try again.", server_,
+                         received_, size_));
         const storage::Compression method = storage::compressionOfContents(magic_);
         if (method == storage::Compression::None && magic_ != kPlainMagic)
             return downloadError(Core::tr("The file that %1 sent is not a snapshot.", server_));
@@ -133,7 +134,7 @@ class SnapshotReceiver {
     Result<void> write(std::string_view bytes) {
         if (bytes.size() > size_ - received_)
             return downloadError(
-                Core::tr("%1 sent more than the %2 bytes that it announced.", server_, size_));
+                Core::tr("%1 sent more than the %2 {byte|bytes} that it announced.", server_, size_));
         magic_ += bytes.substr(0, kPlainMagic.size() - magic_.size());
         auto written = file_->write(received_, bytes);
         if (written) received_ += bytes.size();

@@ -47,8 +47,9 @@ Outcome usageOutcome(const Task& task, acts::Usage& usage) {
     }
     if (usage.unreadable > 0) {
         outcome.status = kStatusFailed;
-        outcome.err =
-            fmt::format("The totals are incomplete. Znodes that could not be read: {}.\n", usage.unreadable);
+        outcome.err = Core::tr("The totals are incomplete, because %1 {znode|znodes} could not be read.\n",
+                               usage.unreadable)
+                          .english();
     }
     return outcome;
 }

@@ -53,20 +53,22 @@ Result<Outcome> exportSubtree(const Task& task, const acts::Branch& source, cons
             return result.error();
     const acts::Protection protection = acts::protectionOf(source.znodes);
     if (protection.unreadable + protection.withDigests > 0)
-        outcome.err += fmt::format("The export contains protected data. Values with restricted read access: "
-                                   "{}. ACLs with password digests: {}.\n",
-                                   protection.unreadable, protection.withDigests);
+        outcome.err += Core::tr("The export contains protected data: %1 {value|values} with restricted read "
+                                "access and %2 {ACL|ACLs} with password digests.\n",
+                                protection.unreadable, protection.withDigests)
+                           .english();
     const std::size_t count = source.znodes.size();
-    outcome.out = task.json ? jsonLine({{"path", task.path},
-                                        {"file", file},
-                                        {"dryRun", dryRun},
-                                        {"znodes", count},
-                                        {"bytes", text.size()},
-                                        {"ephemerals", source.ephemerals},
-                                        {"unreadable", source.leftOut}})
-                            : fmt::format("{} {} {} ({} bytes) to {}\n", dryRun ? "Would export" : "Exported",
-                                          count, count == 1 ? "znode" : "znodes", text.size(),
-                                          file.empty() ? std::string("standard output") : file);
+    const Sentence size = Core::tr("%1 {znode|znodes} (%2 {byte|bytes})", count, text.size());
+    outcome.out = task.json
+                      ? jsonLine({{"path", task.path},
+                                  {"file", file},
+                                  {"dryRun", dryRun},
+                                  {"znodes", count},
+                                  {"bytes", text.size()},
+                                  {"ephemerals", source.ephemerals},
+                                  {"unreadable", source.leftOut}})
+                      : fmt::format("{} {} to {}\n", dryRun ? "Would export" : "Exported", size.english(),
+                                    file.empty() ? std::string("standard output") : file);
     return outcome;
 }
 

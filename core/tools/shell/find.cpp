@@ -188,8 +188,9 @@ class Finder : public std::enable_shared_from_this<Finder> {
         std::ranges::sort(matches_, tree::inTreeOrder, &Match::path);
         Outcome result;
         if (unreadable_ > 0)
-            result.err = fmt::format("Znodes that could not be read, such as {}: {}.\n", firstUnreadable_,
-                                     unreadable_);
+            result.err = Core::tr("%1 {znode|znodes} could not be read{:|, such as} %2\n", unreadable_,
+                                  firstUnreadable_)
+                             .english();
         const bool cut = problem_ || !whole_;
         const bool stopped = cut && acts::isStopped(task_.stopped);
         if (stopped)

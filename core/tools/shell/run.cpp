@@ -98,8 +98,9 @@ static Result<std::string> decompressedText(const std::string& bytes) {
     for (const formats::Packing packing : formats::packings())
         if (packing != formats::Packing::None && isPackedAs(bytes, packing))
             if (auto text = unpacked(bytes, packing); !text || isPlainText(*text)) return text;
-    return Error{Errc::Malformed, Core::tr("Only text in gzip, zlib or Snappy can be decoded unless the "
-                                           "console, vivarium, is installed next to viv.")};
+    return Error{Errc::Malformed,
+                 Core::tr("Only text in gzip, zlib or Snappy can be decoded. For other formats, install the "
+                          "console (vivarium) in the same directory as viv.")};
 }
 
 static void printDecoded(const Task& task, const std::string& bytes, const jute::Stat& stat, object out) {
@@ -201,8 +202,8 @@ void setAcls(const Task& task, const std::vector<jute::Acl>& acl, std::vector<st
         },
         task.answer<bool>([sent](const Task& then, bool whole) {
             if (!whole)
-                return then.fail(acts::stoppedError(
-                    Core::tr("some ACLs may already have changed (requests sent: %1)", sent->count)));
+                return then.fail(
+                    acts::stoppedError(Core::tr("%1 {ACL|ACLs} may already have changed", sent->count)));
             then.print(sent->stats, {{"path", then.path}, {"changed", sent->count}});
         }));
 }

@@ -159,8 +159,9 @@ std::string skippedText(const acts::Branch& source) {
     for (const acts::Failure& failure : source.unread)
         text += fmt::format("Cannot read {}: {}\n", failure.path, failure.error.message());
     if (source.leftOut > 0)
-        text += fmt::format("Znodes skipped because they or an ancestor could not be read: {}.\n",
-                            source.leftOut);
+        text += Core::tr("Skipped %1 {znode|znodes}, because {it|they} or an ancestor could not be read.\n",
+                         source.leftOut)
+                    .english();
     return text;
 }
 

@@ -58,8 +58,7 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
         const auto callback = std::exchange(done, {});
         if (error) return callback(*error);
         if (!givenUp) return callback(deleted);
-        callback(stoppedError(deleted == 1 ? Core::tr("1 znode was deleted")
-                                           : Core::tr("%1 znodes were deleted", deleted)));
+        callback(stoppedError(Core::tr("%1 {znode was|znodes were} deleted", deleted)));
     }
     bool mayList() const {
         if (unlisted.empty()) return false;

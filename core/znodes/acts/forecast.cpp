@@ -264,17 +264,17 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
     void addNotes(std::int64_t steps, std::int64_t permanent, std::int64_t temporary) {
         std::vector<Sentence>& details = notes_.details;
         if (temporary > 0)
-            details.push_back(Core::tr("Parents that get a temporary ACL entry (%1, without read permission) "
-                                       "until their children exist: %2.",
+            details.push_back(Core::tr("%2 {parent gets|parents get} a temporary ACL entry (%1, without read "
+                                       "permission) until the children have been created.",
                                        grantee_->scheme + (grantee_->id.empty() ? "" : ":") + grantee_->id,
                                        temporary));
         if (permanent > 0)
-            details.push_back(Core::tr("New znodes that this connection will not be able to delete again, "
-                                       "because of their parent's ACL: %1.",
+            details.push_back(Core::tr("This connection will not be able to delete %1 new {znode|znodes}, "
+                                       "because of {its|their} parent's ACL.",
                                        permanent));
         if (steps > 0)
-            details.push_back(Core::tr("Sequence counters to advance: %1. Temporary children to create and "
-                                       "delete for that: %2.",
+            details.push_back(Core::tr("To advance %1 sequence {counter|counters}, %2 temporary "
+                                       "{child|children} will be created and deleted.",
                                        notes_.counters, steps));
     }
 

@@ -16,7 +16,7 @@ void measureUsage(client::Client& client, const std::string& root, std::size_t d
     const auto ended = [usage, done = std::move(done)](const SpaceScan::Status& status) {
         if (status.failure) return done(status.failure->error);
         if (status.stage == SpaceScan::Stage::Cancelled)
-            return done(stoppedError(Core::tr("znodes measured: %1", status.znodes)));
+            return done(stoppedError(Core::tr("%1 {znode was|znodes were} measured", status.znodes)));
         std::ranges::sort(usage->subtrees, tree::inTreeOrder, &SubtreeSize::path);
         usage->unreadable = status.unreadable;
         done(std::move(*usage));

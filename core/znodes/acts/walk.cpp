@@ -111,9 +111,8 @@ void listBranch(Client& client, const std::string& path, const Stopped& stopped,
               [listing, done = std::move(done)](bool whole) {
                   if (listing->error) return done(*listing->error);
                   if (!whole)
-                      return done(stoppedError(listing->found.size() == 1 ? Core::tr("1 znode was found")
-                                                                          : Core::tr("%1 znodes were found",
-                                                                                     listing->found.size())));
+                      return done(
+                          stoppedError(Core::tr("%1 {znode was|znodes were} found", listing->found.size())));
                   std::ranges::sort(listing->found, tree::inTreeOrder);
                   done(std::move(listing->found));
               }});

@@ -370,8 +370,7 @@ TEST_F(Program, AnEnsembleInTheBackgroundIsWorkedWithFromOutside) {
     EXPECT_EQ(ask({"status"}).status, 1);
     const Ran again = ask({"up", "--detach", "--servers", "5"});
     EXPECT_EQ(again.status, 0) << again.err;
-    EXPECT_NE(again.err.find("keeps its size (voting servers: 3, observers: 0)"), std::string::npos)
-        << again.err;
+    EXPECT_NE(again.err.find("keeps its 3 voting servers and 0 observers"), std::string::npos) << again.err;
     EXPECT_EQ(ask({"down"}).status, 0);
 }
 

@@ -97,7 +97,7 @@ TEST_P(Foreground, ALabIsRecordedWhileItElectsAnotherLeader) {
     ASSERT_EQ(ask({"up", "--detach", "--client-port", "0", "--tick-time", "200"}).status, 0);
     const std::int64_t first = leader();
     std::int64_t second = 0;
-    const Ran ran = signalAt({"ensemble", "record", file, "--dir", lab}, "(servers: 3)", [&] {
+    const Ran ran = signalAt({"ensemble", "record", file, "--dir", lab}, "on 3 servers", [&] {
         EXPECT_EQ(ask({"cut", "1", "2"}).status, 0);
         EXPECT_EQ(ask({"heal", "1", "2"}).status, 0);
         EXPECT_EQ(ask({"kill", std::to_string(first)}).status, 0);

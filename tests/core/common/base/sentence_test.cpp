@@ -29,6 +29,21 @@ TEST(Sentence, IsTranslatedWithTheSentencesInItAndWithoutItsData) {
     EXPECT_EQ(Sentence().translated(translate), "");
 }
 
+TEST(Sentence, ChoosesEachPluralFormByThePrecedingPlaceholder) {
+    const auto message = [](auto znodes, int bytes) {
+        return Core::tr("%2 {byte|bytes} in %1 {znode|znodes} {is|are}", znodes, bytes);
+    };
+    EXPECT_EQ(message(1, 0), "0 bytes in 1 znode is");
+    EXPECT_EQ(message(11, 1), "1 byte in 11 znodes are");
+    EXPECT_EQ(message(std::string("1,001"), 2), "2 bytes in 1,001 znodes are");
+    EXPECT_EQ(message(1, 2).translated([](std::string_view) { return std::string("%1 {a|b} %2"); }), "1 a 2");
+}
+
+TEST(Sentence, KeepsBracesThatAreNotPluralForms) {
+    EXPECT_EQ(Core::tr("{a|b} %1 ${name} | {c|d {", 1), "{a|b} 1 ${name} | {c|d {");
+    EXPECT_EQ(Core::tr("%1 %2", 1, std::string("{a|b}")), "1 {a|b}");
+}
+
 TEST(Sentence, SaysNothingByItself) {
     EXPECT_TRUE(Sentence().empty());
     EXPECT_TRUE(Sentence::data("").empty());

@@ -47,7 +47,7 @@ TEST(Summarise, PreviewsAreBoundedPlainText) {
     tree.add("/q/qn-0000000003", "a\nb");
     EXPECT_EQ(column(tree.at("/q"), "value"), "4097|2|a\\x0ab");
     EXPECT_EQ(tree.valueBytes, 5U);
-    EXPECT_TRUE(shown(textCell(std::string(kMaxCellBytes + 1, 'a'))).ends_with("(1 more bytes)"));
+    EXPECT_TRUE(shown(textCell(std::string(kMaxCellBytes + 1, 'a'))).ends_with("(1 more byte)"));
 }
 
 TEST(Summarise, FailsIfTheZnodeOrTheConnectionIsLost) {
