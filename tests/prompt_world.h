@@ -35,7 +35,7 @@ inline sim::WorldOptions withoutDelays(int servers, std::function<void(config::S
 // one quorum connection at a time.
 class PlayedServer : private sim::NetworkEnds {
   public:
-    // Construct it before the other servers start. It must outlive the world's last step.
+    // Construct this object before the other servers start. It must outlive the last step of `world`.
     PlayedServer(sim::World& world, Sid sid) : world_(world), sid_(sid) {
         world.network().attach(sid, *this);
     }

@@ -15,9 +15,8 @@ class ActivityFeed : public QObject {
     Q_OBJECT
 
   public:
-    // Starts following `root`, which must be a valid path. The feed's session is read-only, and follows
-    // the addresses and identities of `connection`. It is a QObject child of `connection`, so it never
-    // outlives it.
+    // Starts watching `root`, which must be a valid path. The feed's session is read-only, and always uses
+    // the addresses and identities of `connection`. That session is destroyed with `connection`, its parent.
     ActivityFeed(Session& connection, zk::ensemble::Dialer& dialer, zk::client::Options options,
                  const std::string& root, QObject* parent = nullptr);
     ~ActivityFeed() override;

@@ -29,7 +29,7 @@ class BackgroundTask : public QObject {
     static void run(QObject* receiver, Work work, Then then) {
         run(kInlineBytes + 1, receiver, std::move(work), std::move(then));
     }
-    // Like the above, but calls both functions immediately if the input has at most kInlineBytes `bytes`.
+    // Like the overload above, but calls both functions at once if `bytes` is at most kInlineBytes.
     template <class Work, class Then>
     static void run(std::size_t bytes, QObject* receiver, Work work, Then then) {
         dispatch(bytes, receiver, std::move(work), [deliver = std::move(then)](std::any&& outcome) mutable {
@@ -82,7 +82,7 @@ class BackgroundTask : public QObject {
     void runNext();
     void finish();
 
-    std::shared_ptr<Job> running_, next_; // The first may have been cancelled.
+    std::shared_ptr<Job> running_, next_; // running_ may be a cancelled job that has not returned yet.
     std::optional<zk::inspect::Progress> progress_;
 };
 

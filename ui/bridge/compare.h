@@ -18,10 +18,10 @@ class ComparisonJob : public QObject {
 
   public:
     struct Request {
-        PerSide<QPointer<Session>> sessions; // The right one is null for an export file.
+        PerSide<QPointer<Session>> sessions; // The right session is null if that side is an export file.
         QString file;
-        // An empty right path means the left path, or the root of the file if the file lacks that path. An
-        // empty left path means the right path, or "/".
+        // The right path defaults to the left path, or to the root of the export file if the file lacks that
+        // path. The left path defaults to the right path, or to "/" if both are empty.
         PerSide<std::string> paths;
     };
 
@@ -31,12 +31,12 @@ class ComparisonJob : public QObject {
     const Request& request() const { return request_; }
     // Returns the session of one side, or null if that side is a file or has been closed.
     Session* session(WhichSide side) const { return request_.sessions[side]; }
-    // Returns the roots. For a file, they are empty until the file has been read.
+    // Returns the root paths of both sides. If one side is a file, they are empty until it has been read.
     const CompareScope& scope() const { return scope_; }
     // Returns the absolute path on one side with the name of its connection or file.
     QString describe(WhichSide side, const std::string& relative) const;
     bool isRunning() const { return running_; }
-    // Returns the numbers so far. The list of differences is empty.
+    // Returns the counters of the comparison so far. The result's list of differences is empty.
     const CompareResult& counts() const { return counts_; }
 
     // Sends queries to one side. `done` is not called if this object is destroyed first.

@@ -17,12 +17,12 @@ class HealthArchive : public QObject {
     Q_OBJECT
 
   public:
-    // If the disk is slow and this many reports are waiting, further ones are stored without their sessions,
-    // which the next complete report supplies. At the second limit, further reports are discarded.
+    // These limit the queue if the disk is slow. Beyond kWaitingWithSessions, reports are stored without
+    // their sessions, which the next complete report supplies. Beyond kWaitingReports, they are discarded.
     static constexpr int kWaitingWithSessions = 16, kWaitingReports = 2048;
 
-    // `file` is created, with its directory, if it does not exist. If it is empty, the history is kept in
-    // memory only.
+    // Creates `file` and its directory if necessary. If the name is empty, the history is kept only in
+    // memory.
     explicit HealthArchive(const QString& file, QObject* parent = nullptr);
     // Returns at once. The last reports are written in the background.
     ~HealthArchive() override;
@@ -33,11 +33,11 @@ class HealthArchive : public QObject {
     // Blocks until the background thread is idle.
     static void waitForWrites();
 
-    // Returns why the history is not being saved to its file, in whole sentences, or an empty message. After
-    // a lock or a full disk, every write tries the file again.
+    // Returns the reason why the history is not being saved, in whole sentences, or an empty message. If the
+    // file was locked or the disk was full, every later write tries the file again.
     const zk::Sentence& problem() const { return problem_; }
 
-    // Stores the report's figures, events and sessions.
+    // Stores the report's metrics, events and sessions.
     void record(std::shared_ptr<const zk::health::Report> report);
     // Loads the members' history, as zk::health::Archive::history() describes.
     void history(zk::WallTime from, zk::WallTime to, std::size_t maxPoints, QObject* receiver,
@@ -51,10 +51,10 @@ class HealthArchive : public QObject {
     // Looks up one stored session.
     void session(zk::SessionId id, QObject* receiver,
                  std::function<void(std::optional<zk::health::SessionInfo>)> done);
-    // Loads those of the sessions that are stored.
+    // findSessions() loads the sessions with these IDs, and omits those that are not stored.
     using SessionsFound = std::function<void(std::vector<zk::health::SessionInfo>)>;
     void findSessions(std::vector<zk::SessionId> ids, QObject* receiver, SessionsFound done);
-    // Does the same for a history that is not open. A file that is missing or unreadable has no sessions.
+    // Like findSessions(), for an archive that is not open. A missing or unreadable file has no sessions.
     static void findSessionsIn(const QString& file, std::vector<zk::SessionId> ids, QObject* receiver,
                                SessionsFound done);
 

@@ -1,4 +1,4 @@
-// Creates a saved lab whose servers hold a past tree.
+// Creates a saved lab whose servers start with a tree that was reconstructed from a data directory.
 #pragma once
 
 #include "ensemble/ensemble.h"

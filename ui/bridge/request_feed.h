@@ -15,7 +15,7 @@ class RequestFeed : public QObject {
     Q_OBJECT
 
   public:
-    // The most requests in one batch. If more arrive before it is delivered, they are counted as skipped.
+    // A batch holds at most this many requests. Any more that arrive before its delivery count as skipped.
     static constexpr std::size_t kLargestBatch = 5'000;
 
     // Precondition: `ensemble` has a fault injector.

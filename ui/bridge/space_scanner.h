@@ -45,7 +45,7 @@ class SpaceScanner : public QObject {
     const std::shared_ptr<Work> work_;
     std::shared_ptr<zk::acts::SpaceScan> scan_; // Null once the scan has ended.
     int rate_;
-    double credit_ = 0; // The fraction of a request that was left over from the previous grant.
+    double credit_ = 0; // The rate limiter carries this fraction of a request over to the next step.
     QElapsedTimer sinceGrant_;
     std::int64_t measured_ = 0;
     QString problem_;

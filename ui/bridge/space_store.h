@@ -18,7 +18,7 @@ class SpaceStore : public QObject {
     // Adding a scan deletes the oldest ones beyond these limits.
     static constexpr std::size_t kScansPerRoot = 10, kScans = 30;
 
-    // Starts reading the scans in `directory`. If that is empty, scans are kept only in memory.
+    // Starts reading the scans in `directory`. If the name is empty, scans are kept only in memory.
     explicit SpaceStore(const QString& directory, QObject* parent = nullptr);
 
     bool isLoaded() const { return loaded_; }
@@ -43,7 +43,7 @@ class SpaceStore : public QObject {
     void deleteOldest();
 
     const QString directory_;
-    std::vector<Saved> saved_; // Newest first.
+    std::vector<Saved> saved_; // The newest scan is first.
     bool loaded_;
     QThreadPool thread_;
 };

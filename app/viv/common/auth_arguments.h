@@ -14,7 +14,7 @@ struct AuthArguments {
     std::string jaasFile;
 };
 
-// Adds --jaas. clientSettingsOf() reads the file.
+// Adds the option --jaas, which stores only the file name. clientSettingsOf() reads the file later.
 void addJaasOption(CLI::App& command, std::string& file);
 // Adds --auth, --auth-file and --jaas.
 void addAuthOptions(CLI::App& command, AuthArguments& to);

@@ -6,7 +6,7 @@
 
 namespace zk::viv {
 
-// Which of the program's outputs are terminals.
+// Each field is true if that output stream (standard output or standard error) is a terminal.
 struct Terminals {
     bool out = false, err = false;
 };

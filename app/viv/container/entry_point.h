@@ -5,8 +5,8 @@
 namespace zk::viv::container {
 
 // Writes zoo.cfg, myid and the JAAS files, and replaces this process with `command`, a non-empty list that
-// ends with a null pointer. If root runs zkServer.sh, the user zookeeper takes over the data and the process.
-// The function returns only after printing an error, with the exit status.
+// ends with a null pointer. If root runs zkServer.sh, the user zookeeper becomes the owner of the data and
+// runs the process. The function returns only on failure: it prints the error and returns the exit status.
 int runEntryPoint(char** command);
 
 // If this is process 1, makes the kernel reap the orphans that it inherits, such as those of probes. The

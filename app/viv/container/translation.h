@@ -9,14 +9,15 @@
 
 namespace zk::viv::container {
 
-// Returns the variables that the Dockerfile sets for start-up scripts. These values count as not set.
+// Returns the variables that the Dockerfile sets for start-up scripts. A variable that still has its preset
+// value is treated as unset.
 TextMap imagePresets();
 
 struct Directories {
     std::string data, dataLog; // If dataLog is empty, the transaction logs are stored in `data`.
 };
-// Chooses the directories of the image whose volumes are mounted, unless a variable names others. `mounts` is
-// the text of Linux's mountinfo file, and `exists` returns true if a path exists.
+// Returns the data directories of the image (official, Bitnami or Confluent) whose volumes are mounted,
+// unless a variable overrides them. `mounts` is the text of Linux's mountinfo file. `exists` tests a path.
 Directories chooseDirectories(Variables& variables, std::string_view mounts,
                               const std::function<bool(const std::string&)>& exists);
 // Returns the absolute path in a variable, or `fallback` if it is not set.
@@ -40,7 +41,7 @@ struct Translation {
 // Reads all variables except those for the directories and the ID. The server validates the values later.
 Translation translate(Variables& variables, const Context& context);
 
-// Returns the settings of a zoo.cfg, without "zookeeper.". The result is empty if the text is malformed.
+// Returns the settings of a zoo.cfg, without the key prefix "zookeeper.". Malformed text yields no settings.
 TextMap settingsIn(std::string_view text);
 
 } // namespace zk::viv::container

@@ -43,7 +43,8 @@ class Variables {
     void requireOneLine(const Value& value);
     // Warns if a user name or a password starts or ends with a character that is probably unintended.
     void checkCredential(const Value& value);
-    // Reports a value that does not apply to `key`. It is an error if the value asks for protection.
+    // Records a warning that the value cannot be applied to `key`. Records an error instead if ignoring the
+    // value would weaken security or drop the list of servers.
     void reportIgnored(const Value& value, std::string_view key, const std::string& cause);
     // Calls reportIgnored() for each variable that was not used.
     void reportUnused();

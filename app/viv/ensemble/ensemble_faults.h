@@ -19,7 +19,7 @@ int waitFor(const auto& request) {
     return problem.empty() ? 0 : fail(problem);
 }
 
-// Adds the commands. When one of them runs, `directory` must be that of the chosen lab.
+// Adds the subcommands. They keep a reference to `directory`, which must name the lab by the time they run.
 void addFaultCommands(const AddLabCommand& add, const std::string& directory);
 
 } // namespace zk::viv

@@ -1,5 +1,5 @@
-// viv inspect reads a server's data directory without changing it. This header has what its subcommands
-// share.
+// Declares the code shared by the subcommands of viv inspect, which reads a data directory without changing
+// it.
 #pragma once
 
 #include "viv/commands.h"
@@ -10,7 +10,7 @@
 namespace zk::viv {
 
 struct InspectArguments {
-    std::string directory, logDirectory; // DIR and --log-dir.
+    std::string directory, logDirectory; // These hold the argument DIR and the option --log-dir.
     std::string at;                      // Empty if --at was not given.
     bool json = false;
 
@@ -21,7 +21,6 @@ struct InspectArguments {
 // follow DIR. `arguments` must live as long as the command.
 CLI::App* addInspectSubcommand(CLI::App& parent, const std::string& name, const std::string& description,
                                InspectArguments& arguments);
-// Adds the option --at.
 void addAtOption(CLI::App& command, InspectArguments& arguments);
 
 // Returns a callback that shows progress on standard error, if that is a terminal and the work takes a while.
@@ -35,7 +34,7 @@ Result<std::shared_ptr<const inspect::DataDirectory>> openInspected(const Inspec
                                                                     bool warn = true);
 // Returns the zxid that --at names, or the last one if the option was not given.
 Result<Zxid> inspectedZxid(const InspectArguments& arguments, const inspect::DataDirectory& directory);
-// Returns the zxid of a moment that this option has named.
+// Converts a zxid or time that the user typed to a zxid. `option` is the option's name, for error messages.
 Result<Zxid> inspectedZxid(const std::string& option, const inspect::TypedMoment& moment,
                            const inspect::DataDirectory& directory);
 

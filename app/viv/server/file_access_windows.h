@@ -8,7 +8,7 @@
 
 namespace zk::viv {
 
-// Lets the LocalService account read a file, in addition to those who already can.
+// Gives the LocalService account read access to a file, and keeps the file's other permissions.
 Result<void> letServiceRead(const std::string& file);
 
 // Creates a data folder if necessary, and limits access to LocalService, SYSTEM and the administrators. If
@@ -16,7 +16,7 @@ Result<void> letServiceRead(const std::string& file);
 // restricted.
 Result<void> protectDataFolder(const std::string& folder);
 
-// Return true if the ACL of a file or folder lets all local users read it, or modify it.
+// These return true if the ACL of a file or folder lets all local users read it, or modify it.
 bool allUsersCanRead(const std::string& path);
 bool allUsersCanModify(const std::string& path);
 

@@ -15,13 +15,13 @@ struct ServerArguments {
     // If empty, the log goes to standard output, or to <dataDir>/viv-server.log in the background.
     std::string logFile;
     std::string pidFile;                  // If empty, it is <dataDir>/zookeeper_server.pid.
-    std::vector<std::string> definitions; // "zookeeper.x=y"
+    std::vector<std::string> definitions; // Each -D option has the form "zookeeper.x=y".
     std::string jaas;                     // The JAAS file, if it was given with --jaas.
     std::string service = "main";         // The Windows service's name, without "vivarium-".
     std::string folder;                   // The Windows service's working directory.
     bool json = false;
     bool missingOk = false;      // If true, `stop` succeeds if there is neither a zoo.cfg nor a server.
-    bool readinessLines = false; // See server_readiness.h.
+    bool readinessLines = false; // If true, a ReadinessLog is used; see server_readiness.h.
 };
 
 // Returns the settings from the environment and the command line, which overrides it. `file` is the zoo.cfg.
@@ -31,7 +31,7 @@ config::Outside outsideOf(const ServerArguments& arguments, const std::string& f
 // another JAAS file than --jaas.
 Result<config::Parsed> readConfig(const ServerArguments& arguments);
 
-// What `stop` and `status` need to know about a server.
+// Holds the configuration that `viv server stop` and `viv server status` need.
 struct FoundServer {
     config::ServerConfig config;
     // The reason why the zoo.cfg is invalid. If it is set, `config` has only the data directory, the client

@@ -1,5 +1,5 @@
-// Logs the lines of Apache ZooKeeper for which test harnesses wait, such as Testcontainers. Each line is
-// logged once, when what it states has become true. Only the host's thread may use a ReadinessLog.
+// ReadinessLog logs the Apache ZooKeeper messages that test harnesses such as Testcontainers wait for. Each
+// message is logged once, when the server reaches that state. Use it only on the host's thread.
 #pragma once
 
 #include "viv/common/server_log.h"

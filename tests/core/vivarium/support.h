@@ -13,7 +13,7 @@ namespace vivarium {
 using namespace std::chrono_literals;
 using Names = std::vector<std::string>;
 
-// The timeout for anything that must happen.
+// A test fails if an expected event does not happen within this time.
 inline constexpr auto kLongWait = 60s;
 
 // Returns the code of the Error that a call throws, or std::nullopt if the call succeeds.

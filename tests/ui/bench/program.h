@@ -32,7 +32,7 @@ class Program {
         return test::print(figures, title, parser.isSet(QStringLiteral("json")));
     }
 
-    QCommandLineParser parser; // for further options, before begin()
+    QCommandLineParser parser; // Add any further options before calling begin().
 
   private:
     struct Surroundings {
@@ -41,7 +41,7 @@ class Program {
             QStandardPaths::setTestModeEnabled(true);
         }
     };
-    const Surroundings surroundings_; // before the application
+    const Surroundings surroundings_; // This must be constructed before application_.
     const QString name_;
     QApplication application_;
 };

@@ -42,7 +42,7 @@ class FakeLab : public FakeEnsemble, public zk::ensemble::FaultInjector {
     zk::ensemble::Faults faults;
     std::vector<zk::ensemble::LabSession> open;
     zk::Sentence refusal;          // If set, listing, injecting and tracing fail with it.
-    std::weak_ptr<TraceSink> sink; // It expires when the trace ends.
+    std::weak_ptr<TraceSink> sink; // This pointer expires when the trace ends.
 };
 
 } // namespace viv::test

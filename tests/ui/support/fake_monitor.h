@@ -23,7 +23,7 @@ class FakeMonitorService : public zk::health::MonitorService {
     };
     // Everything that is known about one monitor. The record outlives its monitor.
     struct Record {
-        zk::health::MonitorOptions options; // The latest ones.
+        zk::health::MonitorOptions options; // configure() replaces these options.
         int reconfigured = 0;
         std::vector<std::string> surveyed;
         std::vector<Sent> sent;
@@ -89,7 +89,7 @@ class FakeMonitorService : public zk::health::MonitorService {
     }
 };
 
-// Sets one figure of a member, or clears it.
+// Sets one metric of a member, or clears it.
 inline void setFigure(zk::health::Member& member, zk::health::Metric metric, std::optional<double> value) {
     member.values[static_cast<std::size_t>(metric)] = value;
 }

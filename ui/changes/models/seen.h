@@ -41,7 +41,7 @@ class Seen : public QObject {
     static std::string keyOf(Part part, const std::string& path);
 
     std::unordered_map<std::string, Mark> all_;
-    std::deque<std::string> order_; // the oldest first
+    std::deque<std::string> order_; // Holds the keys of all_, oldest first.
 };
 
 } // namespace viv

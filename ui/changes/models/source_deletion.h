@@ -12,10 +12,10 @@ class SourceDeletion : public QObject {
     Q_OBJECT
 
   public:
-    // Starts at once. The kind of `operation` is DeleteSource. `copied` has the znodes as they were read.
+    // Starts at once. `operation` must be a DeleteSource. `copied` holds the source znodes as they were read.
     SourceDeletion(Session& session, Operation operation, Images copied);
 
-    // Reports the progress, and lets the user stop the deletion.
+    // Returns the object that reports the deletion's progress and can cancel it.
     Subtree& subtree() { return *subtree_; }
 
   Q_SIGNALS:

@@ -11,7 +11,7 @@ namespace viv {
 // Reads the znode and opens the dialog. If the user agrees, the journal undoes the change with this id.
 void askToUndo(Session& session, int id, QWidget* parent);
 
-// Returns a value as the text to compare: itself if it is text, and otherwise a hex dump.
+// Returns the value unchanged if it is text, and otherwise as a hex dump.
 std::string comparableText(const zk::Buffer& bytes);
 
 } // namespace viv

@@ -12,12 +12,12 @@ class WriteDialog : public PreviewDialog {
 
   public:
     enum class Why { Copy, Move, Import, Restore };
-    // What to write, and where. For a move, the caller deletes the source afterwards; see whole().
+    // Describes the znodes to write. For a move, the caller deletes the source afterwards; see whole().
     struct Plan {
         Why why;
         Branch branch;
         std::vector<std::string> targets; // The destination path for each root of `branch`.
-        bool careful = false;             // The user must type the name to confirm.
+        bool careful = false;             // If true, the user must type the name to confirm.
         // Returns true if the destination is known to have a znode at `path`.
         std::function<bool(const std::string& path)> exists = {};
         QString source = {};         // For a copy or a move, the connection and the path that were read.
@@ -30,8 +30,8 @@ class WriteDialog : public PreviewDialog {
         std::vector<std::string> changed =
             {};                  // If this plan replaces an outdated one, the paths that changed.
         bool overwrites = false; // If true, the option to overwrite existing znodes is selected initially.
-        // For a copy from a comparison, the states of the destination that the user has reviewed. Znodes in
-        // another state are skipped, and existing znodes keep their ACLs unless the user selects an option.
+        // For a copy from a comparison, this holds the destination's versions that the user reviewed. Znodes
+        // that changed since are skipped. Existing ones keep their ACLs unless the user selects an option.
         std::shared_ptr<const Revisions> reviewed = {};
         QPointer<Session> movesFrom = {}; // For a move, the session on which the source will be deleted.
     };
@@ -41,7 +41,7 @@ class WriteDialog : public PreviewDialog {
     Images whole() const;
 
   Q_SIGNALS:
-    // The source changed after the plan was shown. The dialog has closed, and the receiver shows a new plan.
+    // Emitted after the dialog has closed because the source changed. The receiver shows a new plan.
     void sourceChanged(const zk::acts::Branch& branch, const std::vector<std::string>& paths);
 
   protected:

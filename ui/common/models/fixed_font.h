@@ -5,7 +5,6 @@
 
 namespace viv {
 
-// Returns the system's fixed-width font.
 QFont fixedFont();
 
 } // namespace viv

@@ -16,7 +16,7 @@ namespace viv {
 struct IniEntry {
     int line = 0;
     QString key;    // Includes the section, as in "connections/1/name".
-    QVariant value; // Unquoted commas make it a list.
+    QVariant value; // The value is a list if it contains unquoted commas.
     QString text;   // The same value as one string, with its commas.
 };
 
@@ -29,7 +29,7 @@ struct IniFile {
 
 // Parses UTF-8 text with LF line ends. It continues after a syntax error.
 IniFile parseIni(std::string_view text);
-// Returns the contents of a file that both parseIni() and QSettings read.
+// Formats the values as an INI file that both parseIni() and QSettings can read.
 QByteArray formatIni(const QSettings::SettingsMap& values);
 
 } // namespace viv

@@ -19,8 +19,7 @@ class TableModel : public QAbstractTableModel {
 
   private:
     virtual int countRows() const = 0;
-    // Returns the titles of the columns in the current language. A model that overrides headerData() needs
-    // none.
+    // Returns the translated column titles. A model that overrides headerData() need not implement this.
     virtual QStringList titles() const { return {}; }
 
     const int columns_;

@@ -1,6 +1,6 @@
-// How a feature registers its commands. Each command is defined once, by the widget that owns it. The menu
-// bar, the command search, the shortcut settings and the shortcut reference list the commands of all widgets
-// in the window. GUI thread only.
+// Declares the functions that register commands. Each command is defined once, by the widget that owns it.
+// The menu bar, the command search, the shortcut settings and the shortcut reference list the commands of all
+// widgets in the window. GUI thread only.
 #pragma once
 
 #include "ui/common/models/shortcuts.h"
@@ -41,28 +41,28 @@ enum class MenuSection {
     Help,
 };
 
-// When a command is offered, and when its shortcut works.
+// Specifies when a command is offered, and when its shortcut works.
 enum class CommandContext {
-    Window,  // Always, even while its owner is hidden.
-    Page,    // It is always offered, but its shortcut works only while its owner is visible.
-    Visible, // While its owner is visible.
-    Focus,   // It is offered while its owner is visible. Its shortcut needs the focus inside the owner.
+    Window,  // The command and its shortcut work even while the owner is hidden.
+    Page,    // The command is always offered, but its shortcut works only while the owner is visible.
+    Visible, // The command and its shortcut work only while the owner is visible.
+    Focus,   // The command is offered while the owner is visible. Its shortcut needs the focus in the owner.
 };
 
-// Describes a command. `id` and `keys` are views, so build them in the call that registers the command.
+// Describes a command. `id` and `keys` do not own their text, so create them in the registering call.
 struct CommandDefinition {
-    // For example "znode.copyPath". Custom shortcuts are stored under it, so it must never change. Instances
-    // of one widget may share an identifier if only one of them is visible at a time.
+    // Custom shortcuts are stored under this identifier, such as "znode.copyPath", so it must never change.
+    // Instances of one widget may share an identifier if only one of them is visible at a time.
     QAnyStringView id;
     QString text = {};
     const char* icon = nullptr; // See icons.h.
     // The default shortcuts in Qt's portable format, such as "Ctrl+Shift+C" or "F5; Ctrl+R".
     QAnyStringView keys = {};
     MenuSection section = MenuSection::None;
-    QString group = {}; // The title of its submenu. The search shows "group: text".
+    QString group = {}; // Names the command's submenu. The search shows "group: text".
     CommandContext context = CommandContext::Window;
-    // These two are evaluated before the command is listed or run. Without them, the owner may set the state
-    // of the action itself.
+    // `enabled` and `checked` are called before the command is listed or run. If they are null, the owner may
+    // set the action's state directly.
     std::function<bool()> enabled = {};
     std::function<bool()> checked = {};
     std::function<void()> run = {};

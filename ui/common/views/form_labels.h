@@ -6,7 +6,7 @@ class QApplication;
 
 namespace viv {
 
-// Applies to every form that is shown from now on. Further calls have no effect.
+// Aligns the labels of every form that is shown from now on. Further calls have no effect.
 void alignFormLabels(QApplication& application);
 
 } // namespace viv

@@ -1,13 +1,13 @@
-// Keeps a form from being submitted with another number than the one that the user typed. QSpinBox silently
-// restores its previous value if its text is empty or below the minimum.
+// Prevents a form from submitting a number that the user did not type. QSpinBox silently restores its
+// previous value if its text is empty or below the minimum.
 #pragma once
 
 class QApplication;
 
 namespace viv {
 
-// From now on, neither Enter nor a primary button has an effect while the focused number field holds such a
-// text. The field shows its range instead. Further calls have no effect.
+// Makes Enter and primary buttons do nothing while the focused number field holds invalid text. The field
+// shows its valid range instead. Further calls have no effect.
 void guardNumberFields(QApplication& application);
 
 } // namespace viv

@@ -14,9 +14,9 @@ inline constexpr std::size_t kJaasSectionLimit = 64;
 struct JaasImport {
     struct Section {
         std::string name;
-        zk::Result<zk::config::ClientJaas> login; // It is an error if a client cannot use the section.
+        zk::Result<zk::config::ClientJaas> login; // Holds an error if a client cannot use the section.
     };
-    std::vector<Section> sections; // There is at least one.
+    std::vector<Section> sections; // This list is never empty.
     // The index of the section "Client", or else of the first section that a client can use, or else 0.
     std::size_t suggested = 0;
 };

@@ -42,7 +42,7 @@ class ContainersPage : public QWidget {
     void clear(const QString& message);
 
     const std::shared_ptr<const zk::ensemble::DeploymentFinder> finder_;
-    std::vector<zk::client::Target> sources_; // One for each item of `source_`.
+    std::vector<zk::client::Target> sources_; // Has one entry for each item of `source_`.
     QComboBox *source_, *space_;
     Table* table_;
     QStandardItemModel* rows_;

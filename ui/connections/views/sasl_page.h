@@ -43,7 +43,7 @@ class SaslPage : public QWidget {
     void changed();
 
   private:
-    enum Method { NoSasl, Password, TicketCache, KeyTab }; // The items of method_.
+    enum Method { NoSasl, Password, TicketCache, KeyTab }; // The order matches the items of method_.
 
     void describeFields();
     void makeForm();
@@ -61,7 +61,7 @@ class SaslPage : public QWidget {
     QLabel *imported_, *hint_;
     std::shared_ptr<const JaasImport> import_;
     QString importedFile_;
-    int imports_ = 0; // Counts the files, so that a slow one cannot replace a later one.
+    int imports_ = 0; // Numbers the imports, so that a slow import cannot overwrite a later one.
 };
 
 } // namespace viv

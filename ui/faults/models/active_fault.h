@@ -10,17 +10,17 @@ namespace viv {
 
 struct ActiveFault {
     QString text;  // Names what is affected and how, such as "Server 2: disk slowed by 500 ms".
-    QString label; // Marks the affected session or server, such as "Slow disk".
-    std::set<zk::Sid> servers = {};   // The servers that it marks.
-    zk::ensemble::Faults faults = {}; // It consists of these faults, or of the links in `cuts`.
+    QString label; // This short text appears next to the affected session or server, such as "Slow disk".
+    std::set<zk::Sid> servers = {};   // The label appears next to these servers.
+    zk::ensemble::Faults faults = {}; // The entry represents these faults, or the links in `cuts`.
     zk::ensemble::Links cuts = {};
 };
 
-// Describes an active fault of a session or a server, or confirms a fault that happens once.
+// Returns the description of an active session or server fault, or the confirmation of a one-time fault.
 QString faultText(const zk::ensemble::Fault& fault);
 
-// Returns the active faults: those of sessions, then of servers, then of links. Both directions of a link are
-// one fault if they are alike, and so are all links of an isolated server.
+// Returns the active faults of sessions, then of servers, then of links. Equal faults in both directions of a
+// link are merged into one entry, and so are the cut links of an isolated server.
 std::vector<ActiveFault> listFaults(const zk::ensemble::EnsembleView& view);
 
 // These return the labels of the faults that affect a session or a server, or an empty string.

@@ -37,8 +37,8 @@ class LabFaults : public QObject {
     // Injects, changes or ends a fault; see FaultInjector::inject(). Emits succeeded() or failed() later.
     void inject(const zk::ensemble::Fault& fault);
 
-    // The following functions also cut and restore links if there is no fault injector. The ensemble
-    // reports such a failure with LiveEnsemble::refused().
+    // cutLinks(), end() and clear() can cut or restore links even without a fault injector. If that fails,
+    // the ensemble emits LiveEnsemble::refused().
 
     void cutLinks(const zk::ensemble::Links& links, bool cut);
     // Ends one of the faults that listFaults() has returned.
@@ -48,7 +48,7 @@ class LabFaults : public QObject {
   Q_SIGNALS:
     // Emitted when the active faults change, and when the lab opens or closes.
     void changed();
-    // `message` is empty if the list of active faults shows the result.
+    // Emitted when a request succeeds. `message` is empty if the list of active faults shows the result.
     void succeeded(const QString& message);
     void failed(const QString& message);
 
@@ -58,7 +58,7 @@ class LabFaults : public QObject {
 
     QPointer<LiveEnsemble> ensemble_;
     std::function<SessionIds()> consoleSessions_;
-    // The state at the last changed(). Whether a server is isolated depends on the number of servers.
+    // Holds the faults, cut links and server count at the last changed(). The count affects isIsolated().
     std::tuple<zk::ensemble::Faults, zk::ensemble::Links, std::size_t> reported_;
 };
 

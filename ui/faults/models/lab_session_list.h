@@ -20,7 +20,7 @@ class LabSessionList : public QAbstractTableModel {
 
     // Returns true if the latest request for the sessions has succeeded.
     bool isLoaded() const { return loaded_; }
-    // Returns the reason why it has failed, or an empty string.
+    // Returns the error of the latest request for the sessions, or an empty string.
     const QString& problem() const { return problem_; }
     // Returns the session in a row, or 0.
     zk::SessionId idAt(const QModelIndex& index) const;
@@ -51,7 +51,7 @@ class LabSessionList : public QAbstractTableModel {
     QTimer timer_;
 };
 
-// Returns the text that marks a session's row: whether it is the console's, and its faults. It may be empty.
+// Returns the labels, if any, that show a session's faults and whether the console owns it.
 QString sessionMarks(bool isConsole, const zk::ensemble::Faults& faults);
 
 } // namespace viv

@@ -16,7 +16,7 @@ class RequestTrace : public QAbstractTableModel {
   public:
     enum Column { Time, Operation, Path, Outcome, Took, Server, Columns };
     enum class State { Starting, Tracing, Failed, SessionEnded, LabClosed };
-    // The trace keeps this many requests, and discards older ones. As many again are kept while it is paused.
+    // The trace keeps this many requests, and discards older ones. While paused, it also buffers this many.
     static constexpr std::size_t kMostRequests = 10'000;
 
     // Precondition: faults.isAvailable().

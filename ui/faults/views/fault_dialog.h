@@ -21,7 +21,7 @@ class FaultDialog : public QDialog {
     void accept() override;
 
   protected:
-    // `width` is that of the contents, in pixels. Precondition: faults.isAvailable().
+    // `width` is the width of the contents, in pixels. Precondition: faults.isAvailable().
     FaultDialog(LabFaults& faults, const QString& title, int width, QWidget* parent);
 
     // Injects the fault. It is called when the user confirms.
@@ -32,8 +32,7 @@ class FaultDialog : public QDialog {
     QFormLayout& form() const { return *form_; }
     QPushButton& applyButton() const { return *apply_; }
     void explain(const QString& text);
-    // Adds a list of the lab's servers, whose items have the ids as their data. It selects `server` if it
-    // can.
+    // Adds a combo box of the lab's servers, with their IDs as item data. Selects `server` if it is listed.
     QComboBox* addServerField(const QString& label, zk::Sid server);
     // Adds a field for a time of up to kLongestFaultDelay.
     QSpinBox* addDelayField(const QString& label, const char* name, zk::Duration initial);

@@ -28,7 +28,7 @@ class FaultMenu : public QMenu {
 
   public:
     FaultMenu(std::function<void(QMenu& menu)> fill, QWidget* parent);
-    // Returns a new button that opens this menu. It has the same parent.
+    // Returns a new button that opens this menu. The button has the same parent as the menu.
     QWidget* makeButton();
 };
 

@@ -1,5 +1,5 @@
-// LinkFaultDialog cuts or restores the links, or injects a fault into them, between a lab server and one or
-// all of the others.
+// LinkFaultDialog changes the links between a lab server and one or all of the others. It can cut them,
+// restore them, or inject a fault into them.
 #pragma once
 
 #include "ui/faults/views/fault_dialog.h"
@@ -10,7 +10,7 @@ class LinkFaultDialog : public FaultDialog {
     Q_OBJECT
 
   public:
-    // The items of the list of directions, in their order.
+    // The order matches the items of direction_.
     enum Direction { BothWays, Outgoing, Incoming };
 
     // `server` is selected at first, unless it is 0.

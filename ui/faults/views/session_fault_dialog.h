@@ -1,5 +1,5 @@
-// SessionFaultDialog asks for what a fault or a trace of a session still needs: the choice of the session,
-// the delay, or a confirmation.
+// SessionFaultDialog collects the missing input before a session gets a fault or is traced: the session, the
+// delay, or a confirmation.
 #pragma once
 
 #include "ui/faults/views/fault_dialog.h"
@@ -24,7 +24,7 @@ class SessionFaultDialog : public FaultDialog {
     static bool isNeededFor(const zk::ensemble::FaultType& type) {
         return type.isDestructive || type.hasDelay();
     }
-    // Opens a trace that belongs to the main window above `window`.
+    // Opens a RequestTraceDialog. Its parent is the topmost ancestor of `window`, so it can outlive `window`.
     static void openTrace(LabFaults& faults, zk::SessionId session, QWidget* window);
 
   private:

@@ -1,4 +1,4 @@
-// OpenDirectories owns the data directories that are open in the console. It lives outside the window, so
+// OpenDirectories owns the data directories that are open in the console. It is not owned by the window, so
 // they stay open when the window is recreated. GUI thread only.
 #pragma once
 

@@ -1,5 +1,5 @@
-// OpenDirectory is a data directory that is open in the console, and the moment at which it is viewed. It
-// lives outside the window. GUI thread only; all reading happens in the background.
+// OpenDirectory is a data directory that is open in the console, and the zxid (the "moment") at which it is
+// viewed. It is not owned by the window. GUI thread only; all reading happens in the background.
 #pragma once
 
 #include <QObject>
@@ -30,40 +30,40 @@ class OpenDirectory : public QObject {
 
     const zk::inspect::Location& location() const;
     QString name() const;
-    // Null until the logs have been read.
+    // Returns null until the logs have been read.
     std::shared_ptr<const zk::inspect::DataDirectory> directory() const;
-    // The tree that is shown, and a read-only session on it. Both are null while a tree is being built,
-    // because the previous one is released first.
+    // These return the tree that is shown, and a read-only session on it. Both are null while a tree is being
+    // built, because the previous one is released first.
     std::shared_ptr<const zk::inspect::PastTree> tree() const;
     Session* session() const;
-    // The dialer of session(), for views that need a session of their own. Null while session() is.
+    // Returns the dialer of session(), or null if there is no session. Views open their own sessions with it.
     const std::shared_ptr<zk::ensemble::Dialer>& dialer() const { return dialer_; }
-    // The zxid that was requested last, even if its tree is not ready yet.
+    // Returns the zxid that was requested last, even if its tree is not ready yet.
     zk::Zxid zxid() const;
 
     // Builds the tree at this zxid. It replaces an earlier request that is still in progress.
     void goTo(zk::Zxid zxid);
-    // Reads the files again, to include what a running server has written since. It keeps the moment,
-    // unless that was the last zxid.
+    // Reads the files again, to include what a running server has written since. The selected zxid is kept,
+    // unless it was the last one in the logs.
     void reload();
     void cancel();
 
-    // Empty unless work is in progress.
+    // Returns the progress of the background work, or nothing if none is running.
     std::optional<zk::inspect::Progress> progress() const;
-    // The error of the latest work, or an empty string.
+    // Returns the error of the latest background work, or an empty string.
     QString problem() const;
 
     // The address that Operate has recorded for a session, and the name of the connection that recorded it.
     struct ClientAddress {
         QString address, connection;
     };
-    // Returns nothing if it is not known yet. It is then looked up repeatedly, because Operate may record
-    // the session later, and clientsFound() may follow.
+    // Returns the session's client address, or nothing if it is unknown. An unknown address is looked up
+    // repeatedly, because Operate may record the session later. clientsFound() reports new addresses.
     std::optional<ClientAddress> clientOf(zk::SessionId session);
     // Returns the address and its source, or else advice on how to find the client.
     QString clientHint(zk::SessionId session);
-    // Sets the function that looks up addresses. It calls `done` once, on the GUI thread, with those that it
-    // has found. Without one, no address is ever known.
+    // setClientSource() sets the function that looks up addresses. That function calls `done` once, on the
+    // GUI thread, with the addresses that it found. If none is set, clientOf() always returns nothing.
     using Clients = std::map<zk::SessionId, ClientAddress>;
     using FindClients = std::function<void(std::vector<zk::SessionId>, std::function<void(Clients)> done)>;
     void setClientSource(FindClients find) { findClients_ = std::move(find); }

@@ -1,5 +1,5 @@
-// PastTreeModel is the model of the tree at the moment of an OpenDirectory. It adds a note to each znode that
-// is deleted or changed later, which it finds out in the background. GUI thread only.
+// PastTreeModel shows the tree at the selected zxid of an OpenDirectory. It searches the later transactions
+// in the background, and adds a note to each znode that they delete or change. GUI thread only.
 #pragma once
 
 #include "inspect/versions.h"
@@ -31,7 +31,7 @@ class PastTreeModel : public TreeModel {
     QString whyNotRestorable(const std::string& path) const;
 
     bool isFindingChanges() const { return task_.isRunning(); }
-    // Explains why the later changes could not be found. It is empty otherwise.
+    // Returns the error of the search for later changes, or an empty string.
     const QString& changesProblem() const { return problem_; }
 
     QVariant data(const QModelIndex& index, int role) const override;

@@ -41,7 +41,7 @@ class TransactionModel : public TableModel {
     std::optional<std::size_t> total() const { return total_; }
     // Returns the number of listed operations whose zxid is at most `zxid`.
     std::size_t countUpTo(zk::Zxid zxid) const;
-    // Empty unless operations are being selected or exported.
+    // Returns the progress of filtering or exporting, or nothing if neither is running.
     const std::optional<zk::inspect::Progress>& progress() const;
     const QString& problem() const { return problem_; }
 

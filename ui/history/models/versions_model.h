@@ -19,7 +19,7 @@ class VersionsModel : public TableModel {
     // The directory may be null only if there are no versions.
     void setVersions(std::shared_ptr<const zk::inspect::DataDirectory> directory,
                      zk::inspect::Versions versions);
-    // Returns null if there is no such row. The version before it is in the next row.
+    // Returns the version in a row, or null if there is no such row. The next row holds the previous version.
     const zk::inspect::Version* versionAt(int row) const;
     // Returns the row of the version that was current at this zxid, or the last row if all are later.
     int rowAt(zk::Zxid zxid) const;
@@ -39,7 +39,7 @@ class VersionsModel : public TableModel {
 
 bool isDeletion(const zk::inspect::Version& version);
 
-// The two texts that show what a version changed: its values, or its ACLs if it changed those.
+// Holds the value before and after a version, or the ACL if the version changed the ACL.
 struct VersionTexts {
     QString summary;
     std::optional<std::string>
@@ -51,8 +51,8 @@ VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,
                             const zk::inspect::Version& version, const std::string& path,
                             const ValueDecoder& decode = decoderFor(nullptr));
 
-// Returns the moment at which the tree has this version. For a deletion, it returns the last moment at which
-// the subtree was complete, which can be many transactions earlier. It may read the logs.
+// Returns the zxid at which the tree has this version. For a deletion, it returns the last zxid at which the
+// subtree was complete, which can be many transactions earlier. It may read the logs.
 zk::Result<zk::Zxid> momentOfVersion(const zk::inspect::DataDirectory& directory, const std::string& path,
                                      const zk::inspect::Version& version,
                                      const zk::inspect::OnProgress& progress);

@@ -15,17 +15,17 @@ class WriteTimeline : public QObject {
 
   public:
     static constexpr std::int64_t kShortestRangeMs = 200;
-    static constexpr std::size_t kMaxMarkers = 200; // The limit for each kind.
+    static constexpr std::size_t kMaxMarkers = 200; // This limit applies to each kind of marker separately.
 
     struct Marker {
-        enum class Kind { Burst, Damage, Gap, Epoch, Snapshot }; // In order of importance.
+        enum class Kind { Burst, Damage, Gap, Epoch, Snapshot }; // The most important kind is first.
         Kind kind = Kind::Burst;
         std::int64_t ms = 0;
         QString label, description;
-        zk::Zxid zxid;    // For a burst, this is the moment before its first deletion.
-        std::string path; // The subtree of a burst.
+        zk::Zxid zxid;    // For a burst of deletions, this is the last zxid before the burst.
+        std::string path; // For a burst of deletions, this is the root of the affected subtree.
     };
-    // A round time on the axis.
+    // A labelled mark on the time axis.
     struct Tick {
         std::int64_t ms = 0;
         QString label;
@@ -33,7 +33,7 @@ class WriteTimeline : public QObject {
 
     using QObject::QObject;
 
-    // Keeps the range if the user has zoomed in.
+    // Sets the directory to show. If the user has zoomed in, the time range is kept.
     void setDirectory(std::shared_ptr<const zk::inspect::DataDirectory> directory);
     const std::shared_ptr<const zk::inspect::DataDirectory>& directory() const { return directory_; }
     void setBarCount(std::size_t count);
@@ -43,25 +43,25 @@ class WriteTimeline : public QObject {
     std::int64_t from() const { return range_.from; }
     std::int64_t to() const { return range_.to; }
     bool isZoomed() const { return range_ != whole_; }
-    // Divides the range by `factor`, and keeps the time `around` at its place.
+    // Divides the length of the range by `factor`. The time `around` keeps its position on the axis.
     void zoom(double factor, std::int64_t around);
     void pan(std::int64_t ms);
     void showAll() { setRange(whole_.from, whole_.to - whole_.from); }
 
-    // After a change of the range, this still covers the previous one until changed() is emitted again.
+    // Returns the write activity. After a zoom or pan, it covers the old range until the next changed().
     const zk::inspect::Timeline& activity() const { return activity_; }
     // Returns the markers in the range, the most important first.
     const std::vector<Marker>& markers() const { return markers_; }
     // Returns at most about `count` ticks in the range.
     std::vector<Tick> ticks(int count) const;
 
-    // Returns the last transaction that is not later than the time, or the moment before the first one.
+    // Returns the zxid of the last transaction at or before this time, or else the zxid before the first one.
     zk::Zxid zxidAt(std::int64_t ms) const;
-    // Returns the time of a moment. Before the first transaction, it is the time of that transaction.
+    // Returns the time of a zxid in ms. For a zxid before the logs, it returns the first transaction's time.
     std::int64_t timeOf(zk::Zxid zxid) const;
-    // Returns the moment that is one bar later or earlier, and at least one transaction away.
+    // Returns the zxid that is one bar of the chart later or earlier, and at least one transaction away.
     zk::Zxid stepBar(zk::Zxid zxid, bool forward) const;
-    // Returns the nearest burst after or before a moment, in the whole directory.
+    // Returns the nearest burst of deletions after or before a zxid, even if it is outside the range.
     std::optional<Marker> adjacentBurst(zk::Zxid zxid, bool forward) const;
 
   Q_SIGNALS:

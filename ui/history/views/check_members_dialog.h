@@ -28,7 +28,7 @@ class CheckMembersDialog : public QDialog {
 
   private:
     QLayout* makeForm();
-    // The locations are kept only if the comparison succeeds.
+    // Compares the directories, and stores them in locations_ only if the comparison succeeds.
     void compare(const std::vector<zk::inspect::Location>& locations);
     void showInstructions();
     void showResult(const zk::inspect::MemberComparison& result);

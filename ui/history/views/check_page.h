@@ -60,7 +60,7 @@ class CheckPage : public QWidget {
     QSpinBox* maxBuffer_ = nullptr;
     QPushButton *repair_ = nullptr, *showZxid_ = nullptr;
     QWidget *verdicts_ = nullptr, *details_ = nullptr;
-    std::vector<QLabel*> outcomes_; // In the order of CheckReport::verdicts.
+    std::vector<QLabel*> outcomes_; // The labels are in the order of CheckReport::verdicts.
     Table* table_ = nullptr;
     QStandardItemModel* findings_ = nullptr;
     QLabel *problem_ = nullptr, *consequence_ = nullptr, *remedy_ = nullptr;

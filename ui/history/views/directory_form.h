@@ -30,10 +30,10 @@ class DirectoryForm : public QDialog {
     virtual void submit() = 0;
     bool event(QEvent* event) override;
 
-    // The field in the first row must be a widget. It gets the focus.
+    // Returns the form. The field in its first row gets the focus, so it must be a widget.
     QFormLayout& form() { return *form_; }
     QDialogButtonBox& buttons() { return *buttons_; }
-    // While the task runs, the form is disabled and its progress is shown.
+    // Returns the dialog's task. While it runs, the form is disabled and the progress is shown.
     BackgroundTask& task() { return task_; }
     // Adds a row with a sentence in the fields' column. It is hidden while it has no text.
     QLabel* addNote(const QString& text = {});

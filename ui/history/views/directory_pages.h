@@ -32,13 +32,13 @@ class DirectoryPages : public QFrame {
     OpenDirectory& directory() const { return directory_; }
     Page page() const;
     void showPage(Page page);
-    // Returns the visible page. While that page waits for the logs or the tree, it returns their progress.
+    // Returns the visible page, or the progress page while the logs or the tree are being read.
     QWidget& currentPage() const;
     // Shows the History page and returns it.
     HistoryPage& showHistory();
 
   Q_SIGNALS:
-    // The directory has a tree when these two are emitted.
+    // restoreRequested() and labRequested() are emitted only while the directory has a tree.
     void restoreRequested(const std::string& path);
     void labRequested();
     void openRequested(const zk::inspect::Location& location);
@@ -65,7 +65,7 @@ class DirectoryPages : public QFrame {
     QStackedWidget* stack_ = nullptr; // The waiting page is first.
     DirectoryProgress* progress_ = nullptr;
     struct Made {
-        QWidget *page = nullptr, *area = nullptr; // The second is in stack_.
+        QWidget *page = nullptr, *area = nullptr; // `area` wraps `page`, and is the widget in stack_.
     };
     std::array<Made, 4> pages_{};
 };

@@ -18,9 +18,9 @@ class DirectoryProgress : public QWidget {
   public:
     explicit DirectoryProgress(QWidget* parent = nullptr);
 
-    // Shows the progress and removes the error. Without progress, it leaves only the error, if there is one.
+    // Shows the progress and clears the error. An empty `progress` hides the progress and keeps the error.
     void setProgress(const std::optional<zk::inspect::Progress>& progress);
-    // An empty string removes the error.
+    // Shows an error message. An empty string clears it.
     void setProblem(const QString& problem);
 
   private:

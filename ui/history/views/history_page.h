@@ -31,7 +31,7 @@ class HistoryPage : public QWidget {
     // The directory must outlive the page.
     explicit HistoryPage(OpenDirectory& directory, QWidget* parent = nullptr);
 
-    // Applies the settings and the remembered formats to the value that is shown. Both are optional.
+    // These optional calls apply the user's settings and "Read as" choices to the value that is shown.
     void follow(Settings& settings);
     void setViewChoices(ViewChoices* choices);
     // Selects a znode in the tree, as soon as the tree is ready.

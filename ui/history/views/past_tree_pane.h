@@ -1,5 +1,5 @@
-// PastTreePane shows the tree at the moment of an OpenDirectory, or the progress of building it. The selected
-// path and the expanded znodes are kept when the moment changes. GUI thread only.
+// PastTreePane shows the tree at the selected zxid of an OpenDirectory, or the progress of building it. The
+// selected path and the expanded znodes are kept when the zxid changes. GUI thread only.
 #pragma once
 
 #include <QWidget>
@@ -27,13 +27,13 @@ class PastTreePane : public QWidget {
     // Selects a path, now or as soon as there is a tree. While it does not exist, its nearest ancestor is
     // highlighted. With `expand`, its children are shown too.
     void select(const std::string& path, bool expand = false);
-    // Empty until a path has been selected.
+    // Returns the selected path, or an empty string if none has been selected.
     const std::string& selected() const { return selected_; }
     PastTreeModel& model() { return *model_; }
 
   Q_SIGNALS:
     void selectedChanged();
-    // The user has chosen these from the context menu of a znode.
+    // These signals are emitted for the entries of a znode's context menu.
     void restoreRequested(const std::string& path);
     void transactionsRequested(const std::string& path);
 
@@ -60,8 +60,8 @@ class PastTreePane : public QWidget {
     QPushButton* cancelOrRetry_ = nullptr;
     std::string selected_;
     std::set<std::string> expanded_{"/"};
-    std::set<std::string> toExpand_; // Those of expanded_ whose rows have not been loaded in this tree yet.
-    bool revealing_ = false;         // True while the current row is not the user's choice.
+    std::set<std::string> toExpand_; // Holds the paths in expanded_ whose rows have not been loaded yet.
+    bool revealing_ = false;         // True while the pane, not the user, has chosen the current row.
 };
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// PastZnodePane shows a znode at the moment of an OpenDirectory: its value, Stat, ACL and history, and the
-// button that restores it. The history is available even if the tree or the znode is not. GUI thread only.
+// PastZnodePane shows a znode at the selected zxid of an OpenDirectory: its value, Stat, ACL and history, and
+// a Restore button. The history is available even if the tree or the znode is not. GUI thread only.
 #pragma once
 
 #include <QPointer>
@@ -61,11 +61,11 @@ class PastZnodePane : public QWidget {
 
     OpenDirectory& open_;
     std::string path_, restorePath_;
-    QPointer<ZnodeEdit> edit_; // It belongs to the session of the tree.
+    QPointer<ZnodeEdit> edit_; // The edit belongs to the session of the past tree.
     ViewChoices* choices_ = nullptr;
     QWidget* head_ = nullptr;
     QLabel *title_ = nullptr, *summary_ = nullptr;
-    QLabel* message_ = nullptr; // Unless it is empty, it replaces the value, the Stat and the ACL.
+    QLabel* message_ = nullptr; // If this label has text, it replaces the value, the Stat and the ACL.
     QPushButton* restore_ = nullptr;
     QTabBar* tabs_ = nullptr;
     QStackedWidget* pages_ = nullptr;

@@ -1,6 +1,5 @@
-// RestoreDialog asks for the connection and the path to which a subtree of a past tree is restored. It writes
-// nothing itself: it opens the usual plan on that connection, so that its confirmations and its undo history
-// apply.
+// RestoreDialog asks for the connection and the path to which a subtree of a past tree is restored. It then
+// opens a WriteDialog on that connection, so that the usual confirmations and undo history apply.
 #pragma once
 
 #include <QDialog>
@@ -24,7 +23,7 @@ class RestoreDialog : public DirectoryForm {
     Q_OBJECT
 
   public:
-    // `restored` is called with the target if the plan has written anything. The dialog has closed by then.
+    // `restored` receives the target after the dialog has closed, if any znode was written.
     using Restored = std::function<void(Session* session, const std::string& path)>;
     RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, std::string path, ConnectionTabs& tabs,
                   const Connections& saved, Restored restored, QWidget* parent = nullptr);

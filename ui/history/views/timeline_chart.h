@@ -34,7 +34,7 @@ class TimelineChart : public QWidget {
   Q_SIGNALS:
     // Emitted at the end of a drag, or after a pause in the key presses.
     void momentChosen(zk::Zxid zxid);
-    // `zxid` is the moment just before the burst.
+    // Emitted when the user chooses a burst of deletions. `zxid` is the last zxid before the burst.
     void burstChosen(zk::Zxid zxid, const std::string& path);
 
   protected:
@@ -64,7 +64,7 @@ class TimelineChart : public QWidget {
     WriteTimeline& timeline_;
     zk::Zxid moment_;
     std::optional<int> dragX_;
-    std::optional<WriteTimeline::Marker> pressedMarker_; // It is chosen unless the press becomes a drag.
+    std::optional<WriteTimeline::Marker> pressedMarker_; // A click chooses this marker, but a drag does not.
     QPoint pressed_;
     QTimer keyPause_;
 };

@@ -8,7 +8,7 @@
 
 namespace viv {
 
-// The changes, newest first.
+// ActivityTable lists the changes, newest first.
 class ActivityTable : public TableModel {
     Q_OBJECT
 
@@ -41,7 +41,7 @@ class ActivityTable : public TableModel {
     struct Row : zk::acts::ActivityEntry {
         mutable std::shared_ptr<PerSide<QString>> previews; // Null until the row is first displayed.
     };
-    // Entries, oldest first, with their total size.
+    // Holds entries, oldest first, and their total size in bytes.
     struct Entries {
         void push(const zk::acts::ActivityEntry& entry);
         void pop();
@@ -57,13 +57,13 @@ class ActivityTable : public TableModel {
     QString cell(const Row& entry, int column) const;
 
     Entries shown_, held_;
-    std::deque<const Row*> rows_; // They point into `shown_`.
+    std::deque<const Row*> rows_; // The pointers refer to entries of `shown_`.
     ValueDecoder decoder_ = decoderFor(nullptr);
     QString filter_;
     bool paused_ = false, heldOverflowed_ = false;
 };
 
-// The busiest paths. An update is a layout change, so the selection follows its path.
+// BusiestTable lists the busiest paths. Updates are Qt layout changes, so the selected path stays selected.
 class BusiestTable : public TableModel {
     Q_OBJECT
 

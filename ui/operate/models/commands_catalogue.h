@@ -15,15 +15,15 @@ QString serverCommandDescription(const zk::health::Command& command);
 // Returns the reason why the command cannot be sent as it is written, or an empty string.
 QString serverCommandFault(const zk::health::Command& command);
 
-// The lines of a response that contain a text.
+// Holds the lines of a response that match a filter.
 struct ResponseLines {
     static constexpr std::size_t kShownLines = 3'000, kShownBytes = 256 * 1024, kShownLineBytes = 2'000;
 
-    std::string matching; // All of them, with their control characters escaped.
-    QString shown;        // As many as the limits allow.
+    std::string matching; // Contains all matching lines, with their control characters escaped.
+    QString shown;        // Contains the matching lines that fit within the limits above.
     std::size_t matches = 0, shownLines = 0;
 };
-// The case of ASCII letters is ignored. An empty filter matches every line.
+// Returns the lines that contain `filter`, ignoring ASCII case. An empty filter matches every line.
 ResponseLines filterResponse(std::string_view response, std::string_view filter);
 
 } // namespace viv

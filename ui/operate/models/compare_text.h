@@ -17,7 +17,7 @@ PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents)
 // One of two texts whose lines have been aligned, so that both have the same number of rows.
 struct AlignedText {
     std::string text;
-    std::vector<int> changedRows; // Counted from 0.
+    std::vector<int> changedRows; // The row numbers start at 0.
 };
 inline constexpr int kMaxAlignedRows = 5000;
 
@@ -25,14 +25,14 @@ inline constexpr int kMaxAlignedRows = 5000;
 // counts them. After kMaxAlignedRows rows, a last row reports that the rest is not shown.
 PerSide<AlignedText> alignLines(std::string_view left, std::string_view right);
 
-// What is displayed of one znode.
+// Holds the texts that are displayed for one znode.
 struct ComparedZnode {
     bool exists = false;
     QString summary; // The format and size of the value, or the reason why there is no value.
     AlignedText value, acl;
 };
 
-// Returns the display of both znodes from the replies to their Value and Acl queries. If the decoded values
+// Builds the texts for both znodes from the replies to their Value and Acl queries. If the decoded values
 // would look the same although their bytes differ, both are shown as hex dumps.
 PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
                                          const PerSide<std::string>& paths,

@@ -19,7 +19,7 @@ class EnsembleHealth : public QObject {
     Q_OBJECT
 
   public:
-    // `directory` holds the files about this ensemble. If it is empty, nothing is written to disk.
+    // `directory` holds this ensemble's files. If the name is empty, nothing is written to disk.
     EnsembleHealth(zk::health::MonitorService& service, Session& session, const QString& directory,
                    QObject* parent = nullptr);
     ~EnsembleHealth() override;
@@ -51,7 +51,7 @@ class EnsembleHealth : public QObject {
     void setLab(OpenLab* lab);
     OpenLab* lab() const;
 
-    // Returns the archive's file in an ensemble's directory, or an empty string if the directory is empty.
+    // Returns the path of the archive in an ensemble's directory, or an empty string if `directory` is "".
     static QString archiveFileIn(const QString& directory);
 
     const MonitorSettings& settings() const;

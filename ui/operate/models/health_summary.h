@@ -17,8 +17,8 @@ enum class HealthLevel { Unknown, Healthy, Info, Warning, Critical };
 struct HealthSummary {
     // An ensemble is Healthy only if all of its members are known to serve. The level is never Info.
     HealthLevel level = HealthLevel::Unknown;
-    int problems = 0;   // The findings that are warnings or worse.
-    int responding = 0; // The members that responded to their latest poll.
+    int problems = 0;   // Counts the findings that are warnings or worse.
+    int responding = 0; // Counts the members that responded to their latest poll.
     QString text;       // A few words, such as "2 problems" or "healthy".
 };
 HealthSummary summarizeHealth(const zk::health::Report& report);
@@ -34,8 +34,7 @@ QColor healthColour(HealthLevel level, const Theme& theme);
 void paintHealthLevel(QPainter& painter, const QRectF& rect, HealthLevel level, const Theme& theme);
 
 QString memberStateText(const zk::health::Member& member);
-// Returns the name of the member's pod. Without one, returns its host, and its port unless that is the
-// default.
+// Returns the name of the member's pod, or else its host and port. The default port is omitted.
 QString memberAddressText(const zk::health::Member& member);
 // Returns the member's full address and state, and the cause of a failure, on several lines.
 QString memberToolTip(const zk::health::Member& member);

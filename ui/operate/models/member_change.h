@@ -69,10 +69,10 @@ class MemberChange : public QObject {
     Edit edit_;
     zk::config::MemberChange request_;
     std::optional<zk::ensemble::QuorumPreview> preview_;
-    QString invalid_, failure_; // Why there is no preview, and why the last attempt failed.
+    QString invalid_, failure_; // invalid_ explains a missing preview, and failure_ a failed attempt.
     bool applying_ = false, needsAuthentication_ = false;
     std::unique_ptr<zk::health::Monitor> joinerMonitor_;
-    int joinerGeneration_ = 0; // Reports about an earlier address are ignored.
+    int joinerGeneration_ = 0; // Numbers the checks, so that reports about an earlier address are ignored.
     zk::health::State joinerState_ = zk::health::State::Unknown;
 };
 

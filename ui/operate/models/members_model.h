@@ -33,7 +33,7 @@ class MembersModel : public TableModel {
     // Shows the report. The selection is kept unless the number of members changes.
     void setReport(std::shared_ptr<const zk::health::Report> report);
     const zk::health::Report& report() const { return *report_; }
-    // Returns the level of the most severe finding about this cell's figure, or Unknown if there is none.
+    // Returns the level of the most severe finding about this cell's metric, or Unknown if there is none.
     HealthLevel highlight(const QModelIndex& cell) const;
 
     QVariant data(const QModelIndex& index, int role) const override;

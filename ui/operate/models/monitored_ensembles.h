@@ -1,5 +1,5 @@
 // MonitoredEnsembles owns one EnsembleHealth for each open session, and the directories that hold their
-// histories. It lives outside the window, so monitoring continues when the window is recreated.
+// histories. It is not owned by the window, so monitoring continues when the window is recreated.
 //
 // A connection is monitored once its session's first attempt to connect has ended, so that ssh never asks two
 // questions at once. A lab is monitored only after somebody has called EnsembleHealth::start().
@@ -30,7 +30,7 @@ class MonitoredEnsembles : public QObject {
     // If it is empty, nothing is written to disk. A changed key replaces the session's EnsembleHealth.
     // `dialer` is the one that opened the session. It is ignored if the session has been added before.
     void put(Session& session, zk::ensemble::Dialer& dialer, const std::string& key);
-    // Call this before the session is destroyed.
+    // Stops monitoring the session. Call this before the session is destroyed.
     void remove(const Session* session);
     // Sets the lab that the session is connected to, or null.
     void setLab(const Session* session, OpenLab* lab);
@@ -39,7 +39,7 @@ class MonitoredEnsembles : public QObject {
 
     // Returns the directory of a key, which may not exist.
     QString directoryOf(const std::string& key) const;
-    // Gives the files and sessions of one key to another. If `to` is empty, the files are deleted.
+    // Moves the files and sessions from one key to another. If `to` is empty, the files are deleted.
     void moveHistory(const std::string& from, const std::string& to);
     // Deletes the directories in which no file has changed for kUnusedDaysKept days.
     void removeUnused();

@@ -22,7 +22,7 @@ class SessionOwnership : public QObject {
     struct Listing {
         bool loading = false;
         zk::WallTime requested;
-        std::vector<zk::client::Address> members; // Those that have provided their list.
+        std::vector<zk::client::Address> members; // These members have returned their list.
         zk::health::PathsBySession paths;
         QStringList problems;
     };

@@ -1,5 +1,5 @@
-// SessionTable lists the sessions of all members, sorted and filtered. An update is a layout change, so the
-// selection follows its session. GUI thread only.
+// SessionTable lists the sessions of all members, sorted and filtered. Updates are Qt layout changes, so the
+// selected session stays selected. GUI thread only.
 #pragma once
 
 #include "ensemble/ensemble.h"
@@ -30,7 +30,6 @@ class SessionTable : public TableModel {
         Columns
     };
 
-    // What the table is made of.
     struct Contents {
         std::shared_ptr<const zk::health::Report> report;
         zk::health::SessionList stored; // Sessions from the archive. The report overrides them. May be null.
@@ -73,7 +72,7 @@ class SessionTable : public TableModel {
 
     const SessionOwnership& ownership_;
     Contents contents_;
-    Rows rows_; // They point into `contents_`.
+    Rows rows_; // The pointers refer to sessions in `contents_`.
     int sortColumn_ = Rate;
     Qt::SortOrder sortOrder_ = Qt::DescendingOrder;
 };

@@ -20,8 +20,8 @@ struct SpaceRow {
     Kind kind = Kind::Znode;
     std::string path; // The parent's path, unless the kind is Znode.
     QString label;
-    // For a subtree, these are its znodes and the size of its values. For a value, `bytes` is its size. For a
-    // child list, they are the children and the size of the response.
+    // For a subtree, these are the number of znodes and the total size of their values. For a value, `bytes`
+    // is its size. For a child list, they are the number of children and the size of the response.
     std::int64_t count = 0, bytes = 0;
     zk::acts::Growth countGrowth, bytesGrowth;
     std::int64_t ephemerals = 0;
@@ -35,22 +35,22 @@ class SpaceModel : public QAbstractTableModel {
   public:
     enum class View { Subtrees, Values, ChildLists };
     enum class Column { Name, Count, CountGrowth, Bytes, BytesGrowth, Ephemerals, LimitUsed, Remaining };
-    // The shares of the packet limit from which a row is highlighted.
+    // A row is highlighted when its response reaches these fractions of the packet limit.
     static constexpr double kWarningShare = 0.8, kCriticalShare = 1.0;
 
     struct Contents {
-        SpaceScanResult scan;     // If it is null, there are no rows.
+        SpaceScanResult scan;     // If the scan is null, there are no rows.
         SpaceScanResult baseline; // The earlier scan. If it is null, there are no growth columns.
         View view = View::Subtrees;
         std::string parent;           // The znode whose children the Subtrees view lists.
-        std::int64_t packetLimit = 1; // In bytes. It must be positive.
+        std::int64_t packetLimit = 1; // The limit is in bytes, and must be positive.
         bool operator==(const Contents&) const = default;
     };
 
     using QAbstractTableModel::QAbstractTableModel;
 
     const Contents& contents() const { return contents_; }
-    // Replaces the rows. Each view keeps its sort order, unless it loses the sorted column.
+    // Replaces the rows. Each view keeps its sort order, unless the sorted column is no longer shown.
     void setContents(Contents contents);
 
     const std::vector<SpaceRow>& rows() const { return rows_; }
@@ -69,7 +69,7 @@ class SpaceModel : public QAbstractTableModel {
     // Returns a title that is clear without the neighbouring columns.
     QString longTitle(Column column) const;
     QString text(const SpaceRow& row, Column column) const;
-    // Returns the path and all figures of a row on separate lines, for tooltips and screen readers.
+    // Returns the path and all numbers of a row on separate lines, for tooltips and screen readers.
     QString describe(const SpaceRow& row) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -92,7 +92,7 @@ class SpaceModel : public QAbstractTableModel {
     std::vector<Column> columns_{Column::Name, Column::Count, Column::Bytes};
     Column sortColumn_ = Column::Count;
     Qt::SortOrder sortOrder_ = Qt::DescendingOrder;
-    std::map<View, std::pair<Column, Qt::SortOrder>> orders_; // Of the views that have been shown.
+    std::map<View, std::pair<Column, Qt::SortOrder>> orders_; // Stores each view's last sort order.
 };
 
 } // namespace viv

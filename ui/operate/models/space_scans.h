@@ -21,7 +21,7 @@ class SpaceScans : public QObject {
 
     // Returns the scans of an ensemble. The first call starts reading the saved ones.
     static SpaceScans& of(EnsembleHealth& health);
-    // Creates scans of a session that is not monitored. They are not saved. The session must outlive them.
+    // Creates the state for an unmonitored session, which must outlive it. Its scans are not saved.
     SpaceScans(Session& session, QObject* parent);
 
     // Returns false while the saved scans are being read.

@@ -37,7 +37,7 @@ class ActivityDetails : public QWidget {
 
     std::optional<zk::acts::ActivityEntry> entry_;
     const ViewChoices* choices_;
-    int shown_ = 0; // Counts the entries, so that the late comparison of an earlier one is ignored.
+    int shown_ = 0; // Numbers the selections, so that a late result for an earlier entry is ignored.
     QLabel *title_, *oldCaption_, *newCaption_, *explanation_;
     QPushButton *session_, *open_;
     CodeEditor *old_, *new_;

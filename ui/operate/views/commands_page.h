@@ -52,10 +52,10 @@ class CommandsPage : public QWidget {
     Question* question_;
     SessionNotice* notice_;
     QHBoxLayout* columns_;
-    std::vector<zk::health::MemberInfo> members_; // The items of `member_` after the first.
+    std::vector<zk::health::MemberInfo> members_; // Entry n belongs to item n + 1 of `member_`.
     std::vector<ResponsePane*> responses_;
     bool isKeeper_ = false, scrolling_ = false;
-    int sent_ = 0; // The replies to earlier commands are ignored.
+    int sent_ = 0; // Numbers the commands, so that replies to earlier ones are ignored.
 };
 
 } // namespace viv

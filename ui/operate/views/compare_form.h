@@ -23,7 +23,7 @@ class CompareForm : public QWidget {
   public:
     CompareForm(Session& left, ConnectionTabs& tabs, QWidget* parent = nullptr);
 
-    // While a comparison is running, the button cancels it.
+    // Switches the button between starting a comparison and cancelling the running one.
     void setRunning(bool running);
 
   Q_SIGNALS:
@@ -41,14 +41,14 @@ class CompareForm : public QWidget {
 
     const QPointer<Session> left_;
     ConnectionTabs& tabs_;
-    std::vector<QPointer<Session>> listed_; // The entries of `source_`, except the last one for a file.
+    std::vector<QPointer<Session>> listed_; // Has one session for each connection listed in `source_`.
     QPointer<Session> chosen_;              // The connection that the user has chosen, if any.
     QLabel* leftName_;
     PerSide<QLineEdit*> paths_;
     QComboBox* source_;
     FileField* file_;
     QPushButton* button_;
-    LockButton* lock_; // For the right side. The window shows the lock of the left side.
+    LockButton* lock_; // Unlocks the right connection. The main window has the button for the left one.
     bool running_ = false, fileChosen_ = false;
 };
 

@@ -39,7 +39,7 @@ class CompareList : public QWidget {
     QComboBox* kind_;
     Table* table_;
     QString emptyText_;
-    std::string currentPath_; // After the rows have been replaced, the nearest one becomes current.
+    std::string currentPath_; // After the rows are replaced, the row nearest to this path becomes current.
 };
 
 } // namespace viv

@@ -1,7 +1,7 @@
 // The Compare page of Operate: compares two subtrees, and applies the selected differences.
 //
-// The page writes nothing itself. It hands the selected znodes to the usual previews of the connection that
-// is changed, so that its lock, its confirmations and its undo history apply. GUI thread only.
+// The page writes nothing itself. It opens the usual preview dialogs on the target connection, so that its
+// read-only lock, its confirmations and its undo history apply. GUI thread only.
 #pragma once
 
 #include <QWidget>
@@ -31,7 +31,7 @@ class ComparePage : public QWidget {
     // `tabs` has the connections that can be compared with this one.
     ComparePage(Session& left, ConnectionTabs& tabs, QWidget* parent = nullptr);
 
-    // Removes the buttons that would change the left side. The plans for the right side show `warning`.
+    // Removes the buttons that would change the left side. Previews for the right side show `warning`.
     void setLeftIsPast(const QString& warning);
 
   Q_SIGNALS:
@@ -73,14 +73,14 @@ class ComparePage : public QWidget {
     QProgressBar* progress_;
     CompareList* list_ = nullptr;
     CompareDetails* details_ = nullptr;
-    PerSide<QPushButton*> copy_, delete_; // Indexed by the side that they change.
+    PerSide<QPushButton*> copy_, delete_; // Each button is indexed by the side that it changes.
     QWidget* messageBar_ = nullptr;
     QLabel* message_ = nullptr;
     QPushButton* undo_ = nullptr;
 
     std::optional<ComparisonJob::Request> request_; // The comparison to repeat after a change.
     ComparisonJob* comparison_ = nullptr;
-    std::vector<Difference> checkedBefore_; // See start().
+    std::vector<Difference> checkedBefore_; // Holds the `checked` argument of start().
     QPointer<QObject> reading_;             // Exists while the znodes of a copy are being read.
     QPointer<Journal> undoable_;
     std::optional<QString> pastWarning_; // Empty unless the left side is a past tree.

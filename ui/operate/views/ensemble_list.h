@@ -14,8 +14,8 @@ class EnsembleList : public QListWidget {
 
   public:
     struct Row {
-        // The arrow keys choose an Open row at once. A Closed one needs a click or Enter, because choosing it
-        // connects to its servers. So does an Action, which has only a name.
+        // The arrow keys choose an Open row at once. A Closed row needs a click or Enter, because choosing it
+        // connects to its servers. An Action row, which has only a name, also needs a click or Enter.
         enum class Kind { Heading, Open, Closed, Action };
         Kind kind = Kind::Heading;
         QString name{}, status{};

@@ -24,7 +24,6 @@ class EnsemblePages : public QFrame {
     // `connections` has the connections that the Compare page offers.
     EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections, QWidget* parent = nullptr);
 
-    // Shows a page and returns it.
     QWidget& showPage(OperatePage page);
     OperatePage page() const;
     QWidget& currentPage() { return showPage(page()); }
@@ -61,7 +60,7 @@ class EnsemblePages : public QFrame {
     QStackedWidget* stack_ = nullptr;
     struct Made {
         QWidget* page = nullptr;
-        int index = 0; // In stack_.
+        int index = 0; // This is the page's index in stack_.
     };
     std::array<Made, kOperatePages> pages_{};
 };

@@ -43,13 +43,13 @@ class FindingCards : public QWidget {
     Q_OBJECT
 
   public:
-    // Further findings are shown on request, so that they do not push the members out of sight.
+    // Findings beyond this number are shown on request, so that the table of members stays visible.
     static constexpr int kShownAtFirst = 3;
 
     explicit FindingCards(QWidget* parent = nullptr);
 
-    // A finding keeps its card, and so its focus and its open remedy, for as long as it lasts.
-    // If the login has failed, the znodes cannot be checked, so the ensemble is never shown as healthy.
+    // Shows the findings. A finding that persists keeps its card, including its focus and expanded remedy. If
+    // the login has failed, the znodes cannot be checked, so the ensemble is never shown as healthy.
     void setReport(const zk::health::Report& report, bool loginFailed);
 
   Q_SIGNALS:

@@ -19,7 +19,7 @@ class HistoryCharts : public QWidget {
   public:
     explicit HistoryCharts(EnsembleHealth& health, QWidget* parent = nullptr);
 
-    // Shows the history of this much time up to now, at most a week. The default is one hour.
+    // Sets how far back the charts reach, up to one week. The default is one hour.
     void setRange(std::chrono::seconds range);
     // Each of these asks for a file name and saves what the charts show. saveReport() writes one HTML file
     // that also has the findings, members and events.
@@ -69,7 +69,7 @@ class HistoryCharts : public QWidget {
     std::array<Column, 3> columns_;
     std::chrono::seconds range_ = std::chrono::hours(1);
     std::shared_ptr<const zk::health::MetricHistory> history_;
-    bool loading_ = false, outdated_ = false; // `outdated_`: another load is needed after the current one.
+    bool loading_ = false, outdated_ = false; // If outdated_ is true, another load follows the current one.
 };
 
 } // namespace viv

@@ -86,14 +86,14 @@ class HistoryPlot : public QChartView {
     std::shared_ptr<const zk::health::MetricHistory> history_;
     std::vector<zk::health::ChartKey> keys_;
     zk::health::Metric metric_{};
-    zk::health::Chart lines_;           // Its runs are sorted, the longest first.
+    zk::health::Chart lines_;           // The chart's runs are sorted, longest first.
     std::vector<std::int64_t> periods_; // The sorted times at which any member has a point.
     std::optional<zk::WallTime> selected_;
     std::optional<double> pointerX_; // Set while the pointer determines the selection.
-    std::vector<std::vector<zk::health::StatePhase>> lanes_; // One for each member, or none.
+    std::vector<std::vector<zk::health::StatePhase>> lanes_; // Has one lane per member, or is empty.
     std::vector<zk::health::HistoryNote> notes_;
     std::vector<zk::health::ChartEnd> ends_;
-    QRectF area_, laneArea_; // The rectangle of the lines, and that of the lanes below it.
+    QRectF area_, laneArea_; // The lines are drawn in area_, and the lanes below them in laneArea_.
     bool live_ = true;
 };
 

@@ -1,5 +1,5 @@
-// MemberCards is the sidebar of Browse for a connection that is not to a lab: how many servers respond, the
-// most severe problem, and a card for each server. It does no work while it is hidden.
+// MemberCards is the sidebar of Browse for connections other than labs. It shows how many servers respond,
+// the most severe problem, and a card for each server. It does no work while it is hidden.
 #pragma once
 
 #include <QFrame>

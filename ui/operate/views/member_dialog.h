@@ -44,7 +44,7 @@ class MemberDialog : public QDialog {
     std::optional<zk::Sid> selected_;
     MemberChange* change_;
     QWidget* fields_ = nullptr;
-    QComboBox* choice_ = nullptr; // The server, or the role of a lab's new server. Null if there is a form.
+    QComboBox* choice_ = nullptr; // Selects the server or the role. It is null if there is a MemberForm.
     MemberPreview* preview_;
     QLabel *note_, *problem_;
     QPushButton *authenticate_ = nullptr, *cancel_ = nullptr, *apply_ = nullptr;

@@ -18,7 +18,7 @@ class MemberForm : public QWidget {
     Q_OBJECT
 
   public:
-    // The form sets the edit of `change`. `usesTls` adds a field for the secure client port.
+    // The form passes its fields to change.setEdit(). `usesTls` adds a field for the secure client port.
     MemberForm(MemberChange& change, bool usesTls, QWidget* parent = nullptr);
 
   private:

@@ -1,5 +1,5 @@
-// MembersTable shows one row for each member of an ensemble. It is as high as its rows, and highlights the
-// figures that findings are about.
+// MembersTable shows one row for each member of an ensemble. Its height fits its rows, and it highlights the
+// metrics that have a finding.
 #pragma once
 
 #include "ensemble/reconfiguration.h"

@@ -16,7 +16,7 @@ namespace viv {
 
 class FileField;
 
-// Returns a new box whose indices are the values of AdminTransport::Scheme.
+// Returns a new combo box whose indices are the values of AdminTransport::Scheme.
 QComboBox* makeAdminSchemeBox(QWidget* parent);
 
 class MonitorSettingsDialog : public QDialog {

@@ -1,6 +1,6 @@
-// OperateWorkspace shows the health of the connection in front, beside a list of all connections and labs.
-// Choosing one in the list brings it to the front in the whole window. The list also has the open data
-// directories, whose pages replace those of the connection. It does no work while it is hidden.
+// OperateWorkspace shows the health of the current connection, next to a list of all connections and labs.
+// Choosing one in the list makes it current in the whole window. The list also has the open data directories,
+// whose pages replace those of the connection. The workspace does no work while it is hidden.
 #pragma once
 
 #include <QFrame>
@@ -54,9 +54,9 @@ class OperateWorkspace : public QFrame, public Workspace {
     // Calls openDirectory(), and switches the window to this workspace.
     DirectoryPages& revealDirectory(const zk::inspect::Location& location);
 
-    // Sets the open labs, and updates the workspace. Call it whenever the connection in front changes.
+    // Sets the open labs, and updates the workspace. Call it whenever the current connection changes.
     void setLabs(const std::vector<OpenLab*>& labs);
-    // Returns the pages of the connection in front, or null if there is none. If that connection is to a lab,
+    // Returns the pages of the current connection, or null if there is none. If that connection is to a lab,
     // the first call starts monitoring it.
     EnsemblePages* current();
     // Returns the visible page, or null if the empty state is shown.
@@ -67,9 +67,9 @@ class OperateWorkspace : public QFrame, public Workspace {
     // Opens a data directory, or reloads it if it is already open, and shows it.
     DirectoryPages& openDirectory(const zk::inspect::Location& location);
     DirectoryPages& showDirectory(OpenDirectory& directory);
-    // Returns the pages of the data directory that is shown, or null if the connection in front is.
+    // Returns the pages of the data directory that is shown, or null if no data directory is shown.
     DirectoryPages* currentDirectory() const { return directory_; }
-    // These show the connection in front instead of the data directory. The second also closes the directory.
+    // Both switch from the data directory to the current connection. The second also closes the directory.
     void leaveDirectory();
     void closeDirectory();
 

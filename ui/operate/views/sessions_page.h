@@ -65,7 +65,7 @@ class SessionsPage : public QWidget {
     SessionDetails* details_;
     QWidget* faultsButton_ = nullptr;
     zk::health::SessionList stored_; // The sessions that were loaded from the archive.
-    zk::SessionId selected_ = 0;     // It need not have a row.
+    zk::SessionId selected_ = 0;     // The selected session may have no row in the table.
     bool refreshing_ = false;
     std::map<int, int> fitted_; // The widest contents that each column has had, in pixels.
 };

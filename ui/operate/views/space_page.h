@@ -23,7 +23,7 @@ class SpacePage : public QWidget {
     // Creates a page for the session of a past tree, which must outlive it. Its scans are not saved.
     explicit SpacePage(Session& session, QWidget* parent = nullptr);
 
-    // Shows this znode in the latest scan. If no scan covers it, it is scanned.
+    // Shows this znode in the latest scan. If no scan covers the znode, this starts a scan.
     void showPath(const std::string& path);
 
   Q_SIGNALS:
@@ -53,8 +53,8 @@ class SpacePage : public QWidget {
     QProgressBar* progress_ = nullptr;
     SpaceResults* results_ = nullptr;
     std::string shownRoot_;         // The root of the scan that was shown last.
-    std::string requestedPath_;     // The argument of showPath(), until it has been shown.
-    bool scannedRequested_ = false; // True if a scan was started for that path.
+    std::string requestedPath_;     // Holds the argument of showPath() until that znode is shown.
+    bool scannedRequested_ = false; // True if a scan was started for requestedPath_.
 };
 
 } // namespace viv

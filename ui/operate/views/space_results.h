@@ -58,7 +58,7 @@ class SpaceResults : public QWidget {
     QComboBox *baseline_ = nullptr, *area_ = nullptr;
     QToolButton *up_ = nullptr, *down_ = nullptr;
     QLabel *location_ = nullptr, *areaLabel_ = nullptr;
-    std::vector<SpaceScanResult> earlier_; // Item 0 of baseline_ is "None", and these follow it.
+    std::vector<SpaceScanResult> earlier_; // Entry n belongs to item n + 1 of baseline_, after "None".
 };
 
 } // namespace viv

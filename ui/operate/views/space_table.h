@@ -1,5 +1,5 @@
-// SpaceTable shows a SpaceModel. Figures are aligned on the right, the share of the packet limit has a bar,
-// and an arrow marks the subtrees that the user can drill down into.
+// SpaceTable shows a SpaceModel. Numbers are aligned on the right, a bar shows how much of the packet limit
+// is used, and an arrow marks the subtrees that the user can drill down into.
 #pragma once
 
 #include "ui/common/views/table.h"

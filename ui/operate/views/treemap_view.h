@@ -58,7 +58,7 @@ class TreemapView : public QWidget {
     const SpaceModel& rows_;
     QItemSelectionModel& selection_;
     bool byBytes_ = false;
-    std::optional<std::vector<Tile>> tiles_; // Largest first. They are arranged when they are first needed.
+    std::optional<std::vector<Tile>> tiles_; // The tiles are laid out on first use, largest first.
     std::optional<SpaceRow> pressed_;        // The row under the latest press of the left button.
 };
 

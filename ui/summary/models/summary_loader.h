@@ -1,8 +1,8 @@
 // SummaryLoader reads the summary of one znode in the background, and keeps it up to date while it is active.
 //
-// It sets no watches, because the server cannot remove one watch without the tree's others on the same path.
-// It reads again when the tree reports a change in the subtree, and otherwise at an interval. Both are
-// paced by the cost of the last read. GUI thread only.
+// It sets no watches, because removing one would also remove the tree view's watch on the same path. It reads
+// again when the tree reports a change in the subtree, and otherwise at an interval. In both cases, pauseMs()
+// limits the rate of requests. GUI thread only.
 #pragma once
 
 #include <QElapsedTimer>
@@ -24,13 +24,13 @@ class SummaryLoader : public QObject {
     ~SummaryLoader() override { Session::giveUp(request_); }
 
     void setSession(Session* session);
-    // Discards the summary and cancels its read. It then reads that of `path`, unless the path is empty.
+    // Discards the summary and cancels its read. Then reads the summary of `path`, unless that is empty.
     void open(const std::string& path);
     // An inactive loader sends no requests.
     void setActive(bool active);
     // Sets a function that returns false while the user has turned live updates off.
     void setLiveCondition(std::function<bool()> isLive) { isLive_ = std::move(isLive); }
-    // Reads the summary again as soon as the pace allows.
+    // Reads the summary again as soon as the rate limit allows; see pauseMs().
     void refresh();
     // Reads the summary again at once.
     void reload();
@@ -56,9 +56,9 @@ class SummaryLoader : public QObject {
     QString problem_;
     std::function<bool()> isLive_ = [] { return true; };
     Session::Asked request_; // Null unless a read is in progress.
-    int generation_ = 0;     // The result of an earlier generation is dropped.
+    int generation_ = 0;     // Numbers the reads, so that the results of earlier ones are ignored.
     bool active_ = false, outdated_ = false;
-    std::size_t requests_ = 0; // The cost of the last read.
+    std::size_t requests_ = 0; // The last read sent this many requests.
     QElapsedTimer sinceRead_;
     QTimer timer_;
 };

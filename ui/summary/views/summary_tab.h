@@ -1,6 +1,6 @@
-// SummaryTab is the Summary page of the open znode. If the user opens a parent with an empty value, it brings
-// Children to the front, or itself for a known structure. After that, it reads only while it is visible.
-// GUI thread only.
+// SummaryTab is the Summary page of the open znode. If the user opens a parent with an empty value, it
+// selects the Children tab, or the Summary tab if it recognises the structure. After that, it reads only
+// while it is visible. GUI thread only.
 #pragma once
 
 #include <QWidget>
@@ -38,7 +38,7 @@ class SummaryTab : public SummaryView {
     SummaryLoader loader_;
     QPushButton* reveal_;
     QWidget* chosen_ = nullptr; // The tab that follow() has last brought to the front.
-    bool recognising_ = false;  // True until it is known whether this tab replaces Children.
+    bool recognising_ = false;  // True while a read decides whether to switch from Children to this tab.
     bool revealed_ = false;     // True if the user has revealed the secrets of this znode's summary.
     bool modified_ = false;     // True if the value had unsaved edits when it was last checked.
 };

@@ -29,13 +29,13 @@ class SummaryView : public QWidget {
     void showMessage(const QString& message);
     // Adds a widget to the right of the title.
     void addToTitle(QWidget* widget);
-    // Returns the table that is in front, or null.
+    // Returns the visible table, or null.
     Table* currentTable() const;
 
   Q_SIGNALS:
     void openRequested(const std::string& path);
     void sessionRequested(zk::SessionId id);
-    // The user has typed or pasted into a table. The event is valid only during the call.
+    // Emitted when the user types or pastes into a table. The event is valid only during the call.
     void textEntered(QKeyEvent* event);
 
   protected:

@@ -30,7 +30,7 @@ class BookmarkBar : public QWidget {
 
     AddressBar& address_;
     std::vector<std::string> paths_;
-    std::vector<QToolButton*> buttons_; // One for each bookmark.
+    std::vector<QToolButton*> buttons_;
     QToolButton* more_;
 };
 

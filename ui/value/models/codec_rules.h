@@ -14,7 +14,7 @@
 
 namespace viv {
 
-// The two values that a rule can have for a layer instead of a codec's id.
+// A rule can use these instead of a codec's ID, to detect a layer's codec or to use none.
 inline constexpr QLatin1String kDetectCodec("auto"), kNoCodec("none");
 
 // Returns the key under which the settings file stores a layer's codec.
@@ -27,7 +27,7 @@ struct CodecRule {
     QStringList protoFiles{}, importDirectories{};
     QString messageType{};
 
-    // Returns true if the rule's format uses the last three members.
+    // Returns true if the rule's format uses protoFiles, importDirectories and messageType.
     bool needsSchema() const;
     bool operator==(const CodecRule&) const = default;
 };
@@ -73,7 +73,7 @@ class CodecRules : public QObject {
     void readSettings();
 
   Q_SIGNALS:
-    void changed(); // The results of ruleFor() may have changed.
+    void changed(); // Emitted when the results of ruleFor() may have changed.
 
   private:
     bool isFromNewerVersion() const;
@@ -84,7 +84,7 @@ class CodecRules : public QObject {
     LoadedRules loaded_;
     int generation_ = 0; // Identifies the latest load, so that earlier results are ignored.
     QFileSystemWatcher watcher_;
-    QTimer reload_; // Editors save a file in several steps.
+    QTimer reload_; // Delays reloading, because editors save a file in several steps.
 };
 
 } // namespace viv

@@ -21,7 +21,7 @@ std::size_t decodingCostOf(std::string_view bytes);
 
 // Returns the text in the editor's layout, or nothing if the value can be shown only as bytes.
 std::optional<std::string> readableText(const ValueDocument& document);
-// Replaces the secrets in `text`, which is a form of the document's value.
+// Returns `text` with its secrets masked. `text` must be a rendering of the document's value.
 std::string maskedText(const ValueDocument& document, std::string_view text);
 
 enum class SecretDisplay { Masked, Revealed };

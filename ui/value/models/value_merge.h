@@ -37,7 +37,7 @@ class ValueMerge {
     std::string base_, mine_, theirs_;
     std::optional<zk::formats::JsonMerge> json_;
     std::vector<zk::formats::JsonSide> choices_;
-    std::optional<LineMerge> lines_; // Set if json_ is not.
+    std::optional<LineMerge> lines_; // Exactly one of json_ and lines_ is set.
 };
 
 } // namespace viv

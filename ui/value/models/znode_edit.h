@@ -62,7 +62,7 @@ class ZnodeEdit : public QObject {
     // returns to automatic detection. Emits notReadSo() if the settings do not fit the value.
     void readAs(const std::optional<Reading>& wanted);
     void replace(zk::Buffer bytes); // Replaces the contents as an unsaved edit.
-    void discard();                 // Returns to the server's value.
+    void discard();                 // Discards the edit, and shows the server's value.
 
     // Generation counters, which show whether a background result is still current.
     struct Count {
@@ -91,7 +91,7 @@ class ZnodeEdit : public QObject {
     struct Conflict {
         zk::client::Data theirs;
         bool isText = false;                       // True if the three versions can be merged.
-        std::string baseText, mineText, theirText; // JSON that can be merged by key has its stored layout.
+        std::string baseText, mineText, theirText; // JSON that can be merged by key is not reformatted.
     };
     // Reads the server's current version, and emits conflicted().
     void compare();
@@ -127,15 +127,15 @@ class ZnodeEdit : public QObject {
 
   Q_SIGNALS:
     void aclRead(const viv::ZnodeEdit::AclRead& read);
-    void came(const zk::jute::Stat& now); // `now` is the stat of base(), unless the edit is outdated.
+    void came(const zk::jute::Stat& now); // Emitted after a read, with the znode's current Stat.
     void unreadable(const zk::Error& error);
-    void documentChanged(); // The editor must display new contents.
-    // The result of modified(), outdated(), underWay(), isWriting(), isMerging() or base() may have changed.
+    void documentChanged(); // Emitted when the editor must display new contents.
+    // Emitted when modified(), outdated(), underWay(), isWriting(), isMerging() or base() may have changed.
     void changed();
     void notReadSo(const QString& why);
     void faulty(const viv::Fault& fault);
     void refused(const QString& sentence);
-    void overtaken(); // Nothing was written, because the server no longer has base().
+    void overtaken(); // Emitted if nothing was written because the server's version is no longer base().
     void conflicted(const viv::ZnodeEdit::Conflict& conflict);
     void saved();
 
@@ -168,7 +168,7 @@ class ZnodeEdit : public QObject {
     const std::string path_;
     ViewChoices* const choices_;
     zk::client::Data base_;
-    Document document_ = std::make_shared<ValueDocument>(); // From base_, or from a re-decoded edit.
+    Document document_ = std::make_shared<ValueDocument>(); // It is decoded from base_ or from the edit.
     Text typed_;                                            // Null if nothing has been typed.
     Text accepted_;                                         // The text whose syntax error was last reported.
     bool isRead_ = false, isOfBase_ = true, outdated_ = false, underWay_ = false, lost_ = false;
@@ -176,7 +176,7 @@ class ZnodeEdit : public QObject {
     int decoding_ = 0;   // The number of the latest decoding job.
     int mergesLeft_ = 0; // The remaining attempts of mergeAndSave(), including the one in progress.
     Count count_;
-    std::shared_ptr<Writing> writing_, written_; // written_ is set until settle() has run.
+    std::shared_ptr<Writing> writing_, written_; // written_ holds a completed write until settle() has run.
     Ready next_;                                 // A save that waits for the write in flight.
 };
 

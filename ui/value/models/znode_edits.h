@@ -28,7 +28,7 @@ class ZnodeEdits : public QObject {
     // Opens and reads the znode. The edit is deleted when another znode is opened, unless it is unsaved.
     ZnodeEdit& open(const std::string& path);
     void close();
-    // Like open() and close(), but for a second znode: the child that is edited in place.
+    // Like open() and close(), but for the child znode that is edited in the Children tab.
     ZnodeEdit& openChild(const std::string& path);
     void closeChild();
     int unsaved() const;
@@ -36,7 +36,7 @@ class ZnodeEdits : public QObject {
     std::map<std::string, AclDraft>& aclDrafts() { return aclDrafts_; }
 
   Q_SIGNALS:
-    void refused(const QString& sentence); // A write of any of the edits has failed.
+    void refused(const QString& sentence); // Emitted when a write of any edit fails.
 
   private:
     ZnodeEdit& add(const std::string& path);
@@ -45,7 +45,7 @@ class ZnodeEdits : public QObject {
     Session& session_;
     ViewChoices* choices_ = nullptr;
     ZnodeEdit *open_ = nullptr, *child_ = nullptr;
-    std::map<std::string, ZnodeEdit*> all_; // by path
+    std::map<std::string, ZnodeEdit*> all_; // The keys are znode paths.
     std::map<std::string, AclDraft> aclDrafts_;
 };
 

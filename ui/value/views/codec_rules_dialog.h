@@ -56,7 +56,7 @@ class CodecRulesDialog : public QDialog {
     std::array<QComboBox*, zk::codecs::kLayers.size()> codecs_{};
     QPlainTextEdit *files_ = nullptr, *directories_ = nullptr;
     QComboBox* type_ = nullptr;
-    std::vector<QWidget*> schemaFields_; // They are enabled only for a format that needs a schema.
+    std::vector<QWidget*> schemaFields_; // These fields are enabled only if the format needs a schema.
     QLabel* problem_;
     QTimer pause_; // Delays check() while the user types.
     bool isFilling_ = false;

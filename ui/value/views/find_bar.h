@@ -32,7 +32,7 @@ class FindBar : public QWidget {
     void tell();
 
     CodeEditor& editor_;
-    std::optional<CodeEditor::Way> way_; // The move to make as soon as there is a match.
+    std::optional<CodeEditor::Way> way_; // If set, the cursor moves this way as soon as there is a match.
     int place_ = 0;
     QLineEdit* words_;
     QCheckBox* exact_;

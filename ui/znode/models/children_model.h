@@ -13,7 +13,7 @@ class ChildrenModel : public TableModel {
 
   public:
     enum Column { Name, Value, Size, Modified, ColumnCount };
-    // A larger value is not read. In the order by value, those above kSortedBytes count as empty.
+    // Values larger than kReadBytes are not read. Values larger than kSortedBytes sort as if they were empty.
     static constexpr std::int32_t kReadBytes = 256 * 1024, kSortedBytes = 4096;
 
     explicit ChildrenModel(QObject* parent = nullptr);
@@ -23,7 +23,7 @@ class ChildrenModel : public TableModel {
     // Reads the list and the values again at once, and keeps them up to date until stop().
     void reload();
     void stop();
-    // These look for changes: poll() at once, and refresh() as soon as the pace allows.
+    // Both check for changes: poll() at once, and refresh() as soon as the rate limit allows.
     void poll();
     void refresh();
     // Sets a function that returns false while the user has turned live updates off.

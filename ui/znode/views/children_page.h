@@ -24,12 +24,12 @@ class ChildrenPage : public QWidget {
     ZnodeEdit* edit() const;
     // Returns the ACL of that edit's znode.
     const std::vector<zk::jute::Acl>& editedAcl() const { return acl_; }
-    // Closes the field. Unsaved text remains an unsaved edit of the child.
+    // Closes the inline editor. Any unsaved text is kept as an unsaved edit of the child.
     void closeField();
 
   Q_SIGNALS:
     void openRequested(const std::string& path);
-    void editorRequested(const std::string& path); // The value cannot be edited on one line.
+    void editorRequested(const std::string& path); // Emitted if the value cannot be edited on one line.
     void editStarted(viv::ZnodeEdit* edit);
     void saveRequested();
     void failed(const QString& message);
@@ -50,7 +50,7 @@ class ChildrenPage : public QWidget {
     QPointer<ZnodeEdit> edit_;
     std::vector<zk::jute::Acl> acl_;
     QPersistentModelIndex cell_;
-    QPointer<QLineEdit> field_; // The table deletes it if the child disappears.
+    QPointer<QLineEdit> field_; // The table deletes this editor if the child is deleted.
 };
 
 } // namespace viv

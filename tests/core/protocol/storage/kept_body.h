@@ -14,7 +14,7 @@ struct KeptBody : SnapshotTaker {
         bytes += piece;
         jute::Reader in(bytes);
         for (std::int32_t left = in.i32(); left > 0 && in.ok(); --left)
-            in.raw(8 + 4); // a session
+            in.raw(8 + 4); // Skips one session.
         for (std::int32_t left = in.i32(); left > 0 && in.ok(); --left) {
             in.i64();
             for (std::int32_t entries = in.i32(); entries > 0 && in.ok(); --entries)

@@ -1,5 +1,5 @@
-// Shell scripts that stand in for kubectl and docker. They print files that the test writes. A forward only
-// names the port of a local server, and records its process ID in the file "forwards".
+// Shell scripts that replace kubectl and docker by printing files that the test writes. `port-forward`
+// forwards nothing: it prints the port of a local server, and appends its process ID to the file "forwards".
 #pragma once
 
 #include "base/join.h"
@@ -32,7 +32,7 @@ class ScriptedPrograms {
     void script(const std::string& name, const std::string& body) const {
         write(name, "#!/bin/sh\ncd \"${0%/*}\"\n" + body + "\n");
     }
-    // Lists a pod of the StatefulSet "zk" for each port. Another `generation` replaces the pods.
+    // Lists a pod of the StatefulSet "zk" for each port. A different `generation` gives the pods new UIDs.
     void setPods(const std::vector<std::uint16_t>& ports, int generation = 0) const {
         std::vector<std::string> pods;
         for (const std::uint16_t port : ports) {

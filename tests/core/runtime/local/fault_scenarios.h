@@ -115,7 +115,7 @@ inline void expectExpiryOnEveryServer(ensemble::Ensemble& lab) {
         EXPECT_TRUE(listed.address.starts_with("127.0.0.1:")) << listed.address;
         EXPECT_EQ(listed.timeout, 10s);
         EXPECT_EQ(listed.ephemerals, 1);
-        if (sid == 2) { // This client does not reconnect, because it works only while the test waits for it.
+        if (sid == 2) { // This client does not reconnect, because it runs only while the test waits for it.
             ASSERT_EQ(owner.inject(FaultKind::Disconnect), "");
             EXPECT_EQ(owner.listed().server, std::nullopt);
         }

@@ -102,7 +102,7 @@ inline void expectResizingWithoutRestarts(ensemble::Ensemble& ensemble) {
     for (Sid sid = 1; sid <= 3; ++sid) {
         if (sid == leaving) continue;
         client::Options options = clientOf(ensemble, sid);
-        options.sessionTimeout = 60s; // It sends no pings while the test waits.
+        options.sessionTimeout = 60s; // The client sends no pings while the test waits.
         sessions.push_back(
             std::make_unique<BlockingSession>(options, [interruptions](const client::Status& status) {
                 *interruptions += status.state != client::SessionState::Connected;

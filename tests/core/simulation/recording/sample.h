@@ -43,7 +43,7 @@ inline Recorded sample() {
     add(Log{Severity::Warning, Core::tr("The lab in %1 no longer exists.", path)});
     add(StateChanged{ServerState::Looking, Zxid(3, 9), 3, Core::tr("%1: %2", Core::tr("started"), path)});
     add(Log{Severity::Error, Sentence::data("a \"client\"\nsaid \xff")});
-    // The candidate in an observer's vote.
+    // An observer's vote has this value as its candidate.
     const std::int64_t least = std::numeric_limits<std::int64_t>::min();
     add(VoteReceived{4, ServerState::Observing, {least, Zxid(least), least, -1}});
     add(SessionOpened{0x1000a3f4c2b0001, 4000});

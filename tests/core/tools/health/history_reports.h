@@ -42,7 +42,7 @@ inline Report reportAt(std::int64_t seconds, int members = 3, std::int64_t inter
     return report;
 }
 
-// Makes the member one that does not respond.
+// Marks the member as not responding, and clears its zxid and metrics.
 inline void freeze(Member& member) {
     member.state = State::NotResponding;
     member.zxid.reset();

@@ -7,16 +7,16 @@
 
 namespace zk::health {
 
-// It starts as three healthy, idle Apache servers, of which the third leads.
+// The model starts with three healthy, idle Apache servers. The third is the leader.
 class ModelledEnsemble {
   public:
     static constexpr std::chrono::seconds kInterval{5};
 
     struct Server {
         State state = State::Following;
-        std::int64_t behind = 0; // Transactions.
+        std::int64_t behind = 0; // The server lags by this many transactions.
         double extraZnodes = 0, fsyncMs = 2;
-        Duration delay{}; // How long after the start of a round it is polled.
+        Duration delay{}; // The server is polled this long after the start of a round.
         decltype(Sample::metrics) metrics{{"watch_count", 100},
                                           {"num_alive_connections", 10},
                                           {"open_file_descriptor_count", 60},
@@ -99,7 +99,7 @@ class ModelledEnsemble {
     Product product = Product::Apache;
     bool srvrOnly = false;
     std::string securePort = "-1";
-    int unseenFollowers = 0; // The leader counts them, although they cannot be polled.
+    int unseenFollowers = 0; // The leader reports this many extra followers, which cannot be polled.
     Zxid zxid{7, 1000};
     std::int64_t writesPerSecond = 0;
     double znodes = 5000, znodesPerSecond = 0;
@@ -142,7 +142,7 @@ class ModelledEnsemble {
         return sample;
     }
 
-    std::vector<std::int64_t> rates_; // By session.
+    std::vector<std::int64_t> rates_; // Holds the requests per second of each session, at index ID - 1.
     int rounds_ = 0;
 };
 

@@ -13,7 +13,7 @@ namespace zk::health {
 class SimulatedMonitor {
   public:
     static constexpr std::chrono::seconds kInterval{1};
-    // This address leads to a random running server for each connection.
+    // Returns the address of a load balancer, which picks a random running server for each connection.
     static client::Address balancer() { return {"balancer", 2181}; }
 
     SimulatedMonitor(sim::World& world, std::vector<client::Address> connectString, std::uint64_t seed)
@@ -41,7 +41,7 @@ class SimulatedMonitor {
 
     // The servers that this monitor cannot reach, and how its connections to them fail.
     std::map<Sid, State> hidden;
-    std::function<void()> onResponse = [] {}; // Is called after each four-letter word.
+    std::function<void()> onResponse = [] {}; // The monitor calls this after each four-letter word.
 
   private:
     Sid serverBehind(const client::Address& address) {

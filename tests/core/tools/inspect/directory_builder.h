@@ -47,25 +47,25 @@ class DirectoryBuilder {
         std::filesystem::remove_all(pathOf(folder_), ignored);
     }
 
-    // The temporary folder, in which a test may create other files too.
+    // Returns the temporary folder, in which a test may create other files too.
     const std::string& folder() const { return folder_; }
-    // The dataDir and the dataLogDir.
+    // These return the dataDir and the dataLogDir.
     std::string path() const { return folder_ + "/data"; }
     std::string logDir() const { return options_.separateLogs ? folder_ + "/logs" : path(); }
-    // Their version-2 directories.
+    // These return the version-2 subdirectories of the dataDir and the dataLogDir.
     std::string snapshots() const { return path() + "/version-2"; }
     std::string logs() const { return logDir() + "/version-2"; }
-    // The log that starts with this zxid.
+    // Returns the path of the log that starts with this zxid.
     std::string logPath(Zxid first) const { return logs() + "/" + storage::nameOf("log", first); }
     Location location() const { return {path(), options_.separateLogs ? logDir() : std::string()}; }
     std::shared_ptr<const DataDirectory> open() const {
         return DataDirectory::open(findFiles(location()).value()).value();
     }
 
-    // The tree after the last transaction, and that transaction's zxid.
+    // These return the tree after the last transaction, and that transaction's zxid.
     const tree::DataTree& tree() const { return tree_; }
     Zxid last() const { return last_; }
-    // The time of the next transaction.
+    // Returns the time of the next transaction.
     WallTime now() const { return now_; }
 
     // These set the session and the time of the following transactions. By default they are a second apart.
@@ -121,7 +121,7 @@ class DirectoryBuilder {
     Zxid error(jute::ErrorCode code) {
         return add(jute::OpCode::Error, jute::ErrorTxn{static_cast<std::int32_t>(code)});
     }
-    // For example, multi({part(OpCode::Delete, DeleteTxn{"/a"}), part(OpCode::Delete, DeleteTxn{"/b"})}).
+    // Adds a multi transaction, as in multi({part(OpCode::Delete, DeleteTxn{"/a"})}).
     Zxid multi(std::vector<jute::SubTxn> parts) {
         return add(jute::OpCode::Multi, jute::MultiTxn{std::move(parts)});
     }

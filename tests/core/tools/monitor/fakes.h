@@ -17,7 +17,7 @@ class FakeServer {
     // Returns the response, or nothing to stay silent.
     using Respond = std::function<std::optional<std::string>(const std::string& request)>;
 
-    // `handshake` has requests with fixed responses, after which the connection stays open.
+    // `handshake` maps requests to fixed responses. The connection stays open after those responses.
     explicit FakeServer(Respond respond, std::map<std::string, std::string> handshake = {})
         : respond_(std::move(respond)), handshake_(std::move(handshake)) {
         std::promise<std::uint16_t> opened;

@@ -62,7 +62,7 @@ class SummaryTree : public acts::FakeClient {
         return summary;
     }
     void deny(const std::string& path) { refusals[path] = jute::ErrorCode::NoAuth; }
-    // The znode is still listed, as if it had been deleted after the listing.
+    // Makes reads of the znode fail with NoNode. Its parent still lists it, as if it had just been deleted.
     void vanish(const std::string& path) { refusals[path] = jute::ErrorCode::NoNode; }
 
     void exists(std::string path, client::Watcher watcher,

@@ -10,14 +10,14 @@ namespace zk::undo {
 
 class FlakyClient : public acts::FakeClient {
   public:
-    // What happens to the requests in flight when the fault strikes.
+    // Specifies what happens to the requests in flight when the fault occurs.
     enum class Fault {
         RequestsLost,      // None of them reaches the server.
         FirstResponseLost, // Only the first one is executed.
         ResponsesLost,     // All of them are executed.
     };
     Fault fate = Fault::RequestsLost;
-    int faultAt = -1;  // The number of the request at which the fault strikes, from 0.
+    int faultAt = -1;  // The fault occurs at the request with this zero-based index.
     bool dies = false; // If true, the fault ends the process instead of the connection.
     bool struck = false;
 

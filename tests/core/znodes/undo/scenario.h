@@ -63,7 +63,7 @@ class Scenario {
         const auto copied = std::make_shared<const acts::Images>(source.znodes);
         const auto deleted = std::make_shared<acts::Kept>();
         const auto second = begin({Kind::DeleteSource, {"/src"}}, copied, *deleted);
-        second->start(); // As in the console, so that the move has a log between its two halves.
+        second->start(); // The console does this too, so that a log exists between the copy and the deletion.
         return perform(acts::asWritten(copied), acts::takingAway(copied, deleted)) &&
                record(Change::Kind::Delete, *deleted, *second);
     }

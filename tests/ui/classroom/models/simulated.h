@@ -11,7 +11,7 @@ namespace viv::test {
 
 class Simulated {
   public:
-    static constexpr Duration kTick = std::chrono::milliseconds(400); // WorldOptions::tick; syncLimit is 5
+    static constexpr Duration kTick = std::chrono::milliseconds(400); // This equals WorldOptions::tick.
 
     // Starts the recording with all servers stopped, as the console does.
     explicit Simulated(int servers, int observers = 0) {

@@ -103,7 +103,7 @@ steps:
         const QPointer<LessonPlay> before = classroom->lesson();
         model.teach(read.lesson, QStringLiteral("mine.yaml"));
         ASSERT_TRUE(wait([&] { return before.isNull() && isReady(); }));
-        classroom->staged()->playback().pause(); // Only the test moves the lesson.
+        classroom->staged()->playback().pause(); // The lesson now advances only when the test advances it.
     }
     // Sends each of these keys, such as "1 7 Tab", to the widget that has the focus.
     void press(const char* keys) {
