@@ -1138,10 +1138,6 @@
         <translation>它是另一个会话的临时节点，只有该会话才能重新创建它。</translation>
     </message>
     <message>
-        <source>1 znode was deleted</source>
-        <translation>已删除 1 个节点</translation>
-    </message>
-    <message>
         <source>%1 {znode was|znodes were} deleted</source>
         <translation>已删除 %1 个节点</translation>
     </message>
@@ -1156,10 +1152,6 @@
     <message>
         <source>a quota on / has no effect; set one on each of its children instead</source>
         <translation>对 / 设置配额不起作用；请改为对它的各个子节点设置</translation>
-    </message>
-    <message>
-        <source>1 znode was found</source>
-        <translation>已找到 1 个节点</translation>
     </message>
     <message>
         <source>%1 {znode was|znodes were} found</source>
@@ -3753,7 +3745,7 @@
     </message>
     <message>
         <source>%1 {ACL|ACLs} may already have changed</source>
-        <translation>部分 ACL 可能已更改（已发送的请求数：%1）</translation>
+        <translation>%1 个 ACL 可能已更改</translation>
     </message>
     <message>
         <source>Not connected to %1. Last error: %2</source>
@@ -4547,7 +4539,7 @@
     </message>
     <message>
         <source>%1 {znode was|znodes were} measured</source>
-        <translation>已测量的节点数：%1</translation>
+        <translation>已测量 %1 个节点</translation>
     </message>
     <message>
         <source>%1 refused the session, probably because its ensemble has no leader</source>
@@ -5202,10 +5194,6 @@
         <translation>%1；之前的 Leader 是服务器 %2</translation>
     </message>
     <message>
-        <source>1 session ended (%1)</source>
-        <translation>1 个会话已结束（%1）</translation>
-    </message>
-    <message>
         <source>%1 {session|sessions} ended (%2)</source>
         <translation>%1 个会话已结束（%2）</translation>
     </message>
@@ -5232,10 +5220,6 @@
     <message>
         <source>Quorum: %1 of %2 {voter|voters}, tolerates no failure</source>
         <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
-    </message>
-    <message>
-        <source>Quorum: %1 of %2 voters, tolerates 1 failure</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 1 个故障</translation>
     </message>
     <message>
         <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}</source>
@@ -9336,6 +9320,42 @@
     <message>
         <source>This connection has no access to server %1</source>
         <translation>此连接无法访问服务器 %1</translation>
+    </message>
+    <message>
+        <source>... (%1 more {byte|bytes})</source>
+        <translation>...（还有 %1 字节）</translation>
+    </message>
+    <message>
+        <source>%1 {byte|bytes}</source>
+        <translation>%1 字节</translation>
+    </message>
+    <message>
+        <source>The totals are incomplete, because %1 {znode|znodes} could not be read.
+</source>
+        <translation>有 %1 个节点无法读取，因此统计不完整。
+</translation>
+    </message>
+    <message>
+        <source>The export contains protected data: %1 {value|values} with restricted read access and %2 {ACL|ACLs} with password digests.
+</source>
+        <translation>导出内容包含受保护的数据：%1 个限制读取的值，%2 个含密码摘要的 ACL。
+</translation>
+    </message>
+    <message>
+        <source>%1 {znode|znodes} (%2 {byte|bytes})</source>
+        <translation>%1 个节点（%2 字节）</translation>
+    </message>
+    <message>
+        <source>%1 {znode|znodes} could not be read{:|, such as} %2
+</source>
+        <translation>有 %1 个节点无法读取，例如 %2
+</translation>
+    </message>
+    <message>
+        <source>Skipped %1 {znode|znodes}, because {it|they} or an ancestor could not be read.
+</source>
+        <translation>已跳过 %1 个节点，因为无法读取这些节点或其祖先节点。
+</translation>
     </message>
 </context>
 <context>

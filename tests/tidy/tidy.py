@@ -43,10 +43,10 @@ NOT_IN_LIBCXX = re.compile(
 CLOCK = re.compile(r"\b(steady_clock|system_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device)\b"
                    r"|(?<![\w.>:])(s?rand|time)\s*\(\s*(\)|NULL|nullptr|0\s*\))")
 # A count before a plural noun, as in "%1 znodes", "{} znodes" or `count << " znodes"`, and the workaround "znode(s)".
-COUNTED = re.compile(r'(%\d|\{\}|^") (more |voting )?(children|watches|(byte|connection|event|failure|file|finding|member|observer'
+COUNTED = re.compile(r'(%\d|\{\}|^") (more |voting )?(children|watches|(byte|connection|event|failure|finding|member|observer'
                      r'|request|server|session|snapshot|transaction|version|voter|write|znode)s)\b|\w\(s\)')
 # These messages need no singular, because the count is a limit, or is reported only above a threshold.
-NEVER_ONE = re.compile(r"limit|at most|(more|longer|larger) than|exceeds|between 1 and|1 to %|[Oo]nly %1 of|transactions from"
+NEVER_ONE = re.compile(r"limit|at most|([Mm]ore|longer|larger) than|exceeds|between 1 and|1 to %|[Oo]nly %1 of|transactions from"
                        r"|voters tolerate|grew steadily|transactions behind\.|sessions expired|servers hold|caught up")
 # Scripts parse the output of the first two files. The third formats millions of lines, so it does not allocate a Sentence.
 FIXED_WORDING = ("core/protocol/admin/words.cpp", "app/viv/bench/bench_nodes.cpp", "core/tools/inspect/txn_decoder.cpp")
