@@ -4,6 +4,8 @@
 //
 //     return Error{Errc::Missing, Core::tr("The directory %1 does not exist.", directory)};
 //
+// In "%1 {znode|znodes}", the first form is used if the argument of the preceding placeholder is 1.
+//
 // The command line prints english(). The console translates text() first (see `fromCore` in
 // ui/bridge/text.h). Qt's lupdate recognises tr() by name and collects its strings in the context "Core".
 #pragma once
