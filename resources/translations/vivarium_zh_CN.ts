@@ -422,10 +422,6 @@
         <translation>服务器的状态</translation>
     </message>
     <message>
-        <source>a frame of %1 bytes</source>
-        <translation>%1 字节的帧</translation>
-    </message>
-    <message>
         <source>%1
 %2</source>
         <translation>%1
@@ -1046,10 +1042,6 @@
         <translation>无法启动服务器 %1：%2</translation>
     </message>
     <message>
-        <source>A lab of %1 servers needs about %2 open files, but the limit is %3. Use fewer servers, or raise the limit (ulimit -n).</source>
-        <translation>%1 台服务器的实验集群大约需要打开 %2 个文件，但上限是 %3。请减少服务器数量，或提高上限（ulimit -n）。</translation>
-    </message>
-    <message>
         <source>refusing connections to port %1: the process is near its limit of %2 open files. Raise the hard limit (ulimit -Hn, or LimitNOFILE in systemd)</source>
         <translation>正在拒绝端口 %1 上的连接：进程已接近 %2 个打开文件的上限。请提高硬限制（ulimit -Hn，或 systemd 的 LimitNOFILE）</translation>
     </message>
@@ -1142,14 +1134,6 @@
         <translation>它是另一个会话的临时节点，只有该会话才能重新创建它。</translation>
     </message>
     <message>
-        <source>1 znode was deleted</source>
-        <translation>已删除 1 个节点</translation>
-    </message>
-    <message>
-        <source>%1 znodes were deleted</source>
-        <translation>已删除 %1 个节点</translation>
-    </message>
-    <message>
         <source>nothing was deleted</source>
         <translation>未删除任何节点</translation>
     </message>
@@ -1160,14 +1144,6 @@
     <message>
         <source>a quota on / has no effect; set one on each of its children instead</source>
         <translation>对 / 设置配额不起作用；请改为对它的各个子节点设置</translation>
-    </message>
-    <message>
-        <source>1 znode was found</source>
-        <translation>已找到 1 个节点</translation>
-    </message>
-    <message>
-        <source>%1 znodes were found</source>
-        <translation>已找到 %1 个节点</translation>
     </message>
     <message>
         <source>%1 is a full-width character; replace it with %2</source>
@@ -1300,10 +1276,6 @@
     <message>
         <source>%1 replied to request %2 out of order</source>
         <translation>%1 对请求 %2 的响应顺序有误</translation>
-    </message>
-    <message>
-        <source>%1 sent an unexpected packet of %2 bytes</source>
-        <translation>%1 发来了意外的数据包（%2 字节）</translation>
     </message>
     <message>
         <source>the reply of %1 bytes exceeds the client&apos;s limit of %2 bytes; raise the limit or request less data</source>
@@ -2366,10 +2338,6 @@
         <translation>类型为 %1 的事件</translation>
     </message>
     <message>
-        <source>An election notification of %1 bytes is too short. The peer may be running an unsupported version.</source>
-        <translation>选举通知只有 %1 字节，长度不足。对方运行的版本可能不受支持。</translation>
-    </message>
-    <message>
         <source>An election notification contains the unknown server state %1.</source>
         <translation>选举通知中含有未知的服务器状态 %1。</translation>
     </message>
@@ -3210,10 +3178,6 @@
         <translation>无法创建 %1：%2</translation>
     </message>
     <message>
-        <source>The server responded to only %2 of %1 requests</source>
-        <translation>%1 个请求中只有 %2 个得到响应</translation>
-    </message>
-    <message>
         <source>The server did not accept an additional session</source>
         <translation>服务器未接受新增的会话</translation>
     </message>
@@ -3754,10 +3718,6 @@
     <message>
         <source>-b argument must be greater than 0</source>
         <translation>-b 的参数必须大于 0</translation>
-    </message>
-    <message>
-        <source>some ACLs may already have changed (requests sent: %1)</source>
-        <translation>部分 ACL 可能已更改（已发送的请求数：%1）</translation>
     </message>
     <message>
         <source>Not connected to %1. Last error: %2</source>
@@ -4478,10 +4438,6 @@
         <translation>ssh 无法监听本机端口 %1。如果 SSH 配置中 %2 的 LocalForward 行使用此端口，请结束占用该端口的另一个 ssh 进程，或改用不含该行的 Host 配置</translation>
     </message>
     <message>
-        <source>a request of %1 bytes would exceed largeRequestMaxBytes (%3); other large requests already use %2 bytes</source>
-        <translation>%1 字节的请求会超出 largeRequestMaxBytes（%3）；其他大请求已占用 %2 字节</translation>
-    </message>
-    <message>
         <source>a crash left the current epoch (%2) older than the last logged transaction (%1); the current epoch has been corrected to %3</source>
         <translation>由于发生过崩溃，日志中最后一个事务（%1）比当前纪元（%2）新；当前纪元已更新为 %3</translation>
     </message>
@@ -4548,10 +4504,6 @@
     <message>
         <source>Neither %1 nor %2 exists. Check both paths.</source>
         <translation>%1 和 %2 都不存在。请检查这两个路径。</translation>
-    </message>
-    <message>
-        <source>znodes measured: %1</source>
-        <translation>已测量的节点数：%1</translation>
     </message>
     <message>
         <source>%1 refused the session, probably because its ensemble has no leader</source>
@@ -4822,10 +4774,6 @@
         <translation>已解决：%1</translation>
     </message>
     <message>
-        <source>Client %1 holds %2 of the %3 connections that one address may have (maxClientCnxns).</source>
-        <translation>每个地址最多可有 %3 个连接（maxClientCnxns），客户端 %1 已占用 %2 个。</translation>
-    </message>
-    <message>
         <source>Connections rejected in the last %1: %2.</source>
         <translation>最近 %1内被拒绝的连接数：%2。</translation>
     </message>
@@ -4884,10 +4832,6 @@
     <message>
         <source>It has %1, and the limit is %2 (jute.maxbuffer).</source>
         <translation>其大小为 %1，上限为 %2（jute.maxbuffer）。</translation>
-    </message>
-    <message>
-        <source>Listing its %1 children takes about %2, and the limit is %3 (jute.maxbuffer).</source>
-        <translation>列出它的 %1 个子节点约需 %2，上限为 %3（jute.maxbuffer）。</translation>
     </message>
     <message>
         <source>The number of children grows by %1.</source>
@@ -4970,28 +4914,8 @@
         <translation>大量会话已过期</translation>
     </message>
     <message>
-        <source>The ensemble commits %1 writes per second; the usual rate is %2.</source>
-        <translation>集群每秒提交 %1 次写入，平时为 %2 次。</translation>
-    </message>
-    <message>
-        <source>The ensemble commits %1 writes per second.</source>
-        <translation>集群每秒提交 %1 次写入。</translation>
-    </message>
-    <message>
-        <source>Session %1 sends %2 requests per second.</source>
-        <translation>会话 %1 每秒发送 %2 个请求。</translation>
-    </message>
-    <message>
         <source>The busiest client is %1.</source>
         <translation>最繁忙的客户端是 %1。</translation>
-    </message>
-    <message>
-        <source>The tree grows by %1 znodes per second.</source>
-        <translation>树每秒增加 %1 个节点。</translation>
-    </message>
-    <message>
-        <source>The tree grows by %1 znodes per second, fastest under %2.</source>
-        <translation>树每秒增加 %1 个节点，其中 %2 下增长最快。</translation>
     </message>
     <message>
         <source>Client %1 floods the ensemble with writes</source>
@@ -5056,10 +4980,6 @@
     <message>
         <source>These servers accept writes independently of each other: %1. Clients see different data, depending on the server that they reach.</source>
         <translation>以下服务器各自独立地接受写入：%1。客户端连接到不同的服务器时会看到不同的数据。</translation>
-    </message>
-    <message>
-        <source>At zxid %1 it has %2 znodes, but the leader has %3.</source>
-        <translation>在 zxid %1 时，它有 %2 个节点，而 Leader 有 %3 个。</translation>
     </message>
     <message>
         <source>Digest mismatches since it started: %1.</source>
@@ -5134,10 +5054,6 @@
         <translation>两个投票成员中的任何一个发生故障时，服务就会停止。</translation>
     </message>
     <message>
-        <source>It is %1 transactions behind, so its clients read stale data.</source>
-        <translation>它落后 %1 个事务，因此它的客户端会读到旧数据。</translation>
-    </message>
-    <message>
         <source>The delay is at least %1.</source>
         <translation>延迟至少为 %1。</translation>
     </message>
@@ -5206,14 +5122,6 @@
         <translation>%1；之前的 Leader 是服务器 %2</translation>
     </message>
     <message>
-        <source>1 session ended (%1)</source>
-        <translation>1 个会话已结束（%1）</translation>
-    </message>
-    <message>
-        <source>%1 sessions ended (%2)</source>
-        <translation>%1 个会话已结束（%2）</translation>
-    </message>
-    <message>
         <source>No quorum</source>
         <translation>未达到法定人数</translation>
     </message>
@@ -5228,22 +5136,6 @@
     <message>
         <source>Quorum: yes, the number of voters is unknown</source>
         <translation>法定人数：已达到，投票成员总数未知</translation>
-    </message>
-    <message>
-        <source>Quorum: at least %1 of %2 voters</source>
-        <translation>法定人数：%2 个投票成员中至少 %1 个在线</translation>
-    </message>
-    <message>
-        <source>Quorum: %1 of %2 voters, tolerates no failure</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
-    </message>
-    <message>
-        <source>Quorum: %1 of %2 voters, tolerates 1 failure</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 1 个故障</translation>
-    </message>
-    <message>
-        <source>Quorum: %1 of %2 voters, tolerates %3 failures</source>
-        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 %3 个故障</translation>
     </message>
     <message>
         <source>server %1</source>
@@ -6270,10 +6162,6 @@
         <translation>已在%1接受来自 %2 的连接（%3）</translation>
     </message>
     <message>
-        <source>further failed connections between servers in the last minute: %1</source>
-        <translation>最近一分钟内服务器之间其他失败的连接数：%1</translation>
-    </message>
-    <message>
         <source>the peer did not log in, but quorum.auth.serverRequireSasl requires it; check quorum.auth.learnerRequireSasl and the log on that server</source>
         <translation>对端没有登录，但 quorum.auth.serverRequireSasl 要求登录；请检查该服务器的 quorum.auth.learnerRequireSasl 和日志</translation>
     </message>
@@ -6880,10 +6768,6 @@
     <message>
         <source>Server %1 is running, but has not synchronised with this ensemble&apos;s leader. Check its zoo.cfg and its log.</source>
         <translation>服务器 %1 正在运行，但尚未与此集群的 Leader 同步。请检查它的 zoo.cfg 和日志。</translation>
-    </message>
-    <message>
-        <source>The quorum would be lost, so the change will be refused. Running voters after it: %1; required: %2. Start more servers first.</source>
-        <translation>更改后将达不到法定人数，因此会被拒绝。更改后运行中的投票成员：%1；需要：%2。请先启动更多服务器。</translation>
     </message>
     <message>
         <source>The new quorum depends on the observer, so the change will be refused. Remove the observer, then add it as a participant.</source>
@@ -7666,10 +7550,6 @@
         <translation>%1 没有发送快照（HTTP %2）。请检查 AdminServer 端口和服务器日志。</translation>
     </message>
     <message>
-        <source>The connection to %1 was closed after %2 of %3 bytes. Try again.</source>
-        <translation>与 %1 的连接已关闭，只收到 %2 字节，共 %3 字节。请重试。</translation>
-    </message>
-    <message>
         <source>The file that %1 sent is not a snapshot.</source>
         <translation>%1 发送的文件不是快照。</translation>
     </message>
@@ -7680,10 +7560,6 @@
     <message>
         <source>The snapshot needs %1 MB, but the disk has only %2 MB free. Choose another directory.</source>
         <translation>快照需要 %1 MB，但磁盘只剩 %2 MB。请选择其他目录。</translation>
-    </message>
-    <message>
-        <source>%1 sent more than the %2 bytes that it announced.</source>
-        <translation>%1 发送的数据超过了它声明的 %2 字节。</translation>
     </message>
     <message>
         <source>The AdminServer accepts only users and passwords that consist of printable ASCII characters, without spaces.</source>
@@ -8518,18 +8394,6 @@
         <translation>%1 的顺序计数器仍将小于其子节点的序号，因为它落后超过 %2，或者 ACL 不允许推进它。在那里新建的顺序节点会排在现有节点之前，并可能因 NodeExists 而失败。受影响的父节点：%3。</translation>
     </message>
     <message>
-        <source>Parents that get a temporary ACL entry (%1, without read permission) until their children exist: %2.</source>
-        <translation>在子节点创建完毕之前带有临时 ACL 条目（%1，不含读权限）的父节点：%2。</translation>
-    </message>
-    <message>
-        <source>New znodes that this connection will not be able to delete again, because of their parent&apos;s ACL: %1.</source>
-        <translation>因父节点的 ACL 而无法再由此连接删除的新节点：%1。</translation>
-    </message>
-    <message>
-        <source>Sequence counters to advance: %1. Temporary children to create and delete for that: %2.</source>
-        <translation>要推进的顺序计数器：%1。为此要创建并删除的辅助子节点：%2。</translation>
-    </message>
-    <message>
         <source>its parent will not exist</source>
         <translation>其父节点将不存在</translation>
     </message>
@@ -9198,10 +9062,6 @@
         <translation>%1 意外退出。</translation>
     </message>
     <message>
-        <source>Only text in gzip, zlib or Snappy can be decoded unless the console, vivarium, is installed next to viv.</source>
-        <translation>如果 viv 所在目录中没有安装控制台 vivarium，则只能解码 gzip、zlib 或 Snappy 压缩的文本。</translation>
-    </message>
-    <message>
         <source>Cannot decode %1. %2 To see its bytes, use get -x.</source>
         <translation>无法解码 %1。%2 要查看其字节，请使用 get -x。</translation>
     </message>
@@ -9344,6 +9204,166 @@
     <message>
         <source>The value of “holders” must list clients that have already run a command, such as [A, B].</source>
         <translation>“holders”的值必须列出已执行过命令的客户端，例如 [A, B]。</translation>
+    </message>
+    <message>
+        <source>a frame of %1 {byte|bytes}</source>
+        <translation>%1 字节的帧</translation>
+    </message>
+    <message>
+        <source>A lab of %1 {server|servers} needs about %2 open files, but the limit is %3. Use fewer servers, or raise the limit (ulimit -n).</source>
+        <translation>%1 台服务器的实验集群大约需要打开 %2 个文件，但上限是 %3。请减少服务器数量，或提高上限（ulimit -n）。</translation>
+    </message>
+    <message>
+        <source>%1 {znode was|znodes were} deleted</source>
+        <translation>已删除 %1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 {znode was|znodes were} found</source>
+        <translation>已找到 %1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 sent an unexpected packet of %2 {byte|bytes}</source>
+        <translation>%1 发来了意外的数据包（%2 字节）</translation>
+    </message>
+    <message>
+        <source>An election notification of %1 {byte|bytes} is too short. The peer may be running an unsupported version.</source>
+        <translation>选举通知只有 %1 字节，长度不足。对方运行的版本可能不受支持。</translation>
+    </message>
+    <message>
+        <source>The server responded to only %2 of %1 {request|requests}</source>
+        <translation>%1 个请求中只有 %2 个得到响应</translation>
+    </message>
+    <message>
+        <source>%1 {ACL|ACLs} may already have changed</source>
+        <translation>%1 个 ACL 可能已更改</translation>
+    </message>
+    <message>
+        <source>a request of %1 {byte|bytes} would exceed largeRequestMaxBytes (%3); other large requests already use %2 {byte|bytes}</source>
+        <translation>%1 字节的请求会超出 largeRequestMaxBytes（%3）；其他大请求已占用 %2 字节</translation>
+    </message>
+    <message>
+        <source>%1 {znode was|znodes were} measured</source>
+        <translation>已测量 %1 个节点</translation>
+    </message>
+    <message>
+        <source>Client %1 holds %2 of the %3 {connection|connections} that one address may have (maxClientCnxns).</source>
+        <translation>每个地址最多可有 %3 个连接（maxClientCnxns），客户端 %1 已占用 %2 个。</translation>
+    </message>
+    <message>
+        <source>Listing its %1 {child|children} takes about %2, and the limit is %3 (jute.maxbuffer).</source>
+        <translation>列出它的 %1 个子节点约需 %2，上限为 %3（jute.maxbuffer）。</translation>
+    </message>
+    <message>
+        <source>The ensemble commits %1 {write|writes} per second; the usual rate is %2.</source>
+        <translation>集群每秒提交 %1 次写入，平时为 %2 次。</translation>
+    </message>
+    <message>
+        <source>The ensemble commits %1 {write|writes} per second.</source>
+        <translation>集群每秒提交 %1 次写入。</translation>
+    </message>
+    <message>
+        <source>Session %1 sends %2 {request|requests} per second.</source>
+        <translation>会话 %1 每秒发送 %2 个请求。</translation>
+    </message>
+    <message>
+        <source>The tree grows by %1 {znode|znodes} per second.</source>
+        <translation>树每秒增加 %1 个节点。</translation>
+    </message>
+    <message>
+        <source>The tree grows by %1 {znode|znodes} per second, fastest under %2.</source>
+        <translation>树每秒增加 %1 个节点，其中 %2 下增长最快。</translation>
+    </message>
+    <message>
+        <source>At zxid %1 it has %2 {znode|znodes}, but the leader has %3.</source>
+        <translation>在 zxid %1 时，它有 %2 个节点，而 Leader 有 %3 个。</translation>
+    </message>
+    <message>
+        <source>It is %1 {transaction|transactions} behind, so its clients read stale data.</source>
+        <translation>它落后 %1 个事务，因此它的客户端会读到旧数据。</translation>
+    </message>
+    <message>
+        <source>%1 {session|sessions} ended (%2)</source>
+        <translation>%1 个会话已结束（%2）</translation>
+    </message>
+    <message>
+        <source>Quorum: at least %1 of %2 {voter|voters}</source>
+        <translation>法定人数：%2 个投票成员中至少 %1 个在线</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 {voter|voters}, tolerates no failure</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线，无法容忍故障</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线，可容忍 %3 个故障</translation>
+    </message>
+    <message>
+        <source>%1 more {connection|connections} between servers failed in the last minute</source>
+        <translation>最近一分钟内服务器之间其他失败的连接数：%1</translation>
+    </message>
+    <message>
+        <source>The quorum would be lost, so the change will be refused. It leaves %1 running {voter|voters}, and the quorum is %2. Start more servers first.</source>
+        <translation>更改后将达不到法定人数，因此会被拒绝。更改后运行中的投票成员：%1；需要：%2。请先启动更多服务器。</translation>
+    </message>
+    <message>
+        <source>The connection to %1 was closed after %2 of %3 {byte|bytes}. Try again.</source>
+        <translation>与 %1 的连接已关闭，只收到 %2 字节，共 %3 字节。请重试。</translation>
+    </message>
+    <message>
+        <source>%1 sent more than the %2 {byte|bytes} that it announced.</source>
+        <translation>%1 发送的数据超过了它声明的 %2 字节。</translation>
+    </message>
+    <message>
+        <source>%2 {parent gets|parents get} a temporary ACL entry (%1, without read permission) until the children have been created.</source>
+        <translation>在子节点创建完毕之前带有临时 ACL 条目（%1，不含读权限）的父节点：%2。</translation>
+    </message>
+    <message>
+        <source>This connection will not be able to delete %1 new {znode|znodes}, because of {its|their} parent&apos;s ACL.</source>
+        <translation>因父节点的 ACL 而无法再由此连接删除的新节点：%1。</translation>
+    </message>
+    <message>
+        <source>To advance %1 sequence {counter|counters}, %2 temporary {child|children} will be created and deleted.</source>
+        <translation>要推进的顺序计数器：%1。为此要创建并删除的辅助子节点：%2。</translation>
+    </message>
+    <message>
+        <source>Only text in gzip, zlib or Snappy can be decoded. For other formats, install the console (vivarium) in the same directory as viv.</source>
+        <translation>如果 viv 所在目录中没有安装控制台 vivarium，则只能解码 gzip、zlib 或 Snappy 压缩的文本。</translation>
+    </message>
+    <message>
+        <source>... (%1 more {byte|bytes})</source>
+        <translation>...（还有 %1 字节）</translation>
+    </message>
+    <message>
+        <source>%1 {byte|bytes}</source>
+        <translation>%1 字节</translation>
+    </message>
+    <message>
+        <source>The totals are incomplete, because %1 {znode|znodes} could not be read.
+</source>
+        <translation>有 %1 个节点无法读取，因此统计不完整。
+</translation>
+    </message>
+    <message>
+        <source>The export contains protected data: %1 {value|values} with restricted read access and %2 {ACL|ACLs} with password digests.
+</source>
+        <translation>导出内容包含受保护的数据：%1 个限制读取的值，%2 个含密码摘要的 ACL。
+</translation>
+    </message>
+    <message>
+        <source>%1 {znode|znodes} (%2 {byte|bytes})</source>
+        <translation>%1 个节点（%2 字节）</translation>
+    </message>
+    <message>
+        <source>%1 {znode|znodes} could not be read{:|, such as} %2
+</source>
+        <translation>有 %1 个节点无法读取，例如 %2
+</translation>
+    </message>
+    <message>
+        <source>Skipped %1 {znode|znodes}, because {it|they} or an ancestor could not be read.
+</source>
+        <translation>已跳过 %1 个节点，因为无法读取这些节点或其祖先节点。
+</translation>
     </message>
 </context>
 <context>
