@@ -3378,14 +3378,6 @@
         <translation>%1尚未生效；请检查两台机器的时钟</translation>
     </message>
     <message>
-        <source>%1 does not match the host name %2; connect with a name that the certificate lists, or reissue it for %2 (ssl.hostnameVerification=false disables this check)</source>
-        <translation>%1与主机名 %2 不匹配；请用证书中列出的名称连接，或为 %2 重新签发证书（ssl.hostnameVerification=false 可关闭此检查）</translation>
-    </message>
-    <message>
-        <source>%1 was not issued by a certificate authority that this system trusts; set ssl.trustStore.location to your CA certificate (%2)</source>
-        <translation>%1不是由本系统信任的证书颁发机构签发的；请把 ssl.trustStore.location 设为您的 CA 证书（%2）</translation>
-    </message>
-    <message>
         <source>%1 was rejected: %2</source>
         <translation>%1被拒绝：%2</translation>
     </message>
@@ -6406,18 +6398,6 @@
         <translation>%1.ciphersuites 中没有适用于 %1.enabledProtocols 的加密套件；TLSv1.3 需要 TLS_AES_* 或 TLS_CHACHA20_* 套件，TLSv1.2 需要其他套件</translation>
     </message>
     <message>
-        <source>%1 was not issued by a certificate authority in %4.trustStore.location %2 (%3)</source>
-        <translation>%1不是由 %4.trustStore.location %2 中的证书颁发机构签发的（%3）</translation>
-    </message>
-    <message>
-        <source>the peer requires a client certificate; set %1.keyStore.location</source>
-        <translation>对端要求提供客户端证书；请设置 %1.keyStore.location</translation>
-    </message>
-    <message>
-        <source>the TLS handshake failed: either there is no common protocol version and cipher suite, or the server requires a client certificate (%1.keyStore.location)</source>
-        <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件，或者服务器要求提供客户端证书 (%1.keyStore.location)</translation>
-    </message>
-    <message>
         <source>the peer supports none of the enabled TLS versions; compare %1.enabledProtocols on both sides</source>
         <translation>对端不支持任何已启用的 TLS 版本；请比较两端的 %1.enabledProtocols</translation>
     </message>
@@ -9337,6 +9317,30 @@
         <source>This connection has no access to server %1</source>
         <translation>此连接无法访问服务器 %1</translation>
     </message>
+    <message>
+        <source>%1 does not match the host name %2; connect with a name that the certificate lists, or reissue it for %2 (%3 disables this check)</source>
+        <translation>%1与主机名 %2 不匹配；请用证书中列出的名称连接，或为 %2 重新签发证书（%3 可关闭此检查）</translation>
+    </message>
+    <message>
+        <source>%1 was not issued by a certificate authority that this system trusts; set %3 to your CA certificate (%2)</source>
+        <translation>%1不是由本系统信任的证书颁发机构签发的；请把 %3 设为您的 CA 证书（%2）</translation>
+    </message>
+    <message>
+        <source>%1 was not issued by a certificate authority in %4 %2 (%3)</source>
+        <translation>%1不是由 %4 %2 中的证书颁发机构签发的（%3）</translation>
+    </message>
+    <message>
+        <source>the peer requires a client certificate; set %1</source>
+        <translation>对端要求提供客户端证书；请设置 %1</translation>
+    </message>
+    <message>
+        <source>the TLS handshake failed: either there is no common protocol version and cipher suite, or the server requires a client certificate (%1)</source>
+        <translation>TLS 握手失败：双方没有共同支持的协议版本和加密套件，或者服务器要求提供客户端证书（%1）</translation>
+    </message>
+    <message>
+        <source>The number of voters changed from %1 to %2</source>
+        <translation>投票成员数从 %1 变为 %2</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -9497,6 +9501,18 @@
     <message>
         <source>another client changed the znode after you read it. Reload it and try again.</source>
         <translation>该节点在您读取后已被其他客户端修改。请重新加载后再试。</translation>
+    </message>
+    <message>
+        <source>“Trusted CAs” (TLS tab)</source>
+        <translation>TLS 标签页中的“受信任的 CA”</translation>
+    </message>
+    <message>
+        <source>“Certificate” on the TLS tab</source>
+        <translation>TLS 标签页中的“证书”</translation>
+    </message>
+    <message>
+        <source>a check box on the TLS tab</source>
+        <translation>TLS 标签页中的复选框</translation>
     </message>
 </context>
 <context>
@@ -17477,18 +17493,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Stop waiting for this session. Its ephemeral znodes are deleted when it expires.</source>
         <translation>不再等待此会话。会话过期时，其临时节点会被删除。</translation>
-    </message>
-    <message>
-        <source>In the console, this setting is “Trusted CAs” on the connection&apos;s TLS tab.</source>
-        <translation>在控制台中，此设置对应连接的“TLS”标签页中的“受信任的 CA”。</translation>
-    </message>
-    <message>
-        <source>In the console, this setting is “Certificate” on the connection&apos;s TLS tab.</source>
-        <translation>在控制台中，此设置是连接的 TLS 标签页中的“证书”。</translation>
-    </message>
-    <message>
-        <source>In the console, this setting is a check box on the connection&apos;s TLS tab.</source>
-        <translation>在控制台中，此设置是连接的 TLS 标签页中的一个复选框。</translation>
     </message>
 </context>
 <context>

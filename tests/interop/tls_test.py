@@ -97,6 +97,9 @@ class Tls(unittest.TestCase):
         wrong = self.shell(port, "ls", "/", configuration=self.configuration(ssl_trustStore_location=self.stranger.certificate))
         self.assertEqual(wrong.returncode, 3, wrong)
         self.assertIn("was not issued by a certificate authority in ssl.trustStore.location", wrong.stderr)
+        health = subprocess.run([VIV, "health", "-server", f"127.0.0.1:{port}", "--interval", "0.25", "--trust", self.stranger.certificate],
+                                capture_output=True, text=True, timeout=60)
+        self.assertIn(" NO_ACCESS ", health.stdout)
         unknown = self.shell(port, "ls", "/", configuration=self.configuration(ssl_keyStore_location=self.stranger.issue("unknown")))
         self.assertEqual(unknown.returncode, 3, unknown)
         self.assertIn("rejected our certificate", unknown.stderr)

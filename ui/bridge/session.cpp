@@ -204,7 +204,8 @@ void Session::setReadOnly(bool locked) {
 }
 
 void Session::unlockFor(std::chrono::milliseconds time) {
-    setReadOnly(false);
+    options_.readOnly = false;
+    use([](Client& client) { client.setReadOnly(false); });
     relock_.start(time);
     Q_EMIT lockChanged();
 }

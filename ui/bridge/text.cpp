@@ -16,6 +16,14 @@ struct ListText {
     Q_DECLARE_TR_FUNCTIONS(ListText)
 };
 
+// Translates a text of core. The key of a client's TLS setting becomes its field in the Connect dialog.
+QString coreText(std::string_view text) {
+    if (text == "ssl.trustStore.location") return FailureText::tr("“Trusted CAs” (TLS tab)");
+    if (text == "ssl.keyStore.location") return FailureText::tr("“Certificate” on the TLS tab");
+    if (text == "ssl.hostnameVerification=false") return FailureText::tr("a check box on the TLS tab");
+    return QCoreApplication::translate("Core", std::string(text).c_str());
+}
+
 QString whatHappened(Deed deed, const QString& path) {
     switch (deed) {
     case Deed::Read: return FailureText::tr("%1 could not be read").arg(path);
@@ -65,9 +73,7 @@ QString whyAndWhatToDo(zk::jute::ErrorCode code) {
 } // namespace
 
 QString fromCore(const zk::Sentence& sentence) {
-    return fromUtf8(sentence.translated([](std::string_view text) {
-        return QCoreApplication::translate("Core", std::string(text).c_str()).toStdString();
-    }));
+    return fromUtf8(sentence.translated([](std::string_view text) { return coreText(text).toStdString(); }));
 }
 
 QString countText(std::size_t count) {

@@ -42,7 +42,8 @@ std::vector<std::string> memberCells(const health::Member& member) {
     std::vector<std::string> cells{
         member.id ? std::to_string(*member.id) : "-",
         withoutControls(member.pod ? member.pod->name : client::toString(member.address)),
-        std::string(health::name(member.state)), member.zxid ? hex(*member.zxid) : "-"};
+        std::string(member.noAccess ? "NO_ACCESS" : health::name(member.state)),
+        member.zxid ? hex(*member.zxid) : "-"};
     for (const HealthColumn& column : kHealthColumns) {
         const auto value = member.value(column.metric);
         cells.push_back(!value          ? "-"

@@ -63,6 +63,11 @@ BIO_METHOD* wireMethod() {
     return method.get();
 }
 
+// Returns the name of a setting. A client's is a phrase, so that the console can name its own field instead.
+Sentence tlsSetting(TlsContext::Side side, const std::string& key) {
+    return side == TlsContext::Side::Client ? Sentence::phrase(key) : Sentence::data(key);
+}
+
 // Why we do not accept the other side's certificate.
 Sentence unaccepted(long code, const std::string& subject, const TlsContext& context,
                     const std::string& host) {
@@ -70,6 +75,7 @@ Sentence unaccepted(long code, const std::string& subject, const TlsContext& con
     const Sentence whose = client ? Core::tr("the server's certificate (%1)", subject)
                                   : Core::tr("the client's certificate (%1)", subject);
     const std::string& store = context.options().trustStore.location;
+    const Sentence storeKey = tlsSetting(context.side(), context.impl().keyPrefix + ".trustStore.location");
     const std::string reason = X509_verify_cert_error_string(code);
     switch (code) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
@@ -79,8 +85,8 @@ Sentence unaccepted(long code, const std::string& subject, const TlsContext& con
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH:
         return Core::tr("%1 does not match the host name %2; connect with a name that the certificate lists, "
-                        "or reissue it for %2 (ssl.hostnameVerification=false disables this check)",
-                        whose, host);
+                        "or reissue it for %2 (%3 disables this check)",
+                        whose, host, tlsSetting(context.side(), "ssl.hostnameVerification=false"));
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
@@ -89,11 +95,10 @@ Sentence unaccepted(long code, const std::string& subject, const TlsContext& con
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         return store.empty()
                    ? Core::tr("%1 was not issued by a certificate authority that this system trusts; set "
-                              "ssl.trustStore.location to your CA certificate (%2)",
-                              whose, reason)
-                   : Core::tr(
-                         "%1 was not issued by a certificate authority in %4.trustStore.location %2 (%3)",
-                         whose, store, reason, context.impl().keyPrefix);
+                              "%3 to your CA certificate (%2)",
+                              whose, reason, storeKey)
+                   : Core::tr("%1 was not issued by a certificate authority in %4 %2 (%3)", whose, store,
+                              reason, storeKey);
     default: return Core::tr("%1 was rejected: %2", whose, reason);
     }
 }
@@ -101,6 +106,7 @@ Sentence unaccepted(long code, const std::string& subject, const TlsContext& con
 // What the other side's alert tells us.
 Sentence alerted(int alert, TlsContext::Side side, const std::string& keyPrefix) {
     const std::string name = SSL_alert_desc_string_long(alert);
+    const Sentence storeKey = tlsSetting(side, keyPrefix + ".keyStore.location");
     switch (alert) {
     case SSL_AD_UNKNOWN_CA:
         return Core::tr("the peer rejected our certificate because it does not trust the issuer (%1)", name);
@@ -111,13 +117,13 @@ Sentence alerted(int alert, TlsContext::Side side, const std::string& keyPrefix)
     case SSL_AD_CERTIFICATE_REVOKED:
     case SSL_AD_CERTIFICATE_UNKNOWN: return Core::tr("the peer rejected our certificate (%1)", name);
     case TLS13_AD_CERTIFICATE_REQUIRED:
-        return Core::tr("the peer requires a client certificate; set %1.keyStore.location", keyPrefix);
+        return Core::tr("the peer requires a client certificate; set %1", storeKey);
     case SSL_AD_HANDSHAKE_FAILURE:
         return side == TlsContext::Side::Client
                    ? Core::tr(
                          "the TLS handshake failed: either there is no common protocol version and cipher "
-                         "suite, or the server requires a client certificate (%1.keyStore.location)",
-                         keyPrefix)
+                         "suite, or the server requires a client certificate (%1)",
+                         storeKey)
                    : Core::tr(
                          "the TLS handshake failed: there is no common protocol version and cipher suite");
     case SSL_AD_PROTOCOL_VERSION:

@@ -49,6 +49,11 @@ class Tracker::Impl {
             if (!find(former.member.address)) situation.sessions.remove(former.member.address);
         if (situation.configuredVoters > 0u && situation.configuredVoters != membership.voters)
             situation.votersSettleAt = kNever; // The next sample sets the time.
+        if (started_ && situation.configuredVoters > 0u && membership.voters > 0u &&
+            situation.configuredVoters != membership.voters)
+            record({situation.time, Event::Kind::StateChanged, Severity::Info,
+                    Core::tr("The number of voters changed from %1 to %2", *situation.configuredVoters,
+                             *membership.voters)});
         situation.configuredVoters = membership.voters;
         applyRules();
     }

@@ -269,6 +269,25 @@ bool keepsTab(const QWidget& widget) {
            !widget.property("readOnly").toBool() && !widget.property("tabChangesFocus").toBool();
 }
 
+// Reports the steps of Tab that go against the reading order. One such step leads back to the beginning.
+QStringList tabOrderFindingsIn(const QWidget& dialog) {
+    QList<const QWidget*> stops;
+    for (const QWidget* each = dialog.nextInFocusChain(); each != &dialog; each = each->nextInFocusChain())
+        if (each->isVisible() && each->window() == &dialog && (each->focusPolicy() & Qt::TabFocus) != 0 &&
+            each->focusProxy() == nullptr)
+            stops += each;
+    QStringList backwards;
+    for (qsizetype index = 0; index < stops.size(); ++index) {
+        const QWidget &first = *stops[index], &second = *stops[(index + 1) % stops.size()];
+        const QRect from(first.mapTo(&dialog, QPoint()), first.size());
+        const QRect to(second.mapTo(&dialog, QPoint()), second.size());
+        if (to.bottom() < from.top() ? to.left() < from.right()
+                                     : to.top() < from.bottom() && to.right() < from.left())
+            backwards += QStringLiteral("%1: Tab goes back to %2").arg(called(first), called(second));
+    }
+    return backwards.size() > 1 ? backwards : QStringList();
+}
+
 void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings) {
     // While all panels are collapsed, Qt keeps their tab bar, without tabs and outside the window.
     if (const auto* tabs = qobject_cast<const QTabBar*>(&widget); tabs != nullptr && tabs->count() == 0)
@@ -280,6 +299,10 @@ void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings)
     };
     const bool control = isControl(widget) && !isPart(widget) && widget.isEnabled();
     if (lacksName(widget)) find(QStringLiteral("has no accessible name"));
+    if (const auto* label = qobject_cast<const QLabel*>(&widget);
+        label != nullptr && label->text().contains(u'&') && label->buddy() != nullptr &&
+        label->buddy()->focusPolicy() == Qt::NoFocus)
+        find(QStringLiteral("the access key of “%1” does nothing").arg(plain(label->text())));
     if (control && keepsTab(widget)) find(QStringLiteral("cannot be left with Tab"));
     if (control && !hasKeyboard(widget)) find(QStringLiteral("cannot be reached with the keyboard"));
     for (const QAction* action : widget.actions())
@@ -324,6 +347,7 @@ QStringList findingsIn(QWidget& root, const QSet<QString>& latin) {
     inspect(root, latin, findings);
     for (QWidget* each : root.findChildren<QWidget*>())
         if (each->isVisible() && each->window() == root.window()) inspect(*each, latin, findings);
+    if (root.inherits("QDialog")) findings += tabOrderFindingsIn(root);
     // The tour does not open every tab of a dialog.
     if (root.inherits("QDialog"))
         for (const QStackedWidget* stack : root.findChildren<QStackedWidget*>())
@@ -335,7 +359,7 @@ QStringList findingsIn(QWidget& root, const QSet<QString>& latin) {
 }
 
 QString enterFindingIn(QWidget& root) {
-    if (!root.inherits("QDialog") || root.inherits("QProgressDialog")) return {};
+    if (!root.inherits("QDialog")) return {};
     const auto* pressed = qobject_cast<const QPushButton*>(root.focusWidget());
     bool hasPrimary = false;
     for (const QPushButton* each : root.findChildren<QPushButton*>()) {

@@ -2,8 +2,10 @@
 #include "ui/changes/models/journal.h"
 
 #include "tree/acl.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/value/models/text_encoding.h"
+#include "ui/value/models/value_display.h"
+#include "ui/value/models/znode_edits.h"
 #include "ui/znode/models/acl_model.h"
 #include "ui/znode/models/stat_model.h"
 
@@ -218,7 +220,8 @@ QString Journal::whatText(const Entry& entry) const {
 
 // Of a value its beginning, of an ACL its entries.
 QString Journal::beforeText(const Entry& entry) const {
-    constexpr std::size_t kShown = 60; // bytes
+    constexpr qsizetype kShownCharacters = 60;
+    constexpr std::size_t kDecodedBytes = 1024; // The value is decoded whenever its row is painted.
     if (entry.kind == Kind::Quota)
         return entry.quotaBefore ? fromUtf8(toText(*entry.quotaBefore)) : tr("none");
     if (entry.kind == Kind::Create || entry.kind == Kind::PutBack) return tr("did not exist");
@@ -232,8 +235,12 @@ QString Journal::beforeText(const Entry& entry) const {
     if (entry.kind == Kind::Acl) return briefAclText(image.acl);
     if (!image.bytes) return tr("null");
     const QString size = sizeText(qint64(image.bytes->size()));
-    if (image.bytes->empty() || image.bytes->size() > kShown || !isPlainText(*image.bytes)) return size;
-    return QStringLiteral("%1 \u00b7 %2").arg(fromUtf8(*image.bytes).simplified(), size);
+    if (image.bytes->empty() || image.bytes->size() > kDecodedBytes ||
+        decodingCostOf(*image.bytes) > BackgroundTask::kInlineBytes)
+        return size;
+    const ValueDocument value = decoderFor(ZnodeEdits::of(session_).choices())(image.bytes, image.path);
+    if (!readableText(value)) return size;
+    return QStringLiteral("%1 \u00b7 %2").arg(valueLine(value, kShownCharacters), size);
 }
 
 QVariant Journal::data(const QModelIndex& index, int role) const {

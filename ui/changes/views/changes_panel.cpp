@@ -11,7 +11,6 @@
 #include "ui/common/views/table.h"
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/value/views/diff_dialog.h"
 #include "ui/znode/models/acl_model.h"
 
 #include <QHBoxLayout>
@@ -182,30 +181,22 @@ void ChangesPanel::lookBack() {
     const int row = journal_->currentIndex().row();
     const Image* image = journal.imageOf(row);
     if (image == nullptr) return;
-    const QString title = tr("%1: previous and current value").arg(fromUtf8(image->path));
+    const auto view = differenceViewer(tr("%1: previous and current value").arg(fromUtf8(image->path)), this);
     if (journal.kindOf(row) == Journal::Kind::Acl)
-        return session_->acl(image->path, this,
-                             [this, title, before = aclLines(image->acl)](const auto& now) {
-                                 showChange(title, before, now ? aclLines(now->acl) : std::string());
-                             });
-    session_->data(image->path, false, this,
-                   [this, title, before = comparableText(image->bytes)](const auto& now) {
-                       showChange(title, before, now ? comparableText(now->bytes) : std::string());
-                   });
-}
-
-void ChangesPanel::showChange(const QString& title, const std::string& before, const std::string& now) {
-    auto* dialog = new DiffDialog(title, before, now, {}, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+        return session_->acl(image->path, this, [view, before = aclLines(image->acl)](const auto& now) {
+            view(before, now ? aclLines(now->acl) : std::string());
+        });
+    session_->data(image->path, false, this, [this, view, open = session_, before = *image](const auto& now) {
+        if (open) decodeChange(*open, before.path, before.bytes, now ? now->bytes : zk::Buffer(), this, view);
+    });
 }
 
 void ChangesPanel::look() {
     auto& pending = PendingChanges::of(*session_);
     const int row = pending_->currentIndex().row();
     const auto [before, after] = pending.values(row);
-    showChange(tr("Pending change to %1").arg(fromUtf8(pending.pathAt(row))), comparableText(before),
-               comparableText(after));
+    decodeChange(*session_, pending.pathAt(row), before, after, this,
+                 differenceViewer(tr("Pending change to %1").arg(fromUtf8(pending.pathAt(row))), this));
 }
 
 } // namespace viv

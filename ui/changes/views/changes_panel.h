@@ -33,7 +33,6 @@ class ChangesPanel : public QWidget {
     void commit();
     void look();
     void lookBack(); // at what there was before the change, beside what there is now
-    void showChange(const QString& title, const std::string& before, const std::string& now);
     void enable();
     void fitJournalColumns();
 

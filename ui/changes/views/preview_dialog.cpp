@@ -138,6 +138,7 @@ void PreviewDialog::showStatus(const QString& sentence, bool busy) {
 void PreviewDialog::addOption(QWidget* option) {
     auto* column = static_cast<QVBoxLayout*>(layout());
     column->insertWidget(column->indexOf(name_), option);
+    setTabOrder(options_.isEmpty() ? overwrite_ : options_.back(), option);
     options_ += option;
 }
 
@@ -181,6 +182,7 @@ QHBoxLayout* PreviewDialog::makeButtons() {
     buttons->addWidget(cancel_);
     buttons->addWidget(retry_);
     buttons->addWidget(perform_);
+    setTabOrder(retry_, perform_);
     return buttons;
 }
 
@@ -188,6 +190,7 @@ void PreviewDialog::askFor(const QStringList& words, const QString& sentence) {
     typed_ = words;
     name_->setPlaceholderText(sentence.arg(words.front()));
     name_->setAccessibleName(name_->placeholderText());
+    if (name_->isHidden()) name_->setFocus();
     name_->show();
 }
 

@@ -11,6 +11,7 @@
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScreen>
 #include <QStandardItemModel>
 
 #include <algorithm>
@@ -76,6 +77,7 @@ void PreviewDialog::showSurvey() {
     const std::vector<Subtree::Found> rows = rowsOf(survey);
     if (survey.znodes > rows.size())
         sentences += tr("Only %Ln znodes are listed.", nullptr, int(rows.size()));
+    sentences = {oneAfterTheOther(sentences)}; // The totals share a line, and each warning has its own.
     if (act_.writing)
         sentences += offerToOverwrite(survey);
     else if (survey.obstacles > 0 && act_.operation && act_.operation->kind == Operation::Kind::Delete)
@@ -88,7 +90,10 @@ void PreviewDialog::showSurvey() {
     if (act_.memory) sentences += offerToKeep(survey);
     sentences += status_;
     sentences.removeAll(QString());
-    detail_->setText(oneAfterTheOther(sentences));
+    detail_->setText(sentences.join(u'\n'));
+    constexpr int kHeightWithoutText = 400; // The warnings must leave room for the list.
+    const int wanted = kHeightWithoutText + detail_->heightForWidth(width());
+    resize(width(), std::max(height(), std::min(wanted, screen()->availableSize().height() * 4 / 5)));
     if (rows_->rowCount() == 0) showRows(rows);
 }
 
@@ -111,7 +116,7 @@ QString PreviewDialog::forecastText(const Subtree::Survey& survey) const {
     for (const zk::Sentence& detail : survey.notes.details)
         sentences += fromCore(detail);
     sentences.removeAll(QString());
-    return oneAfterTheOther(sentences);
+    return sentences.join(u'\n');
 }
 
 // Returns the number of znodes that the operation will change.

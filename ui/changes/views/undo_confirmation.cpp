@@ -1,9 +1,10 @@
 #include "ui/changes/views/undo_confirmation.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
-#include "ui/value/models/hex_text.h"
-#include "ui/value/models/text_encoding.h"
+#include "ui/operate/models/compare_text.h"
+#include "ui/value/models/znode_edits.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/models/acl_model.h"
 
@@ -52,9 +53,24 @@ void openUndoConfirmation(Session& session, int id, const std::string& now, cons
 
 } // namespace
 
-std::string comparableText(const zk::Buffer& bytes) {
-    const std::string text = bytes.value_or("");
-    return isPlainText(text) ? text : hexDump(text).toStdString();
+void decodeChange(Session& session, const std::string& path, const zk::Buffer& before,
+                  const zk::Buffer& after, QObject* receiver, ShowTexts show) {
+    BackgroundTask::run(
+        decodingCostOf(before.value_or("")) + decodingCostOf(after.value_or("")), receiver,
+        [path, before, after, decode = decoderFor(ZnodeEdits::of(session).choices())] {
+            return textsForComparison({decode(before, path), decode(after, path)});
+        },
+        [open = QPointer<Session>(&session), show = std::move(show)](const PerSide<std::string>& texts) {
+            if (open) show(texts.left, texts.right);
+        });
+}
+
+ShowTexts differenceViewer(const QString& title, QWidget* parent) {
+    return [title, parent](const std::string& before, const std::string& after) {
+        auto* dialog = new DiffDialog(title, before, after, {}, parent);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->open();
+    };
 }
 
 void askToUndo(Session& session, int id, QWidget* parent) {
@@ -68,24 +84,24 @@ void askToUndo(Session& session, int id, QWidget* parent) {
     }
     if (!change->before) return;
     const Image& before = change->before->front();
-    if (change->kind == Journal::Kind::Delete)
-        return openUndoConfirmation(session, id, {}, comparableText(before.bytes), parent);
-    const auto show = [&session, id, parent, path = before.path](const auto& read, const std::string& now,
-                                                                 const std::string& restored) {
-        if (read) return openUndoConfirmation(session, id, now, restored, parent);
-        Q_EMIT Journal::of(session).refused(Journal::tr("The change was not undone. %1")
-                                                .arg(failureSentence(Deed::Read, path, read.error())));
+    const auto ask = [&session, id, parent](const std::string& now, const std::string& restored) {
+        openUndoConfirmation(session, id, now, restored, parent);
     };
-    const QPointer<Session> open(&session);
+    if (change->kind == Journal::Kind::Delete)
+        return decodeChange(session, before.path, {}, before.bytes, parent, ask);
+    const auto succeeded = [open = QPointer<Session>(&session), path = before.path](const auto& read) {
+        if (open && !read)
+            Q_EMIT Journal::of(*open).refused(Journal::tr("The change was not undone. %1")
+                                                  .arg(failureSentence(Deed::Read, path, read.error())));
+        return open && read;
+    };
     if (change->kind == Journal::Kind::Acl)
-        return session.acl(before.path, parent,
-                           [show, open, restored = aclLines(before.acl)](const auto& read) {
-                               if (open) show(read, read ? aclLines(read->acl) : std::string(), restored);
-                           });
-    session.data(before.path, false, parent,
-                 [show, open, restored = comparableText(before.bytes)](const auto& read) {
-                     if (open) show(read, read ? comparableText(read->bytes) : std::string(), restored);
-                 });
+        return session.acl(before.path, parent, [ask, succeeded, before](const auto& read) {
+            if (succeeded(read)) ask(aclLines(read->acl), aclLines(before.acl));
+        });
+    session.data(before.path, false, parent, [&session, parent, ask, succeeded, before](const auto& read) {
+        if (succeeded(read)) decodeChange(session, before.path, read->bytes, before.bytes, parent, ask);
+    });
 }
 
 } // namespace viv

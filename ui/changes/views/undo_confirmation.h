@@ -11,7 +11,12 @@ namespace viv {
 // Reads the znode and opens the dialog. If the user agrees, the journal undoes the change with this id.
 void askToUndo(Session& session, int id, QWidget* parent);
 
-// Returns a value as the text to compare: itself if it is text, and otherwise a hex dump.
-std::string comparableText(const zk::Buffer& bytes);
+using ShowTexts = std::function<void(const std::string& before, const std::string& after)>;
+// Decodes two values of a znode, in the background if they are large, and passes their texts to `show`. It is
+// not called if the session or `receiver` has been destroyed by then.
+void decodeChange(Session& session, const std::string& path, const zk::Buffer& before,
+                  const zk::Buffer& after, QObject* receiver, ShowTexts show);
+// Returns a function that opens a dialog with the difference between two texts.
+ShowTexts differenceViewer(const QString& title, QWidget* parent);
 
 } // namespace viv

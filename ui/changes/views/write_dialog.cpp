@@ -6,7 +6,7 @@
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
-#include "ui/value/views/diff_dialog.h"
+#include "ui/changes/views/undo_confirmation.h"
 #include "ui/znode/models/acl_model.h"
 
 #include <QCheckBox>
@@ -75,7 +75,8 @@ QString notesFor(const WriteDialog::Plan& plan) {
                      ? WriteDialog::tr("The source is deleted after it has been copied.")
                      : WriteDialog::tr("Skipped znodes and their ancestors remain at the source. The rest of "
                                        "the source is deleted after it has been copied.");
-    return oneAfterTheOther(notes);
+    notes.removeAll(QString());
+    return notes.join(u'\n');
 }
 
 Operation operationFor(const WriteDialog::Plan& plan) {
@@ -86,13 +87,12 @@ Operation operationFor(const WriteDialog::Plan& plan) {
 }
 
 // Shows the difference between the values, or between the ACLs if the values are equal.
-void showDifference(QWidget* parent, const Image& wanted, const Image& there) {
-    const bool ofValues = wanted.bytes != there.bytes || wanted.acl.empty();
-    auto* dialog = new DiffDialog(WriteDialog::tr("%1: existing and new version").arg(fromUtf8(wanted.path)),
-                                  ofValues ? there.bytes.value_or("") : aclLines(there.acl),
-                                  ofValues ? wanted.bytes.value_or("") : aclLines(wanted.acl), {}, parent);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+void showDifference(Session& session, QWidget* parent, const Image& wanted, const Image& there) {
+    const auto view =
+        differenceViewer(WriteDialog::tr("%1: existing and new version").arg(fromUtf8(wanted.path)), parent);
+    if (wanted.bytes == there.bytes && !wanted.acl.empty())
+        return view(aclLines(there.acl), aclLines(wanted.acl));
+    decodeChange(session, wanted.path, there.bytes, wanted.bytes, parent, view);
 }
 
 // The script only creates znodes, so those without an ACL get the open one.
@@ -108,9 +108,11 @@ void WriteDialog::Work::compare(Session& session, const std::string& path) const
     const auto at =
         std::find_if(wanted->begin(), wanted->end(), [&](const Image& each) { return each.path == path; });
     if (at == wanted->end()) return;
-    session.use([path, back = guarded(dialog, [dialog = dialog, image = *at](const zk::Result<Image>& there) {
-                           if (there) showDifference(dialog, image, *there);
-                       })](zk::client::Client& client) { readImage(client, path, back); });
+    const auto back = guarded(dialog, [open = QPointer<Session>(&session), parent = dialog,
+                                       image = *at](const zk::Result<Image>& there) {
+        if (open && there) showDifference(*open, parent, image, *there);
+    });
+    session.use([path, back](zk::client::Client& client) { readImage(client, path, back); });
 }
 
 BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::shared_ptr<Work>& work) {

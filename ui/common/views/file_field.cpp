@@ -16,6 +16,7 @@ FileField::FileField(const QString& name, const QString& placeholder, const QStr
     line_->setPlaceholderText(placeholder);
     line_->setAccessibleName(name);
     setFocusProxy(line_);
+    setFocusPolicy(Qt::StrongFocus); // Otherwise the access key of its label does nothing.
     auto* choose = makeIconButton(
         QStringLiteral("folder"),
         (filter.isEmpty() ? tr("Choose a directory: %1") : tr("Choose a file: %1")).arg(name), this);

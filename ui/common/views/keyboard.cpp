@@ -69,4 +69,10 @@ void installKeyboardRules(QApplication& application) {
     application.installEventFilter(rules);
 }
 
+void ignoreEnter(QWidget& dialog) {
+    for (QPushButton* button : dialog.findChildren<QPushButton*>())
+        button->setAutoDefault(false);
+    dialog.setFocus();
+}
+
 } // namespace viv

@@ -2,6 +2,7 @@
 #pragma once
 
 class QApplication;
+class QWidget;
 
 namespace viv {
 
@@ -10,5 +11,8 @@ namespace viv {
 // - Holding Enter down does not confirm the next dialog.
 // - A table, list or chart that is reached with the keyboard gets a focus ring.
 void installKeyboardRules(QApplication& application);
+
+// Makes Enter do nothing in a dialog until the user moves the focus to a button. Call it after adding them.
+void ignoreEnter(QWidget& dialog);
 
 } // namespace viv

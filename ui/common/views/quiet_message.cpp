@@ -44,6 +44,7 @@ void QuietMessage::tell(const QString& sentence, std::function<void()> undo) {
     text_->setText(sentence);
     setAccessibleDescription(sentence);
     undo_->setVisible(back_ != nullptr);
+    text_->setContentsMargins(0, 0, back_ ? 0 : 6, 0);
     show();
     raise();
     settle();

@@ -134,16 +134,6 @@ void LinkStrip::refresh() {
                       ? tr("The session expires after %1 without a connection.").arg(spanText(timeout))
                       : tr("The session may have expired. The console will check after it reconnects."));
     if (!status.lastError.empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
-    // The hint explains a setting by its name, so it belongs to every message that names that setting.
-    const std::pair<const char*, QString> hints[] = {
-        {"ssl.trustStore.location",
-         tr("In the console, this setting is “Trusted CAs” on the connection's TLS tab.")},
-        {"ssl.keyStore.location",
-         tr("In the console, this setting is “Certificate” on the connection's TLS tab.")},
-        {"ssl.hostnameVerification",
-         tr("In the console, this setting is a check box on the connection's TLS tab.")}};
-    for (const auto& [setting, hint] : hints)
-        if (status.lastError.english().find(setting) != std::string::npos) whole += QLatin1Char('\n') + hint;
     say(whole, true, false);
     renew_->setVisible(wasConnected_ && status.failedAttempts > 0);
 }

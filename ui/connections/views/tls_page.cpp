@@ -55,6 +55,7 @@ TlsPage::TlsPage(QWidget* parent)
     column->addWidget(on_);
     column->addLayout(makeForm());
     column->addWidget(verifyHost_);
+    setTabOrder(trustPassword_, verifyHost_);
     column->addWidget(warning_);
     column->addLayout(buttons);
     column->addStretch(1);

@@ -72,6 +72,7 @@ RestoreDialog::RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, 
     row->addWidget(lock_);
     row->addWidget(another);
     chooser->setFocusProxy(connection_);
+    chooser->setFocusPolicy(Qt::StrongFocus);
     target_ = new QLineEdit(fromUtf8(path_), this);
     target_->setObjectName(QStringLiteral("restoreTarget"));
     target_->setFont(fixedFont());

@@ -38,7 +38,7 @@ void MembersModel::setReport(std::shared_ptr<const zk::health::Report> report) {
 QString MembersModel::text(const zk::health::Member& member, int column) {
     switch (column) {
     case Server:
-        return member.id ? QStringLiteral("%1 %2").arg(*member.id).arg(memberAddressText(member))
+        return member.id ? QStringLiteral("%1 \u00b7 %2").arg(*member.id).arg(memberAddressText(member))
                          : memberAddressText(member);
     case State: return memberStateText(member);
     case Ready:

@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/authenticate_dialog.h"
+#include "ui/connections/views/lock_button.h"
 #include "ui/operate/views/member_form.h"
 #include "ui/operate/views/member_preview.h"
 #include "ui/znode/views/write_confirmation.h"
@@ -82,6 +83,8 @@ QLayout* MemberDialog::makeContent() {
 
 // Enter must not change an ensemble by accident, so the button that does is never the default.
 QLayout* MemberDialog::makeButtons() {
+    auto* lock = new LockButton(this);
+    lock->setSession(&health_.session());
     authenticate_ = new QPushButton(tr("A&uthenticate…"), this);
     authenticate_->setObjectName(QStringLiteral("memberAuthenticate"));
     connect(authenticate_, &QPushButton::clicked, this, [this] {
@@ -89,7 +92,7 @@ QLayout* MemberDialog::makeButtons() {
     });
     auto* buttons = new QDialogButtonBox(this);
     cancel_ = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    apply_ = buttons->addButton(QString(), QDialogButtonBox::ApplyRole);
+    apply_ = buttons->addButton(QString(), QDialogButtonBox::YesRole);
     apply_->setObjectName(QStringLiteral("applyMembers"));
     makePrimary(*apply_);
     for (QPushButton* button : {authenticate_, cancel_, apply_})
@@ -97,6 +100,7 @@ QLayout* MemberDialog::makeButtons() {
     connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
     connect(apply_, &QPushButton::clicked, this, &MemberDialog::confirm);
     auto* row = new QHBoxLayout;
+    row->addWidget(lock);
     row->addWidget(authenticate_);
     row->addWidget(buttons, 1);
     return row;
@@ -195,8 +199,10 @@ void MemberDialog::refresh() {
 void MemberDialog::confirm() {
     const QString action = withoutItsKey(actionText());
     confirmZnodeWrite(*this, health_.session(), kMembersZnode,
-                      tr("Change the members of this production ensemble?"), action,
-                      [this] { change_->apply(); });
+                      tr("Change the members of this production ensemble?"), action, [this] {
+                          setFocus(); // Otherwise the focus passes to Cancel, which Enter would press.
+                          change_->apply();
+                      });
 }
 
 } // namespace viv

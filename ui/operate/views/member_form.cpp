@@ -127,6 +127,7 @@ void MemberForm::suggest() {
     const zk::config::Server next = zk::ensemble::suggestedMember(change_.members());
     id_->setValue(int(std::min<zk::Sid>(next.sid, id_->maximum())));
     host_->setText(fromUtf8(next.quorum.host));
+    host_->selectAll();
     quorumPort_->setValue(next.quorum.port);
     electionPort_->setValue(next.election.port);
     clientPort_->setValue(next.client ? next.client->port : securePort_ != nullptr ? 0 : 2181);

@@ -64,6 +64,7 @@ void OperateWorkspace::joinWindow() {
         window_.showWorkspace(&browse_);
         tabs_.bringToFront(where);
         browse_.tree().goExactly(path);
+        browse_.tree().view().setFocus();
     });
 }
 

@@ -127,6 +127,7 @@ void ChildrenPage::showField() {
     field_ = new QLineEdit(fromUtf8(text));
     field_->setMaxLength(std::numeric_limits<int>::max()); // The default would cut a long paste.
     field_->setFont(fixedFont());
+    field_->setStyleSheet(QStringLiteral("QLineEdit { padding: 0 8px; }")); // It must fit the row.
     field_->setAccessibleName(tr("Value of %1").arg(fromUtf8(edit_->path())));
     field_->setToolTip(tr("Enter saves the value. Esc discards the edit."));
     connect(field_, &QLineEdit::textEdited, edit_,

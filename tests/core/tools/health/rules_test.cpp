@@ -316,6 +316,18 @@ TEST(Rules, AClearingFindingDoesNotContradictTheMembers) {
     }
 }
 
+TEST(Rules, AChangeInTheNumberOfVotersIsOneEvent) {
+    Model model;
+    model.poll(2);
+    model.events.clear();
+    model.monitor({0, 1, 2}, 4);
+    model.monitor({0, 1, 2}, 4);
+    model.monitor({0, 1, 2}, std::nullopt);
+    model.poll();
+    ASSERT_EQ(std::ranges::count(model.events, Event::Kind::StateChanged, &Event::kind), 1);
+    EXPECT_EQ(model.events.front().text, "The number of voters changed from 3 to 4");
+}
+
 TEST(Rules, ForecastsEndWhenTheGrowthDoes) {
     const auto current = [](const Model& model) {
         return std::ranges::count(model.report.findings, false, &Finding::clearing);

@@ -49,7 +49,8 @@ TEST_F(EnterInAPreview, DoesNothingOnProduction) {
     connectToProduction();
     ASSERT_NO_FATAL_FAILURE(previewDeletion());
     QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
-    QTest::keyClick(child<QLineEdit>("name", dialog), Qt::Key_Return);
+    EXPECT_EQ(dialog->focusWidget(), child<QLineEdit>("name", dialog));
+    QTest::keyClick(child<QWidget>("first", dialog), Qt::Key_Return);
     ASSERT_TRUE(isWaiting());
     dialog->reject();
 }

@@ -3,6 +3,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "acts/sequence_counter.h"
+#include "formats/packing.h"
 #include "tree/acl.h"
 #include "ui/bridge/shell_script.h"
 #include "ui/changes/views/changes_panel.h"
@@ -367,6 +368,27 @@ TEST_F(JournalWindow, AQuotaThatWasRemovedComesBack) {
     ASSERT_TRUE(wait([&] { return journal().rowCount() == 3; }));
     console->window().undoChange(); // that it was set
     EXPECT_TRUE(wait([&] { return !exists(limits); })) << notice().toStdString();
+}
+
+TEST_F(JournalWindow, ThePanelAndTheUndoConfirmationDecodeValues) {
+    create("/app", zk::formats::packed("one", Packing::Gzip), zk::jute::openAcl());
+    ASSERT_TRUE(go("/app"));
+    editor().edit().setPlainText(QStringLiteral("two"));
+    page().save();
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
+    EXPECT_TRUE(journal().index(0, Journal::Before).data().toString().startsWith(u"gzip · one"));
+    const auto difference = [this] {
+        auto* opened = shown<QDialog>();
+        const QString text = opened->findChild<CodeEditor*>()->toPlainText();
+        opened->close();
+        return text;
+    };
+    panel().journal().setCurrentIndex(journal().index(0, 0));
+    press("lookBack");
+    EXPECT_TRUE(difference().contains(u"+ two"));
+    console->session()->setLabel(QStringLiteral("Shop"), true);
+    press("undoChange");
+    EXPECT_TRUE(difference().contains(u"+ one"));
 }
 
 TEST_F(JournalWindow, ThePanelShowsWhatWasThereAndWhatCanBeUndone) {

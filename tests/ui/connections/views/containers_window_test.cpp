@@ -90,7 +90,7 @@ TEST_F(ContainersWindow, OperateShowsEveryPodAndRecoversAfterTheLeaderIsReplaced
                     all += table->model()->index(row, column).data().toString();
         return all.join(u' ').toStdString();
     };
-    const auto complete = [&] { return cells() == "1 zk-0 yes 2 2 zk-1 yes 2 3 zk-2 yes 2"; };
+    const auto complete = [&] { return cells() == "1 · zk-0 yes 2 2 · zk-1 yes 2 3 · zk-2 yes 2"; };
     ASSERT_TRUE(serving(3) && wait(complete)) << cells();
     const zk::SessionId session = console->session()->status().session;
     const auto members = health().report()->members;

@@ -9,6 +9,7 @@
 #include "examine/examination.h"
 #include "launch/tunnel.h"
 #include "tree/acl.h"
+#include "ui/bridge/text.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/tunnel_dialog.h"
@@ -177,6 +178,10 @@ TEST_F(RealConnection, AnUntrustedCertificateIsNotReportedAsAServerThatIsDown) {
     for (const auto& finding : health().report()->findings)
         EXPECT_TRUE(finding.title.text().starts_with("This connection has no access")) << finding.title;
     EXPECT_TRUE(wait([this] { return child<QLabel>("linkState")->text().contains(u"Trusted CAs"); }));
+    EXPECT_FALSE(child<QLabel>("linkState")->text().contains(u"ssl."));
+    const zk::Sentence problem = health().report()->members.at(0).problem;
+    EXPECT_TRUE(fromCore(problem).contains(u"Trusted CAs"));
+    EXPECT_NE(problem.english().find("set ssl.trustStore.location to"), std::string::npos);
 }
 
 TEST_F(RealConnection, AnSshTunnelIsOpenedOnceItsMachinesKeyIsTrusted) {

@@ -142,6 +142,7 @@ TEST_F(MemberWindow, AProductionConnectionWithAChrootRemovesAndAddsAMember) {
     press("applyMembers");
     press("confirmAction");
     EXPECT_TRUE(shows("memberProblem", "Authenticate as a superuser"));
+    EXPECT_EQ(qobject_cast<QPushButton*>(shown<MemberDialog>()->focusWidget()), nullptr);
     press("memberAuthenticate");
     auto* login = shown<AuthenticateDialog>();
     child<QLineEdit>("user", login)->setText(QStringLiteral("super"));
@@ -195,7 +196,11 @@ TEST_F(MemberWindow, ARoleChangesOnlyWhenUnlockedAndWithThePreviewedVersion) {
     choice->setCurrentIndex(choice->findData(qint64(follower)));
     EXPECT_TRUE(shows("memberProblem", "read-only"));
     EXPECT_FALSE(child<QPushButton>("applyMembers", dialog)->isEnabled());
-    console->session()->setReadOnly(false);
+    auto* lock = child<QWidget>("lock", dialog);
+    ASSERT_TRUE(QTest::qWaitForWindowActive(dialog));
+    lock->setFocus();
+    console->session()->unlockFor(std::chrono::minutes(5));
+    EXPECT_TRUE(lock->isVisible() && lock->hasFocus());
 
     const std::uint64_t previewed = foreignMembers().version;
     ASSERT_TRUE(ask<zk::ensemble::Configuration>([&](zk::client::Client& client, auto done) {

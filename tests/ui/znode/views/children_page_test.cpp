@@ -3,6 +3,7 @@
 
 #include "formats/packing.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/common/views/style.h"
 #include "ui/znode/views/children_page.h"
 
 #include <QAbstractItemModelTester>
@@ -86,6 +87,8 @@ TEST_F(ChildrenTab, AnEditKeepsItsCodecAndCanBeDiscardedUndoneOrStaged) {
     setByOther("/c/a", zk::formats::packed("one", Packing::Gzip));
     ASSERT_TRUE(go("/c"));
     type(0, "dropped");
+    table().doItemsLayout();
+    EXPECT_EQ(table().visualRect(rows().index(0, 0)).height(), kRowHeight);
     hit(Qt::Key_Escape);
     EXPECT_EQ(page().unsaved(), 0);
     type(0, "two");
