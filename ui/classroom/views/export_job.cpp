@@ -2,6 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/written_file.h"
+#include "ui/common/views/keyboard.h"
 
 #include <QProgressBar>
 #include <QProgressDialog>
@@ -41,6 +42,7 @@ void runWithProgress(std::unique_ptr<ExportJob> job, const QString& label, QWidg
                          done(problem);
                      });
     QObject::connect(progress, &QProgressDialog::canceled, progress, &QWidget::close);
+    ignoreEnter(*progress);
     progress->show();
     running->start();
 }

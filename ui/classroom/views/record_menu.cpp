@@ -9,6 +9,7 @@
 #include "ui/classroom/views/web_player.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 
 #include <QFileDialog>
@@ -86,7 +87,8 @@ void RecordMenu::letGo(std::function<void()> next) {
     question->setAttribute(Qt::WA_DeleteOnClose);
     connect(question->addButton(tr("&Discard notes"), QMessageBox::DestructiveRole), &QPushButton::clicked,
             this, std::move(next));
-    question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
+    question->addButton(tr("Cancel"), QMessageBox::RejectRole);
+    ignoreEnter(*question);
     question->open();
 }
 

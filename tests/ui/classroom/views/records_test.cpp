@@ -120,6 +120,9 @@ TEST(Notes, ThatNoFileHasAreNotLostWithoutAQuestion) {
     menu.open(other);
     const auto question = [&menu] { return menu.findChild<QMessageBox*>(); };
     ASSERT_TRUE(QTest::qWaitFor([&] { return question() != nullptr; }, kPatienceMs));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(question()));
+    QTest::keyClick(question()->focusWidget(), Qt::Key_Return);
+    ASSERT_TRUE(question() != nullptr && question()->isVisible());
     question()->reject();
     ASSERT_TRUE(QTest::qWaitFor([&] { return question() == nullptr; }, kPatienceMs));
     EXPECT_EQ(opened, 0);
