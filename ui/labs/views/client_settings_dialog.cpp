@@ -84,9 +84,9 @@ QLayout* ClientSettingsDialog::makeForm() {
     form->addRow(tr("Connect string"), row);
     form->addRow(tr("&User"), user_);
     form->setRowVisible(user_, lab_.clientTls || lab_.clientSasl);
+    setTabOrder(user_, hosts);
     setTabOrder(hosts, copy);
     setTabOrder(copy, user_);
-    setTabOrder(user_, pages_);
     return form;
 }
 

@@ -64,6 +64,7 @@ LogPanel::LogPanel(QWidget* parent)
     column->addLayout(bar);
     column->addWidget(empty_, 1);
     column->addWidget(table_, 1);
+    setTabOrder(clear, table_);
     connect(words_, &QLineEdit::textChanged, this, &LogPanel::filter);
     connect(kind_, &QComboBox::currentIndexChanged, this, &LogPanel::filter);
     connect(server_, &QComboBox::currentIndexChanged, this, &LogPanel::filter);
