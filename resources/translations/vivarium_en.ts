@@ -66,26 +66,6 @@
     </message>
 </context>
 <context>
-    <name>Shell</name>
-    <message numerus="yes">
-        <source> … and %Ln more bytes</source>
-        <translation>
-            <numerusform> … and %Ln more byte</numerusform>
-            <numerusform> … and %Ln more bytes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>
-… and %Ln more lines</source>
-        <translation>
-            <numerusform>
-… and %Ln more line</numerusform>
-            <numerusform>
-… and %Ln more lines</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>TimelinePanel</name>
     <message numerus="yes">
         <source>%Ln messages not shown</source>
@@ -705,6 +685,26 @@
         <translation>
             <numerusform>One member has %Ln watch.</numerusform>
             <numerusform>One member has %Ln watches.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::Shell</name>
+    <message numerus="yes">
+        <source> … and %Ln more bytes</source>
+        <translation>
+            <numerusform> … and %Ln more byte</numerusform>
+            <numerusform> … and %Ln more bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>
+… and %Ln more lines</source>
+        <translation>
+            <numerusform>
+… and %Ln more line</numerusform>
+            <numerusform>
+… and %Ln more lines</numerusform>
         </translation>
     </message>
 </context>

@@ -9715,13 +9715,6 @@
     </message>
 </context>
 <context>
-    <name>JavaText</name>
-    <message>
-        <source>The data ends unexpectedly.</source>
-        <translation>数据意外结束。</translation>
-    </message>
-</context>
-<context>
     <name>Json</name>
     <message>
         <source>“%1” is missing at the end.</source>
@@ -9777,13 +9770,6 @@
     </message>
 </context>
 <context>
-    <name>LessonMenu</name>
-    <message>
-        <source>Line %1: %2</source>
-        <translation>第 %1 行：%2</translation>
-    </message>
-</context>
-<context>
     <name>LessonText</name>
     <message>
         <source>en</source>
@@ -9809,17 +9795,6 @@
     <message>
         <source>Replay</source>
         <translation>回放</translation>
-    </message>
-</context>
-<context>
-    <name>LinkStrip</name>
-    <message>
-        <source>Connecting to %1 (attempt %2).</source>
-        <translation>正在连接 %1（第 %2 次尝试）。</translation>
-    </message>
-    <message>
-        <source>Connecting to %2 in %3 (attempt %1).</source>
-        <translation>将在 %3后连接 %2（第 %1 次尝试）。</translation>
     </message>
 </context>
 <context>
@@ -10703,23 +10678,6 @@
     <message>
         <source>A client has lost its connection to server %1.</source>
         <translation>有客户端与服务器 %1 断开了连接。</translation>
-    </message>
-</context>
-<context>
-    <name>Shell</name>
-    <message numerus="yes">
-        <source> … and %Ln more bytes</source>
-        <translation>
-            <numerusform> … 还有 %Ln 字节</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>
-… and %Ln more lines</source>
-        <translation>
-            <numerusform>
-… 还有 %Ln 行</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -17175,6 +17133,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>%1 can be played, but may contain mistakes. %2</source>
         <translation>%1 可以播放，但可能有误。%2</translation>
     </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
 </context>
 <context>
     <name>viv::LessonPanel</name>
@@ -17493,6 +17455,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Stop waiting for this session. Its ephemeral znodes are deleted when it expires.</source>
         <translation>不再等待此会话。会话过期时，其临时节点会被删除。</translation>
+    </message>
+    <message>
+        <source>Connecting to %2 in %3 (attempt %1).</source>
+        <translation>将在 %3后连接 %2（第 %1 次尝试）。</translation>
+    </message>
+    <message>
+        <source>Connecting to %1 (attempt %2).</source>
+        <translation>正在连接 %1（第 %2 次尝试）。</translation>
     </message>
 </context>
 <context>
@@ -21358,6 +21328,20 @@ Double-click for details</source>
     <message>
         <source>Cancelled. The servers may already have received the command.</source>
         <translation>已取消。服务器可能已经收到该命令。</translation>
+    </message>
+    <message numerus="yes">
+        <source> … and %Ln more bytes</source>
+        <translation>
+            <numerusform> … 还有 %Ln 字节</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>
+… and %Ln more lines</source>
+        <translation>
+            <numerusform>
+… 还有 %Ln 行</numerusform>
+        </translation>
     </message>
 </context>
 <context>

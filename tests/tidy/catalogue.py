@@ -45,15 +45,27 @@ def faults(message, is_core, is_english):
                 yield f"has a translation that changes its {what}: {form!r}"
 
 
+def declared_contexts(root):
+    """Returns the contexts that the program looks up. If lupdate cannot resolve a class name, it uses another one."""
+    code = "".join(file.read_text(encoding="utf-8") for folder in ("ui", "app") for file in (root / folder).rglob("*")
+                   if file.suffix in (".h", ".cpp"))
+    named = re.findall(r'(?:Q_DECLARE_TR_FUNCTIONS|QT_TRANSLATE_NOOP|translate)\(\s*"?([\w:]+)', code)
+    return {"QObject", *named, *(f"viv::{name}" for name in re.findall(r"class (\w+)[^{;]*\{\s*Q_OBJECT", code))}
+
+
 def main():
     root, collect = pathlib.Path(sys.argv[1]).resolve(), sys.argv[2:]
     found, count = [], 0
+    declared = declared_contexts(root)
     for catalogue in sorted((root / "resources/translations").glob("*.ts")):
         with tempfile.TemporaryDirectory() as place:
             copy = shutil.copy(catalogue, place)
             is_english = catalogue.stem.endswith("_en")
             subprocess.run([*collect, copy, *(["-pluralonly"] if is_english else [])], cwd=root, check=True, stderr=subprocess.DEVNULL)
             for context in xml.parse(copy).getroot().iter("context"):
+                if context.findtext("name") not in declared:
+                    found.append(f"{catalogue.name}: the context {context.findtext('name')} is never looked up. Qualify the class "
+                                 f"with viv:: in the call of tr() for {context.findtext('message/source')!r}")
                 for message in context.iter("message"):
                     count += 1
                     found += [f"{catalogue.name}, {context.findtext('name')}: {message.findtext('source')!r} {fault}"

@@ -25,7 +25,7 @@ QString lessonFaultsText(const std::vector<zk::lesson::Fault>& faults, const QSt
     for (std::size_t each = 0; each < std::min(faults.size(), kFaultsShown); ++each) {
         const QString what = fromCore(faults[each].what);
         const auto line = faults[each].line;
-        sentences += line > 0 ? LessonMenu::tr("Line %1: %2").arg(line).arg(what) : what;
+        sentences += line > 0 ? viv::LessonMenu::tr("Line %1: %2").arg(line).arg(what) : what;
     }
     if (faults.size() > kFaultsShown) sentences += more;
     return oneAfterTheOther(sentences);

@@ -23,10 +23,10 @@ QString untilTheNext(const Status& status) {
     const QString server = status.trying ? fromUtf8(zk::client::toString(*status.trying)) : QString();
     const auto attempt = status.failedAttempts + 1;
     if (status.nextAttemptIn > std::chrono::milliseconds(500))
-        return LinkStrip::tr("Connecting to %2 in %3 (attempt %1).")
+        return viv::LinkStrip::tr("Connecting to %2 in %3 (attempt %1).")
             .arg(attempt)
             .arg(server, spanText(status.nextAttemptIn));
-    return LinkStrip::tr("Connecting to %1 (attempt %2).").arg(server).arg(attempt);
+    return viv::LinkStrip::tr("Connecting to %1 (attempt %2).").arg(server).arg(attempt);
 }
 
 } // namespace

@@ -39,7 +39,7 @@ QString shownText(std::string_view text) {
         const std::size_t most = std::min(end - at, Shell::kShownOfALine);
         if (at > 0) shown += QLatin1Char('\n');
         shown += fromUtf8(text.substr(at, most));
-        if (most < end - at) shown += Shell::tr(" … and %Ln more bytes", nullptr, int(end - at - most));
+        if (most < end - at) shown += viv::Shell::tr(" … and %Ln more bytes", nullptr, int(end - at - most));
         at = end + 1;
     }
     for (QChar& letter : shown)
@@ -47,8 +47,8 @@ QString shownText(std::string_view text) {
             letter != QLatin1Char('\t'))
             letter = QChar::ReplacementCharacter;
     if (at < text.size())
-        shown += Shell::tr("\n… and %Ln more lines", nullptr,
-                           int(std::count(text.begin() + std::ptrdiff_t(at), text.end(), '\n') + 1));
+        shown += viv::Shell::tr("\n… and %Ln more lines", nullptr,
+                                int(std::count(text.begin() + std::ptrdiff_t(at), text.end(), '\n') + 1));
     return shown;
 }
 

@@ -148,7 +148,7 @@ class Reader {
     };
 
     std::string_view take(std::size_t count) {
-        if (bytes_.size() - at_ < count) throw Stop{JavaText::tr("The data ends unexpectedly.")};
+        if (bytes_.size() - at_ < count) throw Stop{viv::JavaText::tr("The data ends unexpectedly.")};
         at_ += count;
         return bytes_.substr(at_ - count, count);
     }
