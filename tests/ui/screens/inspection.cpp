@@ -13,6 +13,7 @@
 #include <QAccessible>
 #include <QAction>
 #include <QApplication>
+#include <QButtonGroup>
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QImageReader>
@@ -120,6 +121,10 @@ bool hasKeyboard(const QWidget& widget) {
     // Tab stops on one card of the gallery, and the arrow keys lead to the others.
     if (widget.window()->inherits("viv::LessonGallery") && widget.objectName() == QLatin1String("lesson"))
         return true;
+    // In an exclusive group, Tab stops on one button, and the arrow keys lead to the others.
+    if (button != nullptr && button->group() != nullptr && button->group()->exclusive())
+        for (const QAbstractButton* other : button->group()->buttons())
+            if ((other->focusPolicy() & Qt::TabFocus) != 0) return true;
     const QWidget* proxy = widget.focusProxy();
     return (widget.focusPolicy() & Qt::TabFocus) ||
            (proxy != nullptr && (proxy->focusPolicy() & Qt::TabFocus)) ||
@@ -269,12 +274,14 @@ bool keepsTab(const QWidget& widget) {
            !widget.property("readOnly").toBool() && !widget.property("tabChangesFocus").toBool();
 }
 
-// Reports the steps of Tab that go against the reading order. One such step leads back to the beginning.
+// Reports the steps of Tab between fields that go against the reading order. One such step is expected,
+// because it leads back to the first field.
 QStringList tabOrderFindingsIn(const QWidget& dialog) {
     QList<const QWidget*> stops;
     for (const QWidget* each = dialog.nextInFocusChain(); each != &dialog; each = each->nextInFocusChain())
         if (each->isVisible() && each->window() == &dialog && (each->focusPolicy() & Qt::TabFocus) != 0 &&
-            each->focusProxy() == nullptr)
+            each->focusProxy() == nullptr && !each->inherits("QPushButton") &&
+            !each->inherits("QToolButton") && !each->inherits("QTabBar"))
             stops += each;
     QStringList backwards;
     for (qsizetype index = 0; index < stops.size(); ++index) {

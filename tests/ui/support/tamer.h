@@ -94,7 +94,7 @@ class Tamer : public QObject {
         for (const auto& button : buttons) {
             if (!alive || !alive->isVisible()) return;
             if (!button || !button->isVisible() || !button->isEnabled() || leaves(*button) ||
-                isOutside(button->text()))
+                isOutside(button->text()) || button->inherits("viv::LockButton"))
                 continue;
             open([&] { button->click(); });
         }

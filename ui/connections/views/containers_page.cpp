@@ -55,6 +55,7 @@ ContainersPage::ContainersPage(std::shared_ptr<const zk::ensemble::DeploymentFin
     column->addLayout(row);
     column->addWidget(table_, 1);
     column->addWidget(problem_);
+    problem_->hide();
     connect(source_, &QComboBox::currentIndexChanged, this, &ContainersPage::sourceChosen);
     connect(space_, &QComboBox::activated, this, &ContainersPage::search);
     connect(space_->lineEdit(), &QLineEdit::returnPressed, this, &ContainersPage::search);

@@ -79,10 +79,8 @@ void CompareForm::makeLayout() {
     grid->setColumnMinimumWidth(3, 100);
     setTabOrder(paths_.left, source_);
     setTabOrder(source_, lock_);
-    QWidget* previous = lock_;
-    for (QWidget* next : file_->findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
-        setTabOrder(std::exchange(previous, next), next);
-    setTabOrder(previous, paths_.right);
+    setTabOrder(lock_, file_);
+    setTabOrder(file_, paths_.right);
     setTabOrder(paths_.right, button_);
 }
 

@@ -48,7 +48,7 @@ MemberDialog::MemberDialog(EnsembleHealth& health, Kind kind, std::optional<zk::
     });
     change_->load();
     ensurePolished();
-    resize(minimumWidth(), 0);
+    resize(minimumWidth(), choice_ != nullptr ? 0 : 470); // The form needs room for an error below it.
     refresh();
     fields_->setFocus();
 }

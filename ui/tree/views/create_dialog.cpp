@@ -116,8 +116,10 @@ QGridLayout* CreateDialog::makeModes() {
         {CreateMode::Ttl, tr("Persistent with &TTL"), 2, 0},
         {CreateMode::TtlSequential, tr("Sequential &with TTL"), 2, 1},
         {CreateMode::Container, tr("C&ontainer: deleted when it becomes empty"), 3, 0}};
+    QWidget* previous = name_;
     for (const auto& [mode, text, row, column] : modes) {
         auto* choice = new QRadioButton(text, this);
+        setTabOrder(std::exchange(previous, choice), choice);
         modes_->addButton(choice, int(mode));
         choice->setObjectName(QStringLiteral("mode%1").arg(int(mode)));
         grid->addWidget(choice, row, column);

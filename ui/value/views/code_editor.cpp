@@ -191,6 +191,7 @@ void CodeEditor::setText(std::string_view utf8) {
 
 void CodeEditor::showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks,
                             const std::string& counterpart) {
+    sci_->setCaretLineVisible(false); // It would cover the colour of a marked line.
     const auto display = [this, marks](const std::string& shown, const std::string& other) {
         if (reveal_ != nullptr) reveal_->hide();
         clearMarks();
