@@ -23,10 +23,10 @@ QString untilTheNext(const Status& status) {
     const QString server = status.trying ? fromUtf8(zk::client::toString(*status.trying)) : QString();
     const auto attempt = status.failedAttempts + 1;
     if (status.nextAttemptIn > std::chrono::milliseconds(500))
-        return LinkStrip::tr("Connecting to %2 in %3 (attempt %1).")
+        return viv::LinkStrip::tr("Connecting to %2 in %3 (attempt %1).")
             .arg(attempt)
             .arg(server, spanText(status.nextAttemptIn));
-    return LinkStrip::tr("Connecting to %1 (attempt %2).").arg(server).arg(attempt);
+    return viv::LinkStrip::tr("Connecting to %1 (attempt %2).").arg(server).arg(attempt);
 }
 
 } // namespace
@@ -134,16 +134,6 @@ void LinkStrip::refresh() {
                       ? tr("The session expires after %1 without a connection.").arg(spanText(timeout))
                       : tr("The session may have expired. The console will check after it reconnects."));
     if (!status.lastError.empty()) whole += QLatin1Char('\n') + fromCore(status.lastError);
-    // The hint explains a setting by its name, so it belongs to every message that names that setting.
-    const std::pair<const char*, QString> hints[] = {
-        {"ssl.trustStore.location",
-         tr("In the console, this setting is “Trusted CAs” on the connection's TLS tab.")},
-        {"ssl.keyStore.location",
-         tr("In the console, this setting is “Certificate” on the connection's TLS tab.")},
-        {"ssl.hostnameVerification",
-         tr("In the console, this setting is a check box on the connection's TLS tab.")}};
-    for (const auto& [setting, hint] : hints)
-        if (status.lastError.english().find(setting) != std::string::npos) whole += QLatin1Char('\n') + hint;
     say(whole, true, false);
     renew_->setVisible(wasConnected_ && status.failedAttempts > 0);
 }
