@@ -28,7 +28,6 @@ std::string utf8FromLatin1(std::string_view latin1);
 std::size_t displayWidth(std::string_view text);
 // Appends a Unicode code point as UTF-8.
 void appendUtf8(std::string& out, char32_t code);
-// Returns true if the text is valid UTF-8.
 bool isUtf8(std::string_view text);
 // Returns the text with its ASCII letters in lower case, whatever the locale.
 std::string lowered(std::string_view text);

@@ -12,19 +12,19 @@ struct SaslLogin {
     enum class Mechanism { Digest, Kerberos }; // DIGEST-MD5 and GSSAPI.
     Mechanism mechanism = Mechanism::Digest;
 
-    // DIGEST-MD5. All texts are UTF-8.
-    std::string user = {}, password = {};          // The side that connects uses these.
-    std::map<std::string, std::string> users = {}; // The side that accepts has each user's password.
+    // The next fields are for DIGEST-MD5. All texts are UTF-8.
+    std::string user = {}, password = {};          // The initiator logs in with these.
+    std::map<std::string, std::string> users = {}; // The acceptor looks up each user's password here.
 
-    // Kerberos.
+    // The remaining fields are for Kerberos.
     std::string principal = {};   // If it is empty, the default principal of the keytab or the cache is used.
-    std::string keyTab = {};      // A file. If it is empty, the side that connects uses the ticket cache.
+    std::string keyTab = {};      // If this path is empty, the initiator uses the ticket cache.
     std::string ticketCache = {}; // If it is empty, the user's default cache is used.
 
     bool operator==(const SaslLogin&) const = default;
 };
 
-// How a client logs in.
+// These options specify how a client logs in.
 struct SaslOptions {
     SaslLogin login = {};
     // Kerberos expects the server to have the principal SERVICE/HOST@REALM, unless serverPrincipal is set.

@@ -12,10 +12,10 @@
 
 namespace zk::config {
 
-// How the server authenticates its clients.
+// These settings specify how the server authenticates its clients.
 struct ClientSasl {
     std::optional<SaslLogin> login;      // The JAAS section "Server". Without it, the server has no SASL.
-    bool aclScheme = false;              // An authProvider names SASLAuthenticationProvider.
+    bool aclScheme = false;              // True if an authProvider names SASLAuthenticationProvider.
     std::vector<std::string> superUsers; // superUser and superUser.N
     sasl::NameMapping names;
     bool allowFailedClients = false; // allowSaslFailedClients
@@ -28,7 +28,7 @@ struct ClientSasl {
     bool operator==(const ClientSasl&) const = default;
 };
 
-// How the election and quorum ports are protected.
+// These settings specify how the election and quorum ports are protected.
 struct PeerSecurity {
     bool useTls = false;          // sslQuorum
     bool portUnification = false; // portUnification: the ports accept both TLS and plain connections.

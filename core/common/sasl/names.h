@@ -10,16 +10,16 @@
 
 namespace zk::sasl {
 
-// In bytes. A longer name, before or after mapping, and a longer list of rules are errors.
+// These limit the bytes of a name, both before and after mapping, and of the list of rules.
 inline constexpr std::size_t kNameLimit = 1024, kRulesLimit = std::size_t{64} * 1024;
-// All regular expressions together may take so many steps for one name. That takes under 0.1 s.
+// All regular expressions together may take this many steps for one name. That takes under 0.1 s.
 inline constexpr std::size_t kRuleStepLimit = 1'000'000;
 
-// NAME[/HOST][@REALM]
+// A principal has the form NAME[/HOST][@REALM].
 struct Principal {
     std::string name, host, realm;
 };
-// Fails if a part is empty, or if there are more parts.
+// Splits a principal into its parts. Fails if a part is empty, or if there are too many parts.
 Result<Principal> parsePrincipal(std::string_view text);
 
 struct NameMapping {

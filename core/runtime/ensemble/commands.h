@@ -31,7 +31,7 @@ enum class Operand {
     IsObserver // 1 for an observer, or 0 for a voting server.
 };
 
-// One row of the table.
+// A LabCommand is one row of labCommands().
 struct LabCommand {
     Verb verb;
     const char* name;           // The name in viv ensemble and in the C++ library.

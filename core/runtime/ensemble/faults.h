@@ -30,7 +30,7 @@ enum class FaultKind : std::int32_t {
 enum class FaultTarget { Session, Server, Link };
 
 enum class FaultSetting {
-    Once,          // The fault is an event and never becomes active. For sessions only.
+    Once,          // The fault is a single event in a session, and never becomes active.
     Switch,        // The fault is active while Fault::on is true.
     Delay,         // The fault is active while Fault::delay is not zero.
     DelayAndJitter // The fault is active while Fault::delay or Fault::jitter is not zero. For sessions only.
@@ -58,7 +58,7 @@ struct FaultValues {
     std::string subject, delayMs, jitterMs;
 };
 
-// One row of the table.
+// A FaultType is one row of faultTypes().
 struct FaultType {
     FaultKind kind;
     FaultTarget target;
@@ -70,11 +70,11 @@ struct FaultType {
     const char* offHelp = ""; // Describes --off for a Switch.
     // Describes the active fault. It may contain {ms} for the delay and {subject}, such as "server 2".
     const char* status = "";
-    const char* jsonKey = ""; // A field of a session's faults, or the list of affected servers or links.
+    const char* jsonKey = ""; // This names a field of a session, or a list of servers or links.
 
     // These fields are for the console.
     const char* icon = "";
-    const char* endIcon = "";             // For the menu item that ends a session's Switch.
+    const char* endIcon = "";             // The menu item that ends a session's Switch has this icon.
     Sentence title = {}, endTitle = {};   // The menu items that inject and end the fault.
     Sentence effect = {};                 // The explanation in the dialog.
     bool isDestructive = false;           // If true, the user must confirm the fault.
