@@ -128,6 +128,12 @@ class Deployments(unittest.TestCase):
         self.assertEqual((container.user_id(), (container.root / "data/myid").stat().st_uid), (1000, 1000))
         self.assertEqual(container.stop(), 0)
 
+    def test_a_server_that_is_started_without_the_script_does_not_run_as_root(self):
+        container = Container(self, volumes={"data": self.image.volume(0)})
+        container.start("/docker-entrypoint.sh", "viv", "server", "run", "/conf/zoo.cfg").await_line()
+        self.assertEqual(container.user_id(), 1000)
+        self.assertEqual(container.stop(), 0)
+
     def test_protection_is_refused_if_the_server_would_read_another_file(self):
         container = Container(self, {"ZOOCFG": "zoo_sample.cfg", "ZOO_CFG_audit_enable": "true"}).start()
         self.assertEqual(container.process.wait(120), 1)

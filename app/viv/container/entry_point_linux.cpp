@@ -89,6 +89,12 @@ class EntryPoint {
   private:
     bool runsServer() const { return program_ == "zkServer.sh"; }
 
+    // Returns true if the command is `viv server run`, which starts a server without the script.
+    bool runsServerDirectly() const {
+        return program_ == "viv" && command_[1] != nullptr && command_[1] == std::string_view("server") &&
+               command_[2] != nullptr && command_[2] == std::string_view("run");
+    }
+
     // Returns the file that the command reads, by the rules of zkServer.sh.
     std::string commandConfig() const {
         if (!runsServer()) return confDir_ + "/zoo.cfg";
@@ -144,8 +150,8 @@ class EntryPoint {
     }
 
     void prepareVolumes() {
+        if (::geteuid() == 0 && (runsServer() || runsServerDirectly())) dropPrivileges();
         if (!runsServer()) return;
-        if (::geteuid() == 0) dropPrivileges();
         for (const std::string& directory : {context_.directories.data, context_.directories.dataLog}) {
             const std::string files = directory + "/version-2";
             if (!directory.empty() &&
