@@ -54,6 +54,8 @@ LEFT_OUT = {
     "LiveLink.TheConnectDialogDiagnosesWhatIsTypedBeforeAnythingIsSaved": NO_SERVER,
     "LiveLink.OneThatFailsIsChangedWhereItSaysSo": NO_SERVER,
     "LabPanel.*": NO_SERVER,
+    "LabChart.*": "generates load in a lab, and crashes its leader",
+    "Registry.*": "includes the commands of a lab",
     "ManyServers.*": NO_SERVER,
     "LabServers.*": "starts servers of ours, and looks at their pages and ports",
     "Classroom.*": "starts servers of ours, and shows how they elect",
@@ -132,7 +134,7 @@ class Console(unittest.TestCase):
         self.assertEqual(ran.returncode, 0, "\n".join(told)[-8000:] + ran.stderr[-2000:])
         for name in tests:
             self.assertIn(f"[       OK ] {name} ", ran.stdout, "it was skipped")
-        print(*(line for line in told if line.endswith(" ms total)") or "FACT" in line), sep="\n")
+        print(*(line for line in told if line.endswith(" ms total)") or "FACT" in line), sep="\n", flush=True)
         # Each test has opened a session to clear up and one for the window, and closed at least the first.
         self.assertGreaterEqual(last_zxid(server) - before, 3 * len(tests),
                                 f"{tests[0]}… took another server: use LabWindow's, or say in LEFT_OUT why not")
