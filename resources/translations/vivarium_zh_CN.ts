@@ -22376,8 +22376,8 @@ Click or drag to choose a moment. Scroll to zoom.</source>
         <translation>密钥 (*.pem *.key)</translation>
     </message>
     <message>
-        <source>&amp;Key (PEM)</source>
-        <translation>密钥 (PEM)(&amp;K)</translation>
+        <source>Key (PE&amp;M)</source>
+        <translation>密钥 (PEM)(&amp;M)</translation>
     </message>
     <message>
         <source>Verify that the certificate matches the &amp;host name</source>
@@ -22800,20 +22800,20 @@ An address appears if Operate has recorded the session.</source>
         <translation>私钥 (id_* *.pem *.key)</translation>
     </message>
     <message>
-        <source>&amp;User</source>
-        <translation>用户(&amp;U)</translation>
+        <source>Us&amp;er</source>
+        <translation>用户(&amp;E)</translation>
     </message>
     <message>
         <source>SSH p&amp;ort</source>
         <translation>SSH 端口(&amp;O)</translation>
     </message>
     <message>
-        <source>Private &amp;key</source>
-        <translation>私钥(&amp;K)</translation>
+        <source>&amp;Private key</source>
+        <translation>私钥(&amp;P)</translation>
     </message>
     <message>
-        <source>Connect through an &amp;SSH tunnel</source>
-        <translation>通过 SSH 隧道连接(&amp;S)</translation>
+        <source>&amp;Connect through an SSH tunnel</source>
+        <translation>通过 SSH 隧道连接(&amp;C)</translation>
     </message>
     <message>
         <source>default: keys from ssh-agent and ~/.ssh</source>

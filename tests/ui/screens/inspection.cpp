@@ -295,6 +295,39 @@ QStringList tabOrderFindingsIn(const QWidget& dialog) {
     return backwards.size() > 1 ? backwards : QStringList();
 }
 
+// Reports the access keys that two controls share, if the dialog can show both at the same time.
+QStringList accessKeyFindingsIn(const QWidget& dialog) {
+    QList<const QWidget*> pages = {&dialog};
+    for (const QStackedWidget* stack : dialog.findChildren<QStackedWidget*>())
+        for (int page = 0; page < stack->count(); ++page)
+            if (stack->isVisible()) pages += stack->widget(page);
+    QStringList findings;
+    for (const QWidget* page : pages) {
+        const QWidget* stack = page == &dialog ? page : page->parentWidget();
+        QStringList texts;
+        for (const QWidget* each : dialog.findChildren<QWidget*>()) {
+            const bool isShown = stack->isAncestorOf(each)
+                                     ? page->isAncestorOf(each) && each->isVisibleTo(page)
+                                     : each->isVisible() && each->window() == &dialog;
+            if (!isShown) continue;
+            const auto* label = qobject_cast<const QLabel*>(each);
+            if (each->inherits("QAbstractButton") || (label != nullptr && label->buddy() != nullptr))
+                texts += plain(each->property("text").toString());
+            if (const auto* tabs = qobject_cast<const QTabBar*>(each))
+                for (int tab = 0; tab < tabs->count(); ++tab)
+                    texts += plain(tabs->tabText(tab));
+        }
+        QHash<QKeySequence, QString> owners;
+        for (const QString& text : texts) {
+            const QKeySequence key = QKeySequence::mnemonic(text);
+            if (!key.isEmpty() && owners.contains(key))
+                findings += QStringLiteral("“%1” and “%2” have the same access key").arg(owners[key], text);
+            owners[key] = text;
+        }
+    }
+    return findings;
+}
+
 void inspect(QWidget& widget, const QSet<QString>& latin, QStringList& findings) {
     // While all panels are collapsed, Qt keeps their tab bar, without tabs and outside the window.
     if (const auto* tabs = qobject_cast<const QTabBar*>(&widget); tabs != nullptr && tabs->count() == 0)
@@ -354,7 +387,7 @@ QStringList findingsIn(QWidget& root, const QSet<QString>& latin) {
     inspect(root, latin, findings);
     for (QWidget* each : root.findChildren<QWidget*>())
         if (each->isVisible() && each->window() == root.window()) inspect(*each, latin, findings);
-    if (root.inherits("QDialog")) findings += tabOrderFindingsIn(root);
+    if (root.inherits("QDialog")) findings += tabOrderFindingsIn(root) + accessKeyFindingsIn(root);
     // The tour does not open every tab of a dialog.
     if (root.inherits("QDialog"))
         for (const QStackedWidget* stack : root.findChildren<QStackedWidget*>())

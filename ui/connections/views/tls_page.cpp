@@ -77,7 +77,7 @@ QFormLayout* TlsPage::makeForm() {
     form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
     form->addRow(tr("T&rusted CAs"), trust_);
     form->addRow(tr("C&ertificate"), certificate_);
-    form->addRow(tr("&Key (PEM)"), key_);
+    form->addRow(tr("Key (PE&M)"), key_);
     for (FileField* field : {trust_, certificate_})
         field->setToolTip(tr("A file in PEM, PKCS12 or JKS format"));
     // Both passwords share a row, so that the dialog fits a small screen.

@@ -13,7 +13,7 @@
 namespace viv {
 
 TunnelPage::TunnelPage(QWidget* parent)
-    : QWidget(parent), on_(new QCheckBox(tr("Connect through an &SSH tunnel"), this)),
+    : QWidget(parent), on_(new QCheckBox(tr("&Connect through an SSH tunnel"), this)),
       host_(new QLineEdit(this)), user_(new QLineEdit(this)), port_(new QSpinBox(this)),
       key_(new FileField(tr("Private key"), tr("default: keys from ssh-agent and ~/.ssh"),
                          tr("Private keys (id_* *.pem *.key)"), this)) {
@@ -39,9 +39,9 @@ TunnelPage::TunnelPage(QWidget* parent)
     form->setVerticalSpacing(8);
     form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
     form->addRow(tr("SSH &host"), host_);
-    form->addRow(tr("&User"), user_);
+    form->addRow(tr("Us&er"), user_);
     form->addRow(tr("SSH p&ort"), port_);
-    form->addRow(tr("Private &key"), key_);
+    form->addRow(tr("&Private key"), key_);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 12, 0, 0);
     column->setSpacing(12);

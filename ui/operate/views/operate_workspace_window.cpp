@@ -24,6 +24,7 @@
 
 #include <QDropEvent>
 #include <QMimeData>
+#include <QTreeView>
 #include <QUrl>
 
 namespace viv {
