@@ -5,7 +5,7 @@
 namespace zk::viv::container {
 
 // Writes zoo.cfg, myid and the JAAS files, and replaces this process with `command`, a non-empty list that
-// ends with a null pointer. If root runs zkServer.sh, the user zookeeper becomes the owner of the data and
+// ends with a null pointer. If root starts a server, the user zookeeper becomes the owner of the data and
 // runs the process. The function returns only on failure: it prints the error and returns the exit status.
 int runEntryPoint(char** command);
 

@@ -59,8 +59,8 @@ struct MetricHistory {
     std::chrono::milliseconds step{1000}; // The length of each point's period.
     std::vector<MemberHistory> members;   // The members are sorted by id, then by address.
     std::vector<WallTime> elections;      // The oldest election is first.
-    // True if the history comes from a ZxidRecorder. Its times are then not times of day, and it has notes
-    // instead of `elections`.
+    // True if the history comes from a ZxidRecorder. Such a history does not use wall-clock times, and it
+    // describes elections in notes instead of in `elections`.
     bool recorded = false;
     bool polled = true; // False if the servers reported their own events.
     std::vector<HistoryNote> notes = {};

@@ -103,7 +103,7 @@ class StagedEnsemble : public QObject {
     // A new ending was started. `previous` is the number of the ending that was kept, and `removed` is that
     // of an ending that was removed to make room, or 0.
     void forked(int previous, int removed);
-    void endingChanged();               // Another ending is now current, after a fork or a switch.
+    void endingChanged();               // Emitted after a fork and after switchToEnding().
     void said(const QString& sentence); // An action failed.
     void tookOver();                    // A user action has ended Time::Led.
 

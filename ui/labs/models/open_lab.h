@@ -45,7 +45,7 @@ class OpenLab : public QObject {
     // Returns the requested options. Once the lab is open, they describe how to reopen it.
     const Options& asked() const { return asked_; }
     void rename(const std::string& name);
-    // Returns the "place" that identifies a saved lab: its directory if one was given, or else its name.
+    // Returns the key that identifies a saved lab: its directory if one was given, or else its name.
     static QString placeOf(const Options& lab);
     // Returns the options that open the lab at this place, and never create one.
     static Options existingAt(const std::string& place);

@@ -2,6 +2,7 @@
 #include "ui/labs/views/zxid_chart.h"
 
 #include "tests/ui/support/lab_window.h"
+#include "ui/common/views/command.h"
 #include "ui/operate/views/history_plot.h"
 
 #include <QComboBox>

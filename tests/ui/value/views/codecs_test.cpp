@@ -2,6 +2,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "tests/core/znodes/codecs/samples.h"
+#include "ui/common/views/command.h"
 #include "ui/value/views/codec_rules_dialog.h"
 #include "ui/value/views/conflict_dialog.h"
 #include "ui/value/views/diff_dialog.h"
