@@ -96,8 +96,8 @@ QRectF HappenedView::plot() const {
     return area().adjusted(kGutter, 4, -kMargin, -kAxis);
 }
 
-double HappenedView::xOf(Instant moment) const {
-    return plot().left() + plot().width() * (staged_->recording().axis().at(moment) - left_) / span_;
+double HappenedView::xOf(Instant moment, const QRectF& within) const {
+    return within.left() + within.width() * (staged_->recording().axis().at(moment) - left_) / span_;
 }
 
 Instant HappenedView::momentAt(double x) const {
@@ -110,11 +110,11 @@ std::pair<Instant, Instant> HappenedView::inSight() const {
     return {axis.momentAt(left_), axis.momentAt(left_ + span_)};
 }
 
-double HappenedView::laneOf(Sid sid) const {
+double HappenedView::laneOf(Sid sid, const QRectF& within) const {
     const auto at = std::ranges::find(lanes_, sid) - lanes_.begin();
     const double height =
-        std::min(kTallestLane, plot().height() / double(std::max<std::size_t>(1, lanes_.size())));
-    return plot().top() + height * (double(at) + 0.5);
+        std::min(kTallestLane, within.height() / double(std::max<std::size_t>(1, lanes_.size())));
+    return within.top() + height * (double(at) + 0.5);
 }
 
 void HappenedView::look(double left, double span) {
@@ -167,10 +167,11 @@ void HappenedView::forEachLogged(const std::function<void(const zk::trace::Event
 
 // A message that is lost or still in flight is a short line that does not reach the receiver.
 QLineF HappenedView::lineOf(const Message& message) const {
-    const QPointF from(xOf(message.sent), laneOf(message.from));
-    if (message.receiving != Recording::kNone)
-        return {from, QPointF(xOf(message.received), laneOf(message.to))};
-    const double reach = laneOf(message.to) > from.y() ? 12 : -12;
+    const QRectF within = plot(); // It is computed once, because a frame can have 10,000 lines.
+    const QPointF from(xOf(message.sent, within), laneOf(message.from, within));
+    const double lane = laneOf(message.to, within);
+    if (message.receiving != Recording::kNone) return {from, QPointF(xOf(message.received, within), lane)};
+    const double reach = lane > from.y() ? 12 : -12;
     return {from, from + QPointF(10, reach)};
 }
 

@@ -62,9 +62,9 @@ class HappenedView : public Picture {
     static constexpr std::size_t kManyLines = 1200;   // Above this count, details are omitted for speed.
     static constexpr double kMargin = 16, kAxis = 22; // The side margins, and the height of the time labels.
 
-    double xOf(Instant moment) const;
+    double xOf(Instant moment) const { return xOf(moment, plot()); }
     Instant momentAt(double x) const;
-    double laneOf(Sid sid) const;
+    double laneOf(Sid sid) const { return laneOf(sid, plot()); }
     QRectF plot() const;
     void follow();
     std::pair<Instant, Instant> inSight() const;
@@ -74,6 +74,8 @@ class HappenedView : public Picture {
     // Calls `use` for each visible event that appends to a log, with the position of its mark.
     void forEachLogged(const std::function<void(const zk::trace::Event&, QPointF)>& use) const;
     QString explainLogged(QPointF place) const;
+    double xOf(Instant moment, const QRectF& within) const;
+    double laneOf(Sid sid, const QRectF& within) const;
     QLineF lineOf(const Message& message) const;
     std::optional<std::size_t> messageAt(QPointF point) const;
     std::optional<std::size_t> lastArrived() const; // Ignores messages after the playback position.
