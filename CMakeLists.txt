@@ -11,8 +11,8 @@ if(CMAKE_HOST_APPLE AND CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR AND N
   set(CMAKE_OSX_DEPLOYMENT_TARGET ${macos_version} CACHE STRING "The oldest macOS that the programs run on")
 endif()
 if(VIV_QUICK_BUILD AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT CMAKE_TOOLCHAIN_FILE)
-  # Clang builds this project faster than GCC. The environment variable CXX selects another compiler.
-  find_program(CLANG NAMES clang++-22 clang++-21 clang++-20 clang++-19 clang++)
+  # Clang builds this project faster than GCC, and version 19 faster than 22. The environment variable CXX selects another compiler.
+  find_program(CLANG NAMES clang++-19 clang++-20 clang++-21 clang++-22 clang++)
   if(CLANG)
     set(CMAKE_CXX_COMPILER ${CLANG})
   endif()
@@ -43,8 +43,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  # In depend mode, a cache miss does not run the preprocessor a second time.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1
+  # In depend mode, a cache miss does not run the preprocessor a second time. With glibc, the compiler uses huge pages.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 

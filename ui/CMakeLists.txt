@@ -41,13 +41,18 @@ zk_module(bridge
 zk_moc(zk_bridge bridge/*.h)
 target_compile_definitions(zk_bridge PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII)
 
-# Only the models of features that handle large trees, values or recordings are optimised.
-zk_glob(optimised_models classroom/models/*.cpp history/models/*.cpp operate/models/*.cpp tree/models/*.cpp value/models/*.cpp)
+# Only the models that loop over large trees, tables, values or recordings are optimised.
+zk_glob(optimised_models
+  classroom/models/canvas*.cpp classroom/models/causes.cpp classroom/models/event_axis.cpp classroom/models/label_space.cpp
+  classroom/models/recording.cpp classroom/models/words.cpp history/models/past_tree_model.cpp history/models/write_timeline.cpp
+  operate/models/*_table*.cpp operate/models/compare_model.cpp operate/models/space_model.cpp operate/models/treemap_layout.cpp
+  tree/models/tree_*.cpp value/models/*text*.cpp value/models/hex_buffer.cpp value/models/java_stream.cpp value/models/line_*.cpp)
 list(REMOVE_ITEM models ${optimised_models})
 add_library(zk_other_models OBJECT ${models})
 target_link_libraries(zk_other_models PRIVATE zk::bridge zk::codecs zk::recording zk::lesson Qt6::Gui)
 zk_moc(zk_other_models */models/*.h)
 zk_quick_build(zk_other_models)
+set_target_properties(zk_other_models PROPERTIES UNITY_BUILD_BATCH_SIZE 0) # It has no precompiled headers.
 zk_module(models
   SOURCES ${optimised_models} $<TARGET_OBJECTS:zk_other_models>
   DEPENDS bridge codecs recording lesson

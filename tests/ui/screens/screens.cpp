@@ -24,6 +24,7 @@
 #include <QBuffer>
 #include <QFile>
 #include <QImage>
+#include <QLabel>
 #include <QListView>
 #include <QMenuBar>
 #include <QProgressDialog>

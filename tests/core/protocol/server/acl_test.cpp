@@ -205,7 +205,7 @@ TEST(DigestAlgorithm, AnotherOneMakesAnotherIdOfTheSamePassword) {
         {"SHA3-256", "bob:ukO6WgYOvbjGYGRnCevsZ2T9tQ3ynirMDLl7Q45X6Rc="},
         {"MD5", "bob:pasriMfeJxH/y5wk/opUWg=="}};
     for (const auto& [algorithm, id] : ids) {
-        World world{0, [&algorithm = algorithm](config::ServerConfig& config) {
+        World world{0, [&algorithm](config::ServerConfig& config) {
                         config.digestAlgorithm = algorithm;
                         config.superDigest = tree::digestId("super:root", algorithm);
                     }};

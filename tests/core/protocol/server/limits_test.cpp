@@ -192,7 +192,7 @@ TEST(Limits, WhoWasAwayIsSentWhatItMissedFromTheLog) {
     };
     for (const auto& [factor, writes, way] :
          {Case{0.33, 60, "DIFF"}, Case{0.33, 150, "SNAP"}, Case{0, 150, "DIFF"}, Case{-1, 60, "SNAP"}}) {
-        World world{3, [factor = factor](config::ServerConfig& config) {
+        World world{3, [factor](config::ServerConfig& config) {
                         config.commitLogCount = 5;
                         config.snapCount = 200;
                         config.snapshotSizeFactor = factor;
