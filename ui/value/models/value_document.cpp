@@ -5,6 +5,7 @@
 #include "ui/value/models/codec_rules.h"
 #include "ui/value/models/java_stream.h"
 #include "ui/value/models/json_text.h"
+#include "ui/value/models/value_display.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -136,7 +137,13 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading, QString notice)
                         : ValueText::tr("not valid %1").arg(fromCore(value.failed->name));
     isImage_ = viv::isImage(content_);
     isJava_ = isJavaStream(content_);
+    scanText();
+}
+
+void ValueDocument::scanText() {
+    constexpr std::size_t kLargeText = 1024 * 1024;
     longestLine_ = longestLineOf(text());
+    hasNoSecret_ = text().size() > kLargeText && maskedText(*this, text()) == text();
 }
 
 void ValueDocument::decodeText() {
@@ -168,7 +175,7 @@ void ValueDocument::layOut() {
 void ValueDocument::keepLayout(std::string text) {
     if (!line_ || ofText(text).bytes != raw_) return;
     laidOut_ = std::move(text);
-    longestLine_ = longestLineOf(laidOut_);
+    scanText();
 }
 
 BytesOrWhy ValueDocument::ofText(std::string_view text) const {

@@ -60,6 +60,8 @@ class ValueDocument {
     // What its content can be shown as, beside text and hex.
     bool isImage() const { return isImage_; }
     bool isJava() const { return isJava_; }
+    // Returns true if text() is large and contains no secret, which spares the GUI thread from scanning it.
+    bool isKnownToHaveNoSecret() const { return hasNoSecret_; }
     // From now on it is laid out like this text, where that is written as the same bytes.
     void keepLayout(std::string text);
     // Why it cannot be edited as bytes, or as text; empty where it can.
@@ -75,6 +77,7 @@ class ValueDocument {
   private:
     void decodeText();
     void layOut();
+    void scanText();
 
     zk::Buffer raw_;
     Reading reading_;
@@ -87,7 +90,7 @@ class ValueDocument {
     // Found once, by whoever makes it: of a large value it takes long.
     QString words_;
     std::size_t longestLine_ = 0;
-    bool isImage_ = false, isJava_ = false, isDecoded_ = true;
+    bool isImage_ = false, isJava_ = false, isDecoded_ = true, hasNoSecret_ = false;
 };
 
 // Decodes the bytes with the codecs of `rule`, or else as `chosen`, or else as detected; each applies only if

@@ -195,8 +195,12 @@ void ValueEditor::showDocument() {
         // The text of a format has "name: value" lines, which the YAML colours suit.
         text_->setSyntax(reading().codecs.format != nullptr ? Syntax::Yaml : reading().syntax);
         isMasked_ = false;
-        text_->setText(masked(unbroken() || (large() && !whole_) ? beginningOf(document.text(), shownAtOnce_)
-                                                                 : std::string_view(document.text())));
+        std::string_view text = document.text();
+        if (unbroken() || (large() && !whole_)) text = beginningOf(text, shownAtOnce_);
+        if (document.isKnownToHaveNoSecret())
+            text_->setText(text);
+        else
+            text_->setText(masked(text));
         const bool hasHex =
             reading().face == Face::Hex && !isMasked_ && masked(document.content()) == document.content();
         hex_->setBytes(hasHex ? document.content() : std::string());

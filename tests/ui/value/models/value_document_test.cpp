@@ -1,5 +1,7 @@
 // A value's bytes on their way through packing and encoding, and back.
 #include "ui/value/models/value_document.h"
+
+#include "ui/value/models/value_display.h"
 #include "ui/value/models/view_choices.h"
 
 #include "base/rng.h"
@@ -261,6 +263,14 @@ TEST(ValueDocument, WhatWouldNotComeBackTheSameIsShownAsItIs) {
     Reading asStored = readingOf(line, "/config");
     asStored.asStored = true;
     EXPECT_EQ(ValueDocument(line, asStored).text(), line);
+}
+
+TEST(LargeValues, ASecretAtTheEndIsMasked) {
+    const std::string lines(2'000'000, '\n');
+    const ValueDocument clean(lines + "user=ann", {}), secret(lines + "password=abc", {});
+    EXPECT_TRUE(clean.isKnownToHaveNoSecret());
+    EXPECT_FALSE(secret.isKnownToHaveNoSecret());
+    EXPECT_TRUE(maskedText(secret, secret.text()).ends_with("password=***"));
 }
 
 } // namespace
