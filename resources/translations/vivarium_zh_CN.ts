@@ -8530,6 +8530,10 @@
         <translation>如果该情况不再出现，此诊断结果将会消失。</translation>
     </message>
     <message>
+        <source>The writer is unknown, because the latest poll did not list all sessions.</source>
+        <translation>最近一次轮询没有列出全部会话，因此无法确定写入者。</translation>
+    </message>
+    <message>
         <source>The writer is not among the visible sessions.</source>
         <translation>写入方不在可见的会话中。</translation>
     </message>

@@ -44,6 +44,7 @@ struct WriteSource {
     std::string host;                    // The address that does, if there is one.
     bool unexplained = false;            // True if the visible sessions probably do not send most of them.
     bool outOfSight = false;             // True if they send too few requests of any kind to do so.
+    bool partlyListed = false;           // True if the latest polls omit busy sessions that are still shown.
 };
 
 // `cons` counts a session's requests without distinguishing reads, and shows only its last operation. A
@@ -81,6 +82,12 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
     source.outOfSight =
         listed + queued < writesPerSecond / 2 && (hidden || received - listed >= writesPerSecond / 2);
     source.unexplained = source.outOfSight || (hidden && source.host.empty() && ofWriters < enough);
+    // Behind a load balancer, each poll lists the sessions of another server.
+    double known = 0;
+    const SessionList sessions = situation.sessions.list();
+    for (const SessionInfo& each : *sessions)
+        known += each.requestsPerSecond.value_or(0);
+    source.partlyListed = hidden && known - listed >= writesPerSecond / 2;
     return source;
 }
 
@@ -89,6 +96,8 @@ Sentence describeSource(const WriteSource& source) {
         return Core::tr("Session %1 sends %2 {request|requests} per second.", hex(source.session->session),
                         grouped(*source.session->perSecond));
     if (!source.host.empty()) return Core::tr("The busiest client is %1.", source.host);
+    if (source.partlyListed)
+        return Core::tr("The writer is unknown, because the latest poll did not list all sessions.");
     if (source.outOfSight) return Core::tr("The writer is not among the visible sessions.");
     if (source.unexplained) return Core::tr("The writer is probably not among the visible sessions.");
     return Core::tr("No single session explains them.");

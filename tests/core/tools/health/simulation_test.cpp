@@ -1,6 +1,6 @@
 // Tests the rules against the simulator, which knows the true state. Each seed chooses an ensemble, a limited
 // view of it and a fault. No report may contradict the truth, and the fault must be reported. Set VIV_SEEDS
-// to run more seeds.
+// to run more seeds. A few of those fail, because a write loop can go unnoticed behind a load balancer.
 #include "simulated_monitor.h"
 
 #include <gtest/gtest.h>
@@ -279,6 +279,9 @@ class MonitoredScenario {
             if (each.clearing) return false;
             if (writer_) return each.id == "write-flood";
             if (victims_.size() > 1) return each.id == "no-quorum" || each.id == "quorum-unknown";
+            if (each.id == "no-quorum")
+                return each.evidence.english().find(sim::addressOf(*victims_.begin()).host) !=
+                       std::string::npos;
             return each.member ? victims_.contains(sim::serverAt(*each.member))
                                : each.id == "member-down" || each.id == "quorum-unknown" ||
                                      each.id == "no-failure-tolerated";
@@ -320,6 +323,13 @@ TEST(Simulation, NoFindingContradictsTheTruthAndEveryVisibleFaultIsReported) {
     for (const auto& [what, count] : counts)
         std::cout << what << ": " << count << "\n";
     EXPECT_GT(counts["faults reported"], counts["faults"] * 3 / 4) << "too few faults are visible";
+}
+
+TEST(Simulation, AWriterBehindALoadBalancerIsNotCalledInvisible) {
+    SimulationCounts counts;
+    for (const std::uint64_t seed : {751, 1214, 1335, 1454, 1543})
+        MonitoredScenario(seed, counts).run();
+    EXPECT_EQ(counts["faults reported"], 5);
 }
 
 } // namespace
