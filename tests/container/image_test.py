@@ -130,7 +130,7 @@ class Deployments(unittest.TestCase):
 
     def test_a_server_that_is_started_without_the_script_does_not_run_as_root(self):
         container = Container(self, volumes={"data": self.image.volume(0)})
-        container.start("/docker-entrypoint.sh", "viv", "server", "run", "/conf/zoo.cfg").await_line()
+        container.start("/docker-entrypoint.sh", "viv", "server", "run", "/conf/zoo.cfg").output("viv shell ls /")
         self.assertEqual(container.user_id(), 1000)
         self.assertEqual(container.stop(), 0)
 
