@@ -82,12 +82,13 @@ WriteSource findWriteSource(const Situation& situation, double writesPerSecond) 
     source.outOfSight =
         listed + queued < writesPerSecond / 2 && (hidden || received - listed >= writesPerSecond / 2);
     source.unexplained = source.outOfSight || (hidden && source.host.empty() && ofWriters < enough);
+    if (!hidden) return source;
     // Behind a load balancer, each poll lists the sessions of another server.
     double known = 0;
     const SessionList sessions = situation.sessions.list();
     for (const SessionInfo& each : *sessions)
         known += each.requestsPerSecond.value_or(0);
-    source.partlyListed = hidden && known - listed >= writesPerSecond / 2;
+    source.partlyListed = known - listed >= writesPerSecond / 2;
     return source;
 }
 
