@@ -63,14 +63,20 @@ class Tamer : public QObject {
     void look() {
         if (busy_) return; // a dialog that waits in its own loop
         busy_ = true;
-        for (QWidget* top : QApplication::topLevelWidgets()) {
-            if (!top->isVisible()) continue;
-            if (auto* menu = qobject_cast<QMenu*>(top))
-                tame(menu);
-            else if (auto* dialog = qobject_cast<QDialog*>(top))
-                tame(dialog);
-        }
+        // An open menu takes all input, as it does for a user. Clicking its button again would nest a second
+        // QMenu::exec(), and the first one would never return.
+        if (!tameAll<QMenu>()) tameAll<QDialog>();
         busy_ = false;
+    }
+    // Handles every visible window of this type, and returns true if there was one.
+    template <class Window>
+    bool tameAll() {
+        QList<QPointer<Window>> windows;
+        for (QWidget* top : QApplication::topLevelWidgets())
+            if (auto* window = qobject_cast<Window*>(top); window && window->isVisible()) windows += window;
+        for (const auto& window : windows)
+            if (window && window->isVisible()) tame(window.data());
+        return !windows.isEmpty();
     }
     void tame(QMenu* menu) {
         QList<QPointer<QAction>> actions;
