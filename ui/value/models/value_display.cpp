@@ -1,7 +1,5 @@
 #include "ui/value/models/value_display.h"
 
-#include "codecs/bookkeeper.h"
-#include "summary/secrets.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/java_stream.h"
@@ -31,11 +29,6 @@ std::optional<std::string> readableText(const ValueDocument& document) {
                         document.reading().codecs.format != nullptr ||
                         (document.textLockedBecause().isEmpty() && isPlainText(document.text()));
     return isText ? std::optional(document.text()) : std::nullopt;
-}
-
-std::string maskedText(const ValueDocument& document, std::string_view text) {
-    const bool hidesAll = zk::codecs::hasUnnamedLedgerPassword(document.content(), document.reading().codecs);
-    return hidesAll ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
 }
 
 QString valueLine(const ValueDocument& document, qsizetype length, SecretDisplay secrets) {

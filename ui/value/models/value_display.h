@@ -21,8 +21,6 @@ std::size_t decodingCostOf(std::string_view bytes);
 
 // Returns the text in the editor's layout, or nothing if the value can be shown only as bytes.
 std::optional<std::string> readableText(const ValueDocument& document);
-// Returns `text` with its secrets masked. `text` must be a rendering of the document's value.
-std::string maskedText(const ValueDocument& document, std::string_view text);
 
 enum class SecretDisplay { Masked, Revealed };
 // Returns at most `length` characters of the value on one line, after the names of its compression and

@@ -1,11 +1,12 @@
 #include "ui/value/models/value_document.h"
 
+#include "codecs/bookkeeper.h"
 #include "codecs/proto_schema.h"
+#include "summary/secrets.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/codec_rules.h"
 #include "ui/value/models/java_stream.h"
 #include "ui/value/models/json_text.h"
-#include "ui/value/models/value_display.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -138,6 +139,11 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading, QString notice)
     isImage_ = viv::isImage(content_);
     isJava_ = isJavaStream(content_);
     scanText();
+}
+
+std::string maskedText(const ValueDocument& document, std::string_view text) {
+    const bool hidesAll = zk::codecs::hasUnnamedLedgerPassword(document.content(), document.reading().codecs);
+    return hidesAll ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
 }
 
 void ValueDocument::scanText() {

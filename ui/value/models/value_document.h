@@ -98,4 +98,7 @@ class ValueDocument {
 ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const std::optional<Reading>& chosen,
                          const LoadedRule* rule = nullptr);
 
+// Returns `text` with its secrets masked. `text` must be a rendering of the document's value.
+std::string maskedText(const ValueDocument& document, std::string_view text);
+
 } // namespace viv
