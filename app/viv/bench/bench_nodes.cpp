@@ -15,9 +15,9 @@ namespace zk::viv {
 namespace {
 
 std::string text(const BenchNodes& bench, const load::NodeResult& result, std::optional<double> memory) {
-    std::string said =
-        fmt::format("Znodes: {} of {} bytes each, created under {} in {:.2f} s", bench.load.count,
-                    bench.load.valueBytes, bench.load.root, result.createSeconds);
+    std::string said = fmt::format("Znodes: {} of {} each, created under {} in {:.2f} s", bench.load.count,
+                                   Core::tr("%1 {byte|bytes}", bench.load.valueBytes).english(),
+                                   bench.load.root, result.createSeconds);
     said += result.refused > 0 ? fmt::format(" (failed: {})\n", result.refused) : "\n";
     if (memory) said += fmt::format("Resident memory of the server: {:.1f} MB\n", *memory);
     said += fmt::format("Listing all znodes with getChildren: {:.1f} MB in {:.0f} ms\n",
