@@ -26,6 +26,7 @@ class TreeTaker : public storage::SnapshotTaker {
     TreeTaker(tree::TreeOptions options, tree::StartJob startJob)
         : options_(options), startJob_(std::move(startJob)) {}
     void begin() override { loader_.emplace(options_, startJob_); }
+    void expectSize(std::uint64_t bytes) override { loader_->expectSize(bytes); }
     Result<std::size_t> take(std::string_view bytes) override { return loader_->feed(bytes); }
     std::unique_ptr<tree::DataTree> finish(Zxid zxid) {
         auto tree = loader_->finish(zxid);

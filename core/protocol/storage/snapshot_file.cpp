@@ -45,15 +45,18 @@ Result<Compression> snapshotCompression(File& file, const std::string& path) {
     return compressionOfContents(*start);
 }
 
-// Hands the file's bytes on piece by piece, unpacked.
+// Passes the file's decompressed bytes to `take` in pieces. `taker`, if given, first receives their size.
 Result<void> readThrough(Disk& disk, const std::string& path,
-                         const std::function<Result<void>(std::string_view)>& take) {
+                         const std::function<Result<void>(std::string_view)>& take,
+                         SnapshotTaker* taker = nullptr) {
     const auto file = disk.openToRead(path);
     if (!file) return file.error();
     const auto method = snapshotCompression(**file, path);
     if (!method) return method.error();
     const auto unpacker = decompressorFor(*method, path);
     if (!unpacker) return unpacker.error();
+    if (taker != nullptr && !*unpacker)
+        if (const auto size = (*file)->size()) taker->expectSize(*size);
     std::string plain;
     for (std::uint64_t at = 0;;) {
         const auto piece = (*file)->read(at, kReadAtOnce);
@@ -144,7 +147,7 @@ class SnapshotReader {
 Result<StoredSnapshot> readSnapshot(Disk& disk, const std::string& path, Zxid zxid, SnapshotTaker& taker) {
     SnapshotReader reader(path, taker);
     const auto add = [&reader](std::string_view bytes) { return reader.add(bytes); };
-    if (auto done = readThrough(disk, path, add); !done) return done.error();
+    if (auto done = readThrough(disk, path, add, &taker); !done) return done.error();
     return reader.finish(zxid);
 }
 

@@ -41,6 +41,8 @@ class SnapshotTaker {
     virtual ~SnapshotTaker() = default;
     // A file begins. What came of one before it, which was damaged, is to be forgotten.
     virtual void begin() = 0;
+    // Receives the file's size in bytes after begin(), unless the file is compressed.
+    virtual void expectSize(std::uint64_t /*bytes*/) {}
     // As much of `bytes` as belongs to the body; how much that was: less than all only once the body is
     // whole.
     virtual Result<std::size_t> take(std::string_view bytes) = 0;

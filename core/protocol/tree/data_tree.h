@@ -227,6 +227,8 @@ class Loader {
     explicit Loader(TreeOptions options = {}, StartJob startJob = {});
     ~Loader();
 
+    // Sets the body's approximate size in bytes, which only speeds up loading. Call it before feed().
+    void expectSize(std::uint64_t bytes);
     // Takes as much of `bytes` as belongs to the body and tells how much that was: less than all only once
     // done(). Errors: Errc::Malformed with the offset in the body.
     Result<std::size_t> feed(std::string_view bytes);

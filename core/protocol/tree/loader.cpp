@@ -2,6 +2,8 @@
 #include "tree/path.h"
 #include "tree/tree_state.h"
 
+#include <span>
+
 namespace zk::tree {
 
 namespace {
@@ -84,6 +86,11 @@ struct ZnodeBatch {
 // A batch is large enough to be worth starting a thread. The pool gets enough memory in advance for two.
 constexpr std::size_t kBatchBytes = 2 * 1024 * 1024, kSpareBlocks = 2 * kBatchBytes / kPages;
 
+// The path table is sized for the whole snapshot once this fraction of it (1/32) has been loaded.
+constexpr std::size_t kSampleFraction = 32;
+// This many paths are looked up together before they are inserted, so that their cache misses overlap.
+constexpr std::size_t kLookAhead = 64;
+
 Error malformedAt(std::size_t offset, const Sentence& what) {
     return {Errc::Malformed, Core::tr("%1 (at byte %2 of the snapshot data)", what, offset)};
 }
@@ -105,9 +112,10 @@ struct Loader::State {
     StartJob startJob;
     std::unique_ptr<DataTree> tree;
     Part part = Part::SessionCount;
-    std::int32_t left = 0;   // The number of sessions or ACLs that follow.
-    std::size_t offset = 0;  // The offset in the body of the next record to decode.
-    std::size_t decoded = 0; // The offset of that record in `decoding`.
+    std::int32_t left = 0;          // The number of sessions or ACLs that follow.
+    std::size_t offset = 0;         // The offset in the body of the next record to decode.
+    std::size_t decoded = 0;        // The offset of that record in `decoding`.
+    std::uint64_t expectedSize = 0; // It is 0 if unknown, and after the path table has been sized.
     ZnodeBatch decoding, inserting;
     Result<void> inserted;
     std::vector<void*> freshBlocks;
@@ -123,6 +131,10 @@ Loader::~Loader() {
     state_->jobs.clear();
     for (void* const block : state_->freshBlocks)
         giveBackPages(block);
+}
+
+void Loader::expectSize(std::uint64_t bytes) {
+    state_->expectedSize = bytes;
 }
 
 bool Loader::done() const {
@@ -226,6 +238,9 @@ Sentence Loader::State::decodeZnode(jute::Reader& in) {
 Result<void> Loader::State::submitBatch(bool inBackground) {
     awaitJobs();
     if (!inserted) return inserted;
+    if (const std::size_t loaded = offset - decoded;
+        expectedSize > 0 && loaded > expectedSize / kSampleFraction)
+        tree->state_->nodes.resizeBy(std::exchange(expectedSize, 0) / loaded + 1);
     std::swap(decoding, inserting);
     decoding.znodes.clear();
     decoding.bytes.assign(inserting.bytes, std::exchange(decoded, 0));
@@ -253,7 +268,13 @@ Result<void> Loader::State::insertBatch() {
     AclTable& acls = target.state_->acls;
     Znode* parent = nullptr;
     std::string_view parentPath;
-    for (const DecodedZnode& znode : inserting.znodes) {
+    const std::span<const DecodedZnode> znodes = inserting.znodes;
+    for (std::size_t index = 0; index < znodes.size(); ++index) {
+        if (index % kLookAhead == 0)
+            for (const DecodedZnode& next :
+                 znodes.subspan(index, std::min(kLookAhead, znodes.size() - index)))
+                nodes.prefetch(next.key);
+        const DecodedZnode& znode = znodes[index];
         const std::string_view path = znode.key.path;
         if (nodes.find(znode.key))
             return malformedAt(znode.offset, Core::tr("the znode %1 appears twice", path));
@@ -278,6 +299,7 @@ Result<void> Loader::State::insertBatch() {
 std::unique_ptr<DataTree> Loader::finish(Zxid zxid) {
     ZK_ASSERT(done() && state_->tree);
     state_->tree->state_->pool.releaseSpare();
+    state_->tree->state_->nodes.resizeBy(1);
     state_->tree->state_->acls.dropUnused();
     state_->tree->findQuotas();
     state_->tree->lastZxid_ = zxid;

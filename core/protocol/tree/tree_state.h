@@ -19,6 +19,10 @@ class PathTable {
         return at == shard.end() ? nullptr : *at;
     }
     Znode* find(std::string_view path) const { return find(PathKey(path)); }
+    // Loads the part of the table that holds `key` into the processor's cache.
+    void prefetch(const PathKey& key) const {
+        [[maybe_unused]] const volatile bool found = find(key) != nullptr;
+    }
     // Preconditions: it is linked to its parent, and no znode of this path is there.
     void insert(Znode* node) {
         Shard& shard = shards_[shardOf(node->hash())];
@@ -40,6 +44,11 @@ class PathTable {
             shard.rehash(2 * shard.size());
     }
     std::size_t size() const { return size_; }
+    // Resizes the table to hold `factor` times as many znodes as it has. A factor of 1 frees unused capacity.
+    void resizeBy(std::size_t factor) {
+        for (Shard& shard : shards_)
+            shard.reserve(shard.size() * factor);
+    }
 
   private:
     struct Hash {

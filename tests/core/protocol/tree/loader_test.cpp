@@ -50,6 +50,18 @@ TEST_F(ThreadedLoader, BuildsTheSameTree) {
     EXPECT_TRUE(bodyOf(*loaded) == body);
 }
 
+TEST_F(ThreadedLoader, TheExpectedSizeDoesNotAffectTheTree) {
+    for (const std::size_t size : {std::size_t{1}, body.size(), 10 * body.size(), std::string::npos}) {
+        Loader loader({}, onThread);
+        loader.expectSize(size);
+        ASSERT_TRUE(feedInPieces(loader, body).has_value());
+        const auto loaded = loader.finish(tree.lastZxid());
+        EXPECT_TRUE(bodyOf(*loaded) == body) << size;
+        for (int index = 0; index < 4000; ++index)
+            ASSERT_TRUE(loaded->find("/p" + std::to_string(index))) << size;
+    }
+}
+
 TEST_F(ThreadedLoader, ReportsTheFirstErrorAsOneThreadDoes) {
     const std::vector<std::pair<std::string, std::string>> damages{
         {"/p11", "/p10"}, {"/p999/c1998", "/x999/c1998"}, {"/p3999", "/p3998"}, {"/p2500", "/p2//0"}};
