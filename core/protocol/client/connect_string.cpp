@@ -128,7 +128,7 @@ std::string chrootOnce(const ConnectString& connect) {
 }
 
 std::string toString(const Address& address) {
-    if (address.port == 0 && targetOf({address})) return address.host;
+    if (address.port == 0 && targetOf(std::vector<Address>(1, address))) return address.host;
     return hostAndPort(address.host, address.port);
 }
 

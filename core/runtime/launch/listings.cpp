@@ -24,7 +24,7 @@ std::string textAt(const Json& json, const std::string& pointer) {
     return found != nullptr && found->is_string() ? found->get_string().c_str() : "";
 }
 
-std::span<const Json> itemsAt(const Json& json, const std::string& pointer) {
+std::span<const Json> itemsAt(const Json& json, std::string_view pointer) {
     boost::system::error_code error;
     const Json* found = json.find_pointer(pointer, error);
     if (found == nullptr || !found->is_array()) return {};
