@@ -96,7 +96,7 @@ std::string encodeView(const ensemble::EnsembleView& view) {
     out.each(view.cuts, [&](const ensemble::Link& cut) { out(cut.from, cut.to); });
     out.each(view.servers, [&](const ServerView& one) {
         out(one.weight, one.group.value_or(0), one.group.has_value(),
-            one.silence / std::chrono::milliseconds(1));
+            std::int64_t{one.silence / std::chrono::milliseconds(1)});
     });
     out(accessOf(view));
     out.each(view.servers,
