@@ -42,10 +42,10 @@ struct EnsembleArguments {
     ensemble::LabOptions lab;
     std::string name; // of a saved lab, for its directory
     bool detach = false, json = false, memory = false, temporary = false;
-    bool processes = false;         // one for each server
-    bool shaped = false;            // how many servers it is to have was said
-    bool expectsUsualPorts = false; // The lab is new, and no client port was given.
-    std::int64_t operand = 0;       // See ensemble::Operand.
+    bool processes = false;                       // one for each server
+    bool shaped = false;                          // how many servers it is to have was said
+    bool expectsUsualPorts = false;               // The lab is new, and no client port was given.
+    std::int64_t operand = 0;                     // See ensemble::Operand.
     std::string file;                             // of a recording
     int seconds = 0;                              // that it is to last
     std::string user{ensemble::kLabUser}, client; // These select the client settings to print.
@@ -346,8 +346,10 @@ void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arg
             ->check(CLI::Range(1, 65535));
         break;
     case ensemble::Operand::IsObserver:
-        added->add_flag("--observer", arguments->operand,
-                        "Add the server as an observer, which does not vote");
+        // With add_flag(), newer versions of CLI11 would reset the operand of every other command to 0.
+        added->add_flag_callback(
+            "--observer", [arguments] { arguments->operand = 1; },
+            "Add the server as an observer, which does not vote");
     }
 }
 
