@@ -284,6 +284,7 @@ bool serverLoadsCopyOf(const std::string& original, const std::string& scratch, 
 
 TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
     const std::string pristine = builder.folder() + "/pristine", scratch = builder.folder() + "/scratch";
+    builder.close();
     fs::copy(builder.path(), pristine, fs::copy_options::recursive);
     const std::vector<std::string> files{oldLog,
                                          middleLog,

@@ -137,6 +137,9 @@ class DirectoryBuilder {
     }
     // The next transaction starts a new log.
     void roll() { log_.roll(); }
+    // Closes the log. Call this before deleting the directory: Windows keeps a deleted file listed while it
+    // is open, and MinGW's remove_all() then retries forever.
+    void close() { log_.close(); }
     // While logging is off, transactions change the tree but are not written, which leaves a gap.
     void setLogging(bool on) { logging_ = on; }
     // Writes a snapshot of the current tree, rolls the log, and returns the snapshot's path.
