@@ -224,9 +224,13 @@ void ZnodeEdit::write(const Ready& ready) {
     // While the write is in flight, decode the written value, which becomes the new base.
     BackgroundTask::run(
         ready->bytes->size(), this,
-        [ready]() -> Document {
+        [ready, path = path_]() -> Document {
             if (!ready->typed) return ready->document;
-            auto document = std::make_shared<ValueDocument>(ready->bytes, ready->document->reading());
+            Reading reading = ready->document->reading();
+            // An empty value has no syntax to keep, so its first text determines the syntax.
+            if (ready->document->content().empty() && reading == Reading())
+                reading.syntax = syntaxOf(*ready->typed, path);
+            auto document = std::make_shared<ValueDocument>(ready->bytes, reading);
             if (document->reading().face == Face::Text) document->keepLayout(*ready->typed);
             return document;
         },
@@ -277,6 +281,7 @@ void ZnodeEdit::settle() {
     const Document& document = done->document;
     const Text now = shown();
     const bool more = typed_ != done->ready->typed;
+    const Syntax syntax = reading().syntax;
     bool isAnother = false;
     // Keep the stored layout (one line or several) for the next save, whatever has been typed since.
     if (count_.documents == done->ready->count.documents &&
@@ -287,7 +292,7 @@ void ZnodeEdit::settle() {
         if (isAnother && more) typed_ = now;
     }
     isOfBase_ = document_->raw() == base_.bytes;
-    if (isAnother && !more) Q_EMIT documentChanged();
+    if ((isAnother || reading().syntax != syntax) && !more) Q_EMIT documentChanged();
     Q_EMIT changed();
     Q_EMIT saved();
     if (!modified() && outdated_) reload();

@@ -73,6 +73,22 @@ class Edits : public testing::Test {
     ZnodeEdits& edits;
 };
 
+TEST_F(Edits, TheFirstTextOfAnEmptyZnodeDeterminesItsSyntax) {
+    make("/empty", "");
+    ZnodeEdit& edit = open("/empty");
+    const QSignalSpy redrawn(&edit, &ZnodeEdit::documentChanged), faulty(&edit, &ZnodeEdit::faulty);
+    edit.type(R"({"pool":10})");
+    ASSERT_TRUE(save(edit));
+    EXPECT_EQ(edit.reading().syntax, Syntax::Json);
+    EXPECT_EQ(redrawn.size(), 1);
+
+    edit.type(R"({"pool":)");
+    edit.save();
+    settle();
+    EXPECT_EQ(faulty.size(), 1);
+    EXPECT_EQ(bytesOf("/empty"), R"({"pool":10})");
+}
+
 // Another client changes the value just before each attempt to save it.
 class MergeRetries : public Edits {
   protected:
