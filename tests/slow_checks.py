@@ -21,6 +21,7 @@ CHECKS = {
     "package.": [*BUILD_FILES, "ui/CMakeLists.txt", "app/**/CMakeLists.txt", "app/*/main.cpp", "app/viv/completion/*",
                  "app/viv/server/*", "installers/**/*", "LICENSES/*", "resources/zoo_sample.cfg", "resources/vivarium.svg",
                  "tests/installers/*"],
+    "toolchain.gcc": [*BUILD_FILES, "core/**/*", "ui/**/*", "app/**/*", "tests/toolchains/*"],
 }
 
 

@@ -42,6 +42,13 @@ class SlowChecks(unittest.TestCase):
         self.write("core/vivarium/include/vivarium/client.h")
         self.assertEqual(self.script("unchanged"), "")
 
+    def test_gcc_checks_again_after_any_source_changes(self):
+        for source in ("core/common/base/text.h", "ui/tree/views/tree_view.cpp", "app/viv/shell/shell.cpp"):
+            self.record({"toolchain.gcc": "run"})
+            self.assertEqual(self.script("unchanged"), "^toolchain[.]gcc")
+            self.write(source)
+            self.assertEqual(self.script("unchanged"), "")
+
     def test_a_pattern_that_matches_nothing_is_an_error(self):
         shutil.rmtree(self.root / "app/viv/server")
         with self.assertRaises(subprocess.CalledProcessError) as raised:
