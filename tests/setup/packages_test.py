@@ -162,6 +162,37 @@ class OtherSystems(unittest.TestCase):
             self.assertIn(words, done.stderr)
 
 
+@unittest.skipUnless(shutil.which("dpkg"), "requires dpkg")
+class Apt(unittest.TestCase):
+    """Runs installers/apt with stand-ins for apt's programs, in a Chinese locale."""
+    PROGRAMS = {
+        "dpkg-query": "echo 'ii present 1'",
+        "sudo": 'exec "$@"',
+        "apt-get": "",
+        "apt-cache": r"""echo called >&2; [ "$LC_ALL" = C ] && word=Candidate || word=候选
+                         printf "%s:\n  $word: %s\n" old 1.74 new 1.81 virtual '(none)' g++ 4:12""",
+    }
+
+    def install(self, packages):
+        with tempfile.TemporaryDirectory() as folder:
+            for name, script in self.PROGRAMS.items():
+                pathlib.Path(folder, name).write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
+                os.chmod(f"{folder}/{name}", 0o755)
+            return subprocess.run([ROOT / "installers/apt", "/dev/stdin"], input=packages, capture_output=True, text=True,
+                                  env={"PATH": f"{folder}:{os.environ['PATH']}", "LANG": "zh_CN.UTF-8"})
+
+    def test_one_query_finds_the_first_available_alternative_of_each_line(self):
+        done = self.install("old | present\nold (>= 1.81) | new\nvirtual | g++ | old\n")
+        self.assertEqual((0, "called\n"), (done.returncode, done.stderr))
+        self.assertIn("Installing with apt: g++ new\n", done.stdout)
+
+    def test_nothing_is_installed_if_a_line_cannot_be_satisfied(self):
+        done = self.install("new\nunknown\ng++\n")
+        self.assertEqual(1, done.returncode)
+        self.assertIn("satisfies: unknown", done.stderr)
+        self.assertNotIn("Installing", done.stdout)
+
+
 class Progress(unittest.TestCase):
     def test_it_estimates_the_remaining_time_and_keeps_errors_and_the_exit_status(self):
         # These times resemble those of a first build that takes 388 s.
