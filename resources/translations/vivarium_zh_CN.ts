@@ -3786,6 +3786,10 @@
         <translation>gzip 流结束后还有多余的数据</translation>
     </message>
     <message>
+        <source>unexpected data after the end of the snapshot</source>
+        <translation>快照结束后还有多余的数据</translation>
+    </message>
+    <message>
         <source>invalid or truncated gzip stream</source>
         <translation>gzip 流无效或被截断</translation>
     </message>

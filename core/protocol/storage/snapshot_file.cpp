@@ -94,7 +94,7 @@ class SnapshotReader {
         tail_ += bytes;
         if (tail_.size() <= kLongestTail) return {};
         return corrupt(path_, summed_ + kLongestTail,
-                       Core::tr("unexpected data after the end of the gzip stream"));
+                       Core::tr("unexpected data after the end of the snapshot"));
     }
 
     Result<StoredSnapshot> finish(Zxid zxid) {
@@ -118,7 +118,7 @@ class SnapshotReader {
             if (!seal(in)) return badSeal(path_, summed_);
         }
         if (in.left() > 0)
-            return corrupt(path_, summed_, Core::tr("unexpected data after the end of the gzip stream"));
+            return corrupt(path_, summed_, Core::tr("unexpected data after the end of the snapshot"));
         return snapshot;
     }
 

@@ -253,7 +253,12 @@ TEST_F(SnapshotDamage, EveryByteChanged) {
         bytes[at] = static_cast<char>(bytes[at] ^ 0x11);
         EXPECT_FALSE(read(bytes)) << at;
     }
-    EXPECT_FALSE(read(whole_ + "x"));
+}
+
+TEST_F(SnapshotDamage, TrailingBytesAreNamed) {
+    const auto snapshot = read(whole_ + "x");
+    ASSERT_FALSE(snapshot);
+    EXPECT_TRUE(snapshot.error().message().ends_with("unexpected data after the end of the snapshot"));
 }
 
 // What a kill leaves of Apache's servers, which write snapshots under their final names.
