@@ -70,7 +70,9 @@ DataTree::~DataTree() {
 Znode& DataTree::insert(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
                         const StatPersisted& stat, Znode* parent) {
     digest_ += znodeDigest(key.path, contentSum(key.path, data), stat);
-    return link(key, data, aclId, stat, parent);
+    Znode& node = link(key, data, aclId, stat, parent);
+    state_->nodes.insert(&node);
+    return node;
 }
 
 // Appends a znode to the tree's order and to its parent's children. The caller updates the parent's stat.
@@ -81,8 +83,8 @@ Znode& DataTree::link(const PathKey& key, std::optional<std::string_view> data, 
     node.aclId_ = aclId;
     node.setStat(stat);
     const OwnerKind kind = tree::ownerKind(stat.ephemeralOwner, state_->options.extendedTypes);
-    node.ownerKind_ = static_cast<std::uint8_t>(kind);
     node.place_ = state_->nextPlace++;
+    node.ownerKind_ = static_cast<std::uint8_t>(kind);
     node.older_ = state_->newest;
     (node.older_ ? node.older_->newer_ : state_->oldest) = &node;
     state_->newest = &node;
@@ -96,7 +98,6 @@ Znode& DataTree::link(const PathKey& key, std::optional<std::string_view> data, 
         family.childNameBytes += node.nameSize_;
         countAbove(node, 1, std::max(node.dataSize_, 0));
     }
-    state_->nodes.insert(&node);
     state_->dataSize += path.size() + (data ? data->size() : 0);
     if (kind == OwnerKind::Session)
         ephemerals_[stat.ephemeralOwner].emplace(path);

@@ -121,7 +121,7 @@ class DataTree {
     DataTree(Empty, TreeOptions options);
     Znode& insert(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
                   const StatPersisted& stat, Znode* parent);
-    // Does the same as insert(), but leaves the digest to the caller.
+    // Does the same as insert(), but leaves the digest and the path table to the caller.
     Znode& link(const PathKey& key, std::optional<std::string_view> data, std::int32_t aclId,
                 const StatPersisted& stat, Znode* parent);
     // Null: nobody is told.

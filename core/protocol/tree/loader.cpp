@@ -95,6 +95,20 @@ Error malformedAt(std::size_t offset, const Sentence& what) {
     return {Errc::Malformed, Core::tr("%1 (at byte %2 of the snapshot data)", what, offset)};
 }
 
+// The znodes that have been linked into the tree, but are not in the path table yet.
+using PendingPaths = std::vector<std::pair<const DecodedZnode*, Znode*>>;
+
+// Each insertion misses the cache. In a loop that does little else, these misses overlap.
+Result<void> addPaths(PendingPaths& pending, PathTable& nodes) {
+    for (const auto& [record, node] : pending) {
+        if (nodes.find(record->key))
+            return malformedAt(record->offset, Core::tr("the znode %1 appears twice", record->key.path));
+        nodes.insert(node);
+    }
+    pending.clear();
+    return {};
+}
+
 } // namespace
 
 // Loading has two stages: decode() fills one batch while insertBatch() adds the previous one to the tree.
@@ -269,17 +283,19 @@ Result<void> Loader::State::insertBatch() {
     Znode* parent = nullptr;
     std::string_view parentPath;
     const std::span<const DecodedZnode> znodes = inserting.znodes;
+    PendingPaths pending;
     for (std::size_t index = 0; index < znodes.size(); ++index) {
-        if (index % kLookAhead == 0)
+        if (index % kLookAhead == 0) {
+            if (auto added = addPaths(pending, nodes); !added) return added;
             for (const DecodedZnode& next :
                  znodes.subspan(index, std::min(kLookAhead, znodes.size() - index)))
                 nodes.prefetch(next.key);
+        }
         const DecodedZnode& znode = znodes[index];
         const std::string_view path = znode.key.path;
-        if (nodes.find(znode.key))
-            return malformedAt(znode.offset, Core::tr("the znode %1 appears twice", path));
         // Siblings often follow each other.
         if (const auto above = path.substr(0, path.rfind('/')); !parent || above != parentPath) {
+            if (auto added = addPaths(pending, nodes); !added) return added;
             parent = nodes.find(znode.key.parent());
             parentPath = above;
         }
@@ -289,11 +305,12 @@ Result<void> Loader::State::insertBatch() {
         // 0, because the replay would otherwise assign the same ID to another ACL.
         const std::int32_t id =
             znode.aclId == AclTable::kOpen || acls.all().contains(znode.aclId) ? znode.aclId : 0;
-        target.link(znode.key, znode.data, id, znode.stat, parent);
+        pending.emplace_back(
+            &znode, &target.link(znode.key, znode.data, id, znode.stat, path.empty() ? nullptr : parent));
         target.digest_ += znode.digest;
         acls.useId(id);
     }
-    return {};
+    return addPaths(pending, nodes);
 }
 
 std::unique_ptr<DataTree> Loader::finish(Zxid zxid) {

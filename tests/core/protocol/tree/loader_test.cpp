@@ -78,6 +78,21 @@ TEST_F(ThreadedLoader, ReportsTheFirstErrorAsOneThreadDoes) {
     }
 }
 
+TEST(LoadedSiblings, ADuplicateIsFoundAtEveryPosition) {
+    DataTree tree;
+    Maker make{tree};
+    for (int index = 100; index < 240; ++index)
+        make.create("/node" + std::to_string(index), std::nullopt);
+    for (int index = 101; index < 240; ++index) {
+        const std::string previous = "/node" + std::to_string(index - 1);
+        std::string body = bodyOf(tree);
+        body.replace(body.find("/node" + std::to_string(index)), previous.size(), previous);
+        const auto loaded = Loader().feed(body);
+        ASSERT_TRUE(loaded.has_error()) << index;
+        EXPECT_TRUE(loaded.error().message().starts_with("the znode " + previous + " appears twice"));
+    }
+}
+
 TEST_F(ThreadedLoader, CanBeAbandonedInATruncatedSnapshot) {
     Loader loader({}, onThread);
     ASSERT_TRUE(feedInPieces(loader, std::string_view(body).substr(0, 2'200'000)).has_value());
