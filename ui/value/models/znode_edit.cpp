@@ -281,7 +281,6 @@ void ZnodeEdit::settle() {
     const Document& document = done->document;
     const Text now = shown();
     const bool more = typed_ != done->ready->typed;
-    const Syntax syntax = reading().syntax;
     bool isAnother = false;
     // Keep the stored layout (one line or several) for the next save, whatever has been typed since.
     if (count_.documents == done->ready->count.documents &&
@@ -292,7 +291,7 @@ void ZnodeEdit::settle() {
         if (isAnother && more) typed_ = now;
     }
     isOfBase_ = document_->raw() == base_.bytes;
-    if ((isAnother || reading().syntax != syntax) && !more) Q_EMIT documentChanged();
+    if (isAnother && !more) Q_EMIT documentChanged();
     Q_EMIT changed();
     Q_EMIT saved();
     if (!modified() && outdated_) reload();

@@ -150,7 +150,11 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
     lock_ = edit.modified() ? QString() : lock;
     connect(&edit, &ZnodeEdit::documentChanged, this, &ValueEditor::showDocument);
     connect(&edit, &ZnodeEdit::changed, this, &ValueEditor::arrange);
-    connect(&edit, &ZnodeEdit::saved, this, &ValueEditor::forgetFault);
+    connect(&edit, &ZnodeEdit::saved, this, [this] {
+        // The first text that is saved in an empty znode determines its syntax.
+        if (reading().codecs.format == nullptr && !large()) text_->setSyntax(reading().syntax);
+        forgetFault();
+    });
     connect(&edit, &ZnodeEdit::notReadSo, this, [this](const QString& why) {
         said_ = why;
         saidIsProblem_ = true;

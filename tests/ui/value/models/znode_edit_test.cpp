@@ -80,7 +80,7 @@ TEST_F(Edits, TheFirstTextOfAnEmptyZnodeDeterminesItsSyntax) {
     edit.type(R"({"pool":10})");
     ASSERT_TRUE(save(edit));
     EXPECT_EQ(edit.reading().syntax, Syntax::Json);
-    EXPECT_EQ(redrawn.size(), 1);
+    EXPECT_EQ(redrawn.size(), 0) << "Loading the text again would move the cursor.";
 
     edit.type(R"({"pool":)");
     edit.save();
