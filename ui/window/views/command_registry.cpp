@@ -60,8 +60,11 @@ CommandRegistry::CommandRegistry(QWidget& window, Settings& settings)
 QList<CommandAction*> CommandRegistry::commands() {
     Q_EMIT aboutToCollect();
     QList<CommandAction*> all = window_.findChildren<CommandAction*>(), distinct;
-    std::ranges::sort(all, {}, [](const CommandAction* each) {
-        return std::tuple(each->section == MenuSection::None, each->section, each->serial);
+    // This runs on every key press, and comparing tuples is slow in unoptimised builds.
+    std::sort(all.data(), all.data() + all.size(), [](const CommandAction* one, const CommandAction* other) {
+        if (one->section == other->section) return one->serial < other->serial;
+        if (one->section == MenuSection::None) return false;
+        return other->section == MenuSection::None || one->section < other->section;
     });
     QHash<QString, qsizetype> positions;
     for (CommandAction* command : std::as_const(all)) {
