@@ -40,7 +40,6 @@ class Lint(unittest.TestCase):
         self.write("core/a.cpp", '#include "a.h"\n\nint one() {\n    return 1;\n}\n')
         self.write("core/a.h", "int one();\n")
         self.write("core/b.cpp", "int two() {\n    return 2;\n}\n")
-        self.write("fine.py", "ONE = 1\n")
         self.write("run", "#!/usr/bin/env bash\necho fine\n")
         self.git("init", "-q")
 
@@ -62,6 +61,7 @@ class Lint(unittest.TestCase):
             self.assertIn(word, told)
 
     def test_a_tree_without_a_fault_passes(self):
+        self.write("fine.py", "ONE = 1\n")
         status, told = self.lint()
         self.assertEqual(status, 0, told)
         for linter in ("clang-format", "clang-tidy", "flake8", "mypy", "shellcheck"):
@@ -83,6 +83,19 @@ class Lint(unittest.TestCase):
     def test_a_source_that_compiles_only_behind_another(self):
         self.write("core/b.cpp", "int two() {\n    return 2 * one();\n}\n")
         self.assertFinds("core/b.cpp:2:", "one")
+
+    def test_precompiled_headers_hide_neither_a_missing_include_nor_a_finding(self):
+        def includes(prefix):
+            for number in range(20):
+                self.write(f"core/{prefix}{number:02}.h", f"#pragma once\nint {prefix}{number}();\n")
+            return "".join(f'#include "{prefix}{number:02}.h"\n' for number in range(20))
+        # All sources share one precompiled header, and two of them share a second one on top of it.
+        for name in "abcde":
+            self.write(f"core/{name}.cpp", "#include <string>\n\n" + includes("all") + (includes("some") if name in "ab" else ""))
+        self.write("core/c.cpp", (self.root / "core/c.cpp").read_text() + "int value = some0();\n")
+        self.write("core/d.cpp", includes("all") + MOVED.replace("NAME", "leftOver"))
+        self.write("CMakeLists.txt", BUILD.replace("b.cpp", "b.cpp core/c.cpp") + "add_library(d core/d.cpp)\nadd_library(e core/e.cpp)\n")
+        self.assertFinds("undeclared identifier 'some0'", "bugprone-use-after-move")
 
     def test_sources_that_cannot_be_joined_still_pass(self):
         for name in ("core/a.cpp", "core/b.cpp"):
