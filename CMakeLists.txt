@@ -10,7 +10,7 @@ if(CMAKE_HOST_APPLE AND CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR AND N
   cmake_host_system_information(RESULT macos_version QUERY OS_RELEASE)
   set(CMAKE_OSX_DEPLOYMENT_TARGET ${macos_version} CACHE STRING "The oldest macOS that the programs run on")
 endif()
-if(VIV_QUICK_BUILD AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT CMAKE_TOOLCHAIN_FILE)
+if((VIV_QUICK_BUILD OR VIV_DECODERS_ONLY) AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT CMAKE_TOOLCHAIN_FILE)
   # Clang builds this project faster than GCC, and version 19 faster than 22. The environment variable CXX selects another compiler.
   find_program(CLANG NAMES clang++-19 clang++-20 clang++-21 clang++-22 clang++)
   if(CLANG)
@@ -43,8 +43,10 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  # In depend mode, a cache miss does not run the preprocessor a second time. With glibc, the compiler uses huge pages.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
+  # In depend mode, a cache miss does not run the preprocessor a second time. With glibc, the compiler uses huge pages, grows its
+  # heap in large steps, and reuses more of the blocks that it frees.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1
+      GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=4000
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 
@@ -142,9 +144,10 @@ function(zk_glob result)
 endfunction()
 
 # zk_quick_build(TARGET): marks a target whose speed does not matter.
+# Qt requires -fPIC. All these targets get it, so that those with and without Qt can share a precompiled header.
 function(zk_quick_build target)
   if(VIV_QUICK_BUILD)
-    target_compile_options(${target} PRIVATE -O0 ${zk_fold_inlines})
+    target_compile_options(${target} PRIVATE -O0 $<$<BOOL:${UNIX}>:-fPIC> ${zk_fold_inlines})
   endif()
 endfunction()
 
@@ -172,7 +175,6 @@ function(zk_precompiled name)
   cmake_parse_arguments(arg "" "" "HEADERS;EXTERNAL" ${ARGN})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cpp CONTENT "")
   add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cpp)
-  set_target_properties(${name} PROPERTIES AUTORCC OFF)
   target_link_libraries(${name} PRIVATE zk_options Boost::headers ${arg_EXTERNAL})
   target_precompile_headers(${name} PRIVATE <algorithm> <chrono> <cstdint> <deque> <filesystem> <functional> <map> <memory>
     <mutex> <optional> <set> <string> <string_view> <unordered_map> <utility> <variant> <vector> <boost/system/error_code.hpp>
@@ -228,7 +230,7 @@ function(zk_module name)
   list(JOIN edges " " edges)
   set_property(GLOBAL APPEND PROPERTY zk_modules "${name}:${edges}")
   set(pch zk_optimised_pch)
-  if(NOT name IN_LIST zk_optimised)
+  if(VIV_QUICK_BUILD AND NOT name IN_LIST zk_optimised)
     zk_quick_build(zk_${name})
     set(pch zk_quick_pch)
   elseif(VIV_QUICK_BUILD AND NOT name IN_LIST zk_hot)

@@ -1,5 +1,4 @@
 # The console: everything but main() is a library of objects, which the window's test drives too.
-set(CMAKE_AUTORCC ON)
 
 # What the window says in Chinese, compiled into the program. `cmake --build --preset release --target translations` brings
 # the catalogue up to date with the texts of the sources.
@@ -19,7 +18,8 @@ add_custom_target(translations WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM 
   COMMAND ${collect_texts} ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_en.ts -pluralonly)
 
 add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_window.cpp home.cpp lab_desk.cpp language.cpp
-            open_labs.cpp open_sessions.cpp shutdown.cpp stored_histories.cpp ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
+            open_labs.cpp open_sessions.cpp shutdown.cpp stored_histories.cpp)
+zk_resources(vivarium_console ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 zk_moc(vivarium_console *.h)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)

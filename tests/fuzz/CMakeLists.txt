@@ -34,6 +34,7 @@ else()
   set(sanitized ${PROJECT_SOURCE_DIR}/build/asan-decoders/bin/fuzz_test)
   if(EXISTS ${PROJECT_SOURCE_DIR}/build/asan-decoders/CMakeCache.txt AND NOT VIV_DECODERS_ONLY)
     add_test(NAME asan.decoders COMMAND ${sanitized} --gtest_brief=1)
-    set_tests_properties(asan.decoders PROPERTIES LABELS fuzz TIMEOUT 900)
+    # Recording the stack of every allocation is slow. Run the program directly to get those stacks in a report.
+    set_tests_properties(asan.decoders PROPERTIES LABELS fuzz TIMEOUT 900 COST 100 ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2)
   endif()
 endif()

@@ -34,8 +34,6 @@
 
 namespace viv {
 
-using Kind = Connection::Kind;
-
 namespace {
 
 // All of them are on this machine.
@@ -231,7 +229,8 @@ void ConnectDialog::makeFields(const QStringList& recent) {
     timeout_->setValue(30);
     timeout_->setSuffix(tr(" s"));
     timeout_->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    for (const Kind kind : {Kind::Development, Kind::Test, Kind::Production})
+    for (const Connection::Kind kind :
+         {Connection::Kind::Development, Connection::Kind::Test, Connection::Kind::Production})
         kind_->addItem(kindWord(kind), int(kind));
     kind_->setObjectName(QStringLiteral("kind"));
     kind_->setAccessibleName(tr("Environment"));
@@ -276,10 +275,11 @@ void ConnectDialog::listen() {
     connect(readOnly_, &QCheckBox::toggled, this, &ConnectDialog::judge);
     connect(kind_, &QComboBox::activated, this, [this] { before_.reset(); });
     connect(kind_, &QComboBox::currentIndexChanged, this, [this] {
-        const bool production = Kind(kind_->currentData().toInt()) == Kind::Production;
+        const bool production =
+            Connection::Kind(kind_->currentData().toInt()) == Connection::Kind::Production;
         if (production || !readOnlyChosen_) readOnly_->setChecked(production);
         Connection unmarked;
-        unmarked.kind = Kind(kind_->currentData().toInt());
+        unmarked.kind = Connection::Kind(kind_->currentData().toInt());
         colour_->setItemIcon(0, squareOf(markOf(unmarked, themeOf(*this))));
         judge();
     });
@@ -299,7 +299,7 @@ Connection ConnectDialog::connection() const {
     one.group = group_->currentText().trimmed();
     one.notes = notes_->text().trimmed();
     one.users = identities_->users();
-    one.kind = Kind(kind_->currentData().toInt());
+    one.kind = Connection::Kind(kind_->currentData().toInt());
     one.colour = colour_->currentData().toInt();
     one.timeoutSeconds = timeout_->value();
     one.readOnly = readOnly_->isChecked();
