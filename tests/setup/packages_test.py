@@ -195,12 +195,12 @@ class Apt(unittest.TestCase):
 
 class Progress(unittest.TestCase):
     def test_it_estimates_the_remaining_time_and_keeps_errors_and_the_exit_status(self):
-        # These times resemble those of a first build that takes 388 s.
-        build = "printf '@10/100/9.5 a\\n@50/100/141.0 b\\na.cpp: error\\n@95/100/378.0 c\\n'; exit 3"
+        # These times resemble those of a first build that takes 300 s.
+        build = "printf '@10/100/15.0 a\\n@50/100/120.0 b\\na.cpp: error\\n@95/100/285.0 c\\n'; exit 3"
         done = subprocess.run([ROOT / "installers/build-progress", "sh", "-c", build], capture_output=True, text=True)
         self.assertEqual(3, done.returncode)
-        self.assertEqual(["Building Vivarium: 4 %", "Building Vivarium: 33 %, about 5 min left", "a.cpp: error",
-                          "Building Vivarium: 91 %, less than a minute left"], done.stdout.splitlines())
+        self.assertEqual(["Building Vivarium: 7 %", "Building Vivarium: 41 %, about 3 min left", "a.cpp: error",
+                          "Building Vivarium: 93 %, less than a minute left"], done.stdout.splitlines())
 
 
 if __name__ == "__main__":
