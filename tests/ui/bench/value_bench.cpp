@@ -119,7 +119,10 @@ class Bench {
                 return merge != nullptr;
             });
         });
-        measure("take what both have changed", [&] { merge->click(); });
+        measure("take what both have changed", [&] {
+            merge->click();
+            wait([&] { return page().version() == set->version; });
+        });
         save();
         check("[7, 8, " + theirs.substr(4));
     }
