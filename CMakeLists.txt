@@ -79,7 +79,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=lld VIV_HAS_LLD)
   if(VIV_HAS_LLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    target_link_options(zk_options INTERFACE -fuse-ld=lld)
+    # Static initialisers stay together, as with GNU ld, so that starting a program does not load pages of every module.
+    target_link_options(zk_options INTERFACE -fuse-ld=lld LINKER:-z,keep-text-section-prefix)
   endif()
 endif()
 target_link_libraries(zk_options INTERFACE Threads::Threads) # Everywhere, so that precompiled headers can be shared.

@@ -31,6 +31,8 @@ zk_quick_build(viv_shell)
 
 zk_program(viv SOURCES ${sources}
   DEPENDS examine inspect launch lesson load monitor recording sim EXTERNAL viv_shell CLI11::CLI11 spdlog::spdlog)
+# These modules are linked before the commands, so that a server does not call inline functions that are spread over their code.
+target_sources(viv PRIVATE $<TARGET_OBJECTS:zk_config> $<TARGET_OBJECTS:zk_sasl>)
 foreach(target viv_shell viv)
   target_precompile_headers(${target} REUSE_FROM zk_quick_pch)
 endforeach()

@@ -60,14 +60,17 @@ int main(int count, char** arguments) {
     program.failure_message(faultText);
     zk::viv::Action chosen;
     zk::viv::addServerCommand(program, chosen);
-    zk::viv::addShellCommand(program, chosen);
-    zk::viv::addHealthCommand(program, chosen);
-    zk::viv::addInspectCommand(program, chosen);
-    zk::viv::addEnsembleCommand(program, chosen);
-    zk::viv::addBenchCommand(program, chosen);
-    zk::viv::addSimulateCommand(program, chosen);
-    zk::viv::addLessonCommand(program, chosen);
-    zk::viv::addCompleteCommand(program, chosen);
+    // A server would keep the options and the code of the other commands in memory for as long as it runs.
+    if (count < 2 || arguments[1] != std::string_view("server")) {
+        zk::viv::addShellCommand(program, chosen);
+        zk::viv::addHealthCommand(program, chosen);
+        zk::viv::addInspectCommand(program, chosen);
+        zk::viv::addEnsembleCommand(program, chosen);
+        zk::viv::addBenchCommand(program, chosen);
+        zk::viv::addSimulateCommand(program, chosen);
+        zk::viv::addLessonCommand(program, chosen);
+        zk::viv::addCompleteCommand(program, chosen);
+    }
     program.footer(kFooter); // Set last, so that the subcommands do not inherit it.
     try {
         std::vector<std::string> words =
