@@ -11,6 +11,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QRegularExpression>
+#include <QScreen>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QTabWidget>
@@ -18,6 +19,8 @@
 #include <QTextTable>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace viv {
 namespace {
@@ -184,7 +187,8 @@ HelpWindow::HelpWindow(Manual manual, QWidget* parent)
     : QDialog(parent, Qt::Window), manual_(std::move(manual)) {
     setObjectName(QStringLiteral("help"));
     setWindowTitle(tr("Help"));
-    resize(980, 660);
+    // Qt places a dialog above the centre of the screen, so its title bar needs a wide margin.
+    resize(980, std::min(660, screen()->availableSize().height() - 100));
     auto* across = new QSplitter(Qt::Horizontal, this);
     across->setHandleWidth(1);
     across->setChildrenCollapsible(false);
