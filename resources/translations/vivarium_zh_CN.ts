@@ -23528,6 +23528,10 @@ Click to see the tree just before.</source>
 <context>
     <name>viv::ZnodeEdit</name>
     <message>
+        <source>%1 was not saved, because its value is still being processed. Try again in a moment.</source>
+        <translation>未保存 %1，因为它的值仍在处理中。请稍后重试。</translation>
+    </message>
+    <message>
         <source>%1 was not saved. %2</source>
         <translation>未保存 %1。%2</translation>
     </message>

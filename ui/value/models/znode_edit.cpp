@@ -172,7 +172,11 @@ void ZnodeEdit::giveUp() {
 }
 
 void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults) {
-    if (!modified() || underWay_) return;
+    if (!modified()) return;
+    if (underWay_)
+        return Q_EMIT refused(
+            tr("%1 was not saved, because its value is still being processed. Try again in a moment.")
+                .arg(fromUtf8(path_)));
     struct Checked {
         BytesOrWhy bytes;
         std::optional<Fault> fault;

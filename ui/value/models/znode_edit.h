@@ -80,8 +80,8 @@ class ZnodeEdit : public QObject {
     };
     using Ready = std::shared_ptr<const Prepared>;
     // prepare() encodes the contents and passes them to `then`, unless the edit is discarded first. It emits
-    // refused() if encoding fails. With Faults::Report, an edit that introduces a syntax error emits faulty()
-    // instead; a second call with the same text accepts the error.
+    // refused() if encoding fails or underWay() is true. With Faults::Report, an edit that introduces a
+    // syntax error emits faulty() instead; a second call with the same text accepts the error.
     enum class Faults { Report, Accept };
     void prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults = Faults::Report);
     // Writes run one at a time. Each emits saved(), overtaken() or refused().

@@ -337,6 +337,20 @@ TEST_F(Edits, OfLargeValuesAreWorkedOnBesideTheGuiThread) {
     EXPECT_EQ(bytesOf("/large"), large('y'));
 }
 
+TEST_F(Edits, ASaveDuringDecodingIsRefusedWithAReason) {
+    ZnodeEdit& edit = open("/a");
+    edit.type("two");
+    edit.replace(large('x'));
+    const QSignalSpy refused(&edit, &ZnodeEdit::refused);
+    edit.save();
+    ASSERT_EQ(refused.size(), 1);
+    EXPECT_TRUE(refused[0][0].toString().contains(QStringLiteral("still being processed")));
+    settle();
+    EXPECT_EQ(bytesOf("/a"), "one");
+    ASSERT_TRUE(save(edit));
+    EXPECT_EQ(bytesOf("/a"), large('x'));
+}
+
 TEST_F(Edits, OutcomesForWhatIsNotThereAnyMoreDoNotCount) {
     make("/large", large('x'));
     ZnodeEdit& edit = open("/large");
