@@ -40,7 +40,9 @@ inline bool naturallyBefore(std::string_view a, std::string_view b) {
         };
         const std::string_view left = number(a, i), right = number(b, j);
         if (left.size() != right.size()) return left.size() < right.size();
-        if (left != right) return left < right;
+        // Numbers are short, so a loop is faster than the library calls that compare two strings.
+        for (std::size_t digit = 0; digit < left.size(); ++digit)
+            if (left[digit] != right[digit]) return left[digit] < right[digit];
     }
     if (i < a.size() || j < b.size()) return j < b.size();
     return a < b; // the same but for leading zeros
