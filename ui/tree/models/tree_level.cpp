@@ -107,15 +107,16 @@ bool matches(std::string_view name, std::string_view filter) {
     if (name.find('%') != std::string_view::npos)
         if (const std::string decoded = decodedName(name); decoded != name && matches(decoded, filter))
             return true;
-    if (std::any_of(filter.begin(), filter.end(), [](char c) { return c >= 'A' && c <= 'Z'; }))
-        return name.find(filter) != std::string_view::npos;
     const char first = filter.front(), other = first >= 'a' && first <= 'z' ? char(first - 'a' + 'A') : first;
     for (std::size_t at = 0; at + filter.size() <= name.size(); ++at) {
         if (name[at] != first && name[at] != other) continue;
         std::size_t same = 1;
-        while (same < filter.size() && lower(name[at + same]) == filter[same])
+        while (same < filter.size() && lower(name[at + same]) == lower(filter[same]))
             ++same;
-        if (same == filter.size()) return true;
+        if (same < filter.size()) continue;
+        // Capitals are checked last, because most names in a large level do not match at all.
+        return name.find(filter, at) != std::string_view::npos ||
+               std::ranges::none_of(filter, [](char c) { return c >= 'A' && c <= 'Z'; });
     }
     return false;
 }

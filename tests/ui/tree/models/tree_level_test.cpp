@@ -147,6 +147,8 @@ TEST(Filter, TakesCapitalsOnlyWhereItHasSome) {
     EXPECT_TRUE(matches("Node-12", "node"));
     EXPECT_TRUE(matches("Node-12", "Node"));
     EXPECT_FALSE(matches("node-12", "Node"));
+    EXPECT_TRUE(matches("mynode-myNode", "myNode"));
+    EXPECT_FALSE(matches("MyNode-mynode", "myNode"));
     EXPECT_TRUE(matches("aab", "ab"));
     EXPECT_TRUE(matches("x", ""));
     EXPECT_FALSE(matches("", "x"));
