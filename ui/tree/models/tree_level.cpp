@@ -115,8 +115,8 @@ bool matches(std::string_view name, std::string_view filter) {
             ++same;
         if (same < filter.size()) continue;
         // Capitals are checked last, because most names in a large level do not match at all.
-        return std::ranges::none_of(filter, [](char c) { return c >= 'A' && c <= 'Z'; }) ||
-               name.find(filter, at) != std::string_view::npos;
+        return name.find(filter, at) != std::string_view::npos ||
+               std::ranges::none_of(filter, [](char c) { return c >= 'A' && c <= 'Z'; });
     }
     return false;
 }
