@@ -102,23 +102,30 @@ std::string decodedName(std::string_view name) {
     return zk::isUtf8(decoded) ? decoded : std::string(name);
 }
 
-bool matches(std::string_view name, std::string_view filter) {
+static bool hasCapitals(std::string_view filter) {
+    return std::ranges::any_of(filter, [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+static bool matches(std::string_view name, std::string_view filter, bool matchCase) {
     if (filter.empty()) return true;
     if (name.find('%') != std::string_view::npos)
-        if (const std::string decoded = decodedName(name); decoded != name && matches(decoded, filter))
+        if (const std::string decoded = decodedName(name);
+            decoded != name && matches(decoded, filter, matchCase))
             return true;
+    if (matchCase) return name.find(filter) != std::string_view::npos;
     const char first = filter.front(), other = first >= 'a' && first <= 'z' ? char(first - 'a' + 'A') : first;
     for (std::size_t at = 0; at + filter.size() <= name.size(); ++at) {
         if (name[at] != first && name[at] != other) continue;
         std::size_t same = 1;
-        while (same < filter.size() && lower(name[at + same]) == lower(filter[same]))
+        while (same < filter.size() && lower(name[at + same]) == filter[same])
             ++same;
-        if (same < filter.size()) continue;
-        // Capitals are checked last, because most names in a large level do not match at all.
-        return name.find(filter, at) != std::string_view::npos ||
-               std::ranges::none_of(filter, [](char c) { return c >= 'A' && c <= 'Z'; });
+        if (same == filter.size()) return true;
     }
     return false;
+}
+
+bool matches(std::string_view name, std::string_view filter) {
+    return matches(name, filter, hasCapitals(filter));
 }
 
 // Levels.
@@ -265,8 +272,9 @@ Arranged arrange(Arranging work) {
     if (work.names) take(work, done);
     if (!work.filter.empty()) {
         done.matching = std::make_shared<TreeRows>();
+        const bool matchCase = hasCapitals(work.filter);
         std::copy_if(done.all->begin(), done.all->end(), std::back_inserter(*done.matching),
-                     [&](const TreeNode* node) { return matches(node->name, work.filter); });
+                     [&](const TreeNode* node) { return matches(node->name, work.filter, matchCase); });
     }
     if (isByStat(work.order) && work.ranks) return rank(work, done), done;
     if (work.order == work.wasIn) {

@@ -139,6 +139,8 @@ TEST_F(Level, AFilterHidesRowsAndForgetsNone) {
     EXPECT_EQ(level.rowOf(*level.find("beta")), -1);
     become({"beta", "alphabet", "an alpha"});
     EXPECT_EQ(names(), (std::vector<std::string>{"alphabet", "an alpha"}));
+    filter("Alpha");
+    EXPECT_TRUE(names().empty());
     filter("");
     EXPECT_EQ(names(), (std::vector<std::string>{"alphabet", "an alpha", "beta"}));
 }
