@@ -31,6 +31,7 @@ option(VIV_TESTS "Build the tests" ON)
 option(VIV_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 option(VIV_DECODERS_ONLY "Build only what the decoders' tests need" OFF)
 option(VIV_QUICK_BUILD "Optimise only the code whose speed matters" OFF)
+option(VIV_DELAY_LOAD "Let a server load OpenSSL and SQLite on first use (x86-64 Linux only)" ON)
 option(VIV_COVERAGE "Build with coverage counters" OFF)
 set(VIV_SANITIZE "" CACHE STRING "Sanitizers to build with, as the compiler spells them: address,undefined")
 
@@ -122,8 +123,10 @@ set(zk_groups_below_ui simulation ${zk_groups_below_simulation})
 
 # With VIV_QUICK_BUILD, only the server and the client are fully optimised. Modules that loop over large trees, values or
 # recordings get -O1. Everything else, including widgets and tests, is not optimised.
-set(zk_hot base jute trace tree storage election zab admin client server net host load inspect)
-set(zk_optimised ${zk_hot} ensemble sim acts undo shell formats recording health models)
+# The modules are linked in this order. Those of a server come first, with config at -O1, so that its code fills few pages.
+set(zk_serving base jute trace tree storage election zab admin server net host)
+set(zk_hot ${zk_serving} client load inspect)
+set(zk_optimised ${zk_serving} config client load inspect ensemble sim acts undo shell formats recording health models)
 
 # zk_glob(RESULT pattern...): sets RESULT to the files that match, without those named for other systems.
 # A pattern that matches nothing is an error, because it would silently leave code or tests out of the build.

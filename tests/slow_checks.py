@@ -19,8 +19,8 @@ BUILD_FILES = ["CMakeLists.txt", "CMakePresets.json", "core/**/CMakeLists.txt", 
 CHECKS = {
     "library.fetched": [*BUILD_FILES, "core/vivarium/**/*", "resources/help/library.md", "tests/library/*"],
     "package.": [*BUILD_FILES, "ui/CMakeLists.txt", "app/**/CMakeLists.txt", "app/*/main.cpp", "app/viv/completion/*",
-                 "app/viv/server/*", "installers/**/*", "LICENSES/*", "resources/zoo_sample.cfg", "resources/vivarium.svg",
-                 "tests/installers/*"],
+                 "app/viv/libraries/*", "app/viv/server/*", "installers/**/*", "LICENSES/*", "resources/zoo_sample.cfg",
+                 "resources/vivarium.svg", "tests/installers/*"],
     "toolchain.gcc": [*BUILD_FILES, "core/**/*", "ui/**/*", "app/**/*", "tests/toolchains/*"],
 }
 

@@ -20,10 +20,10 @@ RUN objdump -p /out/viv | awk '$1 == "NEEDED" { print "*-linux-*/" $2 }' | xargs
 
 FROM $BASE
 COPY --from=build /out/packages /tmp/
-# viv loads Kerberos at run time. Start-up scripts and probes use the other packages.
+# viv loads OpenSSL and the libraries named here at run time. Start-up scripts and probes use the other packages.
 RUN apt-get update \
- && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $(cat /tmp/packages) libgssapi-krb5-2 \
-      ca-certificates curl gosu netcat-openbsd openssl procps wget \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $(cat /tmp/packages) \
+      libedit2 libgssapi-krb5-2 libsqlite3-0 libyaml-0-2 ca-certificates curl gosu netcat-openbsd openssl procps wget \
  && apt-get clean && rm -r /var/lib/apt/lists/* /tmp/packages
 WORKDIR /usr/share/vivarium/zookeeper
 COPY --from=build /out/viv /usr/bin/

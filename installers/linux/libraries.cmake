@@ -26,8 +26,10 @@ function(carry folder)
   endforeach()
 endfunction()
 
-# These are loaded with dlopen, so the dependency scan misses them: Qt's plugins, the keychain library and the cursor library.
-set(libraries ${CPACK_SYSTEM_LIBRARIES}/libsecret-1.so.0 ${CPACK_SYSTEM_LIBRARIES}/libXcursor.so.1)
+# These are loaded with dlopen, so the dependency scan misses them: Qt's plugins, the keychain library, the cursor library,
+# and the libraries that viv loads on first use.
+set(libraries libsecret-1.so.0 libXcursor.so.1 libedit.so.2 libsqlite3.so.0 libssl.so.3 libyaml-0.so.2)
+list(TRANSFORM libraries PREPEND ${CPACK_SYSTEM_LIBRARIES}/)
 set(opened ${libraries})
 foreach(plugin platforms/libqxcb platforms/libqoffscreen iconengines/libqsvgicon
     platforminputcontexts/libcomposeplatforminputcontextplugin platforminputcontexts/libibusplatforminputcontextplugin

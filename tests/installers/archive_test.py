@@ -45,6 +45,13 @@ class Archive(unittest.TestCase):
     def test_no_library_is_the_systems_but_glibc(self):
         self.assertEqual(from_elsewhere(self.folder), set())
 
+    def test_viv_loads_the_bundled_libraries_at_run_time(self):
+        ran = subprocess.run([self.folder / "bin/viv", "--version"], env={**os.environ, "LD_DEBUG": "libs"},
+                             capture_output=True, text=True, check=True)
+        loaded = [pathlib.Path(path) for path in re.findall(r"calling init: (.+)", ran.stderr)]
+        self.assertIn("libedit.so.2", [path.name for path in loaded])
+        self.assertEqual([path for path in loaded if self.folder not in path.parents and not GIVEN.fullmatch(path.name)], [])
+
     def test_a_library_that_is_missing_is_found(self):
         library = self.folder / "lib/vivarium/libz.so.1"
         away = library.rename(self.folder / "libz")
