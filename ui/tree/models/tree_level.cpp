@@ -113,15 +113,19 @@ static bool matches(std::string_view name, std::string_view filter, bool matchCa
             decoded != name && matches(decoded, filter, matchCase))
             return true;
     if (matchCase) return name.find(filter) != std::string_view::npos;
-    const char first = filter.front(), other = first >= 'a' && first <= 'z' ? char(first - 'a' + 'A') : first;
-    for (std::size_t at = 0; at + filter.size() <= name.size(); ++at) {
-        if (name[at] != first && name[at] != other) continue;
-        std::size_t same = 1;
-        while (same < filter.size() && lower(name[at + same]) == filter[same])
-            ++same;
-        if (same == filter.size()) return true;
-    }
-    return false;
+    const auto occursWith = [&](char initial) {
+        for (std::size_t at = name.find(initial); at != std::string_view::npos;
+             at = name.find(initial, at + 1)) {
+            if (at + filter.size() > name.size()) break;
+            std::size_t same = 1;
+            while (same < filter.size() && lower(name[at + same]) == filter[same])
+                ++same;
+            if (same == filter.size()) return true;
+        }
+        return false;
+    };
+    const char first = filter.front();
+    return occursWith(first) || (first >= 'a' && first <= 'z' && occursWith(char(first - 'a' + 'A')));
 }
 
 bool matches(std::string_view name, std::string_view filter) {

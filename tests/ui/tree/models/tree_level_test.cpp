@@ -152,6 +152,8 @@ TEST(Filter, TakesCapitalsOnlyWhereItHasSome) {
     EXPECT_TRUE(matches("mynode-myNode", "myNode"));
     EXPECT_FALSE(matches("MyNode-mynode", "myNode"));
     EXPECT_TRUE(matches("aab", "ab"));
+    EXPECT_TRUE(matches("ABa", "ab"));
+    EXPECT_FALSE(matches("bAa", "ab"));
     EXPECT_TRUE(matches("x", ""));
     EXPECT_FALSE(matches("", "x"));
     EXPECT_TRUE(matches("50%", "%"));
