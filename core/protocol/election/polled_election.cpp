@@ -52,8 +52,11 @@ void PolledElection::receive(Instant now, Sid from, const Notification& notifica
     }
 }
 
-void PolledElection::unreachable(Instant now, Sid peer) {
-    if (looking() && started_ && peer == asked_) askNext(now);
+// The query or its response may have been lost with the previous connection. The driver resends only the last
+// message, which may be a response to the peer's own query.
+void PolledElection::reachable(Sid peer) {
+    const bool isFirstConnection = connected_.insert(peer).second;
+    if (!isFirstConnection && peer == asked_) say(peer, nobodysVote(round_));
 }
 
 void PolledElection::tick(Instant now) {

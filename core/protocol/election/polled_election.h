@@ -5,7 +5,8 @@
 //
 // The rules are those of Apache's LeaderElection (electionAlg=0, up to 3.5). Its datagrams are sent as
 // notifications here, and a query is a notification that proposes nobody. All servers of the ensemble must
-// use this algorithm.
+// use this algorithm. As with datagrams, only the timeout shows that a server does not respond. A lost
+// connection does not, because two servers that start together often replace their first connection.
 #pragma once
 
 #include "election/election.h"
@@ -23,8 +24,8 @@ class PolledElection final : public Election {
     void start(Instant now, Zxid lastLogged, std::int64_t currentEpoch) override;
     void receive(Instant now, Sid from, const Notification& notification) override;
     void tick(Instant now) override;
-    void unreachable(Instant now, Sid peer) override;
-    void reachable(Sid) override {}
+    void unreachable(Instant, Sid) override {}
+    void reachable(Sid peer) override;
     void epochAgreed(std::int64_t epoch) override;
     void setMembers(Quorum quorum, std::set<Sid> everyone, std::string config) override;
     void appoint(Sid leader) override;
@@ -49,6 +50,7 @@ class PolledElection final : public Election {
     Vote own_, vote_;
     std::vector<Sid> unasked_; // This round has yet to poll these servers, from the back.
     Sid asked_ = 0;            // The server whose response is awaited, or 0.
+    std::set<Sid> connected_;  // The servers to which there has been a connection.
     std::map<Sid, Vote> answers_;
     Instant wakeAt_ = kNever; // The next poll or the next round starts at this time.
     Ready ready_;

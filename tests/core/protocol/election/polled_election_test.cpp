@@ -47,12 +47,35 @@ TEST_F(Polled, AsksOneAfterAnotherAndWaitsForEachAnswer) {
     EXPECT_EQ(asks(), 3);
     election->tick(now += milliseconds(200)); // Server 3 does not respond.
     EXPECT_EQ(asks(), 4);
-    election->unreachable(now, 4);
+    says(4, 4, Zxid(5));
     EXPECT_EQ(asks(), 5);
     says(5, 5, Zxid(5));
     EXPECT_EQ(asks(), 0);
     EXPECT_EQ(last.wakeAt, now + std::chrono::seconds(1)) << "then all are asked anew";
     EXPECT_EQ(election->vote().leader, 5);
+}
+
+TEST_F(Polled, KeepsWaitingForAServerWhoseConnectionIsLost) {
+    EXPECT_EQ(asks(), 2);
+    election->unreachable(now + milliseconds(1), 2);
+    EXPECT_EQ(asks(), 0);
+    EXPECT_EQ(last.wakeAt, now + milliseconds(200));
+    says(2, 2, Zxid(9));
+    for (const Sid sid : {3, 4, 5})
+        says(sid, sid, Zxid(5));
+    EXPECT_EQ(election->vote().leader, 2);
+}
+
+TEST_F(Polled, RepeatsThePendingQueryOnAReplacedConnection) {
+    EXPECT_EQ(asks(), 2);
+    election->reachable(2);
+    election->reachable(3);
+    EXPECT_EQ(asks(), 0) << "The first connection delivers the queued query.";
+    election->reachable(3);
+    EXPECT_EQ(asks(), 0) << "Server 3 is not being polled.";
+    election->reachable(2);
+    EXPECT_EQ(asks(), 2);
+    EXPECT_EQ(last.wakeAt, now + milliseconds(200)) << "The timeout is not extended.";
 }
 
 TEST_F(Polled, TheLargestZxidThenTheLargestIdHasItsNextVote) {
@@ -68,7 +91,7 @@ TEST_F(Polled, AVoteForWhoHasNotAnsweredDoesNotCount) {
     says(2, 5, Zxid(9));
     says(3, 5, Zxid(9));
     says(4, 5, Zxid(9));
-    election->unreachable(now, 5);
+    election->tick(now += milliseconds(200)); // Server 5 does not respond.
     EXPECT_TRUE(election->looking());
     EXPECT_EQ(election->vote().leader, 1) << "only its own vote is left";
 }
