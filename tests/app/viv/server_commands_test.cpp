@@ -1,5 +1,5 @@
 // Tests viv server check, list and status, and startup errors, by running the built program.
-#include "program.h"
+#include "server_fixture.h"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/io_context.hpp>
@@ -15,83 +15,9 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
-#include <optional>
 #include <thread>
 
 namespace zk::viv {
-
-namespace fs = std::filesystem;
-
-namespace {
-
-// Sets an environment variable for the lifetime of this object. Child processes inherit it.
-class Variable {
-  public:
-    Variable(const char* name, const std::string& value) : name_(name) {
-        if (const char* const before = std::getenv(name)) before_ = before;
-        ::setenv(name, value.c_str(), 1);
-    }
-    ~Variable() { before_ ? ::setenv(name_, before_->c_str(), 1) : ::unsetenv(name_); }
-    Variable(const Variable&) = delete;
-    Variable& operator=(const Variable&) = delete;
-
-  private:
-    const char* name_;
-    std::optional<std::string> before_;
-};
-
-class ServerCommands : public testing::Test {
-  protected:
-    ~ServerCommands() override {
-        for (const std::string& file : started)
-            runViv({"server", "stop", file});
-        fs::remove_all(folder);
-    }
-    std::string write(const std::string& name, const std::string& text) {
-        fs::create_directories((folder / name).parent_path());
-        std::ofstream(folder / name) << text;
-        return (folder / name).string();
-    }
-    // Configures a standalone server.
-    std::string alone(const std::string& name, const std::string& more = {}) {
-        port = freePort();
-        return write(name + ".cfg", "dataDir=" + data(name) + "\nclientPort=" + std::to_string(port) +
-                                        "\nclientPortAddress=127.0.0.1\npreAllocSize=64\n" + more);
-    }
-    // Configures server `sid` of three, with the client port in its server line.
-    std::string member(int sid, const std::string& host = "127.0.0.1", const std::string& more = {}) {
-        if (ports.empty())
-            for (int count = 0; count < 9; ++count)
-                ports.push_back(freePort());
-        std::string text =
-            "tickTime=500\ninitLimit=10\nsyncLimit=5\npreAllocSize=64\ndataDir=" + data(std::to_string(sid)) +
-            "\n" + more;
-        for (int each = 1; each <= 3; ++each)
-            text += "server." + std::to_string(each) + "=" + (each == sid ? host : "127.0.0.1") + ":" +
-                    std::to_string(ports[each - 1]) + ":" + std::to_string(ports[each + 2]) +
-                    ";127.0.0.1:" + std::to_string(ports[each + 5]) + "\n";
-        write(std::to_string(sid) + "/myid", std::to_string(sid) + "\n");
-        return write(std::to_string(sid) + ".cfg", text);
-    }
-    std::string data(const std::string& name) const { return (folder / name).string(); }
-    Ran start(const std::string& file) {
-        started.push_back(file);
-        return runViv({"server", "start", file});
-    }
-
-    const fs::path folder =
-        fs::canonical(fs::temp_directory_path()) / ("viv_server_" + std::to_string(freePort()));
-    const Variable home{"XDG_DATA_HOME", (folder / "home").string()};
-    std::vector<std::string> started;
-    std::vector<int> ports;
-    int port = 0;
-};
-
-bool has(const std::string& text, const std::string& part) {
-    return text.find(part) != std::string::npos;
-}
-
-} // namespace
 
 TEST_F(ServerCommands, CheckPrintsWhatWasUnderstoodAndStartsNothing) {
     const std::string file = alone("a", "tickTime=1234\nnoKey=1\nssl.keyStore.password=secret\n");
@@ -111,60 +37,6 @@ TEST_F(ServerCommands, CheckPrintsWhatWasUnderstoodAndStartsNothing) {
     EXPECT_EQ(store.status, 1);
     EXPECT_TRUE(has(store.err, "/none.pem")) << store.err;
 }
-
-#ifdef VIV_DELAY_LOAD
-class ServerLibraries : public ServerCommands {
-  protected:
-    static std::string contents(const std::string& file) {
-        std::ifstream in(file);
-        return {std::istreambuf_iterator<char>(in), {}};
-    }
-    std::string mappedFiles() const {
-        const long process = std::stol(contents(data("a/zookeeper_server.pid")));
-        return contents("/proc/" + std::to_string(process) + "/maps");
-    }
-    Ran shell(const std::string& commands) const {
-        return runViv({"shell", "--timeout", "4000", "--server", "127.0.0.1:" + std::to_string(port)},
-                      commands);
-    }
-    // Starts a server that prefers the files in the folder "lib" to the system's libraries.
-    Ran startWithOwnLibraries() {
-        fs::create_directories(data("lib"));
-        const Variable path("LD_LIBRARY_PATH", data("lib"));
-        return start(alone("a"));
-    }
-};
-
-TEST_F(ServerLibraries, AreLoadedOnFirstUse) {
-    ASSERT_EQ(start(alone("a")).status, 0);
-    ASSERT_EQ(shell("create /plain value\n").status, 0);
-    for (const char* const library : {"/libcrypto", "/libssl", "/libsqlite3", "/libedit", "/libyaml"})
-        EXPECT_FALSE(has(mappedFiles(), library)) << library;
-
-    const Ran ran = shell("addauth digest super:test\ncreate /own value auth::cdrwa\ngetAcl /own\n");
-    EXPECT_TRUE(has(ran.out, "super:D/InIHSb7yEEbrWz8b9l71RjZJU=")) << ran.out << ran.err;
-    EXPECT_TRUE(has(mappedFiles(), "/libcrypto"));
-    EXPECT_FALSE(has(mappedFiles(), "/libssl"));
-}
-
-TEST_F(ServerLibraries, ADamagedOnePreventsTheStart) {
-    write("lib/libsqlite3.so.0", "damaged");
-    const Ran ran = startWithOwnLibraries();
-    EXPECT_EQ(ran.status, 127);
-    EXPECT_TRUE(has(ran.err, "Cannot load libsqlite3.so.0")) << ran.err;
-    EXPECT_FALSE(fs::exists(data("a")));
-}
-
-TEST_F(ServerLibraries, OneThatIsDamagedLaterIsNamedInTheLog) {
-    ASSERT_EQ(startWithOwnLibraries().status, 0);
-    for (const char* const file : {"lib/libcrypto.so.3", "lib/libcrypto.so.4"})
-        write(file, "damaged");
-    EXPECT_NE(shell("addauth digest super:test\nls /\n").status, 0);
-    runViv({"server", "stop", started.back()});
-    const std::string log = contents(data("a/viv-server.log"));
-    EXPECT_TRUE(has(log, "Cannot load libcrypto.so")) << log;
-}
-#endif
 
 TEST_F(ServerCommands, TheConfigurationMayBeLeftOut) {
     const auto tickTime = [](const Ran& ran) {
