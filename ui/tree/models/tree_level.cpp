@@ -106,8 +106,8 @@ static bool hasCapitals(std::string_view filter) {
     return std::ranges::any_of(filter, [](char c) { return c >= 'A' && c <= 'Z'; });
 }
 
+// Returns true if the name or its decoded form contains the filter, which must not be empty.
 static bool matches(std::string_view name, std::string_view filter, bool matchCase) {
-    if (filter.empty()) return true;
     if (name.find('%') != std::string_view::npos)
         if (const std::string decoded = decodedName(name);
             decoded != name && matches(decoded, filter, matchCase))
@@ -126,10 +126,6 @@ static bool matches(std::string_view name, std::string_view filter, bool matchCa
     };
     const char first = filter.front();
     return occursWith(first) || (first >= 'a' && first <= 'z' && occursWith(char(first - 'a' + 'A')));
-}
-
-bool matches(std::string_view name, std::string_view filter) {
-    return matches(name, filter, hasCapitals(filter));
 }
 
 // Levels.

@@ -130,9 +130,6 @@ Arranged arrange(Arranging work);
 // sorted.
 void sortFirst(std::vector<std::string>& names, std::size_t count, TreeOrder order);
 
-// The filter's rule: the letters stand in the name, as it is or decoded; capitals count only where the filter
-// has some.
-bool matches(std::string_view name, std::string_view filter);
 // "a/b" of "a%2Fb"; the name itself where that is no text.
 std::string decodedName(std::string_view name);
 // For where a name does not fit: leaves out the words at its beginning that both neighbours begin with too.

@@ -145,7 +145,12 @@ TEST_F(Level, AFilterHidesRowsAndForgetsNone) {
     EXPECT_EQ(names(), (std::vector<std::string>{"alphabet", "an alpha", "beta"}));
 }
 
-TEST(Filter, TakesCapitalsOnlyWhereItHasSome) {
+TEST_F(Level, AFilterMatchesCaseOnlyIfItHasCapitals) {
+    const auto matches = [this](const std::string& name, const std::string& text) {
+        become({name});
+        filter(text);
+        return !names().empty();
+    };
     EXPECT_TRUE(matches("Node-12", "node"));
     EXPECT_TRUE(matches("Node-12", "Node"));
     EXPECT_FALSE(matches("node-12", "Node"));
@@ -155,7 +160,7 @@ TEST(Filter, TakesCapitalsOnlyWhereItHasSome) {
     EXPECT_TRUE(matches("ABa", "ab"));
     EXPECT_FALSE(matches("bAa", "ab"));
     EXPECT_TRUE(matches("x", ""));
-    EXPECT_FALSE(matches("", "x"));
+    EXPECT_FALSE(matches("x", "xy"));
     EXPECT_TRUE(matches("50%", "%"));
 }
 
