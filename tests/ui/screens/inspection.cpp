@@ -274,15 +274,48 @@ bool keepsTab(const QWidget& widget) {
            !widget.property("readOnly").toBool() && !widget.property("tabChangesFocus").toBool();
 }
 
-// Reports the steps of Tab between fields that go against the reading order. One such step is expected,
-// because it leads back to the first field.
-QStringList tabOrderFindingsIn(const QWidget& dialog) {
-    QList<const QWidget*> stops;
-    for (const QWidget* each = dialog.nextInFocusChain(); each != &dialog; each = each->nextInFocusChain())
-        if (each->isVisible() && each->window() == &dialog && (each->focusPolicy() & Qt::TabFocus) != 0 &&
-            each->focusProxy() == nullptr && !each->inherits("QPushButton") &&
-            !each->inherits("QToolButton") && !each->inherits("QTabBar"))
-            stops += each;
+// Returns true for the window itself and for the arrows of a tab bar, whose places in the order are Qt's.
+bool isPlacedByQt(const QWidget* stop) {
+    return stop->isWindow() || stop->parent()->inherits("QTabBar");
+}
+
+// Moves the focus as Tab does until it reaches a control for the second time, and then restores the focus.
+// Returns the controls of that cycle.
+QList<QWidget*> tabCycleOf(QWidget& window) {
+    struct Access : QWidget {
+        using QWidget::focusNextChild;
+    };
+    QWidget* const focused = window.focusWidget();
+    QList<QWidget*> stops;
+    while ((window.*&Access::focusNextChild)() && !stops.contains(window.focusWidget()))
+        stops += window.focusWidget();
+    stops = stops.mid(std::max<qsizetype>(0, stops.indexOf(window.focusWidget())));
+    if (stops.isEmpty() && focused != nullptr) stops += focused; // It is the only control.
+    (focused != nullptr ? focused : &window)->setFocus();
+    stops.removeIf(isPlacedByQt);
+    return stops;
+}
+
+QString calledWithText(const QWidget& control) {
+    return QStringLiteral("%1 (%2)").arg(called(control), plain(control.property("text").toString()));
+}
+
+// Reports the controls that accept the focus, but that Tab never reaches.
+QStringList unreachedControlsIn(QWidget& window) {
+    const QList<QWidget*> stops = tabCycleOf(window);
+    QStringList findings;
+    for (QWidget* each : window.findChildren<QWidget*>())
+        if (each->isVisible() && each->isEnabled() && each->window() == &window && !isPlacedByQt(each) &&
+            (each->focusPolicy() & Qt::TabFocus) != 0 && each->focusProxy() == nullptr &&
+            !stops.contains(each))
+            findings += calledWithText(*each) + QStringLiteral(": Tab never reaches it");
+    return findings;
+}
+
+// Reports the steps of Tab that go against the reading order. One such step is expected, because it leads
+// back to the first control.
+QStringList tabOrderFindingsIn(QWidget& dialog) {
+    const QList<QWidget*> stops = tabCycleOf(dialog);
     QStringList backwards;
     for (qsizetype index = 0; index < stops.size(); ++index) {
         const QWidget &first = *stops[index], &second = *stops[(index + 1) % stops.size()];
@@ -290,7 +323,8 @@ QStringList tabOrderFindingsIn(const QWidget& dialog) {
         const QRect to(second.mapTo(&dialog, QPoint()), second.size());
         if (to.bottom() < from.top() ? to.left() < from.right()
                                      : to.top() < from.bottom() && to.right() < from.left())
-            backwards += QStringLiteral("%1: Tab goes back to %2").arg(called(first), called(second));
+            backwards +=
+                QStringLiteral("%1: Tab goes back to %2").arg(calledWithText(first), calledWithText(second));
     }
     return backwards.size() > 1 ? backwards : QStringList();
 }
@@ -417,6 +451,7 @@ QString enterFindingIn(QWidget& root) {
 QStringList focusFindingsIn(QWidget& root, QSet<QString>& checked) {
     QStringList findings;
     if (!root.isActiveWindow() || QApplication::activePopupWidget() != nullptr) return findings;
+    if (root.isWindow()) findings += unreachedControlsIn(root);
     const QPointer<QWidget> focused = QApplication::focusWidget();
     const QList<QWidget*> all = root.findChildren<QWidget*>();
     for (const QPointer<QWidget>& each : QList<QPointer<QWidget>>(all.begin(), all.end())) {

@@ -34,7 +34,8 @@ QStringList cutOffIn(QWidget& root);
 QString enterFindingIn(QWidget& root);
 
 // Gives each control the keyboard focus, and returns those that look the same as without it. Controls whose
-// descriptions are in `checked` are skipped, and the others are added.
+// descriptions are in `checked` are skipped, and the others are added. Also returns the controls of a window
+// that Tab never reaches.
 QStringList focusFindingsIn(QWidget& root, QSet<QString>& checked);
 
 } // namespace viv::test

@@ -6,6 +6,7 @@
 #include <QApplication>
 #include <QDialog>
 #include <QDirIterator>
+#include <QHBoxLayout>
 #include <QLocale>
 #include <QRegularExpression>
 #include <QXmlStreamReader>
@@ -128,6 +129,38 @@ TEST_F(Walk, FaultsThatArePlantedAreFound) {
     EXPECT_NE(wrong().find("has neither a key nor a menu"), std::string::npos);
     action->setShortcut(QKeySequence(QStringLiteral("Ctrl+L")));
     EXPECT_EQ(wrong(), "");
+}
+
+TEST_F(Walk, ButtonsInTheWrongTabOrderAreFound) {
+    QDialog dialog;
+    auto* row = new QHBoxLayout(&dialog);
+    QList<QWidget*> buttons;
+    for (const char* const text : {"Copy", "Save", "Close"}) {
+        buttons += new QPushButton(QObject::tr(text), &dialog);
+        row->addWidget(buttons.back());
+    }
+    dialog.show();
+    EXPECT_TRUE(findingsIn(dialog).isEmpty());
+    QWidget::setTabOrder(buttons[0], buttons[2]);
+    EXPECT_TRUE(findingsIn(dialog).join(u' ').contains(QStringLiteral("Tab goes back")));
+}
+
+TEST_F(Walk, AControlThatTabNeverReachesIsFound) {
+    struct Trap : QDialog {
+        bool focusNextPrevChild(bool next) override {
+            return holdsFocus || QDialog::focusNextPrevChild(next);
+        }
+        bool holdsFocus = false;
+    } dialog;
+    for (const char* const text : {"Copy", "Save"})
+        new QPushButton(QObject::tr(text), &dialog);
+    dialog.show();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&dialog));
+    QSet<QString> checked;
+    const auto findings = [&] { return focusFindingsIn(dialog, checked).filter(QStringLiteral("never")); };
+    EXPECT_EQ(findings().size(), 0);
+    dialog.holdsFocus = true;
+    EXPECT_EQ(findings().size(), 1);
 }
 
 TEST_F(Walk, ADefaultCancelButtonIsFound) {

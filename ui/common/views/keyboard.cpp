@@ -18,6 +18,12 @@ class KeyboardRules : public QObject {
         auto& widget = static_cast<QWidget&>(*watched);
         const QEvent::Type type = event->type();
         if (type == QEvent::KeyPress) return handleEnter(widget, static_cast<QKeyEvent&>(*event));
+        // In Qt 6.4, Tab can return to a button box, which then passes the focus to its first button for
+        // ever.
+        if (type == QEvent::Show && widget.inherits("QDialogButtonBox")) {
+            widget.setFocusProxy(nullptr);
+            widget.setFocusPolicy(Qt::NoFocus);
+        }
         if (ring_ && (type == QEvent::FocusIn || type == QEvent::FocusOut)) {
             ring_->hide();
             std::exchange(ring_, nullptr)->deleteLater();
@@ -37,11 +43,9 @@ class KeyboardRules : public QObject {
 
   private:
     static bool handleEnter(QWidget& widget, const QKeyEvent& key) {
-        if ((key.key() != Qt::Key_Return && key.key() != Qt::Key_Enter) ||
-            !widget.window()->inherits("QDialog"))
-            return false;
+        if (key.key() != Qt::Key_Return && key.key() != Qt::Key_Enter) return false;
         auto* button = qobject_cast<QPushButton*>(&widget);
-        if (button == nullptr) return widget.isWindow() && key.isAutoRepeat();
+        if (button == nullptr) return widget.inherits("QDialog") && key.isAutoRepeat();
         if (!key.isAutoRepeat()) button->click();
         return true;
     }
@@ -73,6 +77,14 @@ void ignoreEnter(QWidget& dialog) {
     for (QPushButton* button : dialog.findChildren<QPushButton*>())
         button->setAutoDefault(false);
     dialog.setFocus();
+}
+
+void chainTabOrder(std::initializer_list<QWidget*> widgets) {
+    QWidget* previous = nullptr;
+    for (QWidget* next : widgets) {
+        if (previous != nullptr) QWidget::setTabOrder(previous, next);
+        previous = next;
+    }
 }
 
 } // namespace viv

@@ -1,18 +1,27 @@
 // Keyboard behaviour that all windows share. GUI thread only.
 #pragma once
 
+#include <initializer_list>
+
 class QApplication;
 class QWidget;
 
 namespace viv {
 
 // Applies these rules to the whole application. A second call does nothing.
-// - In a dialog, Enter presses the button that has the focus, even if another one is the default.
-// - Holding Enter down does not confirm the next dialog.
+// - Enter presses the button that has the focus, even if another one is the dialog's default.
+// - Holding Enter down does not press the next button or confirm the next dialog.
 // - A table, list or chart that is reached with the keyboard gets a focus ring.
 void installKeyboardRules(QApplication& application);
 
 // Makes Enter do nothing in a dialog until the user moves the focus to a button. Call it after adding them.
 void ignoreEnter(QWidget& dialog);
+
+// Makes Tab visit the widgets in this order, starting at the current position of the first. They must be in
+// the same window. Qt has an equivalent only from version 6.6.
+//
+// Make a combo box editable before it gets its parent. Otherwise Qt 6.4 also moves all widgets that were
+// created between the box and its text field, which can leave controls that Tab never reaches.
+void chainTabOrder(std::initializer_list<QWidget*> widgets);
 
 } // namespace viv

@@ -49,6 +49,7 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     buttons->addStretch(1);
     buttons->addWidget(no);
     buttons->addWidget(yes_);
+    setTabOrder(no, yes_);
     auto* column = makeDialogColumn(*this);
     column->addWidget(why);
     column->addLayout(form);

@@ -67,10 +67,10 @@ QScrollArea* scrolling(QWidget* page) {
 }
 
 // Adds a row with two labelled fields. The row's field is the parent of both.
-void addTwoFields(QFormLayout& form, QWidget& page, const QString& firstLabel, QWidget* first,
-                  const QString& secondLabel, QWidget* second) {
-    auto* both = new QWidget(&page);
-    auto* left = new QLabel(firstLabel, &page);
+void addTwoFields(QFormLayout& form, const QString& firstLabel, QWidget* first, const QString& secondLabel,
+                  QWidget* second) {
+    auto* both = new QWidget;
+    auto* left = new QLabel(firstLabel);
     auto* right = new QLabel(secondLabel, both);
     left->setBuddy(first);
     right->setBuddy(second);
@@ -91,13 +91,13 @@ QPixmap squareOf(const QColor& colour) {
 
 } // namespace
 
+// Widgets without a parent join the Tab order when a layout adds them.
 ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved, QWidget* parent)
-    : QDialog(parent), saved_(saved), hosts_(new QComboBox(this)), kind_(new QComboBox(this)),
-      group_(new QComboBox(this)), colour_(new QComboBox(this)), form_(new QFormLayout),
-      chroot_(new QLineEdit(this)), name_(new QLineEdit(this)), notes_(new QLineEdit(this)),
-      timeout_(new QSpinBox(this)), readOnly_(new QCheckBox(this)),
-      keep_(new QCheckBox(tr("&Keep passwords in the system keychain"), this)),
-      keepHistory_(new QCheckBox(tr("Keep histor&y on disk"), this)), care_(new QLabel(this)),
+    : QDialog(parent), saved_(saved), hosts_(new QComboBox), kind_(new QComboBox), group_(new QComboBox),
+      colour_(new QComboBox), form_(new QFormLayout), chroot_(new QLineEdit), name_(new QLineEdit),
+      notes_(new QLineEdit), timeout_(new QSpinBox), readOnly_(new QCheckBox),
+      keep_(new QCheckBox(tr("&Keep passwords in the system keychain"))),
+      keepHistory_(new QCheckBox(tr("Keep histor&y on disk"))), care_(new QLabel(this)),
       note_(new QLabel(this)), problem_(new QLabel(this)), connect_(nullptr), diagnose_(nullptr),
       pages_(new QTabWidget(this)), identities_(new IdentitiesPage(this)), sasl_(new SaslPage(this)),
       tls_(new TlsPage(this)), tunnel_(new TunnelPage(this)) {
@@ -134,18 +134,19 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     kept->addWidget(keep_);
     kept->addStretch(1);
     column->addLayout(kept);
-    setTabOrder(keepHistory_, keep_);
     column->addWidget(note_);
     column->addWidget(problem_);
     makeButtons();
     listen();
     judge();
+    hosts_->setFocus();
 }
 
 void ConnectDialog::addContainers(std::shared_ptr<const zk::ensemble::DeploymentFinder> finder) {
     containers_ = new ContainersPage(std::move(finder), this);
     pages_->setTabToolTip(pages_->addTab(containers_, tr("Containers")),
                           tr("Find an ensemble in Kubernetes, Docker or Podman"));
+    containers_->setPreviousTabStop(*pages_->tabBar());
     const auto takeTarget = [this] {
         const QString target = containers_->target();
         if (!target.isEmpty() && hosts_->currentText().section(u'/', 0, 0) != target)
@@ -183,7 +184,7 @@ void ConnectDialog::makeButtons() {
 QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     makeFields(recent);
     auto* page = new QWidget(this);
-    auto* fromFile = makeIconButton(QStringLiteral("folder"), tr("Read the hosts from a zoo.cfg file"), page);
+    auto* fromFile = makeIconButton(QStringLiteral("folder"), tr("Read the hosts from a zoo.cfg file"), {});
     fromFile->setObjectName(QStringLiteral("fromZooCfg"));
     connect(fromFile, &QToolButton::clicked, this, &ConnectDialog::readZooCfg);
     auto* hosts = new QHBoxLayout;
@@ -196,20 +197,16 @@ QWidget* ConnectDialog::makeGeneral(const QStringList& recent) {
     form_->addRow(tr("&Hosts"), hosts);
     static_cast<QLabel*>(form_->labelForField(hosts))->setBuddy(hosts_);
     form_->addRow(tr("&Chroot"), chroot_);
-    addTwoFields(*form_, *page, tr("E&nvironment"), kind_, tr("Session time&out"), timeout_);
+    addTwoFields(*form_, tr("E&nvironment"), kind_, tr("Session time&out"), timeout_);
     form_->addRow(QString(), readOnly_);
     form_->addRow(QString(), care_);
     form_->addRow(tr("Sa&ve as"), name_);
-    addTwoFields(*form_, *page, tr("Grou&p"), group_, tr("Co&lour"), colour_);
+    addTwoFields(*form_, tr("Grou&p"), group_, tr("Co&lour"), colour_);
     form_->addRow(tr("Not&es"), notes_);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 12, 0, 0);
     column->addLayout(form_);
     column->addStretch(1);
-    QWidget* previous = hosts_;
-    for (QWidget* next : std::initializer_list<QWidget*>{fromFile, chroot_, kind_, timeout_, readOnly_, name_,
-                                                         group_, colour_, notes_})
-        setTabOrder(std::exchange(previous, next), next);
     return page;
 }
 

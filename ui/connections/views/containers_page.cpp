@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 
@@ -20,7 +21,8 @@
 namespace viv {
 
 ContainersPage::ContainersPage(std::shared_ptr<const zk::ensemble::DeploymentFinder> finder, QWidget* parent)
-    : QWidget(parent), finder_(std::move(finder)), source_(new QComboBox(this)), space_(new QComboBox(this)),
+    : QWidget(parent), finder_(std::move(finder)), source_(new QComboBox(this)), space_(new QComboBox),
+      again_(makeIconButton(QStringLiteral("refresh"), tr("Search again"), this)),
       table_(new Table(tr("Ensembles"), {}, this)), rows_(new QStandardItemModel(this)),
       problem_(new QLabel(this)) {
     source_->setObjectName(QStringLiteral("containerSource"));
@@ -38,9 +40,7 @@ ContainersPage::ContainersPage(std::shared_ptr<const zk::ensemble::DeploymentFin
         row->addWidget(label);
         row->addWidget(box, box == source_ ? 3 : 2);
     }
-    auto* again = makeIconButton(QStringLiteral("refresh"), tr("Search again"), this);
-    row->addWidget(again);
-    setTabOrder(space_, again);
+    row->addWidget(again_);
     rows_->setHorizontalHeaderLabels({tr("Ensemble"), tr("Namespace"), tr("Ready"), tr("Members")});
     table_->setObjectName(QStringLiteral("deployments"));
     table_->setModel(rows_);
@@ -60,13 +60,17 @@ ContainersPage::ContainersPage(std::shared_ptr<const zk::ensemble::DeploymentFin
     connect(source_, &QComboBox::currentIndexChanged, this, &ContainersPage::sourceChosen);
     connect(space_, &QComboBox::activated, this, &ContainersPage::search);
     connect(space_->lineEdit(), &QLineEdit::returnPressed, this, &ContainersPage::search);
-    connect(again, &QToolButton::clicked, this, &ContainersPage::search);
+    connect(again_, &QToolButton::clicked, this, &ContainersPage::search);
     connect(table_, &Table::clicked, this, &ContainersPage::connectRequested);
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex& cell) {
                 setProblem(cell.siblingAtColumn(0).data(Qt::ToolTipRole).toString());
                 Q_EMIT targetChanged();
             });
+}
+
+void ContainersPage::setPreviousTabStop(QWidget& previous) {
+    chainTabOrder({&previous, source_, space_, again_, table_});
 }
 
 QString ContainersPage::target() const {

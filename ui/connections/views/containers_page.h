@@ -10,6 +10,7 @@
 class QComboBox;
 class QLabel;
 class QStandardItemModel;
+class QToolButton;
 
 namespace viv {
 
@@ -20,6 +21,9 @@ class ContainersPage : public QWidget {
 
   public:
     ContainersPage(std::shared_ptr<const zk::ensemble::DeploymentFinder> finder, QWidget* parent);
+
+    // Makes Tab visit this page's controls directly after `previous`, which must be in the same window.
+    void setPreviousTabStop(QWidget& previous);
 
     // Returns the target of the current row, or an empty string if there is none or it cannot be reached.
     QString target() const;
@@ -44,6 +48,7 @@ class ContainersPage : public QWidget {
     const std::shared_ptr<const zk::ensemble::DeploymentFinder> finder_;
     std::vector<zk::client::Target> sources_; // Has one entry for each item of `source_`.
     QComboBox *source_, *space_;
+    QToolButton* again_;
     Table* table_;
     QStandardItemModel* rows_;
     QLabel* problem_;

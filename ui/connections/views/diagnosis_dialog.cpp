@@ -3,6 +3,7 @@
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -66,6 +67,7 @@ DiagnosisDialog::DiagnosisDialog(zk::ensemble::Examiner& examiner, const zk::cli
     buttons->addStretch(1);
     buttons->addWidget(again_);
     buttons->addWidget(close);
+    chainTabOrder({copy, certificate_, again_, close});
     auto* column = makeDialogColumn(*this);
     column->addWidget(verdict_);
     column->addWidget(progress_);

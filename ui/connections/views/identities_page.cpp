@@ -2,6 +2,7 @@
 
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
@@ -76,6 +77,7 @@ void IdentitiesPage::add(const QString& user, const QString& password) {
     column_->addWidget(line);
     rows_.push_back(made);
     add_->setEnabled(rows_.size() < kAtMost);
+    chainTabOrder({add_, made.user, made.password, away, add_}); // The row comes before the button.
 }
 
 void IdentitiesPage::remove(const QWidget* whole) {

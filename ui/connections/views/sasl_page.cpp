@@ -3,6 +3,7 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/file_field.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/jaas_import.h"
 
@@ -105,11 +106,8 @@ void SaslPage::makeForm() {
     form_->addRow(QString(), canonicalize_);
     form_->setRowVisible(section_, false);
     form_->setRowVisible(imported_, false);
-    QWidget* previous = method_;
-    for (QWidget* next :
-         std::initializer_list<QWidget*>{choose, section_, user_, password_, keyTab_, principal_,
-                                         ticketCache_, service_, realm_, canonicalize_})
-        setTabOrder(std::exchange(previous, next), next);
+    chainTabOrder({method_, choose, section_, user_, password_, keyTab_, principal_, ticketCache_, service_,
+                   realm_, canonicalize_});
 }
 
 void SaslPage::refresh() {

@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/models/labs_model.h"
 
@@ -84,9 +85,7 @@ QLayout* ClientSettingsDialog::makeForm() {
     form->addRow(tr("Connect string"), row);
     form->addRow(tr("&User"), user_);
     form->setRowVisible(user_, lab_.clientTls || lab_.clientSasl);
-    setTabOrder(user_, hosts);
-    setTabOrder(hosts, copy);
-    setTabOrder(copy, user_);
+    chainTabOrder({user_, hosts, copy, user_});
     return form;
 }
 

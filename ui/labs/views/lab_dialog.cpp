@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/models/labs_model.h"
 
@@ -207,18 +208,9 @@ void LabDialog::makeButtons() {
 // Tab goes as one reads.
 void LabDialog::orderKeys() {
     QWidget* last = name_;
-    const auto next = [&last](QWidget* widget) {
-        setTabOrder(last, widget);
-        last = widget;
-    };
     for (QAbstractButton* choice : data_->buttons())
-        next(choice);
-    for (QWidget* each :
-         {static_cast<QWidget*>(servers_), static_cast<QWidget*>(observers_),
-          static_cast<QWidget*>(fixedPorts_), static_cast<QWidget*>(port_), static_cast<QWidget*>(freePorts_),
-          static_cast<QWidget*>(tls_), static_cast<QWidget*>(sasl_), static_cast<QWidget*>(tick_),
-          static_cast<QWidget*>(samples_), static_cast<QWidget*>(make_)})
-        next(each);
+        setTabOrder(std::exchange(last, choice), choice);
+    chainTabOrder({last, servers_, observers_, fixedPorts_, port_, freePorts_, tls_, sasl_, tick_, samples_});
 }
 
 bool LabDialog::wantsSamples() const {

@@ -58,6 +58,7 @@ LabsDialog::LabsDialog(LabsModel& model, QWidget* parent)
     acts->addStretch(1);
     acts->addWidget(close);
     acts->addWidget(open_);
+    setTabOrder(close, open_);
     auto* column = makeDialogColumn(*this);
     column->addWidget(list_, 1);
     column->addWidget(words_);

@@ -15,6 +15,7 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QStandardItemModel>
+#include <QTabBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
 
@@ -126,6 +127,7 @@ void ServerPage::addFaultActions() {
         (new FaultMenu([this, fill](QMenu& menu) { fill(menu, connectionsTable_->currentIndex()); }, this))
             ->makeButton();
     tabs_->setCornerWidget(button);
+    setTabOrder(tabs_->tabBar(), button);
     const auto update = [this, button] {
         button->setVisible(tabs_->currentWidget() == connectionsTable_);
         button->setEnabled(sessionAt(connectionsTable_->currentIndex()) != 0);

@@ -5,6 +5,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/models/ssh_asker.h"
@@ -178,10 +179,7 @@ void ActivityPage::arrange() {
                                  this);
     makeQuiet(*authors);
     column->addWidget(authors);
-    setTabOrder(path_, start_);
-    setTabOrder(start_, pause_);
-    setTabOrder(pause_, clear_);
-    setTabOrder(clear_, filter_);
+    chainTabOrder({path_, start_, pause_, clear_, filter_});
 }
 
 void ActivityPage::follow(const std::string& path) {

@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/commands_response.h"
@@ -129,8 +130,7 @@ void CommandsPage::arrange() {
     column->addWidget(question_);
     column->addWidget(notice_);
     column->addWidget(area, 1);
-    setTabOrder(send_, filter_);
-    setTabOrder(filter_, copy_);
+    chainTabOrder({send_, filter_, copy_});
 }
 
 void CommandsPage::showEvent(QShowEvent* event) {

@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/file_field.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/connections/views/lock_button.h"
@@ -77,11 +78,7 @@ void CompareForm::makeLayout() {
     grid->addWidget(button_, 1, 3);
     grid->setColumnStretch(2, 1);
     grid->setColumnMinimumWidth(3, 100);
-    setTabOrder(paths_.left, source_);
-    setTabOrder(source_, lock_);
-    setTabOrder(lock_, file_);
-    setTabOrder(file_, paths_.right);
-    setTabOrder(paths_.right, button_);
+    chainTabOrder({paths_.left, source_, lock_, file_, paths_.right, button_});
 }
 
 // Until the user chooses, the right side is the first other connection, or else the left one.

@@ -91,7 +91,6 @@ CompareList::CompareList(DifferenceModel& model, QWidget* parent)
     kind_->setAccessibleName(tr("Kind of difference"));
     kind_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     makeTable();
-    setFocusProxy(table_);
     auto* filters = new QHBoxLayout;
     filters->setContentsMargins(9, 0, 0, 0); // Aligns the check box with those of the rows.
     filters->addWidget(all_);
@@ -113,6 +112,11 @@ CompareList::CompareList(DifferenceModel& model, QWidget* parent)
     connect(kind_, &QComboBox::currentIndexChanged, this, &CompareList::applyFilter);
     connect(&model_, &DifferenceModel::modelReset, this, &CompareList::showRows);
     connect(&model_, &DifferenceModel::selectionChanged, this, &CompareList::showSelection);
+}
+
+// A focus proxy would make Tab skip the filters.
+void CompareList::focusInEvent(QFocusEvent*) {
+    table_->setFocus();
 }
 
 void CompareList::makeTable() {

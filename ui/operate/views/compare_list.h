@@ -27,6 +27,10 @@ class CompareList : public QWidget {
   Q_SIGNALS:
     void currentChanged();
 
+  protected:
+    // Passes the focus to the table.
+    void focusInEvent(QFocusEvent* event) override;
+
   private:
     void makeTable();
     void applyFilter();

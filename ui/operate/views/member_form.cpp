@@ -58,7 +58,6 @@ MemberForm::MemberForm(MemberChange& change, bool usesTls, QWidget* parent)
     column->addLayout(makeFields(usesTls));
     column->addLayout(howRow);
     column->addWidget(settings_, 1);
-    setFocusProxy(host_);
 
     for (QSpinBox* number : findChildren<QSpinBox*>())
         connect(number, &QSpinBox::valueChanged, this, &MemberForm::edited);
@@ -119,6 +118,11 @@ QFormLayout* MemberForm::makeFields(bool usesTls) {
     follow(copy_);
     follow(settings_);
     return form;
+}
+
+// A focus proxy would make Tab skip the fields before the host.
+void MemberForm::focusInEvent(QFocusEvent*) {
+    host_->setFocus();
 }
 
 // Fills the fields only once, so that reading the members again does not discard the user's input.

@@ -21,6 +21,10 @@ class MemberForm : public QWidget {
     // The form passes its fields to change.setEdit(). `usesTls` adds a field for the secure client port.
     MemberForm(MemberChange& change, bool usesTls, QWidget* parent = nullptr);
 
+  protected:
+    // Passes the focus to the host field.
+    void focusInEvent(QFocusEvent* event) override;
+
   private:
     QSpinBox* makePort(const char* name);
     QFormLayout* makeFields(bool usesTls);

@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/file_field.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 
 #include <QCheckBox>
@@ -112,8 +113,7 @@ QFormLayout* MonitorSettingsDialog::makeForm() {
         tr("The servers' jute.maxbuffer. They do not report it, so enter it here if you have changed it."));
     add(tr("Poll &interval"), interval_, tr("The time between two polls of each server."));
     add({}, survey_, tr("Reads the Stat and the child list of a limited number of znodes, but no values."));
-    setTabOrder(adminTrust_, packetLimit_);
-    setTabOrder(packetLimit_, interval_);
+    chainTabOrder({adminTrust_, packetLimit_, interval_});
     return form;
 }
 

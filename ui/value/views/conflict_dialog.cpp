@@ -2,6 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/line_diff.h"
 #include "ui/value/views/code_editor.h"
@@ -191,7 +192,9 @@ void ConflictDialog::display(ComparedSides found) {
     merge_ = std::move(found.merge);
     if (!merge_) return makePrimary(*keep_);
     decided_.assign(merge_->conflicts(), false);
+    column_->insertWidget(column_->count() - 1, makeMerge(), 1);
     take_ = makeButton(tr("Edit the &merged text"), Choice::TakeMerged, QStringLiteral("merge"));
+    chainTabOrder({take_, discard_, overwrite_, keep_, take_}); // All buttons now follow the merged text.
     if (isAcl_) {
         take_->setDefault(true);
     } else {
@@ -201,7 +204,6 @@ void ConflictDialog::display(ComparedSides found) {
         save_->setToolTip(tr("Save the merged value. If the znode changes again, merge and retry "
                              "automatically unless there is a conflict."));
     }
-    column_->insertWidget(column_->count() - 1, makeMerge(), 1);
     showMerge(found.merged);
     makePrimary(isAcl_ ? *take_ : *save_);
 }

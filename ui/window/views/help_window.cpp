@@ -251,6 +251,7 @@ QWidget* HelpWindow::makeMain() {
         connect(button, &QToolButton::clicked, view_, go);
         connect(view_, possible, button, &QWidget::setEnabled);
         row->addWidget(button);
+        setTabOrder(button, view_);
     };
     step("back", tr("Back (Alt+Left)"), &QTextBrowser::backward, &QTextBrowser::backwardAvailable);
     step("forward", tr("Forward (Alt+Right)"), &QTextBrowser::forward, &QTextBrowser::forwardAvailable);

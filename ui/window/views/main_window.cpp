@@ -9,7 +9,6 @@
 
 #include <QApplication>
 #include <QCloseEvent>
-#include <QDialog>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -145,15 +144,6 @@ Notice* MainWindow::say(const QString& sentence) {
 
 // Text fields know Ctrl+K as "delete to the end of the line"; here it opens the palette wherever one types.
 bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::KeyPress) { // as in dialogs, Enter presses the button that has the focus
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        auto* button = qobject_cast<QPushButton*>(watched);
-        if (button != nullptr && qobject_cast<QDialog*>(button->window()) == nullptr &&
-            (key == Qt::Key_Return || key == Qt::Key_Enter)) {
-            button->click();
-            return true;
-        }
-    }
     if (event->type() == QEvent::ShortcutOverride &&
         QKeySequence(static_cast<QKeyEvent*>(event)->keyCombination()) == palette_->shortcut()) {
         event->ignore();

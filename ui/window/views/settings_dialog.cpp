@@ -20,8 +20,7 @@
 namespace viv {
 
 SettingsDialog::SettingsDialog(Settings& settings, ViewChoices* choices, QWidget* parent)
-    : QDialog(parent), settings_(settings), grid_(new QGridLayout),
-      resetAll_(new QPushButton(tr("&Reset all"), this)) {
+    : QDialog(parent), settings_(settings), grid_(new QGridLayout) {
     setObjectName(QStringLiteral("settings"));
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Settings"));
@@ -54,36 +53,27 @@ SettingsDialog::SettingsDialog(Settings& settings, ViewChoices* choices, QWidget
     where->setWordWrap(true);
     where->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     makeQuiet(*where);
-    resetAll_->setObjectName(QStringLiteral("resetAll"));
-    resetAll_->setAutoDefault(false);
+    auto* buttons = new QHBoxLayout;
+    resetAll_ = appendButton(*buttons, tr("&Reset all"), "resetAll");
     connect(resetAll_, &QPushButton::clicked, this, [this] {
         for (const ChoiceRule& rule : Settings::rules())
             settings_.reset(rule.choice);
     });
-    auto* close = new QPushButton(tr("Close"), this);
-    close->setDefault(true);
-    connect(close, &QPushButton::clicked, this, &QDialog::accept);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(resetAll_);
-    if (choices != nullptr) {
-        auto* rules = new QPushButton(tr("Co&dec rules…"), this);
-        rules->setObjectName(QStringLiteral("codecRules"));
-        rules->setAutoDefault(false);
-        connect(rules, &QPushButton::clicked, this,
+    if (choices != nullptr)
+        connect(appendButton(*buttons, tr("Co&dec rules…"), "codecRules"), &QPushButton::clicked, this,
                 [this, choices] { (new CodecRulesDialog(choices->rules(), this))->open(); });
-        buttons->addWidget(rules);
-        setTabOrder(resetAll_, rules);
-    }
     connect(appendButton(*buttons, tr("&Keyboard shortcuts…"), "editShortcuts"), &QPushButton::clicked, this,
             &SettingsDialog::shortcutsRequested);
     buttons->addStretch(1);
-    buttons->addWidget(close);
+    QPushButton* const close = appendButton(*buttons, tr("Close"), "close");
+    connect(close, &QPushButton::clicked, this, &QDialog::accept);
     auto* column = makeDialogColumn(*this);
     column->addLayout(grid_);
     column->addSpacing(8);
     column->addStretch(1);
     column->addWidget(where);
     column->addLayout(buttons);
+    close->setDefault(true);
     connect(&settings, &Settings::changed, this, &SettingsDialog::refresh);
     for (const auto& [choice, row] : rows_)
         refresh(choice);

@@ -42,7 +42,7 @@ class SettingsDialog : public QDialog {
     };
     Settings& settings_;
     QGridLayout* grid_;
-    QPushButton* resetAll_;
+    QPushButton* resetAll_ = nullptr;
     std::map<Choice, Row> rows_;
 };
 

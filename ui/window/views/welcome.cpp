@@ -96,6 +96,11 @@ QWidget* Welcome::makeCard(const char* picture, QLabel* sentence, const Choice& 
     return card;
 }
 
+void Welcome::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (window()->focusWidget() == nullptr) lab_->setFocus();
+}
+
 void Welcome::follow(const Connections& saved) {
     saved_ = &saved;
     connect(&saved, &Connections::changed, this, &Welcome::fill);

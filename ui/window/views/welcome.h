@@ -39,6 +39,10 @@ class Welcome : public QWidget {
     void openRecordingAsked();
     void directoryRequested();
 
+  protected:
+    // In a new window, gives the focus to the button that starts a lab.
+    void showEvent(QShowEvent* event) override;
+
   private:
     struct Choice {
         QString text;

@@ -40,6 +40,7 @@ OwnedDialog::OwnedDialog(Session& session, std::int64_t owner, QWidget* parent)
     buttons->addStretch(1);
     buttons->addWidget(close);
     buttons->addWidget(open_);
+    setTabOrder(close, open_);
     auto* column = makeDialogColumn(*this);
     column->addWidget(what_);
     column->addWidget(list_, 1);

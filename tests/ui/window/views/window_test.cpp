@@ -52,9 +52,12 @@ TEST_F(Window, WelcomesWhereThereIsNothingYet) {
     EXPECT_EQ(model().rowCount(), 0);
 }
 
-TEST_F(Window, EnterPressesAButton) {
+TEST_F(Window, EnterOnTheWelcomePageStartsALab) {
     auto* start = button("Start a lab");
     ASSERT_NE(start, nullptr);
+    console->window().activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
+    ASSERT_EQ(console->window().focusWidget(), start);
     QTest::keyClick(start, Qt::Key_Return);
     EXPECT_TRUE(connected()) << "the lab is open";
 }
