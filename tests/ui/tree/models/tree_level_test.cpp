@@ -160,6 +160,7 @@ TEST_F(Level, AFilterMatchesCaseOnlyIfItHasCapitals) {
     EXPECT_TRUE(matches("ABa", "ab"));
     EXPECT_FALSE(matches("bAa", "ab"));
     EXPECT_TRUE(matches("x", ""));
+    EXPECT_FALSE(matches("", "x"));
     EXPECT_FALSE(matches("x", "xy"));
     EXPECT_TRUE(matches("50%", "%"));
 }
