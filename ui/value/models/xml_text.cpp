@@ -85,9 +85,11 @@ bool keepsSpace(std::string_view tag) {
 
 // Of each opening tag: whether its element holds text of its own, whose white space is not ours to move.
 std::vector<bool> holdsText(const std::vector<Piece>& all) {
-    std::vector<bool> holds(all.size(), false);
+    std::vector<bool> holds(all.size(), false), hasElements(all.size(), false);
     std::vector<std::size_t> open;
     for (std::size_t i = 0; i < all.size(); ++i) {
+        if (!open.empty() && (all[i].kind == XmlKind::Open || all[i].kind == XmlKind::Empty))
+            hasElements[open.back()] = true;
         if (all[i].kind == XmlKind::Open) {
             holds[i] = keepsSpace(all[i].text) || (!open.empty() && holds[open.back()]);
             open.push_back(i);
@@ -100,7 +102,8 @@ std::vector<bool> holdsText(const std::vector<Piece>& all) {
     open.clear();
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (all[i].kind == XmlKind::Open) {
-            if (!open.empty() && holds[open.back()]) holds[i] = true;
+            // White space is a value, not indentation, in an element without child elements.
+            if (!hasElements[i] || (!open.empty() && holds[open.back()])) holds[i] = true;
             open.push_back(i);
         } else if (all[i].kind == XmlKind::Close && !open.empty())
             open.pop_back();
@@ -143,11 +146,8 @@ std::string layOutXml(std::string_view text, Layout layout) {
         }
         if (kind == XmlKind::Text && isBlank(piece)) continue;
         if (kind == XmlKind::Close) {
-            const bool empty = !open.empty() && i == open.back() + 1;
             if (!open.empty()) open.pop_back();
-            const bool onlyBlank =
-                i > 0 && all[i - 1].kind == XmlKind::Text && i > 1 && all[i - 2].kind == XmlKind::Open;
-            if (!empty && !onlyBlank) lineEnd();
+            lineEnd();
             out += piece;
             continue;
         }

@@ -45,7 +45,7 @@ TEST(Xml, IsLaidOutAroundItsText) {
                              "</c><d>\n</d><e><f>1</f></e></a>";
     const std::string indented =
         "<?xml version=\"1.0\"?>\n<!-- top -->\n<a k=\"x > y\">\n  <b/>\n  <c>text <i>in</i> it </c>\n"
-        "  <d></d>\n  <e>\n    <f>1</f>\n  </e>\n</a>\n";
+        "  <d>\n</d>\n  <e>\n    <f>1</f>\n  </e>\n</a>\n";
     EXPECT_EQ(laid(text, Syntax::Xml, Layout::Indented), indented);
     EXPECT_EQ(laid(indented, Syntax::Xml, Layout::Indented), indented);
     EXPECT_EQ(laid("<a>\n  <b> x </b>\n  <![CDATA[ <raw> ]]></a>", Syntax::Xml, Layout::Compact),
@@ -53,6 +53,15 @@ TEST(Xml, IsLaidOutAroundItsText) {
         << "an element with text of its own stays as it is";
     EXPECT_EQ(laid("<a xml:space=\"preserve\"> <b/> </a>", Syntax::Xml, Layout::Compact),
               "<a xml:space=\"preserve\"> <b/> </a>");
+}
+
+TEST(Xml, WhiteSpaceInAnElementWithoutChildrenIsItsValue) {
+    for (const std::string element :
+         {"<s> </s>", "<s>\t</s>", "<s></s>", "<s><!--c--></s>", "<s> <!--c--> </s>"}) {
+        EXPECT_EQ(laid("<a>" + element + "</a>", Syntax::Xml, Layout::Indented),
+                  "<a>\n  " + element + "\n</a>\n");
+        EXPECT_EQ(laid("<a> " + element + " </a>", Syntax::Xml, Layout::Compact), "<a>" + element + "</a>");
+    }
 }
 
 TEST(Xml, TellsWhereTheFaultIs) {
