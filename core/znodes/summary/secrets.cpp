@@ -1,10 +1,12 @@
 #include "summary/secrets.h"
 
+#include "acts/names.h"
 #include "base/bytes.h"
 #include "base/characters.h"
 #include "base/parse.h"
 
 #include <algorithm>
+#include <span>
 
 namespace zk::summary {
 
@@ -13,23 +15,55 @@ namespace {
 constexpr std::string_view kSecretWords[] = {"password",   "passwd",      "passphrase", "pwd",       "secret",
                                              "token",      "jaas",        "credential", "accesskey", "apikey",
                                              "privatekey", "keystorekey", "storedkey",  "serverkey"};
-// A name with one of these endings describes a secret, but does not hold it.
-constexpr std::string_view kHarmlessEndings[] = {"file",    "path",   "location", "class",    "provider",
-                                                 "timeout", "timems", "tokens",   "tokenizer"};
+// A name whose last word is one of these describes a secret, but does not hold it.
+constexpr std::string_view kHarmlessEndings[] = {
+    "file",     "filename", "filepath",  "path",    "location", "class",     "provider", "timeout",
+    "timems",   "tokens",   "count",     "length",  "size",     "limit",     "ttl",      "interval",
+    "ms",       "millis",   "seconds",   "minutes", "hours",    "days",      "expiry",   "expiration",
+    "lifetime", "type",     "algorithm", "policy",  "enabled",  "separator", "delimiter"};
+// These words are harmless only directly after the secret word: "token-service", but not
+// "token.mail-service".
+constexpr std::string_view kHarmlessNouns[] = {"service", "server", "name",         "endpoint",
+                                               "bucket",  "filter", "filterfactory"};
+// Outside a JAAS section, these settings are not the passwords of users called "id", "name" and so on.
+constexpr std::string_view kUserAttributes[] = {"id",   "name", "agent", "email",
+                                                "home", "dir",  "role",  "group"};
+
+bool isOneOf(std::string_view word, std::span<const std::string_view> words) {
+    return std::ranges::find(words, word) != words.end();
+}
 
 bool isSettingCharacter(char each) {
     return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9') ||
            each == '.' || each == '_' || each == '-';
 }
 
-bool isSecretName(std::string_view name) {
-    if (name == "cToken") return false; // BookKeeper's ID of the client that created a ledger.
+// Returns "count" for "maxTokenCount", "token.count" and "TOKEN_COUNT".
+std::string lastWordOf(std::string_view name) {
+    name.remove_prefix(name.find_last_of("._-") + 1);
+    for (std::size_t at = name.size(); at-- > 1;)
+        if (name[at] >= 'A' && name[at] <= 'Z' && name[at - 1] >= 'a') return lowered(name.substr(at));
+    return lowered(name);
+}
+
+// Returns the rest of the name after its last secret word, in lower case and without separators. Returns
+// nothing if the name has no such word.
+std::optional<std::string> afterSecretWord(std::string_view name) {
     std::string word = lowered(name);
     std::erase_if(word, [](char each) { return each == '.' || each == '_' || each == '-'; });
-    return std::ranges::any_of(kSecretWords,
-                               [&](std::string_view each) { return word.find(each) != std::string::npos; }) &&
-           std::ranges::none_of(kHarmlessEndings,
-                                [&](std::string_view each) { return word.ends_with(each); });
+    std::size_t end = 0;
+    for (const std::string_view each : kSecretWords)
+        for (std::size_t at = word.find(each); at != std::string::npos; at = word.find(each, at + 1))
+            if (!std::string_view(word).substr(at).starts_with("tokeniz"))
+                end = std::max(end, at + each.size());
+    return end > 0 ? std::optional(word.substr(end)) : std::nullopt;
+}
+
+bool isSecretName(std::string_view name) {
+    if (name == "cToken") return false; // BookKeeper's ID of the client that created a ledger.
+    const std::optional<std::string> rest = afterSecretWord(name);
+    return rest && !isOneOf(*rest, kHarmlessEndings) && !isOneOf(*rest, kHarmlessNouns) &&
+           !isOneOf(lastWordOf(name), kHarmlessEndings);
 }
 
 // Finds the secrets in a text, in time that is proportional to its length.
@@ -42,7 +76,10 @@ class SecretScanner {
             std::size_t end = at;
             while (end < text_.size() && isSettingCharacter(text_[end]))
                 ++end;
-            if (end > at) afterWord(at, end);
+            if (end > at)
+                afterWord(at, end);
+            else if (text_[at] == '<' || text_[at] == '>')
+                afterAngleBracket(at);
             at = std::max({end, at + 1, copied_});
         }
         return out_.append(text_.substr(copied_));
@@ -66,14 +103,49 @@ class SecretScanner {
         copied_ = end;
     }
 
+    void afterAngleBracket(std::size_t at) {
+        if (inSecretTag_ && text_[at] == '>' && text_[at - 1] != '/') maskElementText(at + 1);
+        inSecretTag_ = false;
+        inTag_ = text_[at] == '<' && at + 1 < text_.size() && isSettingCharacter(text_[at + 1]);
+        namesElement_ = inTag_;
+    }
+
+    void maskElementText(std::size_t start) {
+        const std::size_t content = skip(start, " \t\r\n");
+        mask(content, bounded(text_.find(has(content, "<![CDATA[") ? "]]>" : "<", content)));
+    }
+
+    // The JAAS files of ZooKeeper and Kafka store each user's password as user_NAME="password".
+    bool isJaasUser(std::string_view word, std::size_t end) const {
+        if (!word.starts_with("user_")) return false;
+        if (sawLoginModule_) return has(skip(end, " \t"), "=");
+        const std::string last = lastWordOf(word);
+        return !inTag_ && has(end, "=\"") && !isOneOf(last, kUserAttributes) &&
+               !isOneOf(last, kHarmlessEndings);
+    }
+
+    // Returns true if the word is a host name that is followed by a port, as in auth-token-1:8080.
+    bool isHost(std::size_t start, std::size_t end) const {
+        if (!has(end, ":")) return false;
+        const std::size_t after = skip(end + 1, "0123456789");
+        if (!parseInteger<std::uint16_t>(text_.substr(end + 1, after - end - 1))) return false;
+        if (after < text_.size() && isSettingCharacter(text_[after])) return false;
+        const bool inUrl = start > 0 && (text_[start - 1] == '/' || text_[start - 1] == '@');
+        return inUrl || afterSecretWord(text_.substr(start, end - start)) != "";
+    }
+
     void afterWord(std::size_t start, std::size_t end) {
         const std::string_view word = text_.substr(start, end - start);
+        if (namesElement_ && isSecretName(word)) inSecretTag_ = true;
+        namesElement_ = inTag_ && (word == "name" || word == "key" || (namesElement_ && has(end, ":")));
+        if (word.ends_with("LoginModule")) sawLoginModule_ = true;
         if (has(end, "://")) return maskUrlPassword(end + 3);
         if (word.ends_with("-----BEGIN")) return maskPrivateKey(end);
         // ClickHouse stores its users as SQL: IDENTIFIED WITH type BY 'secret'.
         if (word == "BY" && has(end, " '")) return maskValue(end + 1, "");
         // A name and its value may be separate fields, as in Hadoop's XML.
-        maskSetting(start, end, word == "value" && isSecretName(previous_));
+        maskSetting(start, end,
+                    (word == "value" && (inSecretTag_ || isSecretName(previous_))) || isJaasUser(word, end));
         if (word != "name" && word != "key") previous_ = word;
     }
 
@@ -102,15 +174,11 @@ class SecretScanner {
         if (!isSecret && !isSecretName(text_.substr(start, end - start))) return;
         const char before = start > 0 ? text_[start - 1] : '\n';
         if (has(sign, ">")) {
-            const std::size_t content = skip(sign + 1, " \t\r\n");
-            if (before != '/')
-                mask(content, bounded(text_.find(has(content, "<![CDATA[") ? "]]>" : "<", content)));
+            if (before != '/') maskElementText(sign + 1);
             return;
         }
         const std::size_t value = skip(sign + 1, " \t");
-        // A host such as token-service:8080 is not a setting.
-        const bool isPort = has(end, ":") && value == end + 1 && skip(value, "0123456789") > value;
-        if (isPort && !lowered(text_.substr(start, end - start)).ends_with("password")) return;
+        if (isHost(start, end)) return;
         maskValue(value, before == '?' || before == '&' ? "&\"<\r\n" : has(end, "\"") ? ",}\r\n" : "\r\n");
     }
 
@@ -121,7 +189,7 @@ class SecretScanner {
                 return mask(start + quote.size(), endOfQuoted(start + quote.size(), quote));
         std::size_t end = bounded(text_.find_first_of(stops, start));
         const std::string_view value = text_.substr(start, end - start);
-        if (value == "true" || value == "false" || value == "null") return;
+        if (isFlagValue(value)) return;
         if (has(start, "{") || has(start, "[")) end = std::max(end, endOfBrackets(start));
         if (value.size() <= 2 && (has(start, "|") || has(start, ">"))) end = endOfYamlBlock(end);
         mask(start, end);
@@ -156,8 +224,11 @@ class SecretScanner {
 
     const std::string_view text_;
     std::string out_;
-    std::size_t copied_ = 0;    // The length of the text that out_ already represents.
-    std::string_view previous_; // The previous word.
+    std::size_t copied_ = 0;                   // The length of the text that out_ already represents.
+    std::string_view previous_;                // The previous word.
+    bool inTag_ = false, inSecretTag_ = false; // These describe the XML start tag that is being read.
+    bool namesElement_ = false; // True if the next word is the element's name or its name attribute.
+    bool sawLoginModule_ = false;
 };
 
 // Dubbo encodes a URL to use it as a name, and its parameters may be encoded URLs too.
@@ -181,6 +252,16 @@ std::string withoutSecrets(std::string_view text) {
         result.append(withoutEncodedSecrets(line)).push_back('\n');
     result.pop_back();
     return result;
+}
+
+bool isSecretZnode(std::string_view path) {
+    const std::string name = acts::decodedName(path.substr(path.rfind('/') + 1));
+    // A URL may mention a secret in any parameter, but its value is an ordinary one.
+    return name.find("://") == std::string::npos && isSecretName(name);
+}
+
+bool isFlagValue(std::string_view value) {
+    return value == "true" || value == "false" || value == "null";
 }
 
 } // namespace zk::summary

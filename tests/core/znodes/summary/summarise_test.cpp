@@ -106,6 +106,35 @@ TEST(Secrets, AreMaskedInTheFormatsOfApplications) {
         EXPECT_EQ(withoutSecrets(text), text);
 }
 
+TEST(Secrets, AreMaskedInElementsWithAttributesAndInJaas) {
+    for (const std::string masked :
+         {"<password type=\"plain\">***</password><a>b</a>", "<wsse:Password\n Type='t'>***</wsse:Password>",
+          "<str name=\"secret\" a=\"b\">***</str>", "<password type=\"plain\" value=\"***\"/>text",
+          "token:***", "token.prod:***", "user_bob=\"***\"",
+          "a.DigestLoginModule required\n user_name = \"***\" user_b=\"***\";", "password.account=***",
+          "password.sms=***", "token.mail-service=***", "tokenizer.password=***"}) {
+        std::string text = masked;
+        while (text.find(kMask) != std::string::npos)
+            text.replace(text.find(kMask), kMask.size(), "9abc");
+        EXPECT_EQ(withoutSecrets(text), masked);
+    }
+    EXPECT_EQ(withoutSecrets("token:1234"), "token:***");
+}
+
+TEST(Secrets, SettingsThatOnlyDescribeOneAreNotMasked) {
+    for (const char* text :
+         {"<f class=\"solr.LimitTokenCountFilterFactory\" maxTokenCount=\"10000\"/>", "TOKEN_TTL_SECONDS=60",
+          "<f maxTokenLength=\"255\" tokenSeparator=\" \" tokenizerFactory=\"a\">b</f>",
+          "password.min.length=8", "token_type: Bearer", "user_id=\"7\"", "<a user_level=\"7\"/>",
+          "http://auth-token:8080/", "token-1:2181,token-2:2181", "<secrets a=\"b\">\n<c>d</c></secrets>"})
+        EXPECT_EQ(withoutSecrets(text), text);
+    for (const char* path : {"/config/password", "/db.password", "/API_KEY", "/api%2Dkey"})
+        EXPECT_TRUE(isSecretZnode(path)) << path;
+    for (const char* path :
+         {"/", "/password/host", "/com.example.TokenService", "/x%3A%2F%2Fh%3Fmethods%3DgetToken"})
+        EXPECT_FALSE(isSecretZnode(path)) << path;
+}
+
 TEST(Secrets, ACellKeepsItsTextForRevealing) {
     EXPECT_EQ(textCell("token=a").text.english(), "token=***");
     EXPECT_EQ(textCell("token=a").revealed.english(), "token=a");
