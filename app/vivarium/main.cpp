@@ -133,9 +133,8 @@ int runWithoutDisplay(int argc, char** argv) {
                                    "desktop session, or run an ensemble without a window: viv ensemble up"));
 }
 
-// Decodes a value for `viv shell get --decode`. It needs no display, and only reads the settings.
-zk::Result<std::string> decodeForShell(int argc, char** argv, const std::string& path,
-                                       const std::string& bytes) {
+// Decodes values for `viv shell`. It needs no display, and only reads the settings.
+int decodeForShell(int argc, char** argv) {
     qInstallMessageHandler(
         [](QtMsgType, const QMessageLogContext&, const QString&) {}); // Qt warns about the C locale.
     const QCoreApplication application(argc, argv);
@@ -145,7 +144,11 @@ zk::Result<std::string> decodeForShell(int argc, char** argv, const std::string&
     const viv::ViewChoices choices(settings);
     viv::BackgroundTask::waitForAll(); // The rules load their .proto files in the background.
     QCoreApplication::processEvents();
-    return viv::shellText(choices.decoder()(bytes, path));
+    zk::launch::serveAsDecoder(
+        [decode = choices.decoder()](const std::string& path, const std::string& bytes) {
+            return viv::shellText(decode(bytes, path));
+        });
+    return 0;
 }
 
 // Applies the SASL login that the environment sets to --connect. Returns an error message if the settings are
@@ -238,9 +241,7 @@ QString findViv() {
 int main(int argc, char** argv) {
     if (const auto status = zk::launch::answerAsAskpass(argc, argv))
         return *status; // ssh has started this to ask
-    if (const auto status =
-            zk::launch::serveAsDecoder(argc, argv, std::bind_front(decodeForShell, argc, argv)))
-        return *status;
+    if (zk::launch::isDecoderProcess(argc, argv)) return decodeForShell(argc, argv);
     zk::net::raiseOpenFileLimit();
     viv::avoidDisplayForExport(argc, argv);
     if (displayMissing()) return runWithoutDisplay(argc, argv);

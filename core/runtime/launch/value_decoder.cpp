@@ -5,13 +5,16 @@
 
 #include <boost/dll/runtime_symbol_info.hpp>
 
+#include <csignal>
 #include <filesystem>
 #include <iostream>
+#include <memory>
+#include <optional>
 
 namespace zk::launch {
 namespace {
 
-constexpr const char *kDecoderOption = "--decode-for-parent", *kDecoderVersion = "1";
+constexpr const char *kDecoderOption = "--decode-for-parent", *kDecoderVersion = "2";
 
 void writeDecoderField(std::ostream& out, std::string_view bytes) {
     out << ':' << base64(bytes) << '\n' << std::flush;
@@ -22,25 +25,51 @@ std::optional<std::string> readDecoderField(std::istream& in) {
     return in >> field ? fromBase64(std::string_view(field).substr(1)) : std::nullopt;
 }
 
-Result<std::string> decodeInChild(const std::string& program, const std::string& path,
-                                  const std::string& bytes) {
-    process::opstream request;
-    process::ipstream response;
-    std::error_code error;
-    process::child child(process::exe = program, process::args = std::vector<std::string>{kDecoderOption},
-                         (process::std_in < request), (process::std_out > response), error);
-    // Writing to a child that has failed to start would raise SIGPIPE.
-    if (error || readDecoderField(response) != kDecoderVersion)
-        return Error{Errc::Malformed,
-                     Core::tr("%1 did not start, or is from another version of Vivarium.", program)};
-    writeDecoderField(request, path);
-    writeDecoderField(request, bytes);
-    std::optional<std::string> text = readDecoderField(response);
-    child.wait(error);
-    if (!text || error || child.exit_code() > 1)
-        return Error{Errc::Malformed, Core::tr("%1 exited unexpectedly.", program)};
-    if (child.exit_code() != 0) return Error{Errc::Malformed, Sentence::data(*text)};
-    return std::move(*text);
+class DecoderProcess {
+  public:
+    explicit DecoderProcess(const std::string& program)
+        : program_(program),
+          child_(process::exe = program, process::args = std::vector<std::string>{kDecoderOption},
+                 (process::std_in < request_), (process::std_out > response_), error_) {
+        if (error_ || readDecoderField(response_) != kDecoderVersion)
+            problem_ = Core::tr("%1 did not start, or is from another version of Vivarium.", program);
+    }
+    ~DecoderProcess() {
+        if (!isUsable()) return;
+        writeDecoderField(request_, "");
+        child_.wait(error_);
+    }
+
+    Result<std::string> decode(const std::string& path, const std::string& bytes) {
+        if (isUsable()) {
+            writeDecoderField(request_, path);
+            writeDecoderField(request_, bytes);
+            const auto message = readDecoderField(response_), text = readDecoderField(response_);
+            if (message && !message->empty()) return Error{Errc::Malformed, Sentence::data(*message)};
+            if (text) return *text;
+        }
+        if (!problem_) problem_ = Core::tr("%1 exited unexpectedly.", program_);
+        return Error{Errc::Malformed, problem_};
+    }
+
+  private:
+    // Writing to a child that is not running would raise SIGPIPE.
+    bool isUsable() { return !problem_ && child_.running(error_); }
+
+    const std::string program_;
+    Sentence problem_;
+    std::error_code error_;
+    process::opstream request_;
+    process::ipstream response_;
+    process::child child_;
+};
+
+Decode decoderInChild(const std::string& program) {
+    return [program, child = std::shared_ptr<DecoderProcess>()](const std::string& path,
+                                                                const std::string& bytes) mutable {
+        if (!child) child = std::make_shared<DecoderProcess>(program);
+        return child->decode(path, bytes);
+    };
 }
 
 } // namespace
@@ -52,18 +81,24 @@ Decode consoleDecoder() {
     if (error) return nullptr;
     for (const char* name : {"vivarium", "vivarium.exe", "Vivarium", "Vivarium.app/Contents/MacOS/Vivarium"})
         if (std::filesystem::is_regular_file(directory / name, error))
-            return std::bind_front(decodeInChild, (directory / name).string());
+            return decoderInChild((directory / name).string());
     return nullptr;
 }
 
-std::optional<int> serveAsDecoder(int argc, char** argv, const Decode& decode) {
-    if (argc != 2 || std::string_view(argv[1]) != kDecoderOption) return {};
+bool isDecoderProcess(int argc, char** argv) {
+    return argc == 2 && std::string_view(argv[1]) == kDecoderOption;
+}
+
+void serveAsDecoder(const Decode& decode) {
+    std::signal(SIGINT, SIG_IGN); // Ctrl+C reaches both processes, and the parent ends this one.
     writeDecoderField(std::cout, kDecoderVersion);
-    const auto path = readDecoderField(std::cin), bytes = readDecoderField(std::cin);
-    if (!path || !bytes) return 2;
-    const Result<std::string> text = decode(*path, *bytes);
-    writeDecoderField(std::cout, text ? *text : text.error().message());
-    return text ? 0 : 1;
+    while (const auto path = readDecoderField(std::cin)) {
+        const auto bytes = path->empty() ? std::nullopt : readDecoderField(std::cin);
+        if (!bytes) return;
+        const Result<std::string> text = decode(*path, *bytes);
+        writeDecoderField(std::cout, text ? "" : text.error().message());
+        writeDecoderField(std::cout, text ? *text : "");
+    }
 }
 
 } // namespace zk::launch

@@ -1,14 +1,14 @@
 // Lets viv decode a value in a child process of the console, so that the server never loads the codecs'
 // libraries. The functions block, and may be called on any thread.
 //
-// The child prints the version of the protocol, reads the path and the bytes, and prints the text. If it
-// exits with status 1, that text is an error message. Each field is one line: a colon followed by Base64.
+// The child prints the version of the protocol. For each value, it then reads the path and the bytes, and
+// prints an error message and the text, one of which is empty. An empty path ends it. Each field is one line:
+// a colon followed by Base64.
 #pragma once
 
 #include "base/result.h"
 
 #include <functional>
-#include <optional>
 #include <string>
 
 namespace zk::launch {
@@ -16,9 +16,13 @@ namespace zk::launch {
 using Decode = std::function<Result<std::string>(const std::string& path, const std::string& bytes)>;
 
 // Returns a function that runs the console in this program's directory, or null if there is no console.
+// The function starts its process at the first call, and ends it when it is destroyed. Give each command its
+// own copy of the unused function, so that the command sees the current codec rules.
 Decode consoleDecoder();
 
-// If consoleDecoder() has started this process, serves its request and returns the exit status.
-std::optional<int> serveAsDecoder(int argc, char** argv, const Decode& decode);
+// Returns true if consoleDecoder() has started this process.
+bool isDecoderProcess(int argc, char** argv);
+// Serves the parent's requests until there are no more.
+void serveAsDecoder(const Decode& decode);
 
 } // namespace zk::launch

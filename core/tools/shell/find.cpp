@@ -1,10 +1,13 @@
 // find: lists the znodes that pass a set of tests. It reads a value only if the znode has passed all other
 // tests.
+#include "acts/names.h"
 #include "acts/znode_kind.h"
 #include "base/parse.h"
+#include "formats/packing.h"
 #include "shell/pattern.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
+#include "shell/text.h"
 #include "tree/path.h"
 
 #include <boost/json/array.hpp>
@@ -26,6 +29,31 @@ struct FindQuery {
     std::vector<std::function<bool(const jute::Stat&)>> stat;
     std::int64_t minDepth = 0, maxDepth = 0;
 };
+
+// Returns a matcher that also accepts the decoded form of a percent-encoded name or path.
+Matcher withDecodedNames(const Matcher& matcher) {
+    return [matcher](std::string_view name) {
+        Result<bool> result = false;
+        acts::matchesName(name, [&](std::string_view form) {
+            result = matcher(form);
+            return !result || *result;
+        });
+        return result;
+    };
+}
+
+// Returns the text of an encoded value, or else its decompressed bytes, or else nothing. `decode` may be
+// null.
+std::optional<std::string> decodedForFind(const Decode& decode, const std::string& path,
+                                          const std::string& bytes) {
+    if (isPlainText(bytes)) return {};
+    if (decode)
+        if (auto text = decode(path, bytes); text && !isHexDump(*text)) return std::move(*text);
+    for (const formats::Packing packing : formats::packings())
+        if (packing != formats::Packing::None && isPackedAs(bytes, packing))
+            if (auto content = unpacked(bytes, packing)) return std::move(*content);
+    return {};
+}
 
 // Parses "n", "+n" or "-n", optionally followed by k or M, into a test of one field of the stat.
 Sentence addNumberTest(FindQuery& query, const std::string& option, const std::string& text,
@@ -67,13 +95,16 @@ Sentence parseFindQuery(const Command& command, FindQuery& query) {
     for (const auto& [option, text] : command.options) {
         Sentence problem;
         if (option == "name" || option == "iname") {
-            query.name.push_back(globMatcher(text, ignoreCase || option == "iname"));
+            query.name.push_back(withDecodedNames(globMatcher(text, ignoreCase || option == "iname")));
         } else if (option == "value") {
             query.value.push_back(substringMatcher(text, ignoreCase));
         } else if (option == "regex" || option == "grep") {
             const auto matcher = regexMatcher(text, ignoreCase);
             if (!matcher) return matcher.error().sentence();
-            (option == "regex" ? query.path : query.value).push_back(*matcher);
+            if (option == "regex")
+                query.path.push_back(withDecodedNames(*matcher));
+            else
+                query.value.push_back(*matcher);
         } else if (option == "ephemeral") {
             query.stat.emplace_back(acts::isEphemeral);
         } else if (option == "owner") {
@@ -140,14 +171,21 @@ class Finder : public std::enable_shared_from_this<Finder> {
 
     void testValue(const Match& match) {
         ++steps_;
-        task_.client.getData(
-            match.path, nullptr, [self = shared_from_this(), match](const Result<client::Data>& data) {
-                if (!data)
-                    self->noteError(match.path, data.error());
-                else if (self->passes(self->query_.value, data->bytes.value_or(""), match.path))
-                    self->add(match);
-                self->stepEnded();
-            });
+        task_.client.getData(match.path, nullptr,
+                             [self = shared_from_this(), match](const Result<client::Data>& data) {
+                                 if (!data)
+                                     self->noteError(match.path, data.error());
+                                 else if (self->valuePasses(match.path, data->bytes.value_or("")))
+                                     self->add(match);
+                                 self->stepEnded();
+                             });
+    }
+
+    // Decodes on the client's thread, so that values cannot arrive faster than they are tested.
+    bool valuePasses(const std::string& path, const std::string& bytes) {
+        if (passes(query_.value, bytes, path)) return true;
+        const auto text = decodedForFind(task_.environment.decode, path, bytes);
+        return text && passes(query_.value, *text, path);
     }
 
     bool passes(const std::vector<Matcher>& matchers, std::string_view text, const std::string& path) {

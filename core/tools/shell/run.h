@@ -54,7 +54,7 @@ struct Environment {
     bool console = false;
     // Returns the current time. If this is null, summary prints dates instead of ages.
     std::function<WallTime()> now = {};
-    // Runs in `background`. If it is null, only gzip, zlib and Snappy are decoded.
+    // Serves `get --decode` and `find`. If it is null, only gzip, zlib and Snappy are decoded.
     Decode decode = {};
 };
 

@@ -30,4 +30,9 @@ std::string hexDump(std::string_view bytes) {
     return out + line;
 }
 
+bool isHexDump(std::string_view text) {
+    const std::string empty = hexDump({});
+    return text.starts_with(empty.substr(0, empty.rfind('|')));
+}
+
 } // namespace zk::shell

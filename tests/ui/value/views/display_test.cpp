@@ -29,7 +29,7 @@ class ValuesEverywhere : public LabWindow {
         make("/n");
         make("/n/a", zk::formats::packed("\1\2\3\4", Packing::Gzip));
         make("/n/b", "\1\2\3\5");
-        make("/secret", zk::formats::packed("user=joe\npassword=s3cret", Packing::Gzip));
+        make("/account", zk::formats::packed("user=joe\npassword=s3cret", Packing::Gzip));
     }
     static bool hasCell(const Table* table, int column, const char* text) {
         return wait(
@@ -105,9 +105,10 @@ TEST_F(ValuesEverywhere, InTheConsolesShell) {
 
 TEST_F(ValuesEverywhere, InVivWithAndWithoutTheConsole) {
     const QString viv = install(QStringLiteral(VIV_COMMAND));
-    EXPECT_EQ(runViv(viv, "get --decode /secret"), "0 user=joe\npassword=s3cret\n");
+    EXPECT_EQ(runViv(viv, "get --decode /account"), "0 user=joe\npassword=s3cret\n");
     EXPECT_TRUE(runViv(viv, "get --decode /n/a").starts_with("1 Cannot decode /n/a. Only text in gzip"));
     EXPECT_TRUE(runViv(viv, "get --decode -x /n/a").starts_with("2 --decode cannot be combined"));
+    EXPECT_EQ(runViv(viv, "find / -value user=joe"), "0 /account\n");
 
     install(QStringLiteral(VIV_PROGRAM));
     ASSERT_TRUE(QDir(folder.path()).mkdir(QStringLiteral("vivarium-data")));
@@ -118,9 +119,12 @@ TEST_F(ValuesEverywhere, InVivWithAndWithoutTheConsole) {
     EXPECT_TRUE(runViv(viv, "--json get /n/b --decode").ends_with("\"decoded\":\"16909061\"}\n"));
     make("/large", std::string(500'000, 'x'));
     EXPECT_EQ(runViv(viv, "get --decode /large").size(), 500'003U);
-    make("/damaged", bytesOf("/secret").substr(0, 20));
+    make("/damaged", bytesOf("/account").substr(0, 20));
     EXPECT_TRUE(runViv(viv, "get --decode /damaged")
                     .starts_with("1 Cannot decode /damaged. The value cannot be read as gzip"));
+    make("/binary", "\xff\x01\xfe");
+    EXPECT_EQ(runViv(viv, "find / -grep ^1690906"), "0 /n/a\n/n/b\n");
+    EXPECT_EQ(runViv(viv, "find /binary -value 0000"), "0 ") << "the hex dump is not searched";
 }
 
 } // namespace
