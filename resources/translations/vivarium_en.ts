@@ -153,12 +153,50 @@
     </message>
 </context>
 <context>
+    <name>viv::ChildrenBar</name>
+    <message numerus="yes">
+        <source>%1 of %Ln children</source>
+        <translation>
+            <numerusform>%1 of %Ln child</numerusform>
+            <numerusform>%1 of %Ln children</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln children</source>
+        <translation>
+            <numerusform>%Ln child</numerusform>
+            <numerusform>%Ln children</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>List %Ln children</source>
+        <translation>
+            <numerusform>List %Ln child</numerusform>
+            <numerusform>List %Ln children</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::ChildrenModel</name>
     <message numerus="yes">
         <source>(%Ln children)</source>
         <translation>
             <numerusform>(%Ln child)</numerusform>
             <numerusform>(%Ln children)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Listing %Ln children…</source>
+        <translation>
+            <numerusform>Listing %Ln child…</numerusform>
+            <numerusform>Listing %Ln children…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>(null, %Ln children)</source>
+        <translation>
+            <numerusform>(null, %Ln child)</numerusform>
+            <numerusform>(null, %Ln children)</numerusform>
         </translation>
     </message>
 </context>

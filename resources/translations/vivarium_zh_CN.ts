@@ -11012,6 +11012,10 @@ The rest of the value cannot be shown. %1</source>
         <source>(%1, %2)</source>
         <translation>（%1，%2）</translation>
     </message>
+    <message>
+        <source>(null)</source>
+        <translation>（null）</translation>
+    </message>
 </context>
 <context>
     <name>VoteText</name>
@@ -12843,6 +12847,43 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
+    <name>viv::ChildrenBar</name>
+    <message>
+        <source>Stop sorting</source>
+        <translation>停止排序</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>按名称筛选</translation>
+    </message>
+    <message>
+        <source>Filter the Children table</source>
+        <translation>筛选子节点表格</translation>
+    </message>
+    <message>
+        <source>Sorting: %1 of %2 read</source>
+        <translation>正在排序：已读取 %1 / %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln children</source>
+        <translation>
+            <numerusform>%1 / %Ln 个子节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln children</source>
+        <translation>
+            <numerusform>%Ln 个子节点</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>List %Ln children</source>
+        <translation>
+            <numerusform>列出 %Ln 个子节点</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::ChildrenModel</name>
     <message>
         <source>(protected)</source>
@@ -12871,10 +12912,6 @@ The rest of the value cannot be shown. %1</source>
         </translation>
     </message>
     <message>
-        <source>(empty)</source>
-        <translation>（空）</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>名称</translation>
     </message>
@@ -12890,13 +12927,33 @@ The rest of the value cannot be shown. %1</source>
         <source>Modified</source>
         <translation>修改时间</translation>
     </message>
+    <message>
+        <source>No child&apos;s name matches the filter.</source>
+        <translation>没有名称符合筛选条件的子节点。</translation>
+    </message>
+    <message>
+        <source>%1 has an unsaved edit.</source>
+        <translation>%1 有未保存的编辑。</translation>
+    </message>
+    <message>
+        <source>To limit the load on the server, more than %1 children are listed only on request.</source>
+        <translation>为限制服务器的负载，子节点超过 %1 个时不会自动列出。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Listing %Ln children…</source>
+        <translation>
+            <numerusform>正在列出 %Ln 个子节点…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>(null, %Ln children)</source>
+        <translation>
+            <numerusform>（null，%Ln 个子节点）</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::ChildrenPage</name>
-    <message>
-        <source>Children</source>
-        <translation>子节点</translation>
-    </message>
     <message>
         <source>Reveal secrets</source>
         <translation>显示敏感信息</translation>
@@ -12928,6 +12985,25 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Enter saves the value. Esc discards the edit.</source>
         <translation>按 Enter 保存值，按 Esc 放弃编辑。</translation>
+    </message>
+    <message>
+        <source>Filter the Children table</source>
+        <translation>筛选子节点表格</translation>
+    </message>
+    <message>
+        <source>The selected znodes belong to ZooKeeper, and cannot be deleted.</source>
+        <translation>选中的节点属于 ZooKeeper，无法删除。</translation>
+    </message>
+    <message>
+        <source>Delete the selected children…</source>
+        <translation>删除选中的子节点…</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ChildrenTable</name>
+    <message>
+        <source>Children</source>
+        <translation>子节点</translation>
     </message>
 </context>
 <context>
@@ -20461,6 +20537,26 @@ A text that contains / or @ is the principal of all servers.</source>
         <source>Searching requires a connection. Connect to ZooKeeper, or start a lab.</source>
         <translation>搜索前请先连接到 ZooKeeper，或启动实验集群。</translation>
     </message>
+    <message>
+        <source>No connection</source>
+        <translation>无连接</translation>
+    </message>
+    <message>
+        <source>PRODUCTION · %1 ›</source>
+        <translation>生产环境 · %1 ›</translation>
+    </message>
+    <message>
+        <source>%1 ›</source>
+        <translation>%1 ›</translation>
+    </message>
+    <message>
+        <source>incomplete, because the connection was lost; search again</source>
+        <translation>连接中断，结果不完整；请重新搜索</translation>
+    </message>
+    <message>
+        <source>incomplete: %1</source>
+        <translation>结果不完整：%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::ServerCard</name>
@@ -22219,6 +22315,10 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Sort by</source>
         <translation>排序方式</translation>
+    </message>
+    <message>
+        <source>(not loaded)</source>
+        <translation>（未加载）</translation>
     </message>
 </context>
 <context>

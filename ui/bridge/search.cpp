@@ -1,5 +1,7 @@
 #include "ui/bridge/search.h"
 
+#include "acts/names.h"
+#include "formats/znode_text.h"
 #include "summary/secrets.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/text.h"
@@ -18,15 +20,29 @@ QRegularExpression expressionOf(const Search::Query& query) {
                                                            : QRegularExpression::CaseInsensitiveOption);
 }
 
-std::optional<std::string> excerptOf(std::string_view bytes, const QRegularExpression& expression) {
-    if (!expression.match(fromUtf8(bytes)).hasMatch()) return {};
-    const QString text = fromUtf8(zk::summary::withoutSecrets(bytes));
+bool hasMatch(std::string_view text, const QRegularExpression& expression) {
+    return expression.match(fromUtf8(text.substr(0, zk::acts::Search::kOfAValue))).hasMatch();
+}
+
+std::string excerptOf(std::string_view masked, const QRegularExpression& expression) {
+    const QString text = fromUtf8(masked);
     const QRegularExpressionMatch match = expression.match(text);
     if (!match.hasMatch()) return std::string(zk::summary::kMask); // The match is in a secret.
     const qsizetype from = std::max<qsizetype>(0, match.capturedStart() - kAround);
     const qsizetype length =
         std::min<qsizetype>(match.capturedLength(), 4 * kAround) + match.capturedStart() - from + kAround;
     return text.mid(from, length).simplified().toStdString();
+}
+
+// Searches the displayed text, and then the stored bytes. Plain text is decoded only if it matches.
+std::optional<std::string> valueExcerpt(const Search::Query& query, const QRegularExpression& expression,
+                                        const std::string& path, const std::string& bytes) {
+    const bool isInBytes = hasMatch(bytes, expression);
+    if (!isInBytes && zk::formats::isPlainText(bytes)) return {};
+    const zk::summary::DisplayText text = query.display(path, bytes);
+    if (hasMatch(text.revealed, expression)) return excerptOf(text.masked, expression);
+    if (!isInBytes) return {};
+    return excerptOf(text.hasSecret() ? text.masked : zk::summary::withoutSecrets(bytes), expression);
 }
 
 } // namespace
@@ -47,15 +63,27 @@ QString Search::matchIn(const Query& query, const QString& text) {
 }
 
 Search::Search(Session& session, const Query& query, QObject* parent) : QObject(parent) {
-    const zk::acts::Search::Query& where = query;
+    const QRegularExpression expression = expressionOf(query);
+    zk::acts::Search::Query where = static_cast<const zk::acts::Search::Query&>(query);
+    where.matchValue = std::bind_front(valueExcerpt, query, expression);
+    const auto matchName = [expression](std::string_view name) {
+        const auto test = [&](std::string_view form) { return hasMatch(form, expression); };
+        return zk::acts::matchesName(name, test) ? std::optional(std::string()) : std::nullopt;
+    };
     const auto search = std::make_shared<zk::acts::Search>(
-        where,
-        [expression = expressionOf(query)](std::string_view text) { return excerptOf(text, expression); },
-        [cancelled = cancelled_] { return cancelled->load(); });
+        where, matchName, [cancelled = cancelled_] { return cancelled->load(); });
     session.use([search](zk::client::Client& client) { search->start(client); });
     follow(
         session, this, [search] { return std::pair(search->report(), search->takeHits()); },
         [this](const auto& told) { return take(told.first, told.second); });
+    // The requests belonged to the old session, so they may never be answered.
+    connect(&session, &Session::renewed, this, [this] {
+        *cancelled_ = true;
+        Report last = report_;
+        last.stage = Stage::Failed;
+        last.incomplete = true;
+        take(last, {});
+    });
 }
 
 Search::~Search() {

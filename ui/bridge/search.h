@@ -5,6 +5,7 @@
 #include <QObject>
 
 #include "acts/search.h"
+#include "summary/secrets.h"
 #include "ui/bridge/session.h"
 
 #include <atomic>
@@ -21,6 +22,9 @@ class Search : public QObject {
     struct Query : zk::acts::Search::Query {
         QString text;
         bool isExpression = false, capitalsCount = false;
+        // Returns a value as the views display it. It runs on the dialer's thread.
+        std::function<zk::summary::DisplayText(const std::string& path, const std::string& bytes)> display =
+            [](const std::string&, const std::string& bytes) { return bytes; };
     };
 
     // Nothing for an expression that is none: then the sentence says why.
@@ -39,6 +43,8 @@ class Search : public QObject {
     std::size_t unread() const { return report_.unread; }
     std::int64_t bytes() const { return report_.bytes; }
     QString problem() const; // after Failed
+    // Returns true if some znodes were not searched because the connection or the session was lost.
+    bool isIncomplete() const { return report_.incomplete; }
     void cancel();
 
   Q_SIGNALS:

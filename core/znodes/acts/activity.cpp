@@ -177,7 +177,7 @@ void Activity::received(const std::string& path, const Result<client::Data>& dat
     const std::string_view bytes = data->bytes ? std::string_view(*data->bytes) : std::string_view();
     period_.bytes += bytes.size();
     const auto value = std::make_shared<const ObservedValue>(
-        ObservedValue{std::string(bytes.substr(0, ObservedValue::kBytesKept)), data->stat});
+        ObservedValue{std::string(bytes.substr(0, ObservedValue::kBytesKept)), data->stat, !data->bytes});
     values_.store(path, value);
     resolve(path, value, Unread::Failed);
 }

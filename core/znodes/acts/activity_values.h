@@ -18,6 +18,7 @@ struct ObservedValue {
 
     std::string bytes; // Holds at most kBytesKept bytes of the value. The full length is in `stat`.
     jute::Stat stat;
+    bool isNull = false; // Distinguishes a null value from an empty one.
 };
 using SharedValue = std::shared_ptr<const ObservedValue>;
 

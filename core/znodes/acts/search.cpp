@@ -69,9 +69,9 @@ void Search::refused(Deed deed, const std::string& path, const Error& error) {
 
 void Search::lookAtValue(const std::string& path, const std::string& value) {
     report_.bytes += static_cast<std::int64_t>(value.size());
-    const auto text = query_.decode && !isStopped(stopped_) ? query_.decode(path, value) : std::nullopt;
-    auto excerpt = text ? look_(std::string_view(*text).substr(0, kOfAValue)) : std::nullopt;
-    if (!excerpt) excerpt = look_(std::string_view(value).substr(0, kOfAValue));
+    if (isStopped(stopped_)) return;
+    auto excerpt = query_.matchValue ? query_.matchValue(path, value)
+                                     : look_(std::string_view(value).substr(0, kOfAValue));
     if (excerpt) hit({path, false, std::move(*excerpt)});
 }
 

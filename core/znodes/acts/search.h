@@ -17,9 +17,9 @@ class Search : public std::enable_shared_from_this<Search> {
         std::size_t mostZnodes = 100'000;                // The limit on znodes to search.
         std::int64_t mostBytes = std::int64_t{64} << 20; // The limit on bytes of values to read.
         std::size_t mostHits = 10'000;
-        // Returns the text of an encoded value, which is searched before its bytes. It may be null.
-        std::function<std::optional<std::string>(const std::string& path, const std::string& bytes)> decode =
-            {};
+        // Returns the excerpt to display if a value matches. If it is null, `Look` is applied to the bytes.
+        std::function<std::optional<std::string>(const std::string& path, const std::string& bytes)>
+            matchValue = {};
     };
     // Returns the excerpt to display if the text matches, and nothing otherwise.
     using Look = std::function<std::optional<std::string>(std::string_view text)>;
@@ -39,6 +39,7 @@ class Search : public std::enable_shared_from_this<Search> {
         std::size_t unread = 0;         // The number of znodes whose ACL denied access.
         std::int64_t bytes = 0;         // The total size of the values read.
         std::optional<Failure> problem; // Set in the stage Failed.
+        bool incomplete = false; // True if some znodes were not searched because the connection was lost.
     };
 
     // Only this many bytes of each value are searched.

@@ -28,7 +28,7 @@ QString undoQuestion(Journal::Kind kind) {
     }
 }
 
-void openUndoConfirmation(Session& session, int id, const std::string& now, const std::string& restored,
+void openUndoConfirmation(Session& session, int id, const DisplayText& now, const DisplayText& restored,
                           QWidget* parent) {
     Journal& journal = Journal::of(session);
     const zk::undo::Change* change = journal.change(id);
@@ -60,13 +60,13 @@ void decodeChange(Session& session, const std::string& path, const zk::Buffer& b
         [path, before, after, decode = decoderFor(ZnodeEdits::of(session).choices())] {
             return textsForComparison({decode(before, path), decode(after, path)});
         },
-        [open = QPointer<Session>(&session), show = std::move(show)](const PerSide<std::string>& texts) {
+        [open = QPointer<Session>(&session), show = std::move(show)](const PerSide<DisplayText>& texts) {
             if (open) show(texts.left, texts.right);
         });
 }
 
 ShowTexts differenceViewer(const QString& title, QWidget* parent) {
-    return [title, parent](const std::string& before, const std::string& after) {
+    return [title, parent](const DisplayText& before, const DisplayText& after) {
         auto* dialog = new DiffDialog(title, before, after, {}, parent);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->open();
@@ -84,7 +84,7 @@ void askToUndo(Session& session, int id, QWidget* parent) {
     }
     if (!change->before) return;
     const Image& before = change->before->front();
-    const auto ask = [&session, id, parent](const std::string& now, const std::string& restored) {
+    const auto ask = [&session, id, parent](const DisplayText& now, const DisplayText& restored) {
         openUndoConfirmation(session, id, now, restored, parent);
     };
     if (change->kind == Journal::Kind::Delete)

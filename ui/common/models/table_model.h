@@ -6,6 +6,12 @@
 
 namespace viv {
 
+// A cell that displays a preview returns the text for the clipboard for this role, or false if that text is
+// not available. Other cells are copied as they are displayed.
+inline constexpr int kCopyRole = Qt::UserRole + 101;
+// A cell whose text ends with a znode's name returns that name for this role. It is elided as in the tree.
+inline constexpr int kZnodeNameRole = Qt::UserRole + 102;
+
 class TableModel : public QAbstractTableModel {
   public:
     TableModel(int columns, QObject* parent) : QAbstractTableModel(parent), columns_(columns) {}

@@ -1,7 +1,10 @@
 #include "ui/common/views/table.h"
 
+#include "ui/bridge/text.h"
+#include "ui/common/models/table_model.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
+#include "ui/tree/models/name_display.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>
@@ -17,6 +20,24 @@
 
 namespace viv {
 namespace {
+
+// Returns the cell's text for the clipboard, or nothing if the model has only a preview of it.
+std::optional<QString> copiedTextOf(const QModelIndex& cell) {
+    const QVariant whole = cell.data(kCopyRole);
+    if (whole.typeId() == QMetaType::Bool) return {};
+    return (whole.isValid() ? whole : cell.data()).toString();
+}
+
+// Shortens the cell's text to `width` pixels. In a path, the last name gets most of the width.
+QString elidedCellText(const QModelIndex& cell, const QFontMetrics& metrics, Qt::TextElideMode mode,
+                       int width) {
+    const QString whole = cell.data().toString(), name = cell.data(kZnodeNameRole).toString();
+    if (name.isEmpty() || metrics.horizontalAdvance(whole) <= width)
+        return metrics.elidedText(whole, mode, width);
+    const QString prefix = metrics.elidedText(whole.chopped(name.size()), Qt::ElideMiddle,
+                                              std::max(width / 3, width - metrics.horizontalAdvance(name)));
+    return prefix + elidedName(cell, kZnodeNameRole, metrics, width - metrics.horizontalAdvance(prefix));
+}
 
 class RowDelegate : public QStyledItemDelegate {
   public:
@@ -49,7 +70,7 @@ class RowDelegate : public QStyledItemDelegate {
         painter->setPen(colour.isValid() ? colour.value<QColor>() : option.palette.color(QPalette::Text));
         const QRect room = option.rect.adjusted(kBefore, 0, -kBehind, 0);
         const QString text =
-            painter->fontMetrics().elidedText(index.data().toString(), option.textElideMode, room.width());
+            elidedCellText(index, painter->fontMetrics(), option.textElideMode, room.width());
         const QString match = index.data(Table::kHighlightRole).toString();
         if (const qsizetype at = match.isEmpty() ? -1 : text.lastIndexOf(match); at >= 0) {
             const QFontMetrics metrics = painter->fontMetrics();
@@ -123,7 +144,8 @@ void Table::copyRow() {
     if (!currentIndex().isValid()) return;
     QStringList cells;
     for (int column = 0; column < model()->columnCount(); ++column)
-        if (!isColumnHidden(column)) cells += currentIndex().siblingAtColumn(column).data().toString();
+        if (!isColumnHidden(column))
+            cells += copiedTextOf(currentIndex().siblingAtColumn(column)).value_or(tr("(not loaded)"));
     QGuiApplication::clipboard()->setText(cells.join(QLatin1Char('\t')));
 }
 
@@ -155,8 +177,11 @@ void Table::contextMenuEvent(QContextMenuEvent* event) {
             });
     }
     if (!menu.isEmpty()) menu.addSeparator();
-    menu.addAction(icon(QStringLiteral("copy")), tr("Copy “%1”").arg(cell.data().toString().left(60)),
-                   [text = cell.data().toString()] { QGuiApplication::clipboard()->setText(text); });
+    const std::optional<QString> text = copiedTextOf(cell);
+    QAction* const copy = menu.addAction(icon(QStringLiteral("copy")),
+                                         tr("Copy “%1”").arg(withoutKeys(cell.data().toString().left(60))),
+                                         [text] { QGuiApplication::clipboard()->setText(*text); });
+    copy->setEnabled(text.has_value());
     menu.addAction(tr("Copy row"), this, &Table::copyRow);
     menu.exec(event->globalPos());
 }

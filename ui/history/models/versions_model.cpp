@@ -43,7 +43,7 @@ VersionTexts versionValueTexts(const std::optional<zk::inspect::Version>& previo
         auto texts = textsForComparison({decode(*old, path), document});
         return {summary, std::move(texts.left), std::move(texts.right)};
     }
-    const std::string text = textsForComparison({document, document}).left;
+    const DisplayText text = textsForComparison({document, document}).left;
     if (deleted) return {VersionsModel::tr("Last value: %1").arg(summary), text, {}};
     if (created) return {summary, std::string(), text};
     if (version.change == VersionChange::Snapshot) return {summary, {}, text};

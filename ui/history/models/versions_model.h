@@ -42,9 +42,9 @@ bool isDeletion(const zk::inspect::Version& version);
 // Holds the value before and after a version, or the ACL if the version changed the ACL.
 struct VersionTexts {
     QString summary;
-    std::optional<std::string>
+    std::optional<DisplayText>
         before; // Empty if there is nothing to compare; `after` is then shown as it is.
-    std::string after;
+    DisplayText after;
 };
 // Decodes the values as the editor does, which can take long. `previous` is empty for the oldest version.
 VersionTexts versionTextsOf(const std::optional<zk::inspect::Version>& previous,

@@ -5,7 +5,8 @@
 namespace viv {
 
 // Returns the kept bytes, without a last character that the size limit may have cut.
-static std::string wholeCharactersOf(const zk::acts::ObservedValue& value) {
+static zk::Buffer wholeCharactersOf(const zk::acts::ObservedValue& value) {
+    if (value.isNull) return {};
     if (value.bytes.empty() || std::size_t(value.stat.dataLength) <= value.bytes.size()) return value.bytes;
     std::size_t end = value.bytes.size() - 1;
     while (end > 0 && (static_cast<unsigned char>(value.bytes[end]) & 0xC0) == 0x80)
@@ -36,7 +37,7 @@ PerSide<QString> activityPreviews(const zk::acts::ActivityEntry& entry, const Va
 
 PerSide<AlignedText> activityDifference(const zk::acts::ActivityEntry& entry, const ValueDecoder& decode) {
     if (!entry.before && !entry.after) return {};
-    const PerSide<std::string> texts = textsForComparison(
+    const PerSide<DisplayText> texts = textsForComparison(
         {decode(wholeCharactersOf(entry.before ? *entry.before : *entry.after), entry.path),
          decode(wholeCharactersOf(entry.after ? *entry.after : *entry.before), entry.path)});
     PerSide<AlignedText> aligned = alignLines(texts.left, texts.right);

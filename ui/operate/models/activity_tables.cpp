@@ -1,7 +1,10 @@
 #include "ui/operate/models/activity_tables.h"
 
+#include "acts/names.h"
+#include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/tree/models/name_display.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -94,8 +97,10 @@ void ActivityTable::setPaused(bool paused) {
 }
 
 bool ActivityTable::accepts(const zk::acts::ActivityEntry& entry) const {
-    return filter_.isEmpty() || !entry.isChange() ||
-           fromUtf8(entry.path).contains(filter_, Qt::CaseInsensitive);
+    const auto containsFilter = [this](std::string_view path) {
+        return fromUtf8(path).contains(filter_, Qt::CaseInsensitive);
+    };
+    return filter_.isEmpty() || !entry.isChange() || zk::acts::matchesName(entry.path, containsFilter);
 }
 
 const zk::acts::ActivityEntry* ActivityTable::at(const QModelIndex& index) const {
@@ -137,7 +142,7 @@ QString ActivityTable::cell(const Row& entry, int column) const {
     case Path:
         if (entry.kind == Type::Skipped) return tr("%Ln changes not listed", nullptr, int(entry.count));
         if (entry.kind == Type::ConnectionLost) return tr("Connection lost");
-        return entry.kind == Type::Resumed ? tr("Reconnected") : fromUtf8(entry.path);
+        return entry.kind == Type::Resumed ? tr("Reconnected") : displayedName(entry.path);
     case OldValue:
         if (entry.kind != Type::Changed && entry.kind != Type::Deleted) return {};
         if (!entry.before) return tr("(unknown)");
@@ -149,8 +154,22 @@ QString ActivityTable::cell(const Row& entry, int column) const {
     }
 }
 
+static QVariant copiedActivityCell(const zk::acts::ActivityEntry& entry, int column,
+                                   const ValueDecoder& decode) {
+    if (column == ActivityTable::Path && entry.isChange()) return fromUtf8(entry.path);
+    if (column != ActivityTable::OldValue && column != ActivityTable::NewValue) return {};
+    const zk::acts::SharedValue& value = column == ActivityTable::OldValue ? entry.before : entry.after;
+    if (!value) return {};
+    if (std::size_t(value->stat.dataLength) > value->bytes.size()) return false;
+    return clipboardText(decode(value->bytes, entry.path));
+}
+
 QVariant ActivityTable::data(const QModelIndex& index, int role) const {
-    if (at(index) == nullptr || role != Qt::DisplayRole) return {};
+    if (at(index) == nullptr) return {};
+    if (role == kZnodeNameRole && index.column() == Path && at(index)->isChange())
+        return displayedName(zk::tree::nameOf(at(index)->path));
+    if (role == kCopyRole) return copiedActivityCell(*at(index), index.column(), decoder_);
+    if (role != Qt::DisplayRole) return {};
     return cell(*rows_[std::size_t(index.row())], index.column());
 }
 
@@ -191,10 +210,13 @@ QVariant BusiestTable::data(const QModelIndex& index, int role) const {
         return tr("Created: %1, changed: %2, deleted: %3")
             .arg(countText(std::size_t(busy->created)), countText(std::size_t(busy->changed)),
                  countText(std::size_t(busy->deleted)));
-    if (role != Qt::DisplayRole) return {};
+    if (role != Qt::DisplayRole && role != kCopyRole) return {};
     if (index.column() == Rate) return QLocale().toString(busy->perSecond, 'f', 1);
     if (index.column() == Total) return countText(std::size_t(busy->total()));
-    return fromUtf8(!busy->isGroup ? busy->path : busy->path == "/" ? "/*" : busy->path + "/*");
+    return displayedName(!busy->isGroup      ? busy->path
+                         : busy->path == "/" ? "/*"
+                                             : busy->path + "/*",
+                         role != kCopyRole);
 }
 
 QVariant BusiestTable::headerData(int section, Qt::Orientation orientation, int role) const {

@@ -21,10 +21,9 @@ constexpr std::size_t kMaxComparedHexBytes = 4 * 1024 * 1024; // A hex dump is f
 
 class LineAligner {
   public:
-    LineAligner(std::string_view left, std::string_view right) : lines_{linesOf(left), linesOf(right)} {}
+    explicit LineAligner(PerSide<std::vector<std::string_view>> lines) : lines_(std::move(lines)) {}
 
-    PerSide<AlignedText> align() {
-        const std::vector<Change> changes = changesBetween(lines_.left, lines_.right);
+    PerSide<AlignedText> align(const std::vector<Change>& changes) {
         std::size_t next = 0; // The next line of the left text.
         for (const Change& change : changes) {
             addIdentical(next, change.aFrom, rows_ == 0 ? 0 : kAlignedContextLines, kAlignedContextLines);
@@ -103,7 +102,7 @@ QString summaryForComparison(const ZnodeReply& reply, const ValueDocument& docum
 }
 
 // Marks nothing if one side cannot be read, because it is then unknown which lines differ.
-PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const PerSide<std::string>& texts) {
+PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const PerSide<DisplayText>& texts) {
     PerSide<AlignedText> aligned = alignLines(texts.left, texts.right);
     for (const WhichSide side : kBothSides) {
         const ZnodeReply::Status status = replies[side].status;
@@ -116,10 +115,12 @@ PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const Per
 
 } // namespace
 
-PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents) {
+PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents) {
     const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
     auto left = readableText(documents.left), right = readableText(documents.right);
-    if (left && right && (sameBytes || *left != *right)) return {std::move(*left), std::move(*right)};
+    if (left && right && (sameBytes || *left != *right))
+        return {displayText(documents.left, std::move(*left)),
+                displayText(documents.right, std::move(*right))};
     const bool onlyCompressionDiffers = !sameBytes && documents.left.content() == documents.right.content();
     PerSide<std::string> dumps;
     for (const WhichSide side : kBothSides) {
@@ -129,17 +130,25 @@ PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents)
         if (bytes.size() > kMaxComparedHexBytes)
             dumps[side] += '\n' + CompareText::tr("… The rest is not shown.").toStdString();
     }
-    return dumps;
+    return {displayText(documents.left, std::move(dumps.left)),
+            displayText(documents.right, std::move(dumps.right))};
 }
 
-PerSide<AlignedText> alignLines(std::string_view left, std::string_view right) {
-    return LineAligner(left, right).align();
+PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& right) {
+    const PerSide<std::vector<std::string_view>> lines{linesOf(left.revealed), linesOf(right.revealed)};
+    const std::vector<Change> changes = changesBetween(lines.left, lines.right);
+    PerSide<std::vector<std::string_view>> hidden{maskedLinesOf(left), maskedLinesOf(right)};
+    PerSide<AlignedText> aligned = LineAligner(lines).align(changes);
+    PerSide<AlignedText> masked = LineAligner(std::move(hidden)).align(changes);
+    for (const WhichSide side : kBothSides)
+        aligned[side].masked = std::move(masked[side].text);
+    return aligned;
 }
 
 PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
                                          const PerSide<std::string>& paths, const ValueDecoder& decode) {
     PerSide<ValueDocument> documents;
-    PerSide<std::string> entries;
+    PerSide<DisplayText> entries;
     for (const WhichSide side : kBothSides) {
         documents[side] = decode(values[side].value, paths[side]);
         entries[side] = aclLines(normalisedAcl(acls[side].acl));

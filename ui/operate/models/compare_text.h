@@ -12,18 +12,18 @@ namespace viv {
 
 // Returns two values as text. If either is not text, or if they would look the same although their bytes
 // differ, it returns hex dumps of both.
-PerSide<std::string> textsForComparison(const PerSide<ValueDocument>& documents);
+PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents);
 
 // One of two texts whose lines have been aligned, so that both have the same number of rows.
 struct AlignedText {
-    std::string text;
+    std::string text, masked;     // `masked` has the same rows without their secrets.
     std::vector<int> changedRows; // The row numbers start at 0.
 };
 inline constexpr int kMaxAlignedRows = 5000;
 
 // Aligns two texts line by line. If they differ, long runs of identical lines are replaced by one row that
 // counts them. After kMaxAlignedRows rows, a last row reports that the rest is not shown.
-PerSide<AlignedText> alignLines(std::string_view left, std::string_view right);
+PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& right);
 
 // Holds the texts that are displayed for one znode.
 struct ComparedZnode {

@@ -5,6 +5,7 @@
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/compare_details.h"
+#include "ui/tree/models/name_display.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/znode/models/stat_model.h"
 
@@ -67,7 +68,7 @@ ActivityDetails::ActivityDetails(const ViewChoices* choices, QWidget* parent)
 
 void ActivityDetails::setEntry(const zk::acts::ActivityEntry* entry) {
     entry_ = entry != nullptr ? std::optional(*entry) : std::nullopt;
-    title_->setText(entry_ ? fromUtf8(entry_->path) : QString());
+    title_->setText(entry_ ? displayedName(entry_->path) : QString());
     oldCaption_->setText(oldCaption());
     newCaption_->setText(newCaption());
     explanation_->setText(explanation());
@@ -120,7 +121,8 @@ QString ActivityDetails::explanation() const {
     if (isCut(entry_->before) || isCut(entry_->after))
         sentences += tr("Only the first %1 of each value were compared.")
                          .arg(sizeText(zk::acts::ObservedValue::kBytesKept));
-    else if (entry_->before && entry_->after && entry_->before->bytes == entry_->after->bytes)
+    else if (entry_->before && entry_->after && entry_->before->bytes == entry_->after->bytes &&
+             entry_->before->isNull == entry_->after->isNull)
         sentences += tr("The values are the same.");
     return oneAfterTheOther(sentences);
 }

@@ -35,7 +35,7 @@ void showAlignedText(CodeEditor& editor, const AlignedText& aligned, const Align
     for (const int row : aligned.changedRows)
         marks.emplace_back(row,
                            side == WhichSide::Left ? CodeEditor::Mark::Removed : CodeEditor::Mark::Added);
-    editor.showMasked(aligned.text, marks, other.text);
+    editor.showMasked({aligned.text, aligned.masked}, marks, {other.text, other.masked});
 }
 
 CompareDetails::CompareDetails(const ViewChoices* choices, QWidget* parent)

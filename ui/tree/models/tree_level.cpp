@@ -1,7 +1,7 @@
 #include "ui/tree/models/tree_level.h"
 
+#include "acts/names.h"
 #include "acts/natural_order.h"
-#include "base/characters.h"
 
 #include <algorithm>
 #include <cctype>
@@ -85,34 +85,13 @@ bool before(TreeOrder order, std::string_view a, std::string_view b) {
     return zk::acts::naturallyBefore(a, b);
 }
 
-static int hexDigit(char letter) {
-    if (letter >= '0' && letter <= '9') return letter - '0';
-    const char small = lower(letter);
-    return small >= 'a' && small <= 'f' ? small - 'a' + 10 : -1;
-}
-
-std::string decodedName(std::string_view name) {
-    std::string decoded;
-    for (std::size_t at = 0; at < name.size(); ++at) {
-        const bool coded = name[at] == '%' && at + 2 < name.size() && hexDigit(name[at + 1]) >= 0 &&
-                           hexDigit(name[at + 2]) >= 0;
-        decoded += coded ? char(hexDigit(name[at + 1]) * 16 + hexDigit(name[at + 2])) : name[at];
-        if (coded) at += 2;
-    }
-    return zk::isUtf8(decoded) ? decoded : std::string(name);
-}
-
 static bool hasCapitals(std::string_view filter) {
     return std::ranges::any_of(filter, [](char c) { return c >= 'A' && c <= 'Z'; });
 }
 
-// Returns true if the name or its decoded form contains the filter, which must not be empty.
-static bool matches(std::string_view name, std::string_view filter, bool matchCase) {
-    if (name.find('%') != std::string_view::npos)
-        if (const std::string decoded = decodedName(name);
-            decoded != name && matches(decoded, filter, matchCase))
-            return true;
-    if (matchCase) return name.find(filter) != std::string_view::npos;
+// Returns true if the name contains the filter, which must not be empty.
+static bool matches(std::string_view name, std::string_view filter) {
+    if (hasCapitals(filter)) return name.find(filter) != std::string_view::npos;
     const auto occursWith = [&](char initial) {
         for (std::size_t at = name.find(initial); at != std::string_view::npos;
              at = name.find(initial, at + 1)) {
@@ -126,6 +105,11 @@ static bool matches(std::string_view name, std::string_view filter, bool matchCa
     };
     const char first = filter.front();
     return occursWith(first) || (first >= 'a' && first <= 'z' && occursWith(char(first - 'a' + 'A')));
+}
+
+bool passesNameFilter(std::string_view name, std::string_view filter) {
+    return filter.empty() ||
+           zk::acts::matchesName(name, [filter](std::string_view form) { return matches(form, filter); });
 }
 
 // Levels.
@@ -272,9 +256,8 @@ Arranged arrange(Arranging work) {
     if (work.names) take(work, done);
     if (!work.filter.empty()) {
         done.matching = std::make_shared<TreeRows>();
-        const bool matchCase = hasCapitals(work.filter);
         std::copy_if(done.all->begin(), done.all->end(), std::back_inserter(*done.matching),
-                     [&](const TreeNode* node) { return matches(node->name, work.filter, matchCase); });
+                     [&](const TreeNode* node) { return passesNameFilter(node->name, work.filter); });
     }
     if (isByStat(work.order) && work.ranks) return rank(work, done), done;
     if (work.order == work.wasIn) {

@@ -130,8 +130,9 @@ Arranged arrange(Arranging work);
 // sorted.
 void sortFirst(std::vector<std::string>& names, std::size_t count, TreeOrder order);
 
-// "a/b" of "a%2Fb"; the name itself where that is no text.
-std::string decodedName(std::string_view name);
+// Returns true if the name or its decoded form contains the filter. Case is ignored unless the filter has a
+// capital letter.
+bool passesNameFilter(std::string_view name, std::string_view filter);
 // For where a name does not fit: leaves out the words at its beginning that both neighbours begin with too.
 // Of "dubbo://10.0.3.7:20880" beside "dubbo://10.0.3.8:20880" it is "10.0.3.7:20880". An empty neighbour is
 // none.

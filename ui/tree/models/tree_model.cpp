@@ -4,6 +4,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/tree/models/name_display.h"
 #include "ui/znode/models/stat_model.h"
 
 #include <QDateTime>
@@ -183,12 +184,8 @@ QVariant TreeModel::headerData(int section, Qt::Orientation orientation, int rol
     }
 }
 
-// Letters that would break a row are shown as their pictures; the name itself is never touched.
 QString TreeModel::nameOf(const TreeNode& node) const {
-    QString name = fromUtf8(decoded_ ? decodedName(node.name) : node.name);
-    for (QChar& letter : name)
-        if (letter.unicode() < 0x20) letter = QChar(0x2400 + letter.unicode());
-    return name;
+    return displayedName(node.name, decoded_);
 }
 
 QVariant TreeModel::detail(const TreeNode& node, int column) const {

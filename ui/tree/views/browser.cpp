@@ -73,6 +73,7 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
     const auto isLive = [model] { return model->live() == TreeModel::Live::Visible; };
     summary->loader().setLiveCondition(isLive);
     page_->childrenPage().model().setLiveCondition(isLive);
+    page_->childrenPage().attach(*tree_, *page_);
     connect(tree_, &NodeTree::opened, summary, &SummaryTab::select);
     connect(page_, &NodePage::openAsked, this,
             [this](const std::string& path) { tree_->go(fromUtf8(path)); });

@@ -2,10 +2,14 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/table_model.h"
+#include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
+#include "ui/tree/models/name_display.h"
 #include "ui/value/models/value_display.h"
 #include "ui/value/models/znode_edits.h"
 #include "ui/znode/models/stat_model.h"
@@ -30,7 +34,7 @@ constexpr int kPathRole = Qt::UserRole; // as bytes
 
 SearchPanel::SearchPanel(QWidget* parent)
     : QWidget(parent), moving_(new MovingBar(this)), state_(new QLabel(this)),
-      list_(new Table(tr("Search results"), {0, 1}, this)), rows_(new QStandardItemModel(0, 2, this)) {
+      connection_(new CutLabel(this)), list_(new Table(tr("Search results"), {0, 1}, this)) {
     setObjectName(QStringLiteral("search"));
     moving_->setRange(0, 0);
     moving_->setTextVisible(false);
@@ -40,11 +44,9 @@ SearchPanel::SearchPanel(QWidget* parent)
     makeQuiet(*state_);
     state_->setWordWrap(true);
     state_->setObjectName(QStringLiteral("state"));
-    rows_->setHorizontalHeaderLabels({tr("Znode"), tr("Match")});
+    connection_->setObjectName(QStringLiteral("searchConnection"));
+    connection_->setMaximumWidth(280);
     list_->setObjectName(QStringLiteral("results"));
-    list_->setModel(rows_);
-    list_->setEmptyText(tr("Results appear here. Press Enter to open the selected result in the tree."));
-    list_->header()->resizeSection(0, 420);
     connect(list_, &QTreeView::activated, this, &SearchPanel::open);
     connect(list_, &QTreeView::clicked, this, &SearchPanel::open);
     auto* column = new QVBoxLayout(this);
@@ -52,6 +54,11 @@ SearchPanel::SearchPanel(QWidget* parent)
     column->setSpacing(6);
     column->addWidget(makeQuestion());
     column->addWidget(list_, 1);
+    chainTabOrder({text_, root_, go_, names_, values_, expression_, capitals_, znodes_, megabytes_, list_});
+    text_->installEventFilter(this);
+    root_->installEventFilter(this);
+    setSession(nullptr);
+    list_->header()->resizeSection(0, 420);
 }
 
 QWidget* SearchPanel::makeQuestion() {
@@ -96,10 +103,11 @@ QWidget* SearchPanel::makeQuestion() {
     connect(go_, &QPushButton::clicked, this, &SearchPanel::startOrStop);
     for (const QLineEdit* each : {text_, root_})
         connect(each, &QLineEdit::returnPressed, this, [this] {
-            if (search_ == nullptr) startOrStop();
+            if (!isSearching()) startOrStop();
         });
     auto* first = new QHBoxLayout;
     first->setSpacing(8);
+    first->addWidget(connection_);
     first->addWidget(text_, 3);
     first->addWidget(root_, 2);
     first->addWidget(go_);
@@ -126,16 +134,54 @@ QLayout* SearchPanel::makeStatusRow() {
     return row;
 }
 
-void SearchPanel::prepare(Session* session, const std::string& root) {
+void SearchPanel::setSession(Session* session) {
+    if (results_.contains(session_)) results_[session_].root = root_->text();
     session_ = session;
+    Results& results = results_[session];
+    if (results.rows == nullptr) {
+        results.rows = new QStandardItemModel(0, 2, this);
+        results.rows->setHorizontalHeaderLabels({tr("Znode"), tr("Match")});
+        if (session != nullptr) {
+            connect(session, &Session::statusChanged, this, &SearchPanel::showConnection);
+            connect(session, &Session::lockChanged, this, &SearchPanel::showConnection);
+            connect(session, &QObject::destroyed, this, [this, session] {
+                if (session_ == session) setSession(nullptr);
+                delete results_[session].rows;
+                results_.erase(session);
+            });
+        }
+    }
+    const int width = list_->columnWidth(0);
+    list_->setModel(results.rows);
+    list_->setColumnWidth(0, width);
+    root_->setText(results.root);
+    showConnection();
+    tell();
+}
+
+void SearchPanel::showConnection() {
+    const bool isProduction = session_ != nullptr && session_->isProduction();
+    const QString name = session_ != nullptr ? session_->name() : tr("No connection");
+    connection_->setText((isProduction ? tr("PRODUCTION · %1 ›") : tr("%1 ›")).arg(name));
+    connection_->setVisible(!name.isEmpty());
+    markAsProblem(*connection_, isProduction);
+}
+
+bool SearchPanel::isSearching() {
+    const Search* const search = results_[session_].search;
+    return search != nullptr && search->stage() == Search::Stage::Looking;
+}
+
+void SearchPanel::prepare(Session* session, const std::string& root) {
+    setSession(session);
     root_->setText(root.empty() ? QStringLiteral("/") : fromUtf8(root));
-    go_->setEnabled(session != nullptr || search_ != nullptr);
     text_->setFocus(Qt::ShortcutFocusReason);
     text_->selectAll();
 }
 
 void SearchPanel::startOrStop() {
-    if (search_ != nullptr) return search_->cancel();
+    Results& results = results_[session_];
+    if (isSearching()) return results.search->cancel();
     Search::Query query;
     query.root = root_->text().trimmed().toStdString();
     query.text = text_->text();
@@ -148,57 +194,74 @@ void SearchPanel::startOrStop() {
     if (const zk::Sentence fault = zk::tree::pathFault(query.root); !fault.empty())
         return state_->setText(tr("“%1” is not a valid path: %2").arg(root_->text(), fromCore(fault)));
     if (const QString fault = Search::faultOf(query); !fault.isEmpty()) return state_->setText(fault);
-    query.decode = [decode = decoderFor(ZnodeEdits::of(*session_).choices())](
-                       const std::string& path, const std::string& bytes) -> std::optional<std::string> {
-        if (isPlainText(bytes)) return {};
-        const ValueDocument document = decode(bytes, path);
-        return document.storedText(readableText(document).value_or(document.content()));
+    query.display = [decode = decoderFor(ZnodeEdits::of(*session_).choices())](const std::string& path,
+                                                                               const std::string& bytes) {
+        return searchableText(decode(bytes, path));
     };
-    rows_->removeRows(0, rows_->rowCount());
-    list_->setEmptyText({});
-    searched_ = session_;
-    query_ = query;
-    search_ = new Search(*session_, query, this);
-    connect(search_, &Search::found, this, &SearchPanel::add);
-    connect(search_, &Search::progressed, this, &SearchPanel::tell);
-    connect(search_, &Search::ended, this, [this] {
-        tell();
-        if (search_->stage() == Search::Stage::Finished && rows_->rowCount() == 0)
-            list_->setEmptyText(query_.values
-                                    ? tr("No matches.")
-                                    : tr("No znode name matches. Select “Values” to search the values too."));
-        std::exchange(search_, nullptr)->deleteLater();
-        go_->setText(tr("&Search"));
-        moving_->hide();
-    });
-    go_->setText(tr("&Stop"));
-    moving_->show();
+    delete results.search;
+    results.rows->removeRows(0, results.rows->rowCount());
+    results.query = query;
+    results.search = new Search(*session_, query, results.rows);
+    connect(results.search, &Search::found, this,
+            [this, &results](const std::vector<Search::Hit>& hits) { add(results, hits); });
+    for (const auto signal : {&Search::progressed, &Search::ended})
+        connect(results.search, signal, this, [this, searched = session_] {
+            if (searched == session_) tell();
+        });
+    tell();
 }
 
-void SearchPanel::add(const std::vector<Search::Hit>& hits) {
+void SearchPanel::add(Results& results, const std::vector<Search::Hit>& hits) {
     for (const Search::Hit& hit : hits) {
-        auto* path = new QStandardItem(fromUtf8(hit.path));
+        auto* path = new QStandardItem(displayedName(hit.path));
         path->setData(QByteArray::fromStdString(hit.path), kPathRole);
+        path->setData(fromUtf8(hit.path), kCopyRole);
+        const QString name = displayedName(zk::tree::nameOf(hit.path));
+        path->setData(name, kZnodeNameRole);
         auto* where = new QStandardItem(hit.inName ? tr("name matches") : fromUtf8(hit.excerpt));
-        const QString searched = hit.inName ? path->text().section(QLatin1Char('/'), -1) : where->text();
-        (hit.inName ? path : where)->setData(Search::matchIn(query_, searched), Table::kHighlightRole);
-        rows_->appendRow({path, where});
+        const QString searched = hit.inName ? name : where->text();
+        (hit.inName ? path : where)->setData(Search::matchIn(results.query, searched), Table::kHighlightRole);
+        results.rows->appendRow({path, where});
     }
-    if (!list_->currentIndex().isValid()) list_->setCurrentIndex(rows_->index(0, 0));
+    if (!list_->currentIndex().isValid()) list_->setCurrentIndex(list_->model()->index(0, 0));
 }
 
 void SearchPanel::tell() {
-    if (search_ == nullptr) return;
-    QStringList words{tr("matches: %1").arg(countText(std::size_t(rows_->rowCount()))),
-                      tr("%Ln znodes searched", nullptr, int(search_->znodes()))};
-    if (search_->bytes() > 0) words += tr("data read: %1").arg(sizeText(search_->bytes()));
-    if (search_->unread() > 0) words += tr("protected znodes skipped: %1").arg(countText(search_->unread()));
-    switch (search_->stage()) {
+    const Results& results = results_[session_];
+    const Search* const search = results.search;
+    go_->setEnabled(session_ != nullptr);
+    go_->setText(isSearching() ? tr("&Stop") : tr("&Search"));
+    moving_->setVisible(isSearching());
+    state_->setText(search != nullptr ? statusOf(results) : QString());
+    markAsProblem(*state_,
+                  search != nullptr && (search->isIncomplete() || search->stage() == Search::Stage::Failed));
+    if (search == nullptr)
+        list_->setEmptyText(tr("Results appear here. Press Enter to open the selected result in the tree."));
+    else if (search->stage() != Search::Stage::Finished || search->isIncomplete() ||
+             results.rows->rowCount() > 0)
+        list_->setEmptyText({});
+    else
+        list_->setEmptyText(results.query.values
+                                ? tr("No matches.")
+                                : tr("No znode name matches. Select “Values” to search the values too."));
+}
+
+QString SearchPanel::statusOf(const Results& results) {
+    const Search* const search = results.search;
+    QStringList words{tr("matches: %1").arg(countText(std::size_t(results.rows->rowCount()))),
+                      tr("%Ln znodes searched", nullptr, int(search->znodes()))};
+    if (search->bytes() > 0) words += tr("data read: %1").arg(sizeText(search->bytes()));
+    if (search->unread() > 0) words += tr("protected znodes skipped: %1").arg(countText(search->unread()));
+    if (search->isIncomplete()) {
+        words += tr("incomplete, because the connection was lost; search again");
+        return words.join(QStringLiteral(" \u00b7 "));
+    }
+    switch (search->stage()) {
     case Search::Stage::Looking: break;
     case Search::Stage::Cancelled: words += tr("stopped"); break;
-    case Search::Stage::Failed: words += search_->problem(); break;
+    case Search::Stage::Failed: words += tr("incomplete: %1").arg(search->problem()); break;
     case Search::Stage::Finished:
-        switch (search_->budget()) {
+        switch (search->budget()) {
         case Search::Budget::Enough: words += tr("complete"); break;
         case Search::Budget::Znodes:
             words += tr("stopped at the znode limit; raise the limit to search further");
@@ -209,17 +272,25 @@ void SearchPanel::tell() {
         case Search::Budget::Hits: words += tr("too many results to show; narrow the search"); break;
         }
     }
-    state_->setText(words.join(QStringLiteral(" \u00b7 ")));
+    return words.join(QStringLiteral(" \u00b7 "));
 }
 
 void SearchPanel::open(const QModelIndex& index) {
     const QByteArray path = index.siblingAtColumn(0).data(kPathRole).toByteArray();
-    if (searched_ && !path.isEmpty()) Q_EMIT opened(searched_, path.toStdString());
+    if (session_ && !path.isEmpty()) Q_EMIT opened(session_, path.toStdString());
+}
+
+// Down moves the focus from a text field to the results.
+bool SearchPanel::eventFilter(QObject*, QEvent* event) {
+    if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent*>(event)->key() != Qt::Key_Down)
+        return false;
+    if (list_->model()->rowCount() > 0) list_->setFocus(Qt::TabFocusReason);
+    return true;
 }
 
 void SearchPanel::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Escape && search_ != nullptr)
-        search_->cancel();
+    if (event->key() == Qt::Key_Escape && isSearching())
+        results_[session_].search->cancel();
     else
         QWidget::keyPressEvent(event);
 }

@@ -9,6 +9,14 @@
 
 namespace viv {
 
+// Filters the Children table if the focus is on its page, and the tree otherwise.
+static void filterChildren(NodeTree& tree) {
+    const QWidget* const focus = tree.window()->focusWidget();
+    CommandAction* const ofTable = focus != nullptr ? findCommand(*focus, "children.filter") : nullptr;
+    if (ofTable != nullptr && ofTable->isAvailable()) return ofTable->trigger();
+    tree.filter();
+}
+
 static void addTreeOptions(CommandSet set, const std::function<NodeTree&()>& tree) {
     set.section = MenuSection::ViewAppearance;
     set.group = QObject::tr("Live updates");
@@ -68,7 +76,7 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
     add("tree.bookmarks", QObject::tr("Bookmarks"), nullptr, "Ctrl+B",
         [&address](NodeTree&) { address.showBookmarks(); });
     set.section = MenuSection::EditFind;
-    add("tree.filter", QObject::tr("Filter children by name"), "filter", "Ctrl+J", &NodeTree::filter);
+    add("tree.filter", QObject::tr("Filter children by name"), "filter", "Ctrl+J", filterChildren);
     set.section = MenuSection::ZnodeEdit;
     add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create, writable);
     add("znode.copyPath", QObject::tr("Copy path"), "copy", "Ctrl+Shift+C", &NodeTree::copyPath, selected);

@@ -4,7 +4,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/tree/models/tree_level.h"
+#include "ui/tree/models/name_display.h"
 #include "ui/tree/models/tree_model.h"
 
 #include <QHeaderView>
@@ -113,20 +113,6 @@ class NodeDelegate : public QStyledItemDelegate {
         return badges;
     }
 
-    // Names of one kind differ at their ends, but addresses do behind what all of them begin with.
-    static QString cut(const QModelIndex& index, const QFontMetrics& metrics, int room) {
-        const QString whole = index.data().toString();
-        if (metrics.horizontalAdvance(whole) <= room) return whole;
-        if (!whole.contains(QLatin1String("://"))) return metrics.elidedText(whole, Qt::ElideMiddle, room);
-        const auto at = [&](int row) { return index.siblingAtRow(row).data().toString().toStdString(); };
-        const std::string name = whole.toStdString(), before = at(index.row() - 1),
-                          after = at(index.row() + 1);
-        const std::string_view telling = tellingPart(name, before, after);
-        const QString rest = fromUtf8(telling);
-        return metrics.elidedText(telling.size() < name.size() ? QStringLiteral("\u2026") + rest : whole,
-                                  Qt::ElideRight, room);
-    }
-
     Laid lay(QRect rect, const QModelIndex& index, const Theme& theme) const {
         const QFontMetrics metrics(fixedFont());
         Laid laid;
@@ -145,7 +131,7 @@ class NodeDelegate : public QStyledItemDelegate {
         }
         laid.badges = badgesOf(index, theme);
         const int room = rect.width() - int(laid.badges.size()) * (kBadge + 4);
-        laid.name = cut(index, metrics, room);
+        laid.name = elidedName(index, Qt::DisplayRole, metrics, room);
         laid.text = rect;
         int x = rect.left() + metrics.horizontalAdvance(laid.name) + 8;
         for (Badge& badge : laid.badges) {

@@ -68,6 +68,12 @@ std::vector<std::string_view> linesOf(std::string_view text) {
     return lines;
 }
 
+std::vector<std::string_view> maskedLinesOf(const zk::summary::DisplayText& text) {
+    Lines lines = linesOf(text.masked);
+    lines.resize(linesOf(text.revealed).size(), zk::summary::kMask);
+    return lines;
+}
+
 std::vector<Change> changesBetween(const Lines& a, const Lines& b) {
     std::size_t head = 0, tail = 0;
     while (head < a.size() && head < b.size() && a[head] == b[head])

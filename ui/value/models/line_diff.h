@@ -4,6 +4,8 @@
 // at the beginning and at the end, which is right, only coarse.
 #pragma once
 
+#include "summary/secrets.h"
+
 #include <string_view>
 #include <vector>
 
@@ -13,6 +15,8 @@ inline constexpr std::size_t kDiffedLines = 2000;
 
 // A text's lines, each with its line end; the last one may have none.
 std::vector<std::string_view> linesOf(std::string_view text);
+// Returns one masked line for each line of the revealed text.
+std::vector<std::string_view> maskedLinesOf(const zk::summary::DisplayText& text);
 
 // Lines [aFrom, aTo) of one text stand for [bFrom, bTo) of the other.
 struct Change {

@@ -31,7 +31,47 @@ std::optional<std::string> readableText(const ValueDocument& document) {
     return isText ? std::optional(document.text()) : std::nullopt;
 }
 
+DisplayText searchableText(const ValueDocument& document) {
+    const std::string text = document.storedText(readableText(document).value_or(document.content()));
+    return {text, maskedText(document, text)};
+}
+
+DisplayText displayText(const ValueDocument& document, std::string rendering) {
+    const bool hidesAll = rendering != readableText(document) && searchableText(document).hasSecret();
+    std::string masked = hidesAll ? std::string(zk::summary::kMask) : maskedText(document, rendering);
+    return {std::move(rendering), std::move(masked)};
+}
+
+QString clipboardText(const ValueDocument& document, SecretDisplay secrets) {
+    const DisplayText text =
+        readableText(document)
+            ? searchableText(document)
+            : displayText(document,
+                          QByteArray::fromStdString(document.raw().value_or("")).toHex().toStdString());
+    return fromUtf8(secrets == SecretDisplay::Masked ? text.masked : text.revealed);
+}
+
+// Puts the beginning of a text on one line. Text with several lines loses its indentation.
+static QString previewLine(const QString& whole, qsizetype length, Syntax syntax) {
+    QString line = whole.left(length);
+    const auto mark = [](QChar& each) {
+        if (!each.isSpace()) return false;
+        const qsizetype kind = QStringView(u"\n\r\t").indexOf(each);
+        each = kind < 0 ? QChar(u'␣') : QStringView(u"↵␍→")[kind];
+        return true;
+    };
+    if (whole.size() > length) line += u'…';
+    for (qsizetype at = 0; at < line.size() && mark(line[at]);)
+        ++at;
+    for (qsizetype at = line.size(); at > 0 && mark(line[at - 1]);)
+        --at;
+    const bool hasLines = line.contains(u'\n');
+    if (syntax != Syntax::Json) line.replace(u'\r', u'␍').replace(u'\n', QStringLiteral(" ↵ "));
+    return hasLines ? line.simplified() : line.replace(u'\t', u'→');
+}
+
 QString valueLine(const ValueDocument& document, qsizetype length, SecretDisplay secrets) {
+    if (!document.raw()) return QCoreApplication::translate("Value", "(null)");
     if (document.content().empty()) return QCoreApplication::translate("Value", "(empty)");
     const std::optional<std::string> readable = readableText(document);
     if (!readable)
@@ -39,14 +79,11 @@ QString valueLine(const ValueDocument& document, qsizetype length, SecretDisplay
             .arg(document.words(), sizeText(qint64(document.content().size())));
     std::string text = document.storedText(*readable);
     if (secrets == SecretDisplay::Masked) text = maskedText(document, text);
-    const QString whole = fromUtf8(text).trimmed();
-    QString line = whole.left(length);
-    if (document.reading().syntax != Syntax::Json) line.replace(u'\n', QStringLiteral(" \u21b5 "));
+    QString line = previewLine(fromUtf8(text), length, document.reading().syntax);
     for (const zk::codecs::Codec* codec :
          {document.reading().codecs.framing, document.reading().codecs.compression})
         if (codec != nullptr) line.prepend(fromCore(codec->name) + QStringLiteral(" \u00b7 "));
-    if (whole.size() > length) line += QChar(0x2026);
-    return line.simplified();
+    return line;
 }
 
 zk::Result<std::string> shellText(const ValueDocument& document) {

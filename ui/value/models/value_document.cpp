@@ -1,5 +1,6 @@
 #include "ui/value/models/value_document.h"
 
+#include "base/parse.h"
 #include "codecs/bookkeeper.h"
 #include "codecs/proto_schema.h"
 #include "summary/secrets.h"
@@ -66,6 +67,7 @@ zk::codecs::Detected detectCodecs(std::string_view bytes, std::string_view path,
 
 Reading readingOfDetected(const zk::codecs::Detected& detected, std::string_view path) {
     Reading reading{detected.chain};
+    reading.isSecret = zk::summary::isSecretZnode(path);
     if (reading.codecs.format != nullptr) return reading;
     const std::string encoding = encodingOf(detected.content);
     const ViewedFormat* viewed = viewedFormatOf(detected.content);
@@ -142,7 +144,10 @@ ValueDocument::ValueDocument(zk::Buffer raw, Reading reading, QString notice)
 }
 
 std::string maskedText(const ValueDocument& document, std::string_view text) {
-    const bool hidesAll = zk::codecs::hasUnnamedLedgerPassword(document.content(), document.reading().codecs);
+    if (document.content().empty()) return zk::summary::withoutSecrets(text);
+    const bool hidesAll =
+        (document.reading().isSecret && !zk::summary::isFlagValue(zk::trimmed(document.text()))) ||
+        zk::codecs::hasUnnamedLedgerPassword(document.content(), document.reading().codecs);
     return hidesAll ? std::string(zk::summary::kMask) : zk::summary::withoutSecrets(text);
 }
 
@@ -220,6 +225,7 @@ ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const s
                      .arg(rule->rule.pattern, hasRule ? notice : rule->problem);
     if (chosen) {
         Reading reading = *chosen;
+        reading.isSecret = zk::summary::isSecretZnode(path);
         reading.codecs.messageType = detected.chain.messageType;
         if (!hasRule || !detected.isAssigned || reading.codecs == detected.chain)
             if (ValueDocument document(bytes, reading, rule != nullptr ? notice : QString());

@@ -27,6 +27,7 @@ struct Reading {
     Face face = Face::Text;
     Syntax syntax = Syntax::Plain;
     bool asStored = false; // a long line of JSON, too, which is laid out otherwise
+    bool isSecret = false; // True if the znode has the name of a secret. The user cannot choose this.
     bool operator==(const Reading&) const = default;
 };
 

@@ -1,6 +1,5 @@
 #include "ui/value/views/code_editor.h"
 
-#include "summary/secrets.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/line_diff.h"
 #include "ui/value/models/timestamp_text.h"
@@ -189,8 +188,9 @@ void CodeEditor::setText(std::string_view utf8) {
     isWhole() ? finish() : fillOn_.start();
 }
 
-void CodeEditor::showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks,
-                            const std::string& counterpart) {
+void CodeEditor::showMasked(const zk::summary::DisplayText& text,
+                            const std::vector<std::pair<int, Mark>>& marks,
+                            const zk::summary::DisplayText& counterpart) {
     sci_->setCaretLineVisible(false); // It would cover the colour of a marked line.
     const auto display = [this, marks](const std::string& shown, const std::string& other) {
         if (reveal_ != nullptr) reveal_->hide();
@@ -200,9 +200,8 @@ void CodeEditor::showMasked(const std::string& text, const std::vector<std::pair
             markLine(line, mark);
         if (!other.empty() && isWhole()) markChangedWords(shown, other);
     };
-    const std::string masked = zk::summary::withoutSecrets(text);
-    display(masked, zk::summary::withoutSecrets(counterpart));
-    if (masked == text) return;
+    display(text.masked, counterpart.masked);
+    if (!text.hasSecret()) return;
     if (reveal_ == nullptr) {
         reveal_ = new QPushButton(tr("Reveal secrets"), this);
         reveal_->setAutoDefault(false);
@@ -211,7 +210,7 @@ void CodeEditor::showMasked(const std::string& text, const std::vector<std::pair
     }
     disconnect(reveal_, &QPushButton::clicked, this, nullptr);
     connect(reveal_, &QPushButton::clicked, this,
-            [display, text, counterpart] { display(text, counterpart); });
+            [display, text, counterpart] { display(text.revealed, counterpart.revealed); });
     reveal_->show();
 }
 

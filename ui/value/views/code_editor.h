@@ -7,6 +7,7 @@
 #include <QTimer>
 #include <QWidget>
 
+#include "summary/secrets.h"
 #include "ui/value/models/structured_text.h"
 
 #include <functional>
@@ -56,8 +57,8 @@ class CodeEditor : public QWidget {
     // Shows a text that is only to be read, with these lines marked. Its secrets are masked until the user
     // clicks a button, which appears below the text. If `counterpart` has the aligned lines of another
     // text, the words that differ from it are marked too.
-    void showMasked(const std::string& text, const std::vector<std::pair<int, Mark>>& marks,
-                    const std::string& counterpart = {});
+    void showMasked(const zk::summary::DisplayText& text, const std::vector<std::pair<int, Mark>>& marks,
+                    const zk::summary::DisplayText& counterpart = {});
     QString selectedText() const;
     // Marks all places where these words stand; none for no words. In the beginning of the text that is done
     // at once, in the rest of a large one stretch by stretch, and foundMore() tells.

@@ -16,20 +16,19 @@ namespace {
 constexpr std::size_t kLinesAround = 3; // of what is the same, beside a change
 constexpr int kLinesAtMost = 20'000;    // more than anybody reads
 
-} // namespace
-
-Differences differencesOf(std::string_view before, std::string_view after) {
-    const auto a = linesOf(before), b = linesOf(after);
-    const auto changes = changesBetween(a, b);
+// Lists the changes with these lines, and fills only the revealed text.
+Differences listedChanges(const std::vector<Change>& changes, const std::vector<std::string_view>& a,
+                          const std::vector<std::string_view>& b) {
     Differences found;
+    std::string& text = found.text.revealed;
     found.places = changes.size();
     int line = 0;
     const auto put = [&](const char* sign, std::string_view each) {
         if (line == kLinesAtMost) return;
-        found.text += sign;
-        found.text += each;
-        if (!each.ends_with('\n')) found.text += '\n'; // a last line: the next one must not stand behind it
-        if (++line == kLinesAtMost) found.text += "\u2026";
+        text += sign;
+        text += each;
+        if (!each.ends_with('\n')) text += '\n'; // a last line: the next one must not stand behind it
+        if (++line == kLinesAtMost) text += "\u2026";
     };
     const auto mark = [&](CodeEditor::Mark each) {
         if (line < kLinesAtMost) found.marks.emplace_back(line, each);
@@ -64,11 +63,21 @@ Differences differencesOf(std::string_view before, std::string_view after) {
     return found;
 }
 
+} // namespace
+
+Differences differencesOf(const DisplayText& before, const DisplayText& after) {
+    const auto a = linesOf(before.revealed), b = linesOf(after.revealed);
+    const auto changes = changesBetween(a, b);
+    Differences found = listedChanges(changes, a, b);
+    found.text.masked = listedChanges(changes, maskedLinesOf(before), maskedLinesOf(after)).text.revealed;
+    return found;
+}
+
 void showDifferences(CodeEditor& editor, const Differences& found) {
     editor.showMasked(found.text, found.marks);
 }
 
-DiffDialog::DiffDialog(const QString& title, const std::string& before, const std::string& after,
+DiffDialog::DiffDialog(const QString& title, const DisplayText& before, const DisplayText& after,
                        const QString& act, QWidget* parent)
     : QDialog(parent), what_(new QLabel(tr("Comparing\u2026"), this)),
       lines_(new CodeEditor(tr("Changes, line by line"), this)) {
@@ -96,7 +105,8 @@ DiffDialog::DiffDialog(const QString& title, const std::string& before, const st
     column->addWidget(lines_, 1);
     column->addLayout(buttons);
     BackgroundTask::run(
-        before.size() + after.size(), this, [before, after] { return differencesOf(before, after); },
+        before.revealed.size() + after.revealed.size(), this,
+        [before, after] { return differencesOf(before, after); },
         [this](const Differences& found) { display(found); });
 }
 

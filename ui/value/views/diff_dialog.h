@@ -5,6 +5,7 @@
 
 #include <QDialog>
 
+#include "ui/value/models/value_display.h"
 #include "ui/value/views/code_editor.h"
 
 class QLabel;
@@ -17,11 +18,11 @@ namespace viv {
 // The text of a line-by-line comparison, with the lines that are marked.
 struct Differences {
     std::size_t places = 0;
-    std::string text;
+    DisplayText text;
     std::vector<std::pair<int, CodeEditor::Mark>> marks;
 };
 // Compares two texts. It can take long, and may be called on any thread.
-Differences differencesOf(std::string_view before, std::string_view after);
+Differences differencesOf(const DisplayText& before, const DisplayText& after);
 void showDifferences(CodeEditor& editor, const Differences& found);
 
 class DiffDialog : public QDialog {
@@ -29,7 +30,7 @@ class DiffDialog : public QDialog {
 
   public:
     // `act`: what the button says; empty: there is only a look.
-    DiffDialog(const QString& title, const std::string& before, const std::string& after, const QString& act,
+    DiffDialog(const QString& title, const DisplayText& before, const DisplayText& after, const QString& act,
                QWidget* parent = nullptr);
 
     CodeEditor& lines() { return *lines_; }

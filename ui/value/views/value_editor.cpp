@@ -312,7 +312,9 @@ QString ValueEditor::text() const {
 }
 
 void ValueEditor::read(const Reading& wanted) {
-    if (edit_) edit_->readAs(wanted);
+    Reading next = wanted;
+    next.isSecret = reading().isSecret;
+    if (edit_) edit_->readAs(next);
 }
 
 void ValueEditor::takeText(std::string_view text) {

@@ -311,6 +311,8 @@ void BrowseWorkspace::showSearch() {
     if (search_ == nullptr) {
         search_ = new SearchPanel(this);
         addPanel(search_, QStringLiteral("search"), tr("Search"));
+        connect(connections_, &ConnectionTabs::currentChanged, search_,
+                [this] { search_->setSession(session()); });
         connect(search_, &SearchPanel::opened, this, [this](Session* where, const std::string& path) {
             connections_->bringToFront(where);
             tree().goExactly(path);

@@ -1,12 +1,10 @@
 #include "ui/znode/models/children_model.h"
 
-#include "acts/natural_order.h"
-#include "summary/reader.h"
-#include "summary/secrets.h"
 #include "tree/path.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/theme.h"
-#include "ui/summary/models/summary_loader.h"
+#include "ui/tree/models/name_display.h"
 #include "ui/tree/models/tree_level.h"
 #include "ui/value/models/value_display.h"
 #include "ui/value/models/znode_edits.h"
@@ -15,33 +13,13 @@
 #include <QGuiApplication>
 
 #include <algorithm>
-#include <unordered_map>
 
 namespace viv {
 
-struct ChildrenModel::Child {
-    std::string name;
-    zk::jute::Stat stat{};
-    QString line{}, maskedLine{};
-    QString note{}; // Displayed if there is no line.
-    bool hasStat = false, needsStat = true, needsValue = false;
-    bool isCurrent = false; // True if the stat was requested since the last poll.
-
-    void setNote(const QString& text) {
-        note = text;
-        line = maskedLine = QString();
-        needsValue = false;
-    }
-    void setError(const zk::Error& error) {
-        setNote(zk::client::is(error, zk::jute::ErrorCode::NoAuth) ? ChildrenModel::tr("(protected)")
-                                                                   : fromCore(error.sentence()));
-    }
-};
-
 ChildrenModel::ChildrenModel(QObject* parent) : TableModel(ColumnCount, parent) {
     connect(&timer_, &QTimer::timeout, this, [this] {
-        if (pending_ == 0 && (outdated_ || isLive_())) poll();
-        if (!rows_.empty()) Q_EMIT dataChanged(index(0, Modified), index(rowCount() - 1, Modified));
+        if (!isListing_ && visibleReads_ == 0 && (outdated_ || isLive_())) poll();
+        updateVisibleRows();
     });
 }
 
@@ -50,7 +28,9 @@ void ChildrenModel::open(Session* session, const std::string& path) {
     if (session_) session_->disconnect(this);
     session_ = session;
     path_ = path;
-    revealed_ = false;
+    revealed_ = listsAll_ = false;
+    unlisted_ = 0;
+    filter_.clear();
     clear({});
     if (session == nullptr) return;
     connect(session, &Session::told, this, [this](const std::vector<std::string>& changed) {
@@ -64,216 +44,176 @@ void ChildrenModel::open(Session* session, const std::string& path) {
         });
 }
 
-void ChildrenModel::stop() {
-    receiver_.reset();
-    pending_ = 0;
-    timer_.stop();
-}
-
-void ChildrenModel::reload() {
-    stop();
-    receiver_ = std::make_unique<QObject>();
-    for (const auto& child : rows_)
-        child->needsStat = true;
-    poll();
-}
-
-void ChildrenModel::refresh() {
-    if (!receiver_ || !session_) return;
-    outdated_ = true;
-    if (pauseMs() < timer_.remainingTime()) timer_.start(pauseMs());
-}
-
-// Listing a hundred names counts as one request.
-int ChildrenModel::pauseMs() const {
-    return SummaryLoader::pauseMs(std::size_t(std::min(visibleCount_, rowCount())) + rows_.size() / 100,
-                                  session_->isProduction(), outdated_);
-}
-
-// Returns a callback for one request. The next batch starts when all callbacks have run.
-template <class Then>
-auto ChildrenModel::tracked(Then then) {
-    ++pending_;
-    return [this, then](const auto& result) {
-        if (!session_) return;
-        then(result);
-        if (--pending_ > 0) return;
-        if (!rows_.empty()) Q_EMIT dataChanged(index(0, Value), index(rowCount() - 1, Modified));
-        proceed();
-    };
-}
-
-void ChildrenModel::poll() {
-    if (!receiver_ || !session_) return;
-    outdated_ = false;
-    timer_.start(pauseMs());
-    for (const auto& child : rows_)
-        child->isCurrent = false;
-    session_->stat(
-        path_, receiver_.get(), tracked([this](const zk::Result<std::optional<zk::jute::Stat>>& found) {
-            if (!found) return clear(failureSentence(Deed::List, path_, found.error()));
-            const zk::jute::Stat stat = found->value_or(zk::jute::Stat());
-            if (stat.numChildren == 0) return clear(tr("This znode has no children."));
-            if (std::size_t(stat.numChildren) > zk::summary::kMaxChildren)
-                return clear(tr("This znode has more than %1 children. Expand it in the tree to list them.")
-                                 .arg(countText(zk::summary::kMaxChildren)));
-            if (listed_ != stat.pzxid) list();
-        }));
-}
-
-void ChildrenModel::list() {
-    session_->children(
-        path_, false, receiver_.get(), tracked([this](const zk::Result<zk::client::Children>& found) {
-            if (!found) return clear(failureSentence(Deed::List, path_, found.error()));
-            listed_ = found->stat.pzxid;
-            std::unordered_map<std::string_view, std::shared_ptr<Child>> known;
-            for (const auto& child : rows_)
-                known[child->name] = child;
-            Rows rows;
-            for (const std::string& name : found->names)
-                rows.push_back(known.contains(name) ? known[name] : std::make_shared<Child>(Child{name}));
-            arrange(std::move(rows));
-        }));
-}
-
 void ChildrenModel::clear(const QString& reason) {
     beginResetModel();
+    for (const Child& child : rows_)
+        child->position = -1;
     rows_.clear();
+    sorted_.clear();
+    byName_.clear();
     listed_.reset();
+    ++arrangements_;
+    unread_ = 0;
+    isArranging_ = unsorted_ = false;
     endResetModel();
     Q_EMIT emptied(reason);
+    Q_EMIT statusChanged();
 }
 
 void ChildrenModel::setVisibleRows(int first, int count) {
     firstVisible_ = first;
     visibleCount_ = count;
-    proceed();
+    readVisibleRows();
 }
 
-// Sends the next batch of requests, starting with the visible rows. Sorts when nothing is left to read.
-void ChildrenModel::proceed() {
-    constexpr int kBatch = 64;
-    if (pending_ > 0 || !receiver_ || !session_) return;
-    for (int offset = 0; offset < rowCount() && pending_ < kBatch; ++offset) {
-        const bool isVisible = offset < std::min(visibleCount_, rowCount() - firstVisible_);
-        if (!isVisible && sortColumn_ == Name) break;
-        const auto& child = rows_[std::size_t((firstVisible_ + offset) % rowCount())];
-        if (child->needsStat || (isVisible && !child->isCurrent))
-            readStat(child);
-        else if (child->needsValue &&
-                 (isVisible || (sortColumn_ == Value && child->stat.dataLength <= kSortedBytes)))
-            readValue(child);
-    }
-    if (pending_ == 0 && std::exchange(unsorted_, false) && sortColumn_ != Name) arrange(rows_);
+bool ChildrenModel::isVisible(const ChildRow& child) const {
+    return child.position >= firstVisible_ && child.position < firstVisible_ + visibleCount_;
 }
 
-void ChildrenModel::readStat(const std::shared_ptr<Child>& child) {
-    const auto take = [this, child](const zk::Result<std::optional<zk::jute::Stat>>& found) {
-        const bool isNew = std::exchange(child->needsStat, false);
-        const zk::jute::Stat stat = found ? found->value_or(zk::jute::Stat()) : zk::jute::Stat();
-        const zk::jute::Stat old = std::exchange(child->stat, stat);
-        child->isCurrent = true;
-        child->hasStat = found && *found;
-        unsorted_ = unsorted_ || stat.mzxid != old.mzxid;
-        if (!found) return child->setError(found.error());
-        if (!*found) return child->setNote(tr("(deleted)"));
-        if (stat.dataLength > kReadBytes) return child->setNote(tr("(too large to preview)"));
-        if (stat.dataLength == 0)
-            return child->setNote(stat.numChildren > 0 ? tr("(%Ln children)", nullptr, stat.numChildren)
-                                                       : tr("(empty)"));
-        if (isNew || !child->note.isEmpty() || stat.mzxid != old.mzxid) child->needsValue = true;
-    };
-    session_->stat(zk::tree::join(path_, child->name), receiver_.get(), tracked(take));
-}
-
-void ChildrenModel::readValue(const std::shared_ptr<Child>& child) {
-    const std::string path = zk::tree::join(path_, child->name);
-    const auto display = [this, child](const std::pair<QString, QString>& lines) {
-        child->setNote({});
-        std::tie(child->line, child->maskedLine) = lines;
-        // The name of the znode can be that of a secret, such as "db.password".
-        const bool isFlag = child->line == u"true" || child->line == u"false";
-        if (!isFlag && zk::summary::withoutSecrets(child->name + "=x").ends_with(zk::summary::kMask))
-            child->maskedLine = fromUtf8(zk::summary::kMask);
-        unsorted_ = true;
-        if (lineOf(*child) != child->line) Q_EMIT secretMasked();
-    };
-    const auto take = [this, child, path, display](const zk::Result<zk::client::Data>& found) {
-        if (!found) return child->setError(found.error());
-        const auto work = [bytes = found->bytes, path,
-                           decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
-            constexpr qsizetype kLength = 400;
-            const ValueDocument document = decode(bytes, path);
-            return std::pair(valueLine(document, kLength, SecretDisplay::Revealed),
-                             valueLine(document, kLength));
-        };
-        BackgroundTask::run(receiver_.get(), work, tracked(display));
-    };
-    session_->data(path, false, receiver_.get(), tracked(take));
+void ChildrenModel::updateVisibleRows() {
+    const int last = std::min(firstVisible_ + visibleCount_, rowCount()) - 1;
+    if (firstVisible_ <= last) Q_EMIT dataChanged(index(firstVisible_, Name), index(last, Modified));
 }
 
 void ChildrenModel::sort(int column, Qt::SortOrder order) {
-    sortColumn_ = column;
+    const bool isOtherColumn = std::exchange(sortColumn_, column) != column;
     sortOrder_ = order;
-    arrange(rows_);
-    if (receiver_ && column != Name) reload(); // The rows that are out of view may have changed.
+    if (receiver_ && isOtherColumn) reload(); // The rows that are out of view may have changed.
+    if (unread_ == 0) return arrange();
+    unsorted_ = true;
 }
 
-// Sorts and displays the rows. The selection and an open editor follow their child.
-void ChildrenModel::arrange(Rows rows) {
-    std::ranges::sort(rows, [this](const auto& one, const auto& other) {
-        const Child &a = sortOrder_ == Qt::AscendingOrder ? *one : *other,
-                    &b = sortOrder_ == Qt::AscendingOrder ? *other : *one;
-        const auto text = [this](const Child& child) {
-            return child.stat.dataLength <= kSortedBytes ? lineOf(child) : QString();
-        };
-        if (sortColumn_ == Value && text(a) != text(b))
-            return zk::acts::naturallyBefore(text(a).toStdString(), text(b).toStdString());
-        if (sortColumn_ == Size && a.stat.dataLength != b.stat.dataLength)
-            return a.stat.dataLength < b.stat.dataLength;
-        if (sortColumn_ == Modified && a.stat.mzxid != b.stat.mzxid) return a.stat.mzxid < b.stat.mzxid;
-        return before(TreeOrder::Sequence, a.name, b.name);
-    });
-    Q_EMIT layoutAboutToBeChanged();
-    rows_.swap(rows);
-    const QModelIndexList old = persistentIndexList();
-    QModelIndexList moved;
-    for (const QModelIndex& each : old)
-        moved += index(int(std::ranges::find(rows_, rows[std::size_t(each.row())]) - rows_.begin()),
-                       each.column());
-    changePersistentIndexList(old, moved);
-    Q_EMIT layoutChanged();
+ChildSortKey ChildrenModel::sortKeyOf(const ChildRow& child) const {
+    if (!child.stat) return {};
+    if (sortColumn_ == Size) return {child.stat->dataLength};
+    if (sortColumn_ == Modified) return {child.stat->mzxid.value};
+    return {0, isSortedByValue(child) ? lineOf(child).toStdString() : std::string()};
+}
+
+// Sorts the children by what has been read, in the background if there are many, and displays them.
+void ChildrenModel::arrange() {
+    std::vector<ChildSortKey> keys;
+    if (sortColumn_ != Name)
+        for (const Child& child : byName_)
+            keys.push_back(sortKeyOf(*child));
+    unsorted_ = false;
+    isArranging_ = true;
+    Q_EMIT statusChanged();
+    const std::size_t cost = keys.size() * sizeof(ChildRow);
+    BackgroundTask::run(
+        cost, this,
+        [all = byName_, by = std::move(keys), order = sortOrder_] { return sortedChildRows(all, by, order); },
+        [this, number = ++arrangements_](ChildRows sorted) {
+            if (number != arrangements_) return;
+            isArranging_ = false;
+            sorted_ = std::move(sorted);
+            showRows();
+        });
+}
+
+// Displays the sorted children that pass the filter. Each persistent index follows its child, or becomes
+// invalid if that is no longer displayed.
+void ChildrenModel::showRows() {
+    ChildRows next;
+    for (const Child& child : sorted_)
+        if (passesNameFilter(child->name, filter_)) next.push_back(child);
+    if (next != rows_) {
+        Q_EMIT layoutAboutToBeChanged();
+        const ChildRows previous = std::exchange(rows_, std::move(next));
+        for (const Child& child : previous)
+            child->position = -1;
+        for (int row = 0; const Child& child : rows_)
+            child->position = row++;
+        const QModelIndexList old = persistentIndexList();
+        QModelIndexList moved;
+        for (const QModelIndex& each : old)
+            moved += index(previous[std::size_t(each.row())]->position, each.column());
+        changePersistentIndexList(old, moved);
+        Q_EMIT layoutChanged();
+    }
+    if (!sorted_.empty())
+        Q_EMIT emptied(rows_.empty() ? tr("No child's name matches the filter.") : QString());
+    continueSort();
+    Q_EMIT statusChanged();
+}
+
+void ChildrenModel::setFilter(const std::string& filter) {
+    if (std::exchange(filter_, filter) == filter) return;
+    const bool restarts = sortReads_ > 0; // The queued reads are for the previous rows.
+    if (restarts) stop();
+    showRows();
+    if (restarts) start();
+}
+
+void ChildrenModel::setDrafts(std::set<std::string> paths) {
+    drafts_ = std::move(paths);
+    updateVisibleRows();
 }
 
 void ChildrenModel::revealSecrets() {
     revealed_ = true;
-    arrange(rows_);
+    updateVisibleRows();
+    if (sortColumn_ == Value) arrange();
 }
 
-const QString& ChildrenModel::lineOf(const Child& child) const {
+const QString& ChildrenModel::lineOf(const ChildRow& child) const {
     return revealed_ ? child.line : child.maskedLine;
 }
 
 bool ChildrenModel::isMasked(int row) const {
-    return lineOf(*rows_[std::size_t(row)]) != rows_[std::size_t(row)]->line;
+    return !revealed_ && rows_[std::size_t(row)]->hasSecret;
 }
 
 std::string ChildrenModel::pathAt(int row) const {
     return zk::tree::join(path_, rows_[std::size_t(row)]->name);
 }
 
+int ChildrenModel::rowOf(const std::string& path) const {
+    const ChildRow* const child = findChildRow(byName_, std::string_view(path).substr(path.rfind('/') + 1));
+    return child != nullptr && zk::tree::join(path_, child->name) == path ? child->position : -1;
+}
+
+std::optional<zk::client::Data> ChildrenModel::dataAt(int row) const {
+    if (row < 0 || row >= rowCount() || !rows_[std::size_t(row)]->data) return {};
+    return *rows_[std::size_t(row)]->data;
+}
+
+QVariant ChildrenModel::nameData(int row, int role) const {
+    const std::string& stored = rows_[std::size_t(row)]->name;
+    const QString name = displayedName(stored, decodesNames_());
+    const bool isDraft = drafts_.contains(pathAt(row));
+    switch (role) {
+    case kCopyRole: return fromUtf8(stored);
+    case kZnodeNameRole: return name;
+    case Qt::DisplayRole: return isDraft ? QStringLiteral("● ") + name : name;
+    case Qt::ToolTipRole:
+    case Qt::AccessibleTextRole: return isDraft ? tr("%1 has an unsaved edit.").arg(name) : QVariant();
+    default: return {};
+    }
+}
+
+QVariant ChildrenModel::copiedValue(int row) const {
+    const auto value = dataAt(row);
+    if (!value || !session_) return false;
+    const ValueDecoder decode = decoderFor(ZnodeEdits::of(*session_).choices());
+    return clipboardText(decode(value->bytes, pathAt(row)),
+                         revealed_ ? SecretDisplay::Revealed : SecretDisplay::Masked);
+}
+
 QVariant ChildrenModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid()) return {};
-    const Child& child = *rows_[std::size_t(index.row())];
+    if (!index.isValid() || index.row() >= rowCount()) return {};
+    const ChildRow& child = *rows_[std::size_t(index.row())];
     const int column = index.column();
-    if (role == Qt::ForegroundRole && (column > Value || (column == Value && child.line.isEmpty())))
+    if (column == Name) return nameData(index.row(), role);
+    if (role == kCopyRole && column == Value) return copiedValue(index.row());
+    if (role == Qt::ForegroundRole && (column != Value || child.line.isEmpty()))
         return themeOf(QGuiApplication::palette()).quiet;
     if (role != Qt::DisplayRole) return {};
-    if (column == Name) return fromUtf8(revealed_ ? child.name : zk::summary::withoutSecrets(child.name));
     if (column == Value) return child.line.isEmpty() ? child.note : lineOf(child);
-    if (column == Size) return child.hasStat ? sizeText(child.stat.dataLength) : QString();
-    return child.stat.mtime != 0 ? ageText(QDateTime::currentMSecsSinceEpoch() - child.stat.mtime)
-                                 : QString();
+    if (!child.stat) return QString();
+    if (column == Size) return sizeText(child.stat->dataLength);
+    return child.stat->mtime != 0 ? ageText(QDateTime::currentMSecsSinceEpoch() - child.stat->mtime)
+                                  : QString();
 }
 
 } // namespace viv

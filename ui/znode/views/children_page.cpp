@@ -1,13 +1,16 @@
 #include "ui/znode/views/children_page.h"
 
+#include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
+#include "ui/tree/views/node_tree.h"
 #include "ui/value/models/value_display.h"
 #include "ui/value/models/znode_edits.h"
+#include "ui/znode/views/children_bar.h"
 
-#include <QHeaderView>
+#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
@@ -17,26 +20,19 @@
 namespace viv {
 
 ChildrenPage::ChildrenPage(QWidget* parent)
-    : QWidget(parent), model_(new ChildrenModel(this)),
-      table_(new Table(tr("Children"), {ChildrenModel::Name, ChildrenModel::Value}, this)),
-      reveal_(new QPushButton(tr("Reveal secrets"), this)) {
+    : QWidget(parent), model_(new ChildrenModel(this)), table_(new ChildrenTable(*model_, this)),
+      bar_(new ChildrenBar(*model_, *table_, this)), reveal_(new QPushButton(tr("Reveal secrets"), this)) {
     setObjectName(QStringLiteral("children"));
     setFocusProxy(table_);
-    table_->setModel(model_);
-    table_->setTextElideMode(Qt::ElideRight);
-    table_->sortByColumn(ChildrenModel::Name, Qt::AscendingOrder);
-    table_->setSortingEnabled(true);
     table_->installEventFilter(this);
     table_->viewport()->installEventFilter(this);
-    QHeaderView& header = *table_->header();
-    header.setStretchLastSection(false);
-    header.setSectionResizeMode(ChildrenModel::Value, QHeaderView::Stretch);
-    header.resizeSection(ChildrenModel::Name, 170);
-    header.resizeSection(ChildrenModel::Size, 80);
     makeLink(*reveal_);
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(table_, 1);
-    column->addWidget(reveal_, 0, Qt::AlignRight);
+    auto* bottom = new QHBoxLayout;
+    bottom->addWidget(bar_, 1);
+    bottom->addWidget(reveal_);
+    column->addLayout(bottom);
 
     QAction* const editValue = addCommand(*table_, {.id = "znode.editChild",
                                                     .text = tr("Edit the child's value"),
@@ -48,6 +44,8 @@ ChildrenPage::ChildrenPage(QWidget* parent)
         menu.addAction(tr("Open znode"), this,
                        [this, path = model_->pathAt(cell.row())] { Q_EMIT openRequested(path); });
         menu.addAction(editValue);
+        if (QAction* erase = findCommand(*table_, "children.delete")) menu.addAction(erase);
+        refreshOnShow(menu);
     });
     connect(table_, &Table::doubleClicked, this, [this](const QModelIndex& cell) {
         cell.column() == ChildrenModel::Value ? startEdit()
@@ -62,6 +60,25 @@ ChildrenPage::ChildrenPage(QWidget* parent)
     });
 }
 
+void ChildrenPage::attach(NodeTree& tree, QWidget& page) {
+    model_->setDecodingCondition([names = QPointer(&tree.model())] { return !names || names->decoded(); });
+    connect(&tree, &NodeTree::lookChanged, table_, [this] { table_->viewport()->update(); });
+    CommandSet{page, MenuSection::None, CommandContext::Visible}.add(
+        "children.filter", tr("Filter the Children table"), "filter", {}, [this] { bar_->focusFilter(); },
+        [this] { return isVisible() && isEnabled(); });
+    const auto erase = [this, &tree] {
+        std::vector<std::string> paths = table_->selectedPaths();
+        std::erase_if(paths, [](const std::string& path) { return zk::tree::isReserved(path); });
+        if (paths.empty())
+            return Q_EMIT failed(tr("The selected znodes belong to ZooKeeper, and cannot be deleted."));
+        connect(tree.confirmDelete(paths), &PreviewDialog::worked, model_, &ChildrenModel::poll);
+    };
+    CommandSet{*table_, MenuSection::ZnodeValue, CommandContext::Focus}.add(
+        "children.delete", tr("Delete the selected children…"), "trash", standardKeys(Shortcut::Delete),
+        erase,
+        [this] { return session_ && !session_->readOnly() && table_->selectionModel()->hasSelection(); });
+}
+
 void ChildrenPage::open(Session* session, const std::string& path) {
     if (session != nullptr && session == session_ && path == model_->path()) return model_->refresh();
     closeField();
@@ -69,8 +86,8 @@ void ChildrenPage::open(Session* session, const std::string& path) {
     reveal_->hide();
     model_->open(session, path);
     if (session == nullptr) return;
-    connect(&Journal::of(*session), &Journal::entered, model_, &ChildrenModel::refresh, Qt::UniqueConnection);
-    connect(&Journal::of(*session), &Journal::undone, model_, &ChildrenModel::refresh, Qt::UniqueConnection);
+    connect(&Journal::of(*session), &Journal::entered, model_, &ChildrenModel::poll, Qt::UniqueConnection);
+    connect(&Journal::of(*session), &Journal::undone, model_, &ChildrenModel::poll, Qt::UniqueConnection);
     if (isVisible()) model_->reload();
 }
 

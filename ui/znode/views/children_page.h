@@ -2,14 +2,16 @@
 // edited in place is an ordinary ZnodeEdit, which NodePage saves like the editor's. GUI thread only.
 #pragma once
 
-#include "ui/common/views/table.h"
 #include "ui/value/models/znode_edit.h"
-#include "ui/znode/models/children_model.h"
+#include "ui/znode/views/children_table.h"
 
 class QLineEdit;
 class QPushButton;
 
 namespace viv {
+
+class ChildrenBar;
+class NodeTree;
 
 class ChildrenPage : public QWidget {
     Q_OBJECT
@@ -17,6 +19,9 @@ class ChildrenPage : public QWidget {
   public:
     explicit ChildrenPage(QWidget* parent = nullptr);
 
+    // Displays names as `tree` does, and deletes through it. While the focus is in `page` and this tab is
+    // visible, the tree's filter command applies to the table instead.
+    void attach(NodeTree& tree, QWidget& page);
     // Shows the children of `path`, or nothing if `session` is null.
     void open(Session* session, const std::string& path);
     ChildrenModel& model() { return *model_; }
@@ -45,7 +50,8 @@ class ChildrenPage : public QWidget {
 
     QPointer<Session> session_;
     ChildrenModel* model_;
-    Table* table_;
+    ChildrenTable* table_;
+    ChildrenBar* bar_;
     QPushButton* reveal_;
     QPointer<ZnodeEdit> edit_;
     std::vector<zk::jute::Acl> acl_;

@@ -93,8 +93,9 @@ void NodePage::showChanges(const QString& title, const zk::Buffer& before, const
                            const QString& act, std::function<void()> accepted) {
     BackgroundTask::run(
         (before ? before->size() : 0) + (after ? after->size() : 0), this,
-        [before, after, wording = activeEdit()->wording()] {
-            return std::pair(wording(before), wording(after));
+        [before, after, wording = activeEdit()->wording(), reading = activeEdit()->reading()] {
+            return std::pair(displayText({before, reading}, wording(before)),
+                             displayText({after, reading}, wording(after)));
         },
         [this, title, act, path = activeEdit()->path(), accepted = std::move(accepted)](const auto& texts) {
             auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);

@@ -106,11 +106,11 @@ TEST_F(HistoryModels, VersionsAreComparedWithThePreviousOne) {
     EXPECT_EQ(model.rowAt(zk::Zxid()), 3);
 
     const VersionTexts value = versionTextsOf(list[0], list[1], path);
-    EXPECT_NE(value.before.value_or("").find("10.0.0.7"), std::string::npos);
-    EXPECT_NE(value.after.find("10.0.0.9"), std::string::npos);
+    EXPECT_NE(value.before.value_or("").revealed.find("10.0.0.7"), std::string::npos);
+    EXPECT_NE(value.after.revealed.find("10.0.0.9"), std::string::npos);
     const VersionTexts acl = versionTextsOf(list[1], list[2], path);
-    EXPECT_NE(acl.before.value_or("").find("anyone"), std::string::npos);
-    EXPECT_NE(acl.after.find("10.0.0.0/8"), std::string::npos);
+    EXPECT_NE(acl.before.value_or("").revealed.find("anyone"), std::string::npos);
+    EXPECT_NE(acl.after.revealed.find("10.0.0.0/8"), std::string::npos);
     EXPECT_FALSE(versionTextsOf(std::nullopt, list[1], path).before) << "the previous value is unknown";
 
     const zk::inspect::Version deletion =

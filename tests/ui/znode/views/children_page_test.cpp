@@ -56,14 +56,14 @@ TEST_F(ChildrenTab, ShowsDecodedValuesSortsThemAndFollowsChanges) {
     make("/c/d", std::string(ChildrenModel::kReadBytes + 1, 'x'));
     make("/c/e", "hidden", zk::jute::CreateMode::Persistent, {{16, {"world", "anyone"}}});
     ASSERT_TRUE(go("/c"));
-    ASSERT_TRUE(shows("one|gzip · x=1 ↵ y=2|256|(too large to preview)|(protected)|"));
+    ASSERT_TRUE(shows("one|gzip · x=1 ↵ y=2↵|256|(too large to preview)|(protected)|"));
     table().setCurrentIndex(rows().index(2, 0));
     table().sortByColumn(ChildrenModel::Size, Qt::DescendingOrder);
     EXPECT_TRUE(shows("d|b|", ChildrenModel::Name));
     table().sortByColumn(ChildrenModel::Value, Qt::DescendingOrder);
     setByOther("/c/a", "1000");
     make("/c/f", "new");
-    EXPECT_TRUE(shows("new|gzip · x=1 ↵ y=2|1000|256|"));
+    EXPECT_TRUE(shows("new|gzip · x=1 ↵ y=2↵|1000|256|"));
     QTest::keyClick(&table(), Qt::Key_Return);
     EXPECT_TRUE(wait([this] { return page().shownPath() == "/c/c" && editor().isVisible(); }));
 }
@@ -78,9 +78,6 @@ TEST_F(ChildrenTab, ReadsOnlyVisibleRowsUnlessTheOrderNeedsMore) {
     EXPECT_TRUE(rows().index(501, ChildrenModel::Size).data().toString().isEmpty());
     table().sortByColumn(ChildrenModel::Size, Qt::DescendingOrder);
     EXPECT_TRUE(shows("n500|a|", ChildrenModel::Name));
-    makeMany("/c", 1000, 10'000);
-    page().reload();
-    EXPECT_TRUE(wait([this] { return table().accessibleDescription().contains(u"more than"); }));
 }
 
 TEST_F(ChildrenTab, AnEditKeepsItsCodecAndCanBeDiscardedUndoneOrStaged) {

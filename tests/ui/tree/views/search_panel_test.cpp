@@ -1,0 +1,88 @@
+// The Search panel with several connections.
+#include "tests/ui/support/lab_window.h"
+
+#include "ui/tree/views/search_panel.h"
+
+#include <QLabel>
+#include <QLineEdit>
+
+namespace viv::test {
+namespace {
+
+class SearchTabs : public LabWindow {
+  protected:
+    void SetUp() override {
+        LabWindow::SetUp();
+        make("/shop");
+        make("/shop/needle");
+        console->window().activateWindow();
+        console->window().showSearch();
+        panel = console->window().findChild<SearchPanel*>();
+        field().setText(QStringLiteral("needle"));
+    }
+    QLineEdit& field() { return *child<QLineEdit>("text", panel); }
+    QTreeView& results() { return *child<QTreeView>("results", panel); }
+    QString label(const char* name) { return child<QLabel>(name, panel)->text(); }
+    QString firstResult() { return results().model()->index(0, 0).data().toString(); }
+    void search() { QTest::keyClick(&field(), Qt::Key_Return); }
+    bool completes() {
+        return wait([this] { return label("state").endsWith(u" complete"); });
+    }
+
+    SearchPanel* panel = nullptr;
+};
+
+TEST_F(SearchTabs, EachConnectionHasItsOwnResults) {
+    Session* const first = console->session();
+    search();
+    zk::client::Options below = options();
+    below.connect.chroot = "/shop";
+    Connection shop;
+    shop.name = QStringLiteral("shop");
+    shop.kind = Connection::Kind::Production;
+    console->connectTo(below, shop);
+    ASSERT_TRUE(connected());
+    Session* const other = console->session();
+    EXPECT_EQ(label("searchConnection"), u"PRODUCTION · shop ›");
+    EXPECT_EQ(label("state") + firstResult(), QString());
+    search();
+    ASSERT_TRUE(completes());
+    EXPECT_EQ(firstResult(), u"/needle");
+    EXPECT_EQ(results().model()->rowCount(), 1);
+
+    console->window().connections().bringToFront(first);
+    ASSERT_TRUE(completes());
+    EXPECT_EQ(firstResult(), u"/shop/needle");
+    console->window().connections().bringToFront(other);
+    search();
+    console->closeSession(other);
+    ASSERT_TRUE(wait([&] { return console->session() == first; }));
+    search();
+    ASSERT_TRUE(completes());
+    EXPECT_EQ(firstResult(), u"/shop/needle");
+}
+
+TEST_F(SearchTabs, AReplacedSessionLeavesTheSearchIncomplete) {
+    search();
+    console->session()->retry();
+    EXPECT_TRUE(label("state").contains(u"incomplete"));
+    EXPECT_EQ(results().accessibleDescription(), QString());
+    search();
+    EXPECT_TRUE(completes());
+}
+
+TEST_F(SearchTabs, DownAndTabLeadToTheResults) {
+    search();
+    ASSERT_TRUE(completes() && wait([this] { return field().hasFocus(); }));
+    while (!results().hasFocus() && panel->isAncestorOf(QApplication::focusWidget()))
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+    EXPECT_TRUE(results().hasFocus());
+    field().setFocus();
+    QTest::keyClick(&field(), Qt::Key_Down);
+    ASSERT_TRUE(results().hasFocus());
+    QTest::keyClick(&results(), Qt::Key_Return);
+    EXPECT_TRUE(wait([this] { return tree().currentPath() == "/shop/needle"; }));
+}
+
+} // namespace
+} // namespace viv::test
