@@ -1,9 +1,20 @@
 #include "viv/common/identities.h"
 
-#include "base/characters.h"
+#include "base/encoding.h"
 #include "base/parse.h"
 
 namespace zk::viv {
+
+namespace {
+
+bool hasSpaceAtSeparator(const client::Identity& identity) {
+    std::string_view password = identity.auth;
+    const std::string_view user = takeUntil(password, ':');
+    return trimmed(identity.scheme) != identity.scheme || trimmed(user) != user ||
+           password.find_first_of(" \t") == 0;
+}
+
+} // namespace
 
 Result<client::Identity>
 parseIdentity(std::string_view text,
@@ -51,6 +62,17 @@ std::vector<Sentence> identityWarnings(const std::vector<client::Identity>& iden
         const std::string user = identity.auth.substr(0, identity.auth.find(':'));
         if (const auto character = invisibleCharacter(identity.auth))
             warnings.push_back(Core::tr("%1: credentials of user %2: %3", file, user, *character));
+        else if (const Sentence why = encodingProblem(identity.auth))
+            warnings.push_back(Core::tr("%1: credentials of user %2: %3", file, user, why));
+        else if (identity.auth.find(" #") != std::string::npos ||
+                 identity.auth.find("\t#") != std::string::npos)
+            warnings.push_back(Core::tr("%1: in the line for user %2, \"#\" and the text after it are "
+                                        "treated as part of the password. Put a comment on its own line.",
+                                        file, user));
+        else if (hasSpaceAtSeparator(identity))
+            warnings.push_back(Core::tr("%1: the line for user %2 has a space next to a colon, which is "
+                                        "treated as part of the credentials",
+                                        file, trimmed(user)));
         else if (identity.auth.ends_with(' ') || identity.auth.ends_with('\t'))
             warnings.push_back(Core::tr(
                 "%1: the line for user %2 ends with a space, which is treated as part of the password", file,

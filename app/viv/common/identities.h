@@ -21,9 +21,9 @@ parseIdentity(std::string_view text,
 // line number, but do not quote the line, which may contain a password.
 Result<std::vector<client::Identity>> readIdentities(const std::string& text, const std::string& file);
 
-// Returns a warning for each password that ends with a space or contains an invisible character. Such
-// a password is valid, so it is used unchanged. The warnings do not contain the password. An empty list gets
-// a warning too.
+// Returns a warning for each identity with a stray space, a trailing comment, an invisible character or
+// invalid UTF-8. Such an identity can be real, so it is used unchanged. The warnings do not contain the
+// password. An empty list gets a warning too.
 std::vector<Sentence> identityWarnings(const std::vector<client::Identity>& identities,
                                        const std::string& file);
 

@@ -1,7 +1,7 @@
 // What the login modules of a JAAS section mean to ZooKeeper.
 #include "sasl/jaas_syntax.h"
 
-#include "base/characters.h"
+#include "base/encoding.h"
 #include "sasl/mechanism.h"
 
 #include <algorithm>
@@ -61,9 +61,8 @@ class SectionReader {
     Result<void> readModule(const JaasModule& login, bool isKerberos) {
         options_.clear();
         for (const JaasOption& option : login.options) {
-            if (!isUtf8(option.key) || !isUtf8(option.value))
-                return errorAt(option.line,
-                               Core::tr("the option is not valid UTF-8. Save the file as UTF-8."));
+            if (const Sentence why = encodingProblem(option.key + "=" + option.value))
+                return errorAt(option.line, why);
             const std::string key = printable(option.key);
             if (option.needsQuotes)
                 warn(option.line, Core::tr("Java requires quotation marks around the value of %1.", key));

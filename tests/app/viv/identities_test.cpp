@@ -49,4 +49,16 @@ TEST(Identities, AFaultInAFileIsNamedByItsLineAndNotRepeated) {
     EXPECT_EQ(read.error().message().find("s3cret"), std::string::npos);
 }
 
+TEST(IdentityFile, ALineThatProbablyMeansAnotherIdentityGetsAWarning) {
+    const auto warningsOf = [](const char* line) {
+        return identityWarnings(readIdentities(line, "f").value(), "f");
+    };
+    for (const char* line : {"digest: alice:secret", "digest :alice:secret", "digest:alice: secret",
+                             "digest:alice:secret # prod", "digest:alice:secret\xE9"}) {
+        ASSERT_EQ(warningsOf(line).size(), 1U) << line;
+        EXPECT_EQ(warningsOf(line).front().english().find("secret"), std::string::npos);
+    }
+    EXPECT_TRUE(warningsOf("digest:alice:two words#1").empty());
+}
+
 } // namespace zk::viv

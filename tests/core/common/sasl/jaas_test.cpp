@@ -165,7 +165,7 @@ TEST(Jaas, ReadsTheEncodingsOfWindowsEditors) {
     for (const std::string& bytes : {utf8, utf16})
         EXPECT_EQ(parseJaas(bytes, "f").value().at(0).login.value().users, (Users{{"a", "ä"}}));
     EXPECT_TRUE(failsWith(parseJaas(latin1, "f").value().at(0).login, Errc::Malformed,
-                          "f:3: the option is not valid UTF-8"));
+                          "f:3: the text is not valid UTF-8"));
     EXPECT_TRUE(succeeds(parseJaas(std::string(kJaasLimit, ' '), "f")));
     EXPECT_FALSE(parseJaas(std::string(kJaasLimit + 1, ' '), "f"));
 }
