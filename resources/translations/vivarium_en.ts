@@ -526,6 +526,48 @@
             <numerusform>Exported %Ln znodes to %1. %2</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Downloaded %Ln znodes to %1.</source>
+        <translation>
+            <numerusform>Downloaded %Ln znode to %1.</numerusform>
+            <numerusform>Downloaded %Ln znodes to %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Download %Ln znodes</source>
+        <translation>
+            <numerusform>&amp;Download %Ln znode</numerusform>
+            <numerusform>&amp;Download %Ln znodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Download and replace %Ln files</source>
+        <translation>
+            <numerusform>&amp;Download and replace %Ln file</numerusform>
+            <numerusform>&amp;Download and replace %Ln files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Skip %Ln files</source>
+        <translation>
+            <numerusform>&amp;Skip %Ln file</numerusform>
+            <numerusform>&amp;Skip %Ln files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes of %1 cannot be read completely.</source>
+        <translation>
+            <numerusform>%Ln znode of %1 cannot be read completely.</numerusform>
+            <numerusform>%Ln znodes of %1 cannot be read completely.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Skip %Ln znodes</source>
+        <translation>
+            <numerusform>&amp;Skip %Ln znode</numerusform>
+            <numerusform>&amp;Skip %Ln znodes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::OpenDirectory</name>

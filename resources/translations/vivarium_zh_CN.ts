@@ -1006,10 +1006,6 @@
         <translation>%1.</translation>
     </message>
     <message>
-        <source>the path is not valid UTF-8. Save the file as UTF-8.</source>
-        <translation>路径不是有效的 UTF-8。请将文件保存为 UTF-8。</translation>
-    </message>
-    <message>
         <source>unknown key &quot;%1&quot;. The keys are case-sensitive: %2.</source>
         <translation>未知的键“%1”。键名区分大小写：%2。</translation>
     </message>
@@ -1024,10 +1020,6 @@
     <message>
         <source>&quot;container&quot; must be true or false.</source>
         <translation>&quot;container&quot; 必须是 true 或 false。</translation>
-    </message>
-    <message>
-        <source>the file is not valid UTF-8</source>
-        <translation>文件不是有效的 UTF-8</translation>
     </message>
     <message>
         <source>Line %1: the same key appears twice in one object. Remove one of them.</source>
@@ -3684,14 +3676,6 @@
         <translation>找不到命令 %1。输入“help”可列出所有命令。</translation>
     </message>
     <message>
-        <source>Since ZooKeeper 3.5, the syntax is: %1 -w %2</source>
-        <translation>自 ZooKeeper 3.5 起，语法为：%1 -w %2</translation>
-    </message>
-    <message>
-        <source>Since ZooKeeper 3.5, the syntax is: %1 -v version path ...</source>
-        <translation>自 ZooKeeper 3.5 起，语法为：%1 -v version path ...</translation>
-    </message>
-    <message>
         <source>Unknown perm type: %1. The permissions are c (create), d (delete), r (read), w (write) and a (admin).</source>
         <translation>未知的权限类型：%1。可用的权限有 c（创建）、d（删除）、r（读取）、w（写入）和 a（管理）。</translation>
     </message>
@@ -4424,10 +4408,6 @@
     <message>
         <source>a znode can have either &quot;container&quot; or &quot;ttl&quot;, and only once.</source>
         <translation>一个节点最多只能有一项“container”或“ttl”设置。</translation>
-    </message>
-    <message>
-        <source>This file is not a subtree exported by Vivarium. It must contain the keys &quot;%1&quot; (a number) and &quot;znodes&quot; (a list).</source>
-        <translation>此文件不是 Vivarium 导出的子树。它必须包含键“%1”（数字）和“znodes”（列表）。</translation>
     </message>
     <message>
         <source>ssh cannot listen on local port %1. If your SSH configuration for %2 has a LocalForward line with this port, stop the other ssh process that uses the port, or use a Host block without that line</source>
@@ -5320,10 +5300,6 @@
     <message>
         <source>The export to %1 failed: %2</source>
         <translation>导出到 %1 失败：%2</translation>
-    </message>
-    <message>
-        <source>Unknown format: %1. Use text or json.</source>
-        <translation>未知格式：%1。请使用 text 或 json。</translation>
     </message>
     <message>
         <source>With --json, -format text requires a file.</source>
@@ -6432,10 +6408,6 @@
     <message>
         <source>the section %1 has no credentials. A client needs the options username and password, and a server needs user_NAME=&quot;password&quot;.</source>
         <translation>%1 节中没有凭据。客户端需要 username 和 password 选项，服务器需要 user_NAME=&quot;password&quot;。</translation>
-    </message>
-    <message>
-        <source>the option is not valid UTF-8. Save the file as UTF-8.</source>
-        <translation>该选项不是有效的 UTF-8。请把文件保存为 UTF-8 编码。</translation>
     </message>
     <message>
         <source>Java requires quotation marks around the value of %1.</source>
@@ -9376,6 +9348,236 @@
     <message>
         <source>The number of voters changed from %1 to %2</source>
         <translation>投票成员数从 %1 变为 %2</translation>
+    </message>
+    <message>
+        <source>-p supports paths of at most %1 levels.</source>
+        <translation>-p 最多支持 %1 层的路径。</translation>
+    </message>
+    <message>
+        <source>%1
+The word after the data is the ACL. Put data that contains spaces in straight quotes, and a comment on its own line.</source>
+        <translation>%1
+数据后面的参数是 ACL。含空格的数据请用半角引号括起来，注释请单独成行。</translation>
+    </message>
+    <message>
+        <source>%1 is not a regular file. To export into a folder, use -format folder.</source>
+        <translation>%1 不是普通文件。要导出到文件夹，请使用 -format folder。</translation>
+    </message>
+    <message>
+        <source>Unknown format: %1. Use text, json or folder.</source>
+        <translation>未知格式：%1。请使用 text、json 或 folder。</translation>
+    </message>
+    <message>
+        <source>-format folder requires the name of a folder.</source>
+        <translation>-format folder 需要指定文件夹名称。</translation>
+    </message>
+    <message>
+        <source>&apos;%1 path [watch]&apos; has been deprecated. Please use &apos;%1 [-w] path&apos; instead.</source>
+        <translation>“%1 path [watch]”已弃用。请改用“%1 [-w] path”。</translation>
+    </message>
+    <message>
+        <source>&apos;delete path [version]&apos; has been deprecated. Please use &apos;delete [-v version] path&apos; instead.</source>
+        <translation>“delete path [version]”已弃用。请改用“delete [-v version] path”。</translation>
+    </message>
+    <message>
+        <source>Give either the data or -file, not both.</source>
+        <translation>数据和 -file 只能指定一个。</translation>
+    </message>
+    <message>
+        <source>A comment must be on its own line.</source>
+        <translation>注释必须单独成行。</translation>
+    </message>
+    <message>
+        <source>Typographic quotation marks do not group words. Use &quot; or &apos; instead.</source>
+        <translation>弯引号不能把多个词合为一个参数。请改用 &quot; 或 &apos;。</translation>
+    </message>
+    <message>
+        <source>Put JSON in single quotes.</source>
+        <translation>请用单引号把 JSON 括起来。</translation>
+    </message>
+    <message>
+        <source>Remove the spaces between the entries of the list.</source>
+        <translation>请删除列表各项之间的空格。</translation>
+    </message>
+    <message>
+        <source>To require a version, use -v. If an argument contains spaces, put it in quotes.</source>
+        <translation>要指定版本，请使用 -v。如果参数含有空格，请加上引号。</translation>
+    </message>
+    <message>
+        <source>If an argument contains spaces, put it in quotes.</source>
+        <translation>如果参数含有空格，请加上引号。</translation>
+    </message>
+    <message>
+        <source>An argument is missing.</source>
+        <translation>缺少参数。</translation>
+    </message>
+    <message>
+        <source>Too many arguments. %1</source>
+        <translation>参数过多。%1</translation>
+    </message>
+    <message>
+        <source>Warning: The data is not valid UTF-8. Its bytes are used unchanged.</source>
+        <translation>警告：数据不是有效的 UTF-8，其字节将按原样使用。</translation>
+    </message>
+    <message>
+        <source>The command was not run: %1 In a terminal, select the UTF-8 encoding. To store other bytes, use -file.</source>
+        <translation>命令未执行：%1在终端中，请选择 UTF-8 编码。要存储其他字节，请使用 -file。</translation>
+    </message>
+    <message>
+        <source>-f requires -file.</source>
+        <translation>-f 必须与 -file 一起使用。</translation>
+    </message>
+    <message>
+        <source>-file transfers the exact bytes, so it cannot be combined with -b, -x or --decode.</source>
+        <translation>-file 按字节原样传输，不能与 -b、-x 或 --decode 同时使用。</translation>
+    </message>
+    <message>
+        <source>&quot;-file -&quot; prints only the value, so it cannot be combined with -s or --json.</source>
+        <translation>“-file -”只输出值，不能与 -s 或 --json 同时使用。</translation>
+    </message>
+    <message>
+        <source>The value was not saved to %1: %2</source>
+        <translation>值未能保存到 %1：%2</translation>
+    </message>
+    <message>
+        <source>Saved %1 {byte|bytes} to %2</source>
+        <translation>已将 %1 字节保存到 %2</translation>
+    </message>
+    <message>
+        <source>it is an ephemeral znode.</source>
+        <translation>它是临时节点。</translation>
+    </message>
+    <message>
+        <source>its parent is skipped.</source>
+        <translation>其父节点被跳过。</translation>
+    </message>
+    <message>
+        <source>Only values are copied. Existing znodes keep their ACLs, and new znodes give everyone full access.</source>
+        <translation>只复制值。已有节点保留其 ACL，新节点允许所有人完全访问。</translation>
+    </message>
+    <message>
+        <source>The export omits %1 {znode|znodes} that could not be read. See the list at the start of the file.</source>
+        <translation>该导出文件省略了 %1 个无法读取的节点。请查看文件开头的列表。</translation>
+    </message>
+    <message>
+        <source>This file is not a subtree exported by Vivarium. It must contain the keys &quot;%1&quot; (an integer) and &quot;znodes&quot; (a list).</source>
+        <translation>此文件不是 Vivarium 导出的子树。它必须包含键“%1”（整数）和“znodes”（列表）。</translation>
+    </message>
+    <message>
+        <source>&quot;valuesOnly&quot; must be true or false.</source>
+        <translation>“valuesOnly”必须是 true 或 false。</translation>
+    </message>
+    <message>
+        <source>this line belongs to the path that is commented out in line %1. Comment out all lines of that znode, or remove the comment.</source>
+        <translation>此行属于第 %1 行被注释掉的路径。请注释掉该节点的所有行，或删除该注释。</translation>
+    </message>
+    <message>
+        <source>this line follows an empty line, but still belongs to %1. Check whether a path or a &quot;|&quot; is missing.</source>
+        <translation>此行位于空行之后，但仍属于 %1。请检查是否缺少路径或“|”。</translation>
+    </message>
+    <message>
+        <source>&quot;#&quot; and the text after it become part of the name. Put a comment on its own line.</source>
+        <translation>“#”及其后的文本会成为名称的一部分。注释请单独成行。</translation>
+    </message>
+    <message>
+        <source>The export is truncated: it ends in line %1, without the line &quot;%2&quot;. Export it again. If you shortened it on purpose, add that line.</source>
+        <translation>导出文件被截断：它在第 %1 行结束，缺少“%2”这一行。请重新导出。如果是有意删减，请补上该行。</translation>
+    </message>
+    <message>
+        <source>the file was not written</source>
+        <translation>文件未写入</translation>
+    </message>
+    <message>
+        <source>The folder has more than %1 files or %2 levels. Choose a smaller folder.</source>
+        <translation>该文件夹超过 %1 个文件或 %2 层。请选择较小的文件夹。</translation>
+    </message>
+    <message>
+        <source>The files total more than %1 MiB. Choose a smaller folder.</source>
+        <translation>文件总大小超过 %1 MiB。请选择较小的文件夹。</translation>
+    </message>
+    <message>
+        <source>its name starts with a dot.</source>
+        <translation>其名称以点开头。</translation>
+    </message>
+    <message>
+        <source>it is a symbolic link.</source>
+        <translation>它是符号链接。</translation>
+    </message>
+    <message>
+        <source>it is not a regular file.</source>
+        <translation>它不是普通文件。</translation>
+    </message>
+    <message>
+        <source>its name has a character that ZooKeeper does not allow.</source>
+        <translation>其名称含有 ZooKeeper 不允许的字符。</translation>
+    </message>
+    <message>
+        <source>Names that start with a dot are skipped: %1</source>
+        <translation>以点开头的名称会被跳过：%1</translation>
+    </message>
+    <message>
+        <source>%1 exists, but is not a folder.</source>
+        <translation>%1 已存在，但不是文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 {file was|files were} written</source>
+        <translation>已写入 %1 个文件</translation>
+    </message>
+    <message>
+        <source>the file system treats its name as equal to another name in the same folder.</source>
+        <translation>文件系统认为其名称与同一文件夹中的另一个名称相同。</translation>
+    </message>
+    <message>
+        <source>%1 is a symbolic link.</source>
+        <translation>%1 是符号链接。</translation>
+    </message>
+    <message>
+        <source>%1 exists, but is not a regular file.</source>
+        <translation>%1 已存在，但不是普通文件。</translation>
+    </message>
+    <message>
+        <source>%1 exists with different contents.</source>
+        <translation>%1 已存在且内容不同。</translation>
+    </message>
+    <message>
+        <source>the name %1 is reserved.</source>
+        <translation>%1 是保留名称。</translation>
+    </message>
+    <message>
+        <source>its name is longer than %1 bytes.</source>
+        <translation>其名称超过 %1 字节。</translation>
+    </message>
+    <message>
+        <source>Windows does not allow this file name.</source>
+        <translation>Windows 不允许此文件名。</translation>
+    </message>
+    <message>
+        <source>remove the comma before %1</source>
+        <translation>请删除 %1 前面的逗号</translation>
+    </message>
+    <message>
+        <source>a comma is missing between two objects</source>
+        <translation>两个对象之间缺少逗号</translation>
+    </message>
+    <message>
+        <source>comments are not allowed</source>
+        <translation>不允许使用注释</translation>
+    </message>
+    <message>
+        <source>strings need double quotes</source>
+        <translation>字符串必须使用双引号</translation>
+    </message>
+    <message>
+        <source>Replaces a file with different contents</source>
+        <translation>替换内容不同的文件</translation>
+    </message>
+    <message>
+        <source>New file</source>
+        <translation>新文件</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>跳过：%1</translation>
     </message>
 </context>
 <context>
@@ -18753,6 +18955,102 @@ Uses Qt %1.</source>
         <source>There are no znodes on the clipboard. Copy a znode first.</source>
         <translation>剪贴板中没有节点。请先复制一个节点。</translation>
     </message>
+    <message>
+        <source>Download to a folder…</source>
+        <translation>下载到文件夹…</translation>
+    </message>
+    <message>
+        <source>Upload a folder…</source>
+        <translation>上传文件夹…</translation>
+    </message>
+    <message>
+        <source>Writing %1…</source>
+        <translation>正在写入 %1…</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Downloaded %Ln znodes to %1.</source>
+        <translation>
+            <numerusform>已将 %Ln 个节点下载到 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Skipped znodes</source>
+        <translation>跳过的节点</translation>
+    </message>
+    <message>
+        <source>Folder: %1</source>
+        <translation>文件夹：%1</translation>
+    </message>
+    <message>
+        <source>New files: %1. Files to replace: %2. Unchanged files: %3. Skipped znodes: %4.</source>
+        <translation>新文件：%1。要替换的文件：%2。未变化的文件：%3。跳过的节点：%4。</translation>
+    </message>
+    <message>
+        <source>Replacing a file cannot be undone.</source>
+        <translation>替换文件后无法撤销。</translation>
+    </message>
+    <message>
+        <source>Download %1?</source>
+        <translation>下载 %1？</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Download %Ln znodes</source>
+        <translation>
+            <numerusform>下载 %Ln 个节点(&amp;D)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Download and replace %Ln files</source>
+        <translation>
+            <numerusform>下载并替换 %Ln 个文件(&amp;D)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Download %1 to a folder</source>
+        <translation>将 %1 下载到文件夹</translation>
+    </message>
+    <message>
+        <source>Upload a folder</source>
+        <translation>上传文件夹</translation>
+    </message>
+    <message>
+        <source>Skipped files</source>
+        <translation>跳过的文件</translation>
+    </message>
+    <message>
+        <source>Some files in %1 cannot be uploaded.</source>
+        <translation>%1 中的部分文件无法上传。</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Skip %Ln files</source>
+        <translation>
+            <numerusform>跳过 %Ln 个文件(&amp;S)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes of %1 cannot be read completely.</source>
+        <translation>
+            <numerusform>%1 中有 %Ln 个节点无法完整读取。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some ACLs are visible only with the admin permission. You can use the values without any ACLs, but znodes that are created from them give everyone full access.</source>
+        <translation>部分 ACL 只有具备管理权限才能查看。您可以只使用值而不带任何 ACL，但由此创建的节点允许所有人完全访问。</translation>
+    </message>
+    <message>
+        <source>Use &amp;values only</source>
+        <translation>只使用值(&amp;V)</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Skip %Ln znodes</source>
+        <translation>
+            <numerusform>跳过 %Ln 个节点(&amp;S)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::NoteLine</name>
@@ -19312,6 +19610,17 @@ You see a preview before anything is written.</source>
     <message>
         <source>Res&amp;tore %1…</source>
         <translation>恢复 %1(&amp;T)…</translation>
+    </message>
+</context>
+<context>
+    <name>viv::PathListDialog</name>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>

@@ -40,6 +40,7 @@ OLDER = {"get": "get [-s] [-w] path", "set ROOT": "set [-s] [-v version] path da
 
 
 def normal(text):
+    text = re.sub(r"(?m)^Line \d+: ", "", text)  # Only our shell prints the number of an invalid line.
     text = STAT.sub(r"\1", EVENT.sub("", text))
     return re.sub(r"\n\n+", "\n", text).strip()
 
@@ -82,6 +83,8 @@ class Shell(peers.EnsembleTest):
         for line, theirs, ours in self.both(USAGE):
             with self.subTest(line):
                 self.assertTrue(theirs)
+                # Our shell adds the cause and its own options.
+                ours = re.sub(r"^An argument is missing\.\n| \[-p\]|\|-file file| \[-file file \[-f\]\]", "", ours)
                 if peers.APACHE < (3, 9):
                     ours = OLDER.get(line, ours)
                 # Behind it stand a comment, or since 3.9 what each option does: `help` of ours says that.
@@ -105,6 +108,13 @@ class Shell(peers.EnsembleTest):
         self.assertIn(limits, theirs.replace(self.root, "ROOT"))
         ours = self.answers(self.viv(), [f"listquota {self.root}"])[0]
         self.assertIn(limits.replace("countHardLimit=-1", "countHardLimit=9"), ours.replace(self.root, "ROOT"))
+
+    def test_deprecated_forms_run_in_both(self):
+        for line, theirs, ours in self.both(["create ROOT x", "get ROOT watch", "ls ROOT true", "stat ROOT 1", "delete ROOT 0"])[1:]:
+            with self.subTest(line):
+                notice = re.compile(r"'\w+ path \[\w+\]' has been deprecated.*")
+                self.assertRegex(ours, notice)
+                self.assertEqual(notice.sub("", ours).strip(), notice.sub("", theirs).strip())
 
     def test_persistent_watches_tell_of_every_change(self):
         lines = [f"create {self.root}", f"addWatch {self.root}", f"create {self.root}/a", f"set {self.root}/a x",

@@ -19,8 +19,9 @@ QString leftOutText(const Branch& branch) {
     return oneAfterTheOther(sentences);
 }
 
-BranchReader::BranchReader(Session& session, std::vector<std::string> roots, QObject* parent)
+BranchReader::BranchReader(Session& session, std::vector<std::string> roots, QObject* parent, bool valuesOnly)
     : QObject(parent), walk_(new Subtree(session, std::move(roots), this, kZnodesAtMost)) {
+    read_->valuesOnly = valuesOnly;
     connect(walk_, &Subtree::progressed, this, &BranchReader::look);
 }
 
@@ -43,14 +44,13 @@ void BranchReader::look() {
 
 void BranchReader::end(const QString& problem) {
     if (std::exchange(ended_, true)) return;
-    const Branch branch =
-        problem.isEmpty() ? branchOf(walk_->roots(), std::move(*read_), walk_->report()) : Branch();
+    if (problem.isEmpty()) branch_ = branchOf(walk_->roots(), std::move(*read_), walk_->report());
     QString why = problem;
-    if (why.isEmpty() && branch.znodes.empty())
-        why = branch.unread.empty()
+    if (why.isEmpty() && branch_.znodes.empty())
+        why = branch_.unread.empty()
                   ? tr("There is nothing to copy, because ephemeral znodes cannot be copied.")
-                  : failureSentence(branch.unread.front());
-    Q_EMIT finished(branch, why);
+                  : failureSentence(branch_.unread.front());
+    Q_EMIT finished(branch_, why);
 }
 
 } // namespace viv

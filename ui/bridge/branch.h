@@ -17,11 +17,14 @@ class BranchReader : public QObject {
     static constexpr std::size_t kZnodesAtMost = 500'000;
     static constexpr std::int64_t kBytesAtMost = 256 * 1024 * 1024; // The total size of the values.
 
-    // Starts reading immediately.
-    BranchReader(Session& session, std::vector<std::string> roots, QObject* parent = nullptr);
+    // Starts reading immediately. If `valuesOnly` is true, no ACL is read.
+    BranchReader(Session& session, std::vector<std::string> roots, QObject* parent = nullptr,
+                 bool valuesOnly = false);
 
     std::size_t read() const { return walk_->done(); }
     void cancel() { walk_->cancel(); }
+    // Moves the result out of the reader. The only receiver of finished() may call this to avoid a copy.
+    Branch take() { return std::move(branch_); }
 
   Q_SIGNALS:
     void progressed();
@@ -35,6 +38,7 @@ class BranchReader : public QObject {
     Subtree* walk_;
     std::shared_ptr<BranchRead> read_ =
         std::make_shared<BranchRead>(); // Owned by the dialer's thread until the read ends.
+    Branch branch_;
     bool ended_ = false;
 };
 

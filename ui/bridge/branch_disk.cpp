@@ -1,5 +1,6 @@
 #include "ui/bridge/branch_disk.h"
 
+#include "formats/folder.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/written_file.h"
 
@@ -7,19 +8,20 @@ namespace viv {
 
 using namespace zk::formats;
 
-void saveBranch(const QString& file, Images znodes, QObject* receiver,
-                std::function<void(const QString& problem)> done) {
-    const bool json = file.endsWith(QLatin1String(".json"), Qt::CaseInsensitive);
-    BackgroundTask::run(
-        receiver,
-        [file, json, znodes = std::move(znodes)] {
-            return writePrivateFile(file, json ? branchAsJson(znodes) : branchAsLines(znodes));
-        },
-        std::move(done));
+void saveBranch(const QString& file, std::shared_ptr<const Branch> branch, QObject* receiver,
+                std::function<void(const QString& problem)> done, const Stopped& stopped) {
+    const auto save = [source = std::move(branch), stopped](const std::string& path) -> zk::Result<void> {
+        if (const auto size = saveBranchFile(path, *source, exportFormOf(path), stopped); !size)
+            return size.error();
+        return {};
+    };
+    BackgroundTask::run(receiver, [file, save] { return writeFileWith(file, save); }, std::move(done));
 }
 
-void openBranch(const QString& file, QObject* receiver, std::function<void(const BranchFile& file)> done) {
-    BackgroundTask::run(receiver, [file] { return openBranchFile(file.toStdString()); }, std::move(done));
+void openBranch(const QString& file, QObject* receiver, std::function<void(BranchFile file)> done,
+                const Stopped& stopped) {
+    BackgroundTask::run(
+        receiver, [file, stopped] { return openFileOrFolder(file.toStdString(), stopped); }, std::move(done));
 }
 
 } // namespace viv

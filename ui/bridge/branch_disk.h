@@ -13,10 +13,10 @@ namespace viv {
 
 // Writes JSON if the file name ends in .json, and the text form otherwise. Only the user can read
 // the file. `problem` is empty on success.
-void saveBranch(const QString& file, Images znodes, QObject* receiver,
-                std::function<void(const QString& problem)> done);
-// Reads a file in either form. If that fails, the result's problem names the file and the cause.
+void saveBranch(const QString& file, std::shared_ptr<const Branch> branch, QObject* receiver,
+                std::function<void(const QString& problem)> done, const Stopped& stopped = {});
+// Reads an export file or a folder. If that fails, the result's problem names the file and the cause.
 void openBranch(const QString& file, QObject* receiver,
-                std::function<void(const zk::formats::BranchFile& file)> done);
+                std::function<void(zk::formats::BranchFile file)> done, const Stopped& stopped = {});
 
 } // namespace viv

@@ -47,16 +47,22 @@ class BlockWriter : public std::streambuf {
 template <class Contents>
 QString replaceUserFile(const QString& file, const Contents& contents,
                         const zk::storage::ReplaceOptions& options = {}) {
+    return writeFileWith(file, [&](const std::string& path) {
+        return zk::storage::replaceFile(*zk::storage::systemDisk(), path, contents, options);
+    });
+}
+
+} // namespace
+
+QString writeFileWith(const QString& file,
+                      const std::function<zk::Result<void>(const std::string& path)>& replace) {
     const QString failure =
         QCoreApplication::translate("WrittenFile", "%1 could not be written: %2. Choose another location.");
     if (const QFileInfo old(file); old.isFile() && !old.isWritable())
         return failure.arg(file, QCoreApplication::translate("WrittenFile", "the file is read-only"));
-    const auto written = zk::storage::replaceFile(
-        *zk::storage::systemDisk(), QDir::fromNativeSeparators(file).toStdString(), contents, options);
+    const auto written = replace(QDir::fromNativeSeparators(file).toStdString());
     return written ? QString() : failure.arg(file, fromCore(written.error().sentence()));
 }
-
-} // namespace
 
 QString writeFile(const QString& file, QByteArrayView bytes) {
     return replaceUserFile(file, std::string_view(bytes.data(), std::size_t(bytes.size())));

@@ -164,11 +164,6 @@ Result<void> checkPastExportFile(const std::string& file) {
                  Sentence::data(file + " already exists. Choose another name, or delete it.")};
 }
 
-Result<void> writePastExportFile(const std::string& file, std::string_view text) {
-    if (auto unused = checkPastExportFile(file); !unused) return unused;
-    return storage::replaceFile(*storage::systemDisk(), file, text, storage::kPrivateFile);
-}
-
 int exportPastSubtree(const PastArguments& arguments, const PastTree& past, const tree::Znode& /*znode*/) {
     const auto branch = past.branch(arguments.path, terminalProgress());
     if (!branch) return failInspection(branch.error());
@@ -180,17 +175,18 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
     const bool asJson = !arguments.format.empty() ? arguments.format == "json"
                         : toFile                  ? arguments.file.ends_with(".json")
                                                   : arguments.json;
-    const std::string text =
-        asJson ? formats::branchAsJson(branch->znodes) : formats::branchAsLines(branch->znodes);
+    const auto form = asJson ? formats::ExportForm::Json : formats::ExportForm::Text;
     if (branch->ephemerals > 0) std::cerr << "Ephemeral znodes skipped: " << branch->ephemerals << ".\n";
-    if (text.size() > formats::kBranchFileLimit)
+    if (toFile)
+        if (const auto unused = checkPastExportFile(arguments.file); !unused)
+            return failInspection(unused.error());
+    const auto print = [](std::string_view piece) { return (std::cout << piece).good(); };
+    const auto size = toFile ? formats::saveBranchFile(arguments.file, *branch, form)
+                             : Result<std::uint64_t>(formats::writeBranch(*branch, form, print));
+    if (!size) return failInspection(size.error());
+    if (*size > formats::kBranchFileLimit)
         std::cerr << "Warning: The export is too large for import. Export smaller subtrees instead.\n";
-    if (!toFile) {
-        std::cout << text << std::flush;
-        return std::cout ? 0 : fail("The export could not be written to standard output.");
-    }
-    if (const auto written = writePastExportFile(arguments.file, text); !written)
-        return failInspection(written.error());
+    if (!toFile) return std::cout.flush() ? 0 : fail("The export could not be written to standard output.");
     if (const auto counts = acts::protectionOf(branch->znodes); counts.unreadable + counts.withDigests > 0)
         std::cerr << Core::tr("The export contains protected data: %1 {value|values} with restricted read "
                               "access and %2 {ACL|ACLs} with password digests.",
@@ -198,15 +194,13 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
                   << "\n";
     const std::size_t count = branch->znodes.size();
     boost::json::object out = pastStateJson(past, arguments.path);
-    out.insert({{"file", arguments.file},
-                {"znodes", count},
-                {"bytes", text.size()},
-                {"ephemerals", branch->ephemerals}});
+    out.insert(
+        {{"file", arguments.file}, {"znodes", count}, {"bytes", *size}, {"ephemerals", branch->ephemerals}});
     if (arguments.json)
         printPastJson(out);
     else
-        std::cout << Core::tr("Exported %1 {znode|znodes} (%2 {byte|bytes}) at zxid %3 to %4\n", count,
-                              text.size(), hex(past.zxid()), arguments.file);
+        std::cout << Core::tr("Exported %1 {znode|znodes} (%2 {byte|bytes}) at zxid %3 to %4\n", count, *size,
+                              hex(past.zxid()), arguments.file);
     return 0;
 }
 

@@ -2,14 +2,20 @@
 #include "viv/shell/line_reader.h"
 
 #include "base/bytes.h"
+#include "base/characters.h"
 #include "shell/complete.h"
 #include "shell/words.h"
 
+#include <fcntl.h>
 #include <histedit.h>
+#include <langinfo.h>
 #include <pthread.h>
+#include <termios.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
+#include <cerrno>
 #include <clocale>
 #include <csignal>
 #include <cstdio>
@@ -21,16 +27,58 @@ namespace {
 
 constexpr int kHistoryLines = 1000;
 
+// Selects a UTF-8 locale, because libedit drops the characters that its locale lacks. Returns false if the
+// system has none.
+bool selectUtf8Locale() {
+    return std::ranges::any_of(std::initializer_list<const char*>{"", "C.UTF-8", "en_US.UTF-8", "UTF-8"},
+                               [](const char* name) {
+                                   return std::setlocale(LC_CTYPE, name) != nullptr &&
+                                          std::string_view(nl_langinfo(CODESET)) == "UTF-8";
+                               });
+}
+
+// Appends the terminal's next byte, or returns false at the end of the input. Like libedit's own reader, it
+// restores the terminal's mode and redraws the line after SIGCONT.
+bool readTerminalByte(EditLine* edit, std::string& bytes) {
+    static constinit std::atomic<bool> continued = false;
+    termios mode{};
+    ::tcgetattr(STDIN_FILENO, &mode);
+    struct sigaction action{}, previous{};
+    action.sa_handler = [](int) { continued = true; };
+    ::sigaction(SIGCONT, &action, &previous);
+    char byte = 0;
+    ssize_t count = 0;
+    while ((count = ::read(STDIN_FILENO, &byte, 1)) < 0 && (errno == EINTR || errno == EAGAIN)) {
+        if (errno == EAGAIN) ::fcntl(STDIN_FILENO, F_SETFL, ::fcntl(STDIN_FILENO, F_GETFL) & ~O_NONBLOCK);
+        if (!continued.exchange(false)) continue;
+        ::tcsetattr(STDIN_FILENO, TCSADRAIN, &mode);
+        el_set(edit, EL_REFRESH);
+    }
+    ::sigaction(SIGCONT, &previous, nullptr);
+    if (count == 1) bytes += byte;
+    return count == 1;
+}
+
+bool continuesCharacter(char byte) {
+    return (byte & 0xC0) == 0x80;
+}
+
+// Returns true if more bytes are needed to decide whether these start with a UTF-8 character.
+bool isPartialCharacter(std::string_view bytes) {
+    return bytes.empty() || (!firstCharacter(bytes).valid && !continuesCharacter(bytes.front()) &&
+                             bytes.size() < 4 && std::ranges::all_of(bytes.substr(1), continuesCharacter));
+}
+
 class TerminalReader : public LineReader {
   public:
     TerminalReader(Completer completer, std::string historyFile)
         : completer_(std::move(completer)), historyFile_(std::move(historyFile)),
           edit_(el_init("viv", stdin, stdout, stderr)), history_(history_init()) {
-        std::setlocale(LC_CTYPE, "");
         el_set(edit_, EL_CLIENTDATA, this);
         el_set(edit_, EL_PROMPT, &TerminalReader::prompt);
         el_set(edit_, EL_EDITOR, "emacs");
         el_set(edit_, EL_SIGNAL, 1);
+        el_wset(edit_, EL_GETCFN, &TerminalReader::readCharacter);
         el_set(edit_, EL_ADDFN, "viv-complete", "complete the word", &TerminalReader::complete);
         el_set(edit_, EL_BIND, "^I", "viv-complete", nullptr);
         history(history_, &event_, H_SETSIZE, kHistoryLines);
@@ -59,6 +107,9 @@ class TerminalReader : public LineReader {
         std::string line(got, static_cast<std::size_t>(count));
         while (!line.empty() && (line.back() == '\n' || line.back() == '\r'))
             line.pop_back();
+        // The invalid input is passed on as an invalid byte, so that the interpreter rejects the line.
+        if (const std::size_t at = line.find("\uFFFD"); sawInvalidInput_ && at != std::string::npos)
+            return line.replace(at, 1, "\xFF");
         if (shell::mayBeKept(line)) history(history_, &event_, H_ENTER, line.c_str());
         return line;
     }
@@ -75,6 +126,18 @@ class TerminalReader : public LineReader {
         return *static_cast<TerminalReader*>(self);
     }
     static char* prompt(EditLine* edit) { return of(edit).prompt_.data(); }
+
+    // Reads an invalid byte as U+FFFD. libedit would drop it, and the rest could be another valid command.
+    static int readCharacter(EditLine* edit, wchar_t* result) {
+        TerminalReader& self = of(edit);
+        while (isPartialCharacter(self.pending_))
+            if (!readTerminalByte(edit, self.pending_)) return 0;
+        const Character character = firstCharacter(self.pending_);
+        self.pending_.erase(0, character.bytes);
+        if (!character.valid) self.sawInvalidInput_ = true;
+        *result = character.valid ? static_cast<wchar_t>(character.code) : L'\uFFFD';
+        return 1;
+    }
 
     // Without the values of znodes, which only this session's own history has.
     void save() {
@@ -93,8 +156,11 @@ class TerminalReader : public LineReader {
         const std::string line(info->buffer, info->cursor);
         const auto candidates = of(edit).completer_(line);
         if (candidates.empty()) return CC_ERROR;
-        const std::string more = shell::continuation(line, candidates);
-        if (!more.empty()) return el_insertstr(edit, more.c_str()) == 0 ? CC_REFRESH : CC_ERROR;
+        if (const std::string completed = shell::completedLine(line, candidates); completed != line) {
+            el_deletestr(
+                edit, static_cast<int>(std::ssize(line) - std::ranges::count_if(line, continuesCharacter)));
+            return el_insertstr(edit, completed.c_str()) == 0 ? CC_REFRESH : CC_ERROR;
+        }
         std::fputc('\n', stdout);
         for (const std::string& candidate : candidates)
             std::fprintf(stdout, "%s  ", withoutControls(candidate).c_str());
@@ -104,6 +170,8 @@ class TerminalReader : public LineReader {
 
     Completer completer_;
     std::string historyFile_, prompt_;
+    std::string pending_; // The bytes that were read, but not yet passed to libedit.
+    bool sawInvalidInput_ = false;
     const pthread_t thread_ = ::pthread_self(); // that reads
     std::atomic<bool> reading_ = false;
     EditLine* edit_;
@@ -114,7 +182,7 @@ class TerminalReader : public LineReader {
 } // namespace
 
 std::unique_ptr<LineReader> makeTerminalReader(Completer completer, std::string historyFile) {
-    if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) return makePlainReader();
+    if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO) || !selectUtf8Locale()) return makePlainReader();
     return std::make_unique<TerminalReader>(std::move(completer), std::move(historyFile));
 }
 

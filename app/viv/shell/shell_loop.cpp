@@ -4,6 +4,9 @@
 #include "shell/complete.h"
 #include "shell/print.h"
 #include "shell/servers.h"
+#include "shell/task.h"
+
+#include <boost/json/parse.hpp>
 
 #include <algorithm>
 #include <future>
@@ -26,6 +29,18 @@ std::string_view stateWord(client::SessionState state) {
     return "UNKNOWN";
 }
 
+// Adds the line number to the error for an invalid command. The errors of a server name the znode instead,
+// and keep the wording of zkCli.sh, on which scripts depend.
+void addLineNumber(shell::Outcome& outcome, std::size_t line) {
+    if (outcome.status != shell::kStatusUsage && outcome.status != shell::kStatusUnknownCommand) return;
+    if (!outcome.err.empty()) outcome.err.insert(0, "Line " + std::to_string(line) + ": ");
+    boost::system::error_code notJson;
+    boost::json::value error = boost::json::parse(outcome.out, notJson);
+    if (!error.is_object() || !error.get_object().contains("error")) return;
+    error.get_object()["line"] = line;
+    outcome.out = shell::jsonLine(error.get_object());
+}
+
 } // namespace
 
 // Values and names are others' words, and a terminal obeys what stands in them.
@@ -37,6 +52,15 @@ void Printer::print(const std::string& out, const std::string& err) {
     const std::lock_guard lock(mutex_);
     write(out_, out, terminals_.out);
     write(err_, err, terminals_.err);
+}
+
+bool Printer::printStream(const shell::Outcome::Stream& stream) {
+    const std::lock_guard lock(mutex_);
+    stream([this](std::string_view piece) {
+        write(out_, std::string(piece), terminals_.out);
+        return out_.good();
+    });
+    return out_.good();
 }
 
 void Printer::say(const std::string& text) {
@@ -77,19 +101,27 @@ void ShellLoop::open() {
     session_ = std::make_unique<ShellSession>(dialer_, options_, json_, watched, patience_, explain_, linked);
 }
 
-int ShellLoop::tell(const shell::Outcome& outcome) {
+int ShellLoop::tell(shell::Outcome outcome) {
+    if (scriptLine_ > 0) addLineNumber(outcome, scriptLine_);
+    if (outcome.stream && !printer_.printStream(outcome.stream)) {
+        outcome.status = shell::kStatusFailed;
+        outcome.err += "The output is incomplete, because standard output could not be written.\n";
+    }
     printer_.print(outcome.out, outcome.err);
     return outcome.status;
 }
 
 int ShellLoop::runWords(const std::vector<std::string>& words) {
     shell::Interpreter::Step step = interpreter_.read(words);
-    // Standard input holds no commands in this mode, so "-" can read an export from it.
+    // Standard input holds no commands in this mode, so "-" can read an export or a value from it.
     if (auto* const command = std::get_if<shell::Command>(&step)) {
         std::vector<std::string>& arguments = command->arguments;
         if (command->spec->verb == shell::Verb::Diff)
             std::ranges::replace(arguments, std::string("-"), std::string("file:/dev/stdin"));
         if (command->spec->verb == shell::Verb::Import && arguments[0] == "-") arguments[0] = "/dev/stdin";
+        const bool writes =
+            command->spec->verb == shell::Verb::Create || command->spec->verb == shell::Verb::Set;
+        if (writes && command->text("file") == "-") command->options["file"] = "/dev/stdin";
     }
     return carryOut(step);
 }
@@ -102,10 +134,12 @@ int ShellLoop::runLines(LineReader& reader) {
     while (!quit_) {
         const auto line = reader.read(reader.isTerminal() ? prompt() : std::string());
         if (!line) break;
+        if (!reader.isTerminal()) ++scriptLine_;
         if (const int result = carryOut(interpreter_.read(*line)); result != shell::kStatusOk)
             status = result;
         if (status == shell::kStatusInterrupted && !reader.isTerminal()) break; // Ctrl-C ends a script.
     }
+    scriptLine_ = 0;
     printer_.reads(nullptr);
     if (const Sentence problem = reader.problem())
         return tell(shell::misunderstood({Errc::Malformed, problem}, json_));
@@ -134,7 +168,7 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
                         (status.state == client::SessionState::Connecting && status.session != 0);
     if (outcome.status != shell::kStatusOk && isLost && readsLines_ && !json_ && !command.has("json"))
         outcome.err += "Use \"connect\" to open a new session.\n";
-    return tell(outcome);
+    return tell(std::move(outcome));
 }
 
 shell::Outcome ShellLoop::askServers(const shell::Command& command) {

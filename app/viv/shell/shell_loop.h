@@ -19,6 +19,8 @@ class Printer {
     Printer(std::ostream& out, std::ostream& err, Terminals terminals = {})
         : out_(out), err_(err), terminals_(terminals) {}
     void print(const std::string& out, const std::string& err = {});
+    // Prints a long output, without events between its pieces. Returns false if it could not be written.
+    bool printStream(const shell::Outcome::Stream& stream);
     // What comes by itself, in the middle of a line that is being typed.
     void interrupt(const std::string& text);
     // Likewise, for a person only: nothing is printed where no terminal is read.
@@ -65,7 +67,7 @@ class ShellLoop {
     int close();
     shell::Outcome askServers(const shell::Command& command);
     void open();
-    int tell(const shell::Outcome& outcome);
+    int tell(shell::Outcome outcome);
 
     ensemble::Dialer& dialer_;
     client::Options options_;
@@ -79,6 +81,7 @@ class ShellLoop {
     shell::Decode decode_;
     std::unique_ptr<health::MonitorService> monitors_;
     std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.
+    std::size_t scriptLine_ = 0;               // The number of the script's line that is running, or 0.
     bool quit_ = false;
     bool readsLines_ = false; // False if the program runs a single command.
 };

@@ -107,6 +107,7 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
     };
     shell::Environment environment;
     environment.readOnly = readOnly_;
+    environment.streams = true;
     environment.decode = decode_;
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};

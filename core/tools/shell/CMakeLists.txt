@@ -1,6 +1,6 @@
 zk_module(shell
-  SOURCES complete.cpp config.cpp copy.cpp diff.cpp du.cpp export.cpp find.cpp grammar.cpp interpreter.cpp pattern.cpp print.cpp
-          quota.cpp run.cpp server_replies.cpp servers.cpp subtrees.cpp summary.cpp text.cpp watch.cpp words.cpp
+  SOURCES complete.cpp config.cpp copy.cpp create.cpp diff.cpp du.cpp export.cpp find.cpp grammar.cpp interpreter.cpp pattern.cpp print.cpp
+          quota.cpp run.cpp server_replies.cpp servers.cpp subtrees.cpp summary.cpp text.cpp value_file.cpp watch.cpp words.cpp
           local_time_$<IF:$<BOOL:${WIN32}>,windows,posix>.cpp
   DEPENDS acts formats health storage summary
   EXTERNAL Boost::json fmt::fmt)

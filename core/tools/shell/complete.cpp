@@ -4,6 +4,7 @@
 #include "shell/words.h"
 
 #include "admin/commands.h"
+#include "base/characters.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -16,7 +17,7 @@ namespace {
 std::vector<std::string> wordsFor(const Spec& spec, const std::string& before) {
     if (spec.verb == Verb::AddWatch && before == "-m") return {"PERSISTENT", "PERSISTENT_RECURSIVE"};
     if (spec.verb == Verb::PrintWatches) return {"off", "on"};
-    if (spec.verb == Verb::Export && before == "-format") return {"json", "text"};
+    if (spec.verb == Verb::Export && before == "-format") return {"folder", "json", "text"};
     if (spec.verb == Verb::Admin && before == "-scheme") return {"http", "https"};
     std::vector<std::string> words;
     if (spec.verb == Verb::Word && before == spec.name) {
@@ -27,7 +28,7 @@ std::vector<std::string> wordsFor(const Spec& spec, const std::string& before) {
         for (const admin::CommandRow& row : admin::commandRows())
             words.emplace_back(row.names.front());
     for (const Option& option : optionsOf(spec))
-        words.push_back("-" + option.name);
+        words.push_back((option.name == "values-only" ? "--" : "-") + option.name);
     if (isSubtreeCommand(spec.verb) && std::ranges::count(words, "-n") != 0) words.emplace_back("--dry-run");
     if (isExtension(spec.verb)) words.emplace_back("--json");
     return words;
@@ -36,6 +37,7 @@ std::vector<std::string> wordsFor(const Spec& spec, const std::string& before) {
 // Returns true if the word after `before` can be the path of a znode, as opposed to the name of a file.
 bool takesZnode(const Spec& spec, const std::vector<std::string>& before) {
     const auto isArgument = [](const std::string& word) { return word == "-" || !word.starts_with('-'); };
+    if (before.back() == "-file") return false;
     if (spec.verb == Verb::Import) return std::any_of(before.begin() + 1, before.end(), isArgument);
     if (spec.verb == Verb::Export)
         return std::ranges::none_of(before, [](const std::string& word) { return word.starts_with('/'); });
@@ -80,13 +82,25 @@ std::vector<std::string> matchingPaths(const CompletionQuery& query,
     return paths;
 }
 
-std::string continuation(std::string_view line, const std::vector<std::string>& candidates) {
+std::string completedLine(std::string_view line, const std::vector<std::string>& candidates) {
     std::string common = candidates.front();
     for (const std::string& candidate : candidates) {
         const auto end = std::ranges::mismatch(common, candidate).in1;
         common.erase(end, common.end());
     }
-    return common.substr(unfinishedWord(line).stem.size()) + (candidates.size() == 1 ? " " : "");
+    while (!isUtf8(common)) // Different characters can start with the same bytes.
+        common.pop_back();
+    const Unfinished unfinished = unfinishedWord(line);
+    const bool unique = candidates.size() == 1;
+    std::string word = asWord(common);
+    if (word.empty() || (!unique && common.size() <= unfinished.stem.size())) return std::string(line);
+    if (unique)
+        word += ' ';
+    else if (word != common)
+        word.pop_back(); // The quote stays open for the rest of the name.
+    else if (line.substr(unfinished.start).find_first_of("\"'") == 0)
+        word.insert(0, 1, line[unfinished.start]);
+    return std::string(line.substr(0, unfinished.start)) + word;
 }
 
 } // namespace zk::shell

@@ -21,8 +21,8 @@ CompletionQuery completionQuery(std::string_view line);
 std::vector<std::string> matchingPaths(const CompletionQuery& query,
                                        const std::vector<std::string>& children);
 
-// What can be written on behind `line`, which ends in the stem of all candidates: as much as they share, and
-// a blank where there is only one. Empty: there are several ways to go on. Precondition: at least one.
-std::string continuation(std::string_view line, const std::vector<std::string>& candidates);
+// Returns the line with its last word extended as far as all candidates agree, and quoted if necessary. A
+// single candidate is followed by a space. There must be at least one, and each must start with the stem.
+std::string completedLine(std::string_view line, const std::vector<std::string>& candidates);
 
 } // namespace zk::shell

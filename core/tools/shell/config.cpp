@@ -1,5 +1,6 @@
 // config and reconfig: the ensemble's configuration, which is the data of /zookeeper/config whatever the
 // session's chroot.
+#include "base/encoding.h"
 #include "base/join.h"
 #include "base/parse.h"
 #include "base/text_file.h"
@@ -44,7 +45,10 @@ Result<std::string> membersOf(const std::string& file) {
             Errc::Malformed,
             Core::tr("%1 does not list any servers. Add a line of the form server.N=... for each server.",
                      file)};
-    return joinWith(members, ",");
+    const std::string list = joinWith(members, ",");
+    if (const Sentence why = encodingProblem(list))
+        return Error{Errc::Malformed, Core::tr("%1: %2", file, why)};
+    return list;
 }
 
 // The body of a reconfig request; a text that is not given is null.

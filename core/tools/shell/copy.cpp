@@ -83,7 +83,8 @@ class CopyReport {
                                    {"unchanged", counts_[Kind::Unchanged]},
                                    {"remaining", remaining},
                                    {"ephemerals", plan.source.ephemerals},
-                                   {"unreadable", plan.source.leftOut}});
+                                   {"unreadable", plan.source.leftOut},
+                                   {"omitted", formats::omissionsJson(plan.source.omissions)}});
             return result;
         }
         result.out = std::move(text_);
@@ -260,6 +261,8 @@ void runCp(const Task& given) {
         WritePlan plan{std::move(read), {to}, false, task.command.has("f")};
         if (!recursive && plan.source.znodes.front().stat.numChildren > 0)
             plan.warning = Core::tr("The children of %1 are not copied. To copy them, use -r.", task.path);
+        if (task.command.has("values-only"))
+            plan.warning = formats::joinWarnings(plan.warning, acts::valuesOnlyWarning());
         writePlan(task, std::move(plan));
     });
 }
@@ -270,7 +273,12 @@ void runImport(const Task& task) {
     readExportFile(task, given[0], [task](formats::BranchFile file) {
         const std::vector<std::string>& arguments = task.command.arguments;
         const std::string place = acts::commonPlace(file.branch.roots);
-        const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], place) : place;
+        // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
+        const std::string named = arguments[0].ends_with("/.") ? "/" : place;
+        const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;
+        if (target == "/" && acts::reachesReserved(file.branch, place, target))
+            return task.fail("Refused", Core::tr("%1 is reserved for ZooKeeper. Choose another path.",
+                                                 std::string("/zookeeper")));
         std::vector<std::string> targets = acts::movedFrom(place, file.branch.roots, target);
         writePlan(task,
                   {std::move(file.branch), std::move(targets), true, task.command.has("f"), file.warning});

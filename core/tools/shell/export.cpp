@@ -1,82 +1,138 @@
-// export: writes a subtree to a file or to standard output.
+// export: writes a subtree to a file, a folder or standard output.
 #include "acts/protection.h"
-#include "base/characters.h"
 #include "base/path.h"
+#include "formats/folder.h"
 #include "shell/subtrees.h"
-#include "storage/disk.h"
+#include "shell/value_file.h"
 
+#include <boost/json/array.hpp>
 #include <fmt/format.h>
-
-#include <algorithm>
 
 namespace zk::shell {
 
 namespace {
 
-// Returns why the file must not be written, or an empty message.
-Sentence exportObstacle(const std::string& file, bool replaces) {
-    std::error_code ignored; // Writing the file reports any other problem.
-    const auto status = std::filesystem::status(pathOf(file), ignored);
-    if (!std::filesystem::exists(status)) return {};
-    if (!std::filesystem::is_regular_file(status))
-        return Core::tr("%1 is not a regular file. Choose another file.", file);
-    return replaces ? Sentence() : Core::tr("%1 already exists. Use -f to replace it.", file);
+// In these functions, `file` is empty for standard output. They block, except for readAndExport().
+
+formats::ExportForm requestedForm(const Task& task, const std::string& file) {
+    if (!task.command.has("format") && !file.empty()) return formats::exportFormOf(file);
+    const bool json = task.command.has("format") ? task.command.text("format") == "json" : task.json;
+    return json ? formats::ExportForm::Json : formats::ExportForm::Text;
 }
 
-// Writes a file that only this user can read. The file may have appeared while the subtree was being read.
-Result<void> writeExportFile(const std::string& file, std::string_view text, bool replaces) {
-    if (const Sentence obstacle = exportObstacle(file, replaces)) return Error{Errc::Malformed, obstacle};
-    return storage::replaceFile(*storage::systemDisk(), file, text, storage::kPrivateFile);
+Outcome omissionsOutcome(const acts::Branch& source) {
+    return {source.leftOut > 0 ? kStatusFailed : kStatusOk, {}, skippedText(source)};
 }
 
-// `file` is empty for standard output.
-bool exportsJson(const Task& task, const std::string& file) {
-    if (task.command.has("format")) return task.command.text("format") == "json";
-    if (file.empty()) return task.json;
-    return lowered(file).ends_with(".json");
-}
-
-// Formats and writes the export. This function blocks.
-Result<Outcome> exportSubtree(const Task& task, const acts::Branch& source, const std::string& file) {
-    Outcome outcome{source.leftOut > 0 ? kStatusFailed : kStatusOk, {}, skippedText(source)};
+// `fields` are added to the JSON output.
+std::string exportSummary(const Task& task, const acts::Branch& source, const std::string& file,
+                          std::size_t znodes, std::uint64_t bytes, const boost::json::object& fields = {}) {
     const bool dryRun = task.command.has("n");
-    std::string text = exportsJson(task, file) ? formats::branchAsJson(source.znodes)
-                                               : formats::branchAsLines(source.znodes);
-    if (file.empty() && !dryRun) {
-        // Line breaks within JSON strings are escaped, so this only joins the lines.
-        if (task.json && std::erase(text, '\n') > 0) text += '\n';
-        outcome.out = std::move(text);
-        return outcome;
-    }
-    if (!dryRun)
-        if (const auto result = writeExportFile(file, text, task.command.has("f")); !result)
-            return result.error();
+    if (!task.json)
+        return fmt::format("{} {} to {}\n", dryRun ? "Would export" : "Exported",
+                           Core::tr("%1 {znode|znodes} (%2 {byte|bytes})", znodes, bytes).english(),
+                           file.empty() ? std::string("standard output") : file);
+    boost::json::object out{{"path", task.path},
+                            {"file", file},
+                            {"dryRun", dryRun},
+                            {"znodes", znodes},
+                            {"bytes", bytes},
+                            {"ephemerals", source.ephemerals},
+                            {"unreadable", source.leftOut},
+                            {"omitted", formats::omissionsJson(source.omissions)}};
+    for (const auto& field : fields)
+        out[field.key()] = field.value();
+    return jsonLine(out);
+}
+
+Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::Branch>& source) {
+    Outcome outcome = omissionsOutcome(*source);
+    const Outcome::Stream stream = [source, form = requestedForm(task, {}),
+                                    oneLine = task.json](const formats::TextSink& print) {
+        formats::writeBranch(*source, form, [&](std::string_view piece) {
+            std::string text(piece);
+            if (oneLine) std::erase(text, '\n'); // Line breaks within JSON strings are escaped.
+            return print(text);
+        });
+        if (oneLine) print("\n");
+    };
+    if (task.environment.streams)
+        outcome.stream = stream;
+    else
+        stream([&outcome](std::string_view piece) {
+            outcome.out += piece;
+            return true;
+        });
+    return outcome;
+}
+
+Result<std::uint64_t> writeExportFile(const Task& task, const acts::Branch& source, const std::string& file) {
+    if (task.command.has("n")) return formats::writeBranch(source, requestedForm(task, file), {});
+    // The file may have appeared while the subtree was being read.
+    if (const Sentence problem = outputFileProblem(file, task.command.has("f")))
+        return Error{Errc::Malformed, problem};
+    return formats::saveBranchFile(file, source, requestedForm(task, file), task.stopped);
+}
+
+Result<Outcome> exportToFile(const Task& task, const acts::Branch& source, const std::string& file) {
+    const auto bytes = writeExportFile(task, source, file);
+    if (!bytes) return bytes.error();
+    Outcome outcome = omissionsOutcome(source);
     const acts::Protection protection = acts::protectionOf(source.znodes);
     if (protection.unreadable + protection.withDigests > 0)
         outcome.err += Core::tr("The export contains protected data: %1 {value|values} with restricted read "
                                 "access and %2 {ACL|ACLs} with password digests.\n",
                                 protection.unreadable, protection.withDigests)
                            .english();
-    const std::size_t count = source.znodes.size();
-    const Sentence size = Core::tr("%1 {znode|znodes} (%2 {byte|bytes})", count, text.size());
-    outcome.out = task.json
-                      ? jsonLine({{"path", task.path},
-                                  {"file", file},
-                                  {"dryRun", dryRun},
-                                  {"znodes", count},
-                                  {"bytes", text.size()},
-                                  {"ephemerals", source.ephemerals},
-                                  {"unreadable", source.leftOut}})
-                      : fmt::format("{} {} to {}\n", dryRun ? "Would export" : "Exported", size.english(),
-                                    file.empty() ? std::string("standard output") : file);
+    outcome.out = exportSummary(task, source, file, source.znodes.size(), *bytes);
     return outcome;
+}
+
+// Adds the znodes that the folder cannot hold to the omissions of `source`.
+Result<Outcome> exportToFolder(const Task& task, acts::Branch& source, const std::string& folder) {
+    const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
+    bool differs = false;
+    const auto mayReplace = [&](const std::string&) {
+        differs = true;
+        return replaces;
+    };
+    const auto report = formats::writeFolder(folder, source.znodes, {dryRun, mayReplace, task.stopped});
+    if (!report) return report.error();
+    source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
+    Outcome outcome = omissionsOutcome(source);
+    if (!report->omissions.empty()) outcome.status = kStatusFailed;
+    if (differs && !replaces) outcome.err += "To replace the files that differ, use -f.\n";
+    if (!task.json) {
+        for (const std::string& file : report->created)
+            outcome.out += (dryRun ? "Would create " : "Created ") + file + "\n";
+        for (const std::string& file : report->replaced)
+            outcome.out += (dryRun ? "Would replace " : "Replaced ") + file + "\n";
+    }
+    outcome.out +=
+        exportSummary(task, source, folder, report->znodes, report->bytes,
+                      {{"created", boost::json::array(report->created.begin(), report->created.end())},
+                       {"replaced", boost::json::array(report->replaced.begin(), report->replaced.end())},
+                       {"unchanged", report->unchanged}});
+    return outcome;
+}
+
+Sentence exportFileProblem(const std::string& file, bool replaces) {
+    std::error_code ignored;
+    if (std::filesystem::is_directory(pathOf(file), ignored))
+        return Core::tr("%1 is not a regular file. To export into a folder, use -format folder.", file);
+    return outputFileProblem(file, replaces);
 }
 
 void readAndExport(const Task& task, const std::string& file) {
     readSubtree(task, task.path, true, [task, file](acts::Branch read) {
-        const auto source = std::make_shared<const acts::Branch>(std::move(read));
+        const auto source = std::make_shared<acts::Branch>(std::move(read));
         offload(
-            task, [task, source, file] { return exportSubtree(task, *source, file); },
+            task,
+            [task, source, file]() -> Result<Outcome> {
+                if (task.command.text("format") == "folder") return exportToFolder(task, *source, file);
+                if (file.empty() && !task.command.has("n")) return exportToOutput(task, source);
+                return exportToFile(task, *source, file);
+            },
             [task, file](Result<Outcome> outcome) {
                 if (outcome) return task.finish(std::move(*outcome));
                 task.fail("File", Core::tr("The export to %1 failed: %2", file, outcome.error()));
@@ -91,26 +147,29 @@ void runExport(const Task& given) {
     const auto root = znodeArgument(given, command.arguments[0]);
     if (!root) return;
     const std::string format = command.text("format");
-    if (command.has("format") && format != "text" && format != "json")
-        return given.misuse(Core::tr("Unknown format: %1. Use text or json.", format));
+    if (command.has("format") && format != "text" && format != "json" && format != "folder")
+        return given.misuse(Core::tr("Unknown format: %1. Use text, json or folder.", format));
     Task task = given;
     task.path = *root;
     if (command.arguments.size() == 1 || command.arguments[1] == "-") {
+        if (format == "folder") return task.misuse(Core::tr("-format folder requires the name of a folder."));
         if (task.json && format == "text")
             return task.misuse(Core::tr("With --json, -format text requires a file."));
         return readAndExport(task, {});
     }
     if (!mayUseFiles(task)) return;
+    if (command.arguments[1].empty()) return task.fail("File", Core::tr("The file name is empty."));
+    const std::string file = pathText(fileArgument(command.arguments[1]));
+    if (format == "folder") {
+        task.command.options["values-only"]; // A folder cannot hold ACLs.
+        return readAndExport(task, file);
+    }
     // The file is checked first, because reading the subtree can take a long time.
     offload(
-        task,
-        [name = command.arguments[1], replaces = command.has("f")] {
-            const std::string file = pathText(fileArgument(name));
-            return std::pair(file, file.empty() ? Core::tr("The file name is empty.")
-                                                : exportObstacle(file, replaces));
-        },
-        [task](const std::pair<std::string, Sentence>& checked) {
-            checked.second ? task.fail("File", checked.second) : readAndExport(task, checked.first);
+        task, [file, replaces = command.has("f")] { return exportFileProblem(file, replaces); },
+        [task, file](const Sentence& problem) {
+            if (problem) return task.fail("File", problem);
+            readAndExport(task, file);
         });
 }
 

@@ -1,5 +1,6 @@
 #include "shell/grammar.h"
 
+#include "base/encoding.h"
 #include "base/error_category.h"
 #include "base/parse.h"
 
@@ -24,10 +25,10 @@ constexpr Spec kSpecs[] = {
      "c w s", 0, 0, false},
     {Verb::Connect, "connect", "host:port,...[/chroot]", "Close the session and open a new one.", "", 0, 1,
      false},
-    {Verb::Create, "create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]",
+    {Verb::Create, "create", "[-s] [-e] [-c] [-t ttl] [-p] path [data|-file file] [acl]",
      "Create a znode. -s makes it sequential, -e ephemeral, -c a container; -t sets a time to live in "
-     "milliseconds.",
-     "s e c t=long", 1, 3, true},
+     "milliseconds. -p creates missing parents, -file reads the data from a file.",
+     "s e c t=long p file=text", 1, 3, true},
     {Verb::Delete, "delete", "[-v version] path",
      "Delete a znode that has no children. -v requires the znode to have the given version.", "v=int", 1, 1,
      true},
@@ -38,10 +39,11 @@ constexpr Spec kSpecs[] = {
      "Remove a subtree's quota. To remove only one limit, use -n (znode count), -b (bytes), -N (hard count) "
      "or -B (hard bytes).",
      "n b N B", 1, 1, true},
-    {Verb::Get, "get", "[-s] [-w] [-b] [-x] [--decode] path",
+    {Verb::Get, "get", "[-s] [-w] [-b] [-x] [--decode] [-file file [-f]] path",
      "Print a znode's data. -s also prints the stat, -w sets a watch, -b prints Base64, -x prints a hex "
-     "dump, --decode decompresses and decodes the data.",
-     "s w b x -decode", 1, 1, true},
+     "dump, --decode decompresses and decodes the data. -file writes the exact bytes to a file, and -f "
+     "replaces an existing one.",
+     "s w b x -decode file=text f", 1, 1, true},
     {Verb::GetAcl, "getAcl", "[-s] path", "Print a znode's ACL. -s also prints the stat.", "s", 1, 1, true},
     {Verb::GetAllChildrenNumber, "getAllChildrenNumber", "path",
      "Print the number of descendants of a znode.", "", 1, 1, true},
@@ -71,10 +73,10 @@ constexpr Spec kSpecs[] = {
      "Remove this session's watches on a znode: -c child watches, -d data watches, -a all (the default). -l "
      "removes them locally even if the server is unreachable.",
      "c d a l", 1, 1, true},
-    {Verb::Set, "set", "path data [-s] [-v version] [-b]",
+    {Verb::Set, "set", "path data|-file file [-s] [-v version] [-b]",
      "Set a znode's data. -s prints the stat, -v requires the given version, -b decodes the data from "
-     "Base64.",
-     "s b v=int", 2, 2, true},
+     "Base64, -file reads it from a file.",
+     "s b v=int file=text", 2, 2, true},
     {Verb::SetAcl, "setAcl", "[-s] [-v version] [-R] path acl",
      "Set a znode's ACL to a comma-separated list of scheme:id:perms entries. -s prints the stat, -v "
      "requires the given ACL version, -R applies to the whole subtree.",
@@ -98,10 +100,10 @@ constexpr Spec kSpecs[] = {
      "Send an AdminServer command to all members, or to the member with the given ID or address. -p sets "
      "the AdminServer's port, -scheme its scheme, and -trust the certificate authorities for HTTPS.",
      "p=int scheme=text trust=text", 1, 2, false},
-    {Verb::Cp, "cp", "[-r] [-f] [-n] source target",
+    {Verb::Cp, "cp", "[-r] [-f] [-n] [--values-only] source target",
      "Copy a znode with its ACL. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
-     "--dry-run) only prints what would change.",
-     "r f n", 2, 2, true},
+     "--dry-run) only prints what would change, --values-only copies no ACLs.",
+     "r f n values-only", 2, 2, true},
     {Verb::Diff, "diff", "path|file path|file",
      "Compare the values and ACLs of two subtrees. Either can be an export file; write an absolute file "
      "name as file:/name.",
@@ -110,10 +112,10 @@ constexpr Spec kSpecs[] = {
      "Print the size of a subtree and of each child's subtree. -d sets the number of levels, -s prints only "
      "the total, -h prints KiB and MiB, -S sorts by size.",
      "d=int s h S", 0, 1, true},
-    {Verb::Export, "export", "[-f] [-n] [-format text|json] path [file]",
-     "Write a subtree to a file, or print it. -f replaces an existing file, -n (or --dry-run) writes "
-     "nothing, -format overrides the format that the file name implies.",
-     "f n format=text", 1, 2, true},
+    {Verb::Export, "export", "[-f] [-n] [-format text|json|folder] [--values-only] path [file]",
+     "Write a subtree to a file or folder, or print it. -f replaces existing files, -n (or --dry-run) writes "
+     "nothing, -format overrides the format that the file name implies, --values-only exports no ACLs.",
+     "f n format=text values-only", 1, 2, true},
     {Verb::Find, "find",
      "[path] [-name glob] [-iname glob] [-regex re] [-value text] [-grep re] [-i] [-ephemeral] [-owner "
      "session] [-size n] [-children n] [-mindepth n] [-maxdepth n] [-ls]",
@@ -124,8 +126,9 @@ constexpr Spec kSpecs[] = {
      "name=text iname=text regex=text value=text grep=text i ephemeral owner=text size=text children=text "
      "mindepth=int maxdepth=int ls",
      0, 1, true},
-    {Verb::Import, "import", "[-f] [-n] file [path]",
-     "Create the znodes of an export file, at their original path or at the given one. -f overwrites znodes "
+    {Verb::Import, "import", "[-f] [-n] file|folder [path]",
+     "Create the znodes of an export file or a folder, at their original path or at the given one. -f "
+     "overwrites znodes "
      "that differ, -n (or --dry-run) only prints what would change.",
      "f n", 1, 2, false},
     {Verb::Summary, "summary", "path",
@@ -228,19 +231,60 @@ Sentence unknown(std::string_view name) {
     return Core::tr("Command not found: %1. Type \"help\" to list the commands.", name);
 }
 
-// Until 3.4 "watch" and the version stood behind the other arguments. Empty: this is none of those forms.
-Sentence newForm(const Command& command, const std::vector<Option>& known) {
-    if (command.arguments.size() != command.spec->most + 1) return {};
-    const std::string& last = command.arguments.back();
-    const auto takes = [&](std::string_view name) {
-        return std::ranges::find(known, name, &Option::name) != known.end();
-    };
-    const std::string name(command.spec->name);
-    if (takes("w") && (last == "watch" || last == "true"))
-        return Core::tr("Since ZooKeeper 3.5, the syntax is: %1 -w %2", name, command.arguments.front());
-    if (takes("v") && fits(last, "int"))
-        return Core::tr("Since ZooKeeper 3.5, the syntax is: %1 -v version path ...", name);
-    return {};
+// Converts the syntax of ZooKeeper 3.4 that the zkCli.sh of 3.9 still runs. That shell takes any word for
+// "watch", but other words than these are more likely the rest of a path that lacks its quotes.
+void convertDeprecatedForm(Command& command) {
+    if (command.arguments.size() != 2) return;
+    const Verb verb = command.spec->verb;
+    const std::string last = lowered(command.arguments.back());
+    const bool meansWatch = last == "watch" || last == "true" || last == "false" || fits(last, "int");
+    if ((verb == Verb::Get || verb == Verb::Ls || verb == Verb::Stat) && meansWatch) {
+        command.options["w"];
+        command.notice = Core::tr("'%1 path [watch]' has been deprecated. Please use '%1 [-w] path' instead.",
+                                  command.spec->name);
+    } else if (verb == Verb::Delete && !command.has("v") && fits(last, "int")) {
+        command.options["v"] = last;
+        command.notice = Core::tr(
+            "'delete path [version]' has been deprecated. Please use 'delete [-v version] path' instead.");
+    } else {
+        return;
+    }
+    command.arguments.pop_back();
+}
+
+// Explains why a command has too many arguments. It quotes none of them, because they may be secret.
+Sentence surplusCause(const Command& command) {
+    const std::vector<std::string>& arguments = command.arguments;
+    const Verb verb = command.spec->verb;
+    if (verb == Verb::Set && command.has("file")) return Core::tr("Give either the data or -file, not both.");
+    for (const std::string& argument : arguments) {
+        if (argument.starts_with('#')) return Core::tr("A comment must be on its own line.");
+        if (argument.starts_with("“") || argument.starts_with("‘"))
+            return Core::tr("Typographic quotation marks do not group words. Use \" or ' instead.");
+        if (argument.starts_with('{') || argument.starts_with('['))
+            return Core::tr("Put JSON in single quotes.");
+        if (argument.ends_with(',') && std::ranges::count(argument, ':') >= 2)
+            return Core::tr("Remove the spaces between the entries of the list.");
+    }
+    if ((verb == Verb::Set || verb == Verb::SetAcl) && arguments.size() == 3 && fits(arguments.back(), "int"))
+        return Core::tr("To require a version, use -v. If an argument contains spaces, put it in quotes.");
+    return Core::tr("If an argument contains spaces, put it in quotes.");
+}
+
+Result<Command> withCheckedArguments(Command command) {
+    const Spec& spec = *command.spec;
+    std::vector<std::string>& arguments = command.arguments;
+    convertDeprecatedForm(command);
+    if ((spec.verb == Verb::Create || spec.verb == Verb::Set) && command.has("file") && !arguments.empty())
+        arguments.emplace(arguments.begin() + 1);
+    if (arguments.size() < spec.least) return misused(spec, Core::tr("An argument is missing."));
+    if (arguments.size() > spec.most)
+        return misused(spec, Core::tr("Too many arguments. %1", surplusCause(command)));
+    // A line with such text is rejected, but a program may pass any bytes on the command line.
+    if ((spec.verb == Verb::Create || spec.verb == Verb::Set) && arguments.size() > 1 &&
+        encodingProblem(arguments[1]))
+        command.notice = Core::tr("Warning: The data is not valid UTF-8. Its bytes are used unchanged.");
+    return command;
 }
 
 } // namespace
@@ -304,9 +348,7 @@ Result<Command> parseCommand(const std::vector<std::string>& words) {
             return misused(*spec, why);
         }
     }
-    if (parse.command.arguments.size() < spec->least || parse.command.arguments.size() > spec->most)
-        return misused(*spec, newForm(parse.command, parse.known));
-    return std::move(parse.command);
+    return withCheckedArguments(std::move(parse.command));
 }
 
 } // namespace zk::shell

@@ -95,7 +95,8 @@ std::string usageLine(const Spec& spec);
 struct Command {
     const Spec* spec = nullptr;
     std::map<std::string, std::string> options; // with their values
-    std::vector<std::string> arguments;
+    std::vector<std::string> arguments; // With -file, create and set have an empty argument for the data.
+    Sentence notice = {};               // A warning to print when the command runs.
 
     bool has(const std::string& option) const { return options.contains(option); }
     // Precondition: the option is followed by a number.

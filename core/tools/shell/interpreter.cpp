@@ -1,5 +1,6 @@
 #include "shell/interpreter.h"
 
+#include "base/encoding.h"
 #include "base/parse.h"
 #include "client/target.h"
 #include "shell/print.h"
@@ -20,6 +21,12 @@ Interpreter::Step Interpreter::read(const std::string& line) {
     if (const std::size_t first = line.find_first_not_of(" \t");
         first != std::string::npos && line[first] == '#')
         return Outcome();
+    if (const Sentence why = encodingProblem(line))
+        return misunderstood(
+            {Errc::Malformed, Core::tr("The command was not run: %1 In a terminal, select the UTF-8 "
+                                       "encoding. To store other bytes, use -file.",
+                                       why)},
+            json_);
     const auto words = splitWords(line);
     if (!words) return misunderstood(words.error(), json_);
     if (words->empty()) return Outcome();

@@ -4,6 +4,7 @@
 #include "shell/subtrees.h"
 #include "shell/task.h"
 #include "shell/text.h"
+#include "shell/value_file.h"
 
 #include "formats/packing.h"
 #include "tree/path.h"
@@ -62,36 +63,6 @@ void Task::ls() const {
                        }));
 }
 
-void Task::create() const {
-    using jute::CreateMode;
-    const bool sequential = command.has("s"), ephemeral = command.has("e"), container = command.has("c"),
-               lifetime = command.has("t");
-    if (container && (sequential || ephemeral))
-        return misuse(
-            Core::tr("-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential."));
-    if (lifetime && ephemeral) return misuse(Core::tr("TTLs cannot be used with Ephemeral znodes"));
-    if (lifetime && container) return misuse(Core::tr("TTLs cannot be used with Container znodes"));
-    Buffer data;
-    if (command.arguments.size() > 1) data = command.arguments[1];
-    std::vector<jute::Acl> acl = jute::openAcl();
-    if (command.arguments.size() > 2) {
-        auto parsed = parseAcl(command.arguments[2]);
-        if (!parsed) return finish(misunderstood(parsed.error(), json));
-        acl = std::move(*parsed);
-    }
-    auto done = answer<client::Created>([](const Task& task, const client::Created& created) {
-        task.print("Created " + created.path + "\n",
-                   {{"path", created.path}, {"stat", statJson(created.stat)}});
-    });
-    if (lifetime)
-        return client.createTtl(path, std::move(data), std::move(acl),
-                                sequential ? CreateMode::TtlSequential : CreateMode::Ttl,
-                                std::chrono::milliseconds(command.number("t", 0)), std::move(done));
-    const auto plain = static_cast<CreateMode>((ephemeral ? 1 : 0) + (sequential ? 2 : 0));
-    client.create(path, std::move(data), std::move(acl), container ? CreateMode::Container : plain,
-                  std::move(done));
-}
-
 // Decodes a value with the codecs that every program has.
 static Result<std::string> decompressedText(const std::string& bytes) {
     if (isPlainText(bytes)) return bytes;
@@ -122,6 +93,8 @@ static void printDecoded(const Task& task, const std::string& bytes, const jute:
 void Task::get() const {
     if (command.has("-decode") && (command.has("b") || command.has("x")))
         return misuse(Core::tr("--decode cannot be combined with -b or -x."));
+    if (command.has("file")) return client.getData(path, watcher(), answer<client::Data>(&saveValueFile));
+    if (command.has("f")) return misuse(Core::tr("-f requires -file."));
     client.getData(path, watcher(), answer<client::Data>([](const Task& task, const client::Data& data) {
                        object out{{"path", task.path}};
                        addDataJson(out, data.bytes);
@@ -232,6 +205,11 @@ void Task::sync() const {
 }
 
 void Runner::run(const Command& command, Finish finish) const {
+    if (command.notice)
+        finish = [notice = command.notice, report = finish](Outcome outcome) {
+            outcome.err.insert(0, notice.english() + "\n");
+            report(std::move(outcome));
+        };
     const bool hasPath = command.spec->path && !command.arguments.empty() && !isExtension(command.spec->verb);
     const Task task{client,
                     json || command.has("json"),
@@ -247,6 +225,9 @@ void Runner::run(const Command& command, Finish finish) const {
         if (!fault.empty())
             return task.finish(misunderstood({Errc::Malformed, Core::tr("%1: %2", task.path, fault)}, json));
     }
+    if (command.has("file") && command.spec->verb == Verb::Create)
+        return runWithValueFile(task, &Task::create);
+    if (command.has("file") && command.spec->verb == Verb::Set) return runWithValueFile(task, &Task::set);
     switch (command.spec->verb) {
     case Verb::Ls: return task.ls();
     case Verb::Create: return task.create();

@@ -38,6 +38,9 @@ struct Outcome {
     // Set if the console must preview and perform this write. See Environment::console.
     std::shared_ptr<const WritePlan> plan = nullptr;
     bool reportsWrites = false; // True if `out` lists the znodes that cp or import has written.
+    // If set, it passes a long output to `print` in pieces, and `out` is empty. See Environment::streams.
+    using Stream = std::function<void(const std::function<bool(std::string_view piece)>& print)>;
+    Stream stream = {};
 };
 using Finish = std::function<void(Outcome)>;
 
@@ -56,6 +59,7 @@ struct Environment {
     std::function<WallTime()> now = {};
     // Serves `get --decode` and `find`. If it is null, only gzip, zlib and Snappy are decoded.
     Decode decode = {};
+    bool streams = false; // True if the program prints Outcome::stream.
 };
 
 struct Runner {

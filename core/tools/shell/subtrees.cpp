@@ -2,6 +2,7 @@
 
 #include "acts/znode_kind.h"
 #include "base/path.h"
+#include "formats/folder.h"
 #include "tree/path.h"
 
 #include <fmt/format.h>
@@ -12,19 +13,33 @@ namespace zk::shell {
 
 namespace {
 
+constexpr std::string_view kValuesOnlyAdvice =
+    "To include the znodes whose ACLs are hidden, use --values-only.\n";
+
+void failToRead(Task task, const std::string& root, const Error& error, bool hasHiddenAcls) {
+    if (hasHiddenAcls)
+        task.finish = [finish = task.finish](Outcome outcome) {
+            outcome.err += kValuesOnlyAdvice;
+            finish(std::move(outcome));
+        };
+    failAt(task, root, error);
+}
+
 void deliverSubtree(const Task& task, acts::Branch source, const std::function<void(acts::Branch)>& then) {
     if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
     if (!source.znodes.empty()) return then(std::move(source));
     const std::string& root = source.roots.front();
-    if (!source.unread.empty()) return failAt(task, root, source.unread.front().error);
+    if (!source.unread.empty())
+        return failToRead(task, root, source.unread.front().error, source.hasHiddenAcls);
     task.fail("Refused", Core::tr("%1 is an ephemeral znode, which cannot be copied or exported.", root));
 }
 
 // Runs acts::reading() on the root alone.
 void readOneZnode(const Task& task, const std::string& root, const std::function<void(acts::Branch)>& then) {
     const auto read = std::make_shared<acts::BranchRead>();
+    read->valuesOnly = task.command.has("values-only");
     acts::reading(read).run(task.client, {.path = root}, 0, [=](const Result<void>& result) {
-        if (!result) return failAt(task, root, result.error());
+        if (!result) return failToRead(task, root, result.error(), read->hasHiddenAcls);
         if (acts::isEphemeral(read->znodes.front().stat)) read->znodes.clear();
         deliverSubtree(task, {{root}, std::move(read->znodes), 0, {}, 0}, then);
     });
@@ -33,6 +48,7 @@ void readOneZnode(const Task& task, const std::string& root, const std::function
 void readCountedSubtree(const Task& task, const SubtreeRun& run, const std::string& root,
                         const std::function<void(acts::Branch)>& then) {
     const auto read = std::make_shared<acts::BranchRead>();
+    read->valuesOnly = task.command.has("values-only");
     run->perform(task.client, acts::reading(read));
     run.whenSettled([=] {
         if (!run.reached(acts::Subtree::Stage::Finished, task)) return;
@@ -131,20 +147,31 @@ void readSubtree(const Task& task, const std::string& root, bool recursive,
     });
 }
 
+bool mayReadFile(const Task& task, const std::string& name) {
+    if (!mayUseFiles(task)) return false;
+    if (name != "-") return true;
+    task.misuse(Core::tr("\"-\" reads standard input only if the command is given on the command line of viv "
+                         "shell. Name a file instead."));
+    return false;
+}
+
+Sentence inputFileProblem(const std::string& file, bool console) {
+    std::error_code ignored;
+    if (!console || !std::filesystem::is_other(pathOf(file), ignored)) return {};
+    return Core::tr("%1 is not a regular file. Choose another file.", file);
+}
+
 void readExportFile(const Task& task, const std::string& name,
                     std::function<void(formats::BranchFile)> then) {
-    if (!mayUseFiles(task)) return;
-    if (name == "-")
-        return task.misuse(Core::tr("\"-\" reads standard input only if the command is given on the command "
-                                    "line of viv shell. Name a file instead."));
+    if (!mayReadFile(task, name)) return;
     offload(
         task,
-        [name, console = task.environment.console]() -> formats::BranchFile {
-            const std::filesystem::path file = fileArgument(name);
-            std::error_code ignored;
-            if (console && std::filesystem::is_other(file, ignored))
-                return {{}, Core::tr("%1 is not a regular file. Choose another file.", pathText(file))};
-            return formats::openBranchFile(pathText(file));
+        [task, name]() -> formats::BranchFile {
+            const std::string file = pathText(fileArgument(name));
+            if (const Sentence problem = inputFileProblem(file, task.environment.console))
+                return {{}, problem};
+            if (task.command.spec->verb == Verb::Import) return formats::openFileOrFolder(file, task.stopped);
+            return formats::openBranchFile(file);
         },
         [task, then = std::move(then)](formats::BranchFile file) {
             if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
@@ -156,12 +183,14 @@ void readExportFile(const Task& task, const std::string& name,
 std::string skippedText(const acts::Branch& source) {
     std::string text;
     if (source.ephemerals > 0) text += fmt::format("Ephemeral znodes skipped: {}.\n", source.ephemerals);
-    for (const acts::Failure& failure : source.unread)
-        text += fmt::format("Cannot read {}: {}\n", failure.path, failure.error.message());
-    if (source.leftOut > 0)
+    for (const acts::Omission& omission : source.omissions)
+        if (!omission.expected)
+            text += fmt::format("Omitted {}: {}\n", omission.path, omission.reason.english());
+    if (!source.unread.empty())
         text += Core::tr("Skipped %1 {znode|znodes}, because {it|they} or an ancestor could not be read.\n",
                          source.leftOut)
                     .english();
+    if (source.hasHiddenAcls) text += kValuesOnlyAdvice;
     return text;
 }
 

@@ -31,6 +31,11 @@ std::filesystem::path fileArgument(const std::string& argument);
 void failAt(const Task& task, const std::string& path, const Error& error);
 // Returns true if the task may use files. Otherwise it ends the task with an error.
 bool mayUseFiles(const Task& task);
+// Like mayUseFiles(), but also rejects the name "-". The program replaces it if standard input is available.
+bool mayReadFile(const Task& task, const std::string& name);
+// Returns an error message if the console could wait forever for this file, as for a pipe. This function
+// blocks.
+Sentence inputFileProblem(const std::string& file, bool console);
 
 // Calls `work` in the background if the environment allows it, and then `then` with its result on the
 // client's thread. `work` must not use the client.
@@ -64,9 +69,9 @@ class SubtreeRun {
 // task with an error and does not call `then`.
 void readSubtree(const Task& task, const std::string& root, bool recursive,
                  std::function<void(acts::Branch)> then);
-// Reads an export file in the background. It fails in the same way as readSubtree().
+// Reads an export file or, for import, a folder in the background. It fails in the same way as readSubtree().
 void readExportFile(const Task& task, const std::string& name, std::function<void(formats::BranchFile)> then);
-// Returns a line for each kind of znode that was skipped while reading the subtree.
+// Returns the number of ephemeral znodes that were skipped, and a line for each other omission.
 std::string skippedText(const acts::Branch& source);
 
 } // namespace zk::shell

@@ -71,6 +71,14 @@ std::string withoutSearchedValue(std::string_view line, std::size_t at) {
     return std::string(end == std::string_view::npos ? line : line.substr(0, end + 1));
 }
 
+// Describes a character that needs quotes in a path, because it is invisible or looks like the end of the
+// word.
+std::optional<Sentence> misleadingInPath(std::string_view path) {
+    constexpr std::string_view kIdeographicSpace = "\u3000";
+    return invisibleCharacter(path.find(kIdeographicSpace) == std::string_view::npos ? path
+                                                                                     : kIdeographicSpace);
+}
+
 } // namespace
 
 Result<std::vector<std::string>> splitWords(std::string_view line) {
@@ -82,7 +90,7 @@ Result<std::vector<std::string>> splitWords(std::string_view line) {
             return Error{Errc::Malformed, Core::tr("Unterminated quote: the closing %1 is missing", quote)};
         // Only commands and unquoted paths are checked. A value may contain any character.
         const auto character = words.size() == 1 ? lookAlike(words.back())
-                               : quote == '/'    ? invisibleCharacter(words.back())
+                               : quote == '/'    ? misleadingInPath(words.back())
                                                  : std::nullopt;
         if (character)
             return Error{Errc::Malformed,
@@ -94,7 +102,7 @@ Result<std::vector<std::string>> splitWords(std::string_view line) {
 
 std::string asWord(const std::string& path) {
     if (path.find_first_of("\n\r") != std::string::npos) return {};
-    if (path.find_first_of(" \t\"'\\") == std::string::npos && !invisibleCharacter(path)) return path;
+    if (path.find_first_of(" \t\"'\\") == std::string::npos && !misleadingInPath(path)) return path;
     std::string word = "\"";
     for (const char letter : path) {
         if (letter == '"' || letter == '\\') word += '\\';
@@ -144,11 +152,16 @@ std::string withoutValues(std::string_view line) {
 }
 
 Unfinished unfinishedWord(std::string_view line) {
-    const std::size_t last = line.find_last_of(kBlanks);
     Unfinished unfinished;
-    unfinished.stem = last == std::string_view::npos ? line : line.substr(last + 1);
-    if (last != std::string_view::npos)
-        if (auto words = splitWords(line.substr(0, last))) unfinished.before = std::move(*words);
+    std::size_t at = unfinished.start = std::min(line.find_first_not_of(kBlanks), line.size());
+    while (at < line.size()) {
+        std::string part; // A user may continue a completed path after its closing quote.
+        readWord(line, at, part);
+        unfinished.stem += part;
+        if (at == line.size() || kBlanks.find(line[at]) == std::string_view::npos) continue;
+        unfinished.before.push_back(std::exchange(unfinished.stem, {}));
+        at = unfinished.start = std::min(line.find_first_not_of(kBlanks, at), line.size());
+    }
     return unfinished;
 }
 

@@ -34,7 +34,8 @@ std::string withoutValues(std::string_view line);
 // written.
 struct Unfinished {
     std::vector<std::string> before;
-    std::string stem;
+    std::string stem;      // It has no quotes or escapes.
+    std::size_t start = 0; // The position of the unfinished word in the line.
 };
 Unfinished unfinishedWord(std::string_view line);
 

@@ -28,24 +28,51 @@ std::string underOther(const std::string& path, const std::string& place, const 
     return to == "/" ? below : to + below;
 }
 
+// Returns a callback that stores the result of the latest attempt to read a znode, and then calls `next`.
+client::Callback<void> notingError(const std::shared_ptr<BranchRead>& read, const std::string& path,
+                                   const client::Callback<void>& next) {
+    return [read, path, next](const Result<void>& result) {
+        read->errors.erase(path);
+        if (!result) read->errors.emplace(path, result.error());
+        next(result);
+    };
+}
+
+void readValueOnly(client::Client& client, const std::string& path, const std::shared_ptr<BranchRead>& read,
+                   const client::Callback<void>& done) {
+    client.getData(path, nullptr, [path, read, done](Result<client::Data> value) {
+        if (!value) return done(value.error());
+        read->znodes.push_back({path, std::move(value->bytes), {}, value->stat});
+        done({});
+    });
+}
+
 } // namespace
 
 Subtree::Act reading(std::shared_ptr<BranchRead> read) {
     return {Deed::Read, false,
             [read = std::move(read)](client::Client& client, const Subtree::Found& one, std::size_t,
-                                     const client::Callback<void>& done) {
+                                     const client::Callback<void>& next) {
+                const auto done = notingError(read, one.path, next);
                 if (tree::isReserved(one.path)) return ++read->reserved, done({});
-                if (one.session != 0) return ++read->ephemerals, done({});
+                if (one.session != 0) {
+                    ++read->ephemerals;
+                    read->ephemeralPaths.push_back(one.path);
+                    return done({});
+                }
                 if (one.isProtected)
                     return done(refusal(ErrorCode::NoAuth,
                                         Core::tr("its ACL does not allow this connection to list its "
                                                  "children. Authenticate as another user.")));
+                if (read->valuesOnly) return readValueOnly(client, one.path, read, done);
                 readImage(client, one.path, [read, done](Result<Image> image) {
                     if (!image) return done(image.error());
-                    if (hidesAcl(*image))
+                    if (hidesAcl(*image)) {
+                        read->hasHiddenAcls = true;
                         return done(refusal(ErrorCode::NoAuth,
                                             Core::tr("the server hides part of its ACL from this connection. "
                                                      "Authenticate as a user with the admin permission.")));
+                    }
                     read->znodes.push_back(std::move(*image));
                     done({});
                 });
@@ -53,13 +80,25 @@ Subtree::Act reading(std::shared_ptr<BranchRead> read) {
 }
 
 Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::Report& report) {
-    Branch branch{std::move(roots), std::move(read.znodes), read.ephemerals, report.failures, 0};
-    std::unordered_set<std::string> unread;
-    for (const Failure& failure : branch.unread)
-        unread.insert(failure.path);
-    if (!unread.empty())
-        std::erase_if(branch.znodes,
-                      [&](const Image& image) { return among(unread, image.path) != unread.cend(); });
+    Branch branch{std::move(roots), std::move(read.znodes), read.ephemerals, {}, 0};
+    branch.valuesOnly = read.valuesOnly;
+    branch.hasHiddenAcls = read.hasHiddenAcls;
+    for (const Failure& failure : report.failures)
+        read.errors.emplace(failure.path, failure.error);
+    for (const auto& [path, error] : read.errors) {
+        branch.unread.push_back({Deed::Read, path, error});
+        branch.omissions.push_back({path, error.sentence()});
+    }
+    const Sentence ephemeral = Core::tr("it is an ephemeral znode."),
+                   orphan = Core::tr("its parent is skipped.");
+    for (std::string& path : read.ephemeralPaths)
+        branch.omissions.push_back({std::move(path), ephemeral, true});
+    std::erase_if(branch.znodes, [&](const Image& image) {
+        if (read.errors.empty() || among(read.errors, image.path) == read.errors.cend()) return false;
+        branch.omissions.push_back({image.path, orphan});
+        return true;
+    });
+    std::ranges::sort(branch.omissions, tree::inTreeOrder, &Omission::path);
     branch.leftOut = report.survey.znodes - branch.znodes.size() - read.ephemerals - read.reserved;
     sortParentsFirst(branch.znodes);
     return branch;
@@ -109,6 +148,12 @@ std::vector<std::string> movedFrom(const std::string& place, const std::vector<s
     for (const std::string& path : paths)
         moved.push_back(underOther(path, place, to));
     return moved;
+}
+
+bool reachesReserved(const Branch& branch, const std::string& place, const std::string& to) {
+    return std::ranges::any_of(branch.znodes, [&](const Image& image) {
+        return tree::isReserved(underOther(image.path, place, to));
+    });
 }
 
 std::size_t addAncestors(Images& images, const std::vector<std::string>& targets,

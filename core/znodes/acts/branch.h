@@ -9,18 +9,50 @@
 
 namespace zk::acts {
 
+// A znode or a file that was skipped.
+struct Omission {
+    std::string path;
+    Sentence reason;
+    bool expected = false; // True for what is never copied, such as an ephemeral znode.
+};
+
 struct Branch {
     std::vector<std::string> roots;
-    Images znodes;               // Each parent precedes its children.
-    std::size_t ephemerals = 0;  // The number of ephemeral znodes that were skipped.
-    std::vector<Failure> unread; // The znodes that could not be read. The list may be truncated.
-    std::size_t leftOut = 0;     // The number of skipped znodes, excluding ephemeral ones.
+    Images znodes;                        // Each parent precedes its children.
+    std::size_t ephemerals = 0;           // The number of ephemeral znodes that were skipped.
+    std::vector<Failure> unread;          // The znodes that could not be read.
+    std::size_t leftOut = 0;              // The number of skipped znodes, excluding ephemeral ones.
+    std::vector<Omission> omissions = {}; // Lists everything that was skipped, in tree order.
+    bool hasHiddenAcls = false;           // True if reading only the values would skip fewer znodes.
+    bool valuesOnly = false; // True if the ACLs were not read. An empty ACL means "not specified".
 };
+
+// Explains what writing a Branch without ACLs does.
+inline Sentence valuesOnlyWarning() {
+    return Core::tr(
+        "Only values are copied. Existing znodes keep their ACLs, and new znodes give everyone full access.");
+}
+
+// Returns an image that specifies neither a value nor an ACL. Writing it creates the znode if it is missing,
+// and never changes an existing one. The mark is in the stat, so that the log of an operation preserves it.
+inline Image placeholderAt(std::string path) {
+    Image image{std::move(path), {}, {}, {}};
+    image.stat.dataLength = -1;
+    return image;
+}
+// Returns true for an image from placeholderAt().
+inline bool isPlaceholder(const Image& image) {
+    return image.stat.dataLength < 0;
+}
 
 // Collects the znodes while reading() runs on a Subtree of the roots. branchOf() then builds the Branch.
 struct BranchRead {
     Images znodes;
     std::size_t ephemerals = 0, reserved = 0; // The numbers of skipped znodes.
+    bool valuesOnly = false; // Set this to read no ACLs, which works without the admin permission.
+    bool hasHiddenAcls = false;
+    std::vector<std::string> ephemeralPaths = {};
+    std::map<std::string, Error> errors = {}; // The key is the path. A Report lists only the first errors.
 };
 Subtree::Act reading(std::shared_ptr<BranchRead> read);
 Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::Report& report);
@@ -36,6 +68,8 @@ std::vector<std::string> targetsBelow(const std::string& parent, const std::vect
 std::string commonPlace(const std::vector<std::string>& paths);
 std::vector<std::string> movedFrom(const std::string& place, const std::vector<std::string>& paths,
                                    const std::string& to);
+// Returns true if moving the branch from `place` to `to` would put one of its znodes into /zookeeper.
+bool reachesReserved(const Branch& branch, const std::string& place, const std::string& to);
 // Inserts the targets' ancestors that are not known to exist at the front of `images`, and returns their
 // number. They are created only if they are missing.
 std::size_t addAncestors(Images& images, const std::vector<std::string>& targets,

@@ -1,5 +1,6 @@
 #include "acts/branch_acts.h"
 
+#include "acts/branch.h"
 #include "acts/sequence_counter.h"
 #include "acts/temporary_acl.h"
 #include "acts/znode_kind.h"
@@ -150,6 +151,7 @@ bool isItself(const Image& wanted, const Image& there) {
 }
 
 Obstacle differenceOf(const Image& wanted, const Image& there, bool keepsAcl) {
+    if (isPlaceholder(wanted)) return Obstacle::Same;
     const bool otherAcl = !looksLikeAcl(there.acl, wanted.acl);
     if (wanted.bytes != there.bytes)
         return otherAcl && !keepsAcl ? Obstacle::OtherValueAndAcl : Obstacle::OtherValue;

@@ -14,6 +14,12 @@
 namespace zk::formats {
 
 inline constexpr std::string_view kLinesBegin = "vivarium-branch ", kJsonVersion = "vivariumBranch";
+// The text form announces its last line, so that a truncated file is detected. Both lines are comments, which
+// older releases ignore and handwritten files do not need.
+inline constexpr std::string_view kLinesEndNotice =
+                                      "# This file is complete only if it has the line \"# end of export\".",
+                                  kLinesEnd = "# end of export";
+inline constexpr std::string_view kLinesValuesOnly = "values-only", kLinesOmitted = "# Omitted: ";
 
 struct EntriesRead {
     acts::Images entries;
@@ -21,6 +27,9 @@ struct EntriesRead {
     Sentence problem;       // The first error, with its position.
     Sentence warning;       // The user should see this before importing the entries.
 };
+// Completes the entries of one of Vivarium's own files. Unless the file has only values, an entry without an
+// ACL gets the open one. `omitted` is the number of znodes that the export could not read.
+void completeEntries(EntriesRead& read, bool valuesOnly, std::size_t omitted);
 
 // Parses one format from UTF-8 text that arrives in pieces. Use each object on one thread at a time.
 class ExportParser {
@@ -43,8 +52,6 @@ bool isZkuiExport(std::string_view text);
 // Returns an error message if the znode with this number and path exceeds kMaxImportZnodes or
 // kMaxImportDepth. Otherwise returns an empty message.
 Sentence importLimitProblem(std::size_t number, std::string_view path);
-// Returns both messages as one. Either may be empty.
-Sentence joinWarnings(const Sentence& first, const Sentence& second);
 
 // Describes the first key that is not among the known ones, or returns an empty message.
 Sentence unknownKey(const boost::json::object& object, std::initializer_list<std::string_view> known);

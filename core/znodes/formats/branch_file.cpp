@@ -1,18 +1,14 @@
-// Writes the text and JSON forms of an exported subtree, detects the format of a file, and validates its
-// znodes. Each format has its parser in another branch_*.cpp file.
+// Detects the format of an exported subtree, and validates its znodes. Each format has its parser in another
+// branch_*.cpp file.
 #include "formats/branch_file.h"
 
 #include "acts/znode_kind.h"
-#include "base/base64.h"
 #include "base/characters.h"
 #include "base/text_file.h"
 #include "formats/branch_entry.h"
 #include "formats/packing.h"
 #include "formats/znode_text.h"
 #include "tree/path.h"
-
-#include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <new>
@@ -22,36 +18,12 @@
 namespace zk::formats {
 namespace {
 
-constexpr std::size_t kBase64LineLength = 76;
-
-std::string aclWord(const jute::Acl& entry) {
-    return entry.id.scheme + ":" + entry.id.id + ":" + permsText(entry.perms);
-}
-
-// Returns true if the value can be stored as text lines, even if version control changes the line endings.
-bool isLines(const std::string& value) {
-    return isPlainText(value) && value.find('\r') == std::string::npos;
-}
-
 // Returns a warning if the path ends with a space or has an invisible character. Such a path is probably a
 // typing mistake, but it is accepted because a real znode can have that name.
 Sentence doubtAbout(const std::string& path) {
     if (path.ends_with(' ')) return Core::tr("the path ends with a space, which becomes part of the name.");
     const auto character = invisibleCharacter(path);
     return character ? Core::tr("%1.", *character) : Sentence();
-}
-
-void addValue(std::string& text, const std::string& value) {
-    const bool plain = isLines(value);
-    const std::string shown = plain ? value : base64(value);
-    for (std::size_t at = 0; at <= shown.size();) {
-        const std::size_t end = plain ? std::min(shown.find('\n', at), shown.size())
-                                      : std::min(at + kBase64LineLength, shown.size());
-        text += plain ? (end == at ? "  |" : "  | ") : "  base64 ";
-        text += shown.substr(at, end - at) + "\n";
-        at = end + std::size_t(plain);
-        if (!plain && at == shown.size()) break;
-    }
 }
 
 bool isGzipFile(std::string_view bytes) {
@@ -101,29 +73,32 @@ bool mayStartExport(std::string_view start) {
 }
 
 BranchFile validatedExport(EntriesRead read) {
-    const bool hasLines = !read.lines.empty();
+    const auto withPlace = [&read](std::size_t at, const Sentence& what) {
+        const std::string path = shortened(read.entries[at].path, 200);
+        return read.lines.empty() ? Core::tr("Znode %1, \"%2\": %3", at + 1, path, what)
+                                  : Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what);
+    };
     BranchFile file{{}, read.problem};
     std::unordered_set<std::string_view> paths;
     for (std::size_t at = 0; at < read.entries.size() && file.problem.empty(); ++at) {
         const std::string& path = read.entries[at].path;
         Sentence fault = tree::pathFault(path);
-        if (!fault && !isUtf8(path)) fault = Core::tr("the path is not valid UTF-8. Save the file as UTF-8.");
         if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for ZooKeeper.");
         if (!fault && !paths.insert(path).second) fault = Core::tr("this path appears twice.");
-        const auto withPlace = [&](const Sentence& what) {
-            return hasLines ? Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what)
-                            : Core::tr("Znode %1, \"%2\": %3", at + 1, path, what);
-        };
-        if (fault) file.problem = withPlace(fault);
+        if (fault) file.problem = withPlace(at, fault);
         if (const Sentence doubt = file.warning ? Sentence() : doubtAbout(path))
-            file.warning = withPlace(doubt);
+            file.warning = withPlace(at, doubt);
     }
     if (!file.problem && read.entries.empty()) file.problem = Core::tr("The file contains no znodes.");
     if (!file.problem.empty()) return file;
     file.warning = joinWarnings(read.warning, file.warning);
-    for (const acts::Image& one : read.entries)
-        if (one.path == "/" || !paths.contains(tree::parentOf(one.path)))
-            file.branch.roots.push_back(one.path);
+    for (std::size_t at = 0; at < read.entries.size(); ++at) {
+        const std::string& path = read.entries[at].path;
+        if (path != "/" && paths.contains(tree::parentOf(path))) continue;
+        // An import adds the missing ancestors, whose total size grows with the square of the depth.
+        if (const Sentence tooDeep = importLimitProblem(1, path)) return {{}, withPlace(at, tooDeep)};
+        file.branch.roots.push_back(path);
+    }
     file.branch.znodes = std::move(read.entries);
     acts::sortParentsFirst(file.branch.znodes);
     return file;
@@ -162,40 +137,15 @@ Result<BranchFile> parseExportFile(const std::string& file) {
 
 } // namespace
 
-std::string branchAsLines(const acts::Images& znodes) {
-    std::string text = std::string(kLinesBegin) + std::to_string(kBranchFileVersion) + "\n\n";
-    for (const acts::Image& one : znodes) {
-        text += one.path + "\n";
-        if (acts::isContainer(one.stat)) text += "  container\n";
-        if (acts::isTtl(one.stat))
-            text += "  ttl " + std::to_string(tree::ttlMsOf(one.stat.ephemeralOwner)) + "\n";
-        if (one.acl != jute::openAcl())
-            for (const jute::Acl& entry : one.acl)
-                text += "  acl " + aclWord(entry) + "\n";
-        if (one.bytes) addValue(text, *one.bytes);
-    }
-    return text;
-}
-
-std::string branchAsJson(const acts::Images& znodes) {
-    std::string text =
-        "{\"" + std::string(kJsonVersion) + "\": " + std::to_string(kBranchFileVersion) + ", \"znodes\": [";
-    const char* between = "\n";
-    for (const acts::Image& one : znodes) {
-        boost::json::object out{{"path", one.path}};
-        if (acts::isContainer(one.stat)) out["container"] = true;
-        if (acts::isTtl(one.stat)) out["ttl"] = tree::ttlMsOf(one.stat.ephemeralOwner);
-        if (one.acl != jute::openAcl()) {
-            boost::json::array acl;
-            for (const jute::Acl& entry : one.acl)
-                acl.emplace_back(aclWord(entry));
-            out["acl"] = std::move(acl);
-        }
-        addDataJson(out, one.bytes);
-        text += between + boost::json::serialize(out);
-        between = ",\n";
-    }
-    return text + "\n]}\n";
+void completeEntries(EntriesRead& read, bool valuesOnly, std::size_t omitted) {
+    for (acts::Image& entry : read.entries)
+        if (entry.acl.empty() && !valuesOnly) entry.acl = jute::openAcl();
+    if (valuesOnly) read.warning = joinWarnings(read.warning, acts::valuesOnlyWarning());
+    if (omitted > 0)
+        read.warning =
+            joinWarnings(read.warning, Core::tr("The export omits %1 {znode|znodes} that could not be read. "
+                                                "See the list at the start of the file.",
+                                                omitted));
 }
 
 std::optional<jute::Acl> aclFrom(std::string_view word) {
@@ -215,7 +165,7 @@ bool setTtl(acts::Image& image, std::int64_t ms) {
 }
 
 Sentence branchFileVersionProblem(std::int64_t version) {
-    if (version == kBranchFileVersion) return {};
+    if (version >= 1 && version <= kBranchFileVersion) return {};
     return Core::tr("The file has format version %1, but this program supports version %2. Open it with a "
                     "newer version of Vivarium.",
                     version, kBranchFileVersion);

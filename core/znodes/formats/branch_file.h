@@ -1,32 +1,53 @@
-// The export format of a subtree. Version 1 has two forms: text lines, which suit diff tools, and JSON. Both
+// The export format of a subtree. It has two forms: text lines, which suit diff tools, and JSON. Both
 // can hold any bytes. The export files of zkui and ZooNavigator can be read too. The manual page formats.md
 // describes all formats. The functions keep no state and may be called on any thread.
 #pragma once
 
 #include "acts/branch.h"
 
+#include <boost/json/fwd.hpp>
+
 #include <string>
 #include <string_view>
 
 namespace zk::formats {
 
-inline constexpr int kBranchFileVersion = 1;
+// The newest version. Version 2 adds exports without ACLs, and a list of omissions in JSON. An export that
+// needs neither has version 1, so that older releases can read it.
+inline constexpr int kBranchFileVersion = 2;
 // The largest export file that is read, in bytes.
 inline constexpr std::uint64_t kBranchFileLimit = std::uint64_t{1} << 30;
-// The limits of a file from zkui or ZooNavigator: its number of znodes, and the number of names in a path.
+// The limits of a folder, or of a file from zkui or ZooNavigator: its number of znodes, and the number of
+// names in a path. In Vivarium's own files, only the depth of a znode whose parent is not in the file is
+// limited.
 inline constexpr std::size_t kMaxImportZnodes = 500'000, kMaxImportDepth = 100;
 
-// Returns the contents of an export file with these znodes, in the text form or as JSON.
-std::string branchAsLines(const acts::Images& znodes);
-std::string branchAsJson(const acts::Images& znodes);
+enum class ExportForm { Text, Json };
+// Receives the next piece of a text. It returns false to stop the writer.
+using TextSink = std::function<bool(std::string_view piece)>;
+
+// Returns an object with "path", "reason" and "expected" for each omission.
+boost::json::array omissionsJson(const std::vector<acts::Omission>& omissions);
+// Returns the form that the extension of a file name selects.
+ExportForm exportFormOf(std::string_view file);
+// Passes an export to `sink` in pieces of whole znodes, so that its text is never in memory as a whole.
+// Returns the number of bytes. If `sink` is null, the bytes are only counted.
+std::uint64_t writeBranch(const acts::Branch& branch, ExportForm form, const TextSink& sink);
+// Creates or replaces an export file that only this user can read, and returns its size. If writing fails or
+// is stopped, an existing file is unchanged. This function blocks.
+Result<std::uint64_t> saveBranchFile(const std::string& file, const acts::Branch& branch, ExportForm form,
+                                     const acts::Stopped& stopped = {});
 
 struct BranchFile {
-    // The znodes of a zkui file have an empty ACL, which means "not specified". Writing such a znode keeps
-    // the existing ACL, or creates the znode with the open ACL. A comparison ignores it.
+    // The znodes of a zkui file, a folder or a values-only export have an empty ACL, which means "not
+    // specified". Writing such a znode keeps the existing ACL, or creates the znode with the open ACL. A
+    // comparison ignores it.
     acts::Branch branch;
     Sentence problem;      // Says what is wrong and where. If it is set, the subtree is empty.
     Sentence warning = {}; // Describes what is skipped, or is valid but probably a mistake.
 };
+// Returns both messages as one. Either may be empty.
+Sentence joinWarnings(const Sentence& first, const Sentence& second);
 // Parses the contents of an export file, whose format it detects. The contents are UTF-8 text, or a gzip
 // stream of at most kUnpackedAtMost bytes of text.
 BranchFile readBranchFile(std::string_view text);

@@ -16,6 +16,18 @@ namespace {
 
 namespace json = boost::json;
 
+// Returns a number without a fraction. Some tools write 1 as 1.0.
+std::optional<std::int64_t> wholeNumberOf(const json::value& value) {
+    boost::system::error_code error;
+    const auto number = value.to_number<std::int64_t>(error);
+    return error ? std::nullopt : std::optional(number);
+}
+
+bool hasTrue(const json::value& object, std::string_view key) {
+    const json::value* const member = object.is_object() ? object.get_object().if_contains(key) : nullptr;
+    return member != nullptr && member->is_bool() && member->get_bool();
+}
+
 Sentence readValue(const json::object& object, acts::Image& one) {
     const json::value* const text = object.if_contains("data");
     const json::value* const encoded = object.if_contains("dataBase64");
@@ -35,7 +47,6 @@ Sentence readValue(const json::object& object, acts::Image& one) {
 Sentence readAcl(const json::value& in, acts::Image& one) {
     if (!in.is_array() || in.get_array().empty())
         return Core::tr("\"acl\" must be a list with at least one entry.");
-    one.acl.clear();
     for (const json::value& each : in.get_array()) {
         const std::string word = each.is_string() ? std::string(each.get_string()) : json::serialize(each);
         const auto entry = each.is_string() ? aclFrom(word) : std::nullopt;
@@ -47,7 +58,6 @@ Sentence readAcl(const json::value& in, acts::Image& one) {
 
 Sentence readEntry(const json::value& in, acts::Image& one) {
     const json::object* object = in.if_object();
-    one.acl = jute::openAcl();
     const json::value* const path = object != nullptr ? object->if_contains("path") : nullptr;
     if (path != nullptr && path->is_string()) one.path = path->get_string();
     if (object != nullptr)
@@ -62,7 +72,7 @@ Sentence readEntry(const json::value& in, acts::Image& one) {
         if (container->get_bool()) one.stat.ephemeralOwner = tree::kContainerOwner;
     }
     if (const json::value* ttl = object->if_contains("ttl"))
-        if (!ttl->is_int64() || !setTtl(one, ttl->get_int64()))
+        if (!setTtl(one, wholeNumberOf(*ttl).value_or(0)))
             return Core::tr("\"%1\" is not a valid time to live in milliseconds.", json::serialize(*ttl));
     const json::value* acl = object->if_contains("acl");
     return acl != nullptr ? readAcl(*acl, one) : Sentence();
@@ -78,6 +88,7 @@ class JsonExportParser : public ExportParser {
         Sentence problem = stream_.finish(whole);
         if (!problem) problem = topLevelProblem(whole.get_object());
         if (problem) read_.problem = problem;
+        completeEntries(read_, hasTrue(whole, "valuesOnly"), omitted_);
         return std::move(read_);
     }
 
@@ -85,18 +96,21 @@ class JsonExportParser : public ExportParser {
     static Sentence topLevelProblem(const json::object& object) {
         const json::value* version = object.if_contains(kJsonVersion);
         const json::value* znodes = object.if_contains("znodes");
-        if (version == nullptr || !version->is_int64() || znodes == nullptr || !znodes->is_array())
+        if (version == nullptr || !wholeNumberOf(*version) || znodes == nullptr || !znodes->is_array())
             return Core::tr("This file is not a subtree exported by Vivarium. It must contain the keys "
-                            "\"%1\" (a number) and \"znodes\" (a list).",
+                            "\"%1\" (an integer) and \"znodes\" (a list).",
                             kJsonVersion);
-        if (Sentence why = branchFileVersionProblem(version->get_int64())) return why;
-        const Sentence why = unknownKey(object, {kJsonVersion, "znodes"});
+        if (Sentence why = branchFileVersionProblem(*wholeNumberOf(*version))) return why;
+        if (const json::value* flag = object.if_contains("valuesOnly"); flag != nullptr && !flag->is_bool())
+            return Core::tr("\"valuesOnly\" must be true or false.");
+        const Sentence why = unknownKey(object, {kJsonVersion, "znodes", "valuesOnly", "omitted"});
         return why ? Core::tr("In the top-level object: %1", why) : why;
     }
 
     // Converts the elements of "znodes". No element of a top-level list is kept as JSON.
     bool filter(std::span<const JsonStream::Parent> parents, const json::value& value) {
         if (parents.size() != 2 || !parents[1].value.is_array()) return true;
+        if (parents[0].key == "omitted" && !hasTrue(value, "expected")) ++omitted_;
         if (parents[0].key != "znodes" || read_.problem) return false;
         acts::Image& znode = read_.entries.emplace_back();
         if (const Sentence why = readEntry(value, znode))
@@ -105,6 +119,7 @@ class JsonExportParser : public ExportParser {
     }
 
     EntriesRead read_;
+    std::size_t omitted_ = 0;
     JsonStream stream_{json::parse_options().max_depth, std::bind_front(&JsonExportParser::filter, this)};
 };
 

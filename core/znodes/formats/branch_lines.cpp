@@ -1,7 +1,7 @@
 // Parses the text form of an exported subtree. Each znode is a line with its path, followed by indented
 // lines.
 #include "base/base64.h"
-#include "base/characters.h"
+#include "base/encoding.h"
 #include "base/parse.h"
 #include "formats/branch_entry.h"
 
@@ -13,12 +13,19 @@ namespace {
 struct LineReader {
     EntriesRead read;
     int line = 0;
-    std::string base64;  // The Base64 text of the current znode so far.
-    bool isOpen = false; // True while the current znode has no ACL line.
-    bool begun = false;  // The line with the version has been read.
+    std::string base64; // The Base64 text of the current znode so far.
+    bool begun = false; // The line with the version has been read.
+    bool valuesOnly = false;
+    bool awaitsEnd = false;      // True if the closing comment has been announced, but not read.
+    bool afterEmptyLine = false; // True if there was an empty line after the last path or indented line.
+    int commentedPathLine = 0;   // The line of a commented-out path after the current znode's path, or 0.
+    std::size_t omitted = 0;
 
     void fail(const Sentence& why) {
         if (read.problem.empty()) read.problem = Core::tr("Line %1: %2", line, why);
+    }
+    void warn(const Sentence& why) {
+        if (read.warning.empty()) read.warning = Core::tr("Line %1: %2", line, why);
     }
     static std::int64_t number(std::string_view text) { return parseInteger(text).value_or(-1); }
 
@@ -26,15 +33,40 @@ struct LineReader {
         ++line;
         if (text.ends_with('\r')) text.remove_suffix(1); // Values with a CR are exported as Base64.
         const std::size_t first = text.find_first_not_of(" \t");
-        if (first == std::string_view::npos || text[first] == '#') return;
+        if (first == std::string_view::npos) {
+            afterEmptyLine = true;
+            return;
+        }
+        if (text[first] == '#') return comment(trimmed(text), first > 0);
         if (!std::exchange(begun, true)) return begin(trimmed(text));
-        if (!isUtf8(text)) return fail(Core::tr("the text is not valid UTF-8. Save the file as UTF-8."));
+        if (const Sentence why = encodingProblem(text)) return fail(why);
+        if (read.entries.empty() && trimmed(text) == kLinesValuesOnly) {
+            valuesOnly = true;
+            return;
+        }
         if (text.starts_with('/')) return add(text);
         if (const auto character = text[first] == '|' ? std::nullopt : lookAlike(text.substr(0, first + 3)))
             return fail(Core::tr("%1.", *character));
+        if (first > 0 && commentedPathLine > 0)
+            return fail(Core::tr("this line belongs to the path that is commented out in line %1. Comment "
+                                 "out all lines of that znode, or remove the comment.",
+                                 commentedPathLine));
         if (first == 0 || read.entries.empty())
             return fail(Core::tr("expected a path that starts with a slash."));
+        if (std::exchange(afterEmptyLine, false) && (read.entries.back().bytes || !base64.empty()))
+            warn(Core::tr("this line follows an empty line, but still belongs to %1. Check whether a path or "
+                          "a \"|\" is missing.",
+                          read.entries.back().path));
         detail(text.substr(first));
+    }
+    void comment(std::string_view text, bool indented) {
+        if (text == kLinesEndNotice) awaitsEnd = true;
+        if (text == kLinesEnd) awaitsEnd = false;
+        if (text.starts_with(kLinesOmitted)) ++omitted;
+        const std::size_t start = text.find_first_not_of("# \t");
+        // An indented comment among the lines of a znode is a note, even if it starts with a slash.
+        if (start != std::string_view::npos && text[start] == '/' && (!indented || afterEmptyLine))
+            commentedPathLine = line;
     }
     void begin(std::string_view text) {
         if (const auto character = lookAlike(text);
@@ -43,14 +75,18 @@ struct LineReader {
         if (!text.starts_with(kLinesBegin) || number(trimmed(text.substr(kLinesBegin.size()))) < 1)
             return fail(Core::tr("this file is not a subtree exported by Vivarium, zkui or ZooNavigator. "
                                  "Vivarium's files start with \"%1%2\", or with { if they are JSON.",
-                                 kLinesBegin, kBranchFileVersion));
+                                 kLinesBegin, 1));
         read.problem = branchFileVersionProblem(number(trimmed(text.substr(kLinesBegin.size()))));
     }
     void add(std::string_view path) {
         finish();
-        read.entries.push_back({std::string(path), {}, jute::openAcl(), {}});
+        read.entries.push_back({std::string(path), {}, {}, {}});
         read.lines.push_back(line);
-        isOpen = true;
+        afterEmptyLine = false;
+        commentedPathLine = 0;
+        if (path.find(" #") != std::string_view::npos)
+            warn(Core::tr(
+                "\"#\" and the text after it become part of the name. Put a comment on its own line."));
     }
     void detail(std::string_view text) {
         acts::Image& one = read.entries.back();
@@ -78,7 +114,6 @@ struct LineReader {
         const auto entry = aclFrom(text);
         if (!entry)
             return fail(Core::tr("\"%1\" is not a valid ACL entry. Use the form scheme:id:cdrwa.", text));
-        if (std::exchange(isOpen, false)) one.acl.clear();
         one.acl.push_back(*entry);
     }
     // Completes the current znode.
@@ -104,8 +139,16 @@ class LinesExportParser : public ExportParser {
     }
 
     EntriesRead finish() override {
+        const bool readToEnd = !reader_.read.problem;
         if (!line_.empty()) reader_.take(line_);
         reader_.finish();
+        // The truncation explains any error in the last line.
+        if (readToEnd && reader_.awaitsEnd)
+            reader_.read.problem =
+                Core::tr("The export is truncated: it ends in line %1, without the line \"%2\". Export it "
+                         "again. If you shortened it on purpose, add that line.",
+                         reader_.line, kLinesEnd);
+        completeEntries(reader_.read, reader_.valuesOnly, reader_.omitted);
         return std::move(reader_.read);
     }
 

@@ -1,7 +1,7 @@
 // Parses the export files of zkui (DeemOpen/zkui; see its classes Export, Import and ZooKeeperUtil). Each
 // line is "/parent=name=value". zkui exports only znodes without children, and no ACLs. It writes a line
 // break as \n, drops carriage returns, and has no other escape.
-#include "base/characters.h"
+#include "base/encoding.h"
 #include "base/parse.h"
 #include "formats/branch_entry.h"
 #include "formats/znode_text.h"
@@ -41,7 +41,7 @@ Sentence readZkuiLine(std::string_view line, acts::Image& znode) {
     if (line.starts_with("-/"))
         return Core::tr("this line deletes a znode, but an import never deletes. Remove the line, and delete "
                         "the znode separately.");
-    if (!isUtf8(line)) return Core::tr("the text is not valid UTF-8. Save the file as UTF-8.");
+    if (Sentence why = encodingProblem(line)) return why;
     const std::size_t first = std::min(line.find('='), line.size()), second = line.find('=', first + 1);
     if (!line.starts_with('/') || second == std::string_view::npos || second == first + 1) {
         if (const auto character = lookAlike(line)) return Core::tr("%1.", *character);

@@ -1,6 +1,7 @@
 #include "formats/json_stream.h"
 
-#include "base/characters.h"
+#include "base/encoding.h"
+#include "base/parse.h"
 
 #include <boost/json/basic_parser_impl.hpp>
 
@@ -83,6 +84,18 @@ struct JsonStreamHandler {
 };
 // NOLINTEND(readability-identifier-naming)
 
+// Names the usual cause of a syntax error at the start of `rest`, or returns an empty message.
+Sentence jsonMistake(char previous, std::string_view rest) {
+    if (const auto character = lookAlike(rest.substr(0, 3))) return *character;
+    if (previous == ',' && (rest.starts_with(']') || rest.starts_with('}')))
+        return Core::tr("remove the comma before %1", rest.front());
+    if (previous == '}' && rest.starts_with('{')) return Core::tr("a comma is missing between two objects");
+    if (rest.starts_with("//") || rest.starts_with("/*") || rest.starts_with('#'))
+        return Core::tr("comments are not allowed");
+    if (rest.starts_with('\'')) return Core::tr("strings need double quotes");
+    return {};
+}
+
 } // namespace
 
 struct JsonStream::Parser : boost::json::basic_parser<JsonStreamHandler> {
@@ -120,16 +133,20 @@ void JsonStream::parse(std::string_view text, bool more) {
     const std::size_t taken = parser_->write_some(more, text.data(), text.size(), error);
     if (!error && taken < text.size()) error = boost::json::error::extra_data;
     line_ += std::ranges::count(text.substr(0, taken), '\n');
+    if (const std::string_view parsed = trimmed(text.substr(0, taken)); !parsed.empty())
+        lastSymbol_ = parsed.back();
     if (parser_->handler().hasRepeatedKey) {
         problem_ = Core::tr("Line %1: the same key appears twice in one object. Remove one of them.", line_);
     } else if (error == boost::json::error::too_deep) {
         problem_ = Core::tr("Line %1: the JSON is nested too deeply. Export a smaller subtree.", line_);
     } else if (error) {
-        const auto character = lookAlike(text.substr(taken, 3));
-        problem_ = Core::tr("Line %1: invalid JSON (%2).", line_,
-                            character       ? *character
-                            : !isUtf8(text) ? Core::tr("the file is not valid UTF-8")
-                                            : toSentence(error.message()));
+        const Sentence mistake = jsonMistake(lastSymbol_, text.substr(taken)),
+                       encoding = encodingProblem(text);
+        if (encoding && !mistake)
+            problem_ = Core::tr("Line %1: %2", line_, encoding);
+        else
+            problem_ = Core::tr("Line %1: invalid JSON (%2).", line_,
+                                mistake ? mistake : toSentence(error.message()));
     }
 }
 

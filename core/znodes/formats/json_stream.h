@@ -42,6 +42,7 @@ class JsonStream {
     std::unique_ptr<Parser> parser_;
     std::string pending_; // The last character, which may be incomplete.
     std::ptrdiff_t line_ = 1;
+    char lastSymbol_ = 0; // The last parsed character other than white space.
     Sentence problem_;
 };
 

@@ -63,6 +63,37 @@ TEST(ShellLoop, TheStatusOfAScriptIsThatOfTheLastFailure) {
     EXPECT_EQ(room.type({"set '/a"}), shell::kStatusUsage);
 }
 
+TEST(ShellLoop, AnInvalidLineIsReportedWithItsNumberAndCause) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"set /a dry run", "in quotes"},
+        {"create /a dry run", "straight quotes"},
+        {"set /a {\"a\": 1}", "JSON"},
+        {"set /a “dry run”", "Typographic"},
+        {"set /a 1 # note", "comment"},
+        {"set /a", "missing"},
+        {"setAcl /a ip:::1:r, world:anyone:r", "Remove the spaces"},
+        {"create /a \xC5\xE4\xD6\xC3", "UTF-8"},
+        {"create /a\u3000value", "full-width space"}};
+    for (const auto& [line, cause] : cases) {
+        Room room;
+        EXPECT_EQ(room.type({"# caf\xE9", "", line}), shell::kStatusUsage);
+        EXPECT_TRUE(room.err.str().starts_with("Line 3: ")) << room.err.str();
+        EXPECT_NE(room.err.str().find(cause), std::string::npos) << room.err.str();
+        EXPECT_TRUE(room.dialer.client.log.empty());
+    }
+    Room json(true, true);
+    json.type({"", "set /a"});
+    EXPECT_TRUE(json.out.str().ends_with(",\"line\":2}\n"));
+}
+
+TEST(ShellLoop, AnExportFailsIfItsOutputCannotBeWritten) {
+    Room room;
+    EXPECT_EQ(room.type({"create /a", "export /a"}), shell::kStatusOk);
+    EXPECT_TRUE(room.out.str().ends_with("/a\n# end of export\n"));
+    room.out.setstate(std::ios::badbit);
+    EXPECT_EQ(room.type({"export /a"}), shell::kStatusFailed);
+}
+
 TEST(ShellLoop, QuitEndsIt) {
     Room room;
     EXPECT_EQ(room.type({"quit", "get /zz"}), shell::kStatusOk);
@@ -72,8 +103,9 @@ TEST(ShellLoop, QuitEndsIt) {
 TEST(ShellLoop, HistoryAndRedo) {
     Room room;
     room.type({"create /a", "ls /", "redo 0", "redo 99", "redo x", "history"});
-    EXPECT_EQ(room.err.str(),
-              "Node already exists: /a\nCommand index out of range\nCommand index out of range\n");
+    EXPECT_EQ(
+        room.err.str(),
+        "Node already exists: /a\nLine 4: Command index out of range\nLine 5: Command index out of range\n");
     EXPECT_EQ(room.out.str(),
               "Created /a\n[a, zookeeper]\n0 - create /a\n1 - ls /\n2 - create /a\n3 - history\n");
 }

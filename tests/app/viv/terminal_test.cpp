@@ -103,6 +103,31 @@ TEST(Terminal, ALineThatIsBeingTypedStandsThereAgainBehindAnEvent) {
     fs::remove_all(home);
 }
 
+TEST(Terminal, NoTypedCharacterIsDroppedInAnyLocale) {
+    for (const char* locale : {"xx_XX.UTF-8", "C", "C.UTF-8"}) {
+        const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);
+        ASSERT_TRUE(terminal >= 0 && ::grantpt(terminal) == 0 && ::unlockpt(terminal) == 0);
+        std::FILE* const end = std::fopen(::ptsname(terminal), "r+");
+        ASSERT_NE(end, nullptr);
+        process::environment environment = boost::this_process::environment();
+        environment["LC_ALL"] = locale;
+        environment.erase("HOME");
+        // The three lines are in UTF-8, GBK and Windows-1252. None of them needs a server.
+        const std::string typed = "help ls备份\nhelp ls\xB1\xB8\xB7\xDD\nhelp ls\xE9\nversion\nquit\n";
+        ASSERT_EQ(::write(terminal, typed.data(), typed.size()), ssize_t(typed.size()));
+        process::child shell(
+            process::exe = VIV_PROGRAM,
+            process::args = {"shell", "--json", "-server", "127.0.0.1:" + std::to_string(freePort())},
+            environment, process::std_in<end, process::std_out> end, process::std_err > process::null);
+        const std::string shown = showsUntil(terminal, VIV_VERSION);
+        shell.wait();
+        std::fclose(end);
+        ::close(terminal);
+        EXPECT_NE(shown.find("Unknown command: ls备份."), std::string::npos) << locale << shown;
+        EXPECT_NE(shown.find("not valid UTF-8"), shown.rfind("not valid UTF-8")) << locale << shown;
+    }
+}
+
 TEST(Terminal, APasswordIsAskedForAndNotShown) {
     const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);
     ASSERT_TRUE(terminal >= 0 && ::grantpt(terminal) == 0 && ::unlockpt(terminal) == 0);

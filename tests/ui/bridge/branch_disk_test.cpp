@@ -21,14 +21,15 @@ TEST(BranchFile, IsSavedAndOpenedInEitherForm) {
     for (const char* name : {"branch.txt", "branch.json"}) {
         const QString file = folder.filePath(QString::fromLatin1(name));
         bool over = false;
-        saveBranch(file, all, &receiver, [&](const QString& problem) {
-            EXPECT_EQ(problem, QString());
-            openBranch(file, &receiver, [&](const BranchFile& read) {
-                EXPECT_EQ(read.problem, zk::Sentence());
-                EXPECT_EQ(zk::formats::shown(read.branch.znodes), zk::formats::shown(all));
-                over = true;
-            });
-        });
+        saveBranch(file, std::make_shared<Branch>(Branch{{}, all, 0, {}, 0}), &receiver,
+                   [&](const QString& problem) {
+                       EXPECT_EQ(problem, QString());
+                       openBranch(file, &receiver, [&](const BranchFile& read) {
+                           EXPECT_EQ(read.problem, zk::Sentence());
+                           EXPECT_EQ(zk::formats::shown(read.branch.znodes), zk::formats::shown(all));
+                           over = true;
+                       });
+                   });
         ASSERT_TRUE(QTest::qWaitFor([&] { return over; }, kPatienceMs));
     }
     QString problem;

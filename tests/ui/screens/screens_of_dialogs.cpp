@@ -28,6 +28,7 @@
 #include "ui/labs/views/server_card.h"
 #include "ui/labs/views/server_page.h"
 #include "ui/tree/views/create_dialog.h"
+#include "ui/tree/views/path_list_dialog.h"
 #include "ui/tree/views/place_dialog.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/codec_rules_dialog.h"
@@ -196,6 +197,9 @@ void moving(Tour& tour) {
         3, {tour.word("/app/config/new")}, {tour.word("/app/config/features")}};
     (new RemainderDialog(tour.text("/app/config"), remainder, {}, &tour.window()))->open();
     tour.look("remainder", *tour.dialog<RemainderDialog>());
+    tour.closeDialogs();
+    tour.tree().downloadTo(tour.text("/downloads/config"), tour.word("/app/config"));
+    tour.look("download", *tour.dialog<PathListDialog>());
 }
 
 void values(Tour& tour) {

@@ -4,6 +4,7 @@
 #include "shell/complete.h"
 #include "shell/print.h"
 #include "shell/servers.h"
+#include "shell/subtrees.h"
 #include "shell/words.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
@@ -275,6 +276,8 @@ void Shell::runOnSubtree(const zk::shell::Command& command) {
         this, whileUnderWay([this](const QString& out, const QString& err, Kind errKind, const Plan& plan) {
             if (plan && spoken_ != session_)
                 return decided(tr("Nothing was written, because you switched to another connection."));
+            if (plan && plan->source.leftOut > 0)
+                Q_EMIT printed(Kind::Note, shownText(zk::shell::skippedText(plan->source)));
             if (plan) return Q_EMIT writeRequested(*plan);
             if (!out.isNull()) Q_EMIT printed(Kind::Answer, out);
             if (!err.isNull()) Q_EMIT printed(errKind, err);
@@ -488,13 +491,13 @@ void Shell::complete(const QString& line) {
 
 void Shell::offer(const QString& line, std::vector<std::string> candidates) {
     if (candidates.empty()) return;
-    const std::string more = zk::shell::continuation(line.toStdString(), candidates);
+    const QString replacement = fromUtf8(zk::shell::completedLine(line.toStdString(), candidates));
+    if (replacement != line) return Q_EMIT completed(line, replacement, {});
     QStringList ways;
-    for (std::size_t at = 0; more.empty() && at < std::min(candidates.size(), kCandidates); ++at)
+    for (std::size_t at = 0; at < std::min(candidates.size(), kCandidates); ++at)
         ways += fromUtf8(candidates[at]);
-    if (more.empty() && candidates.size() > kCandidates)
-        ways += tr("and %1 more").arg(candidates.size() - kCandidates);
-    Q_EMIT completed(line, fromUtf8(more), ways);
+    if (candidates.size() > kCandidates) ways += tr("and %1 more").arg(candidates.size() - kCandidates);
+    Q_EMIT completed(line, {}, ways);
 }
 
 } // namespace viv

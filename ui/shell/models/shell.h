@@ -63,13 +63,13 @@ class Shell : public QObject {
   Q_SIGNALS:
     void printed(viv::Shell::Kind kind, const QString& text);
     void busyChanged();
-    // `more` goes behind that line; where it is empty these are the ways to go on.
-    void completed(const QString& line, const QString& more, const QStringList& ways);
+    // `replacement` replaces that line. If it is empty, `ways` lists the candidates.
+    void completed(const QString& line, const QString& replacement, const QStringList& ways);
     // Of the connection in front; decided() answers.
     void deleteAsked(const std::vector<std::string>& paths);
     void aclAsked(const std::string& path, const std::vector<zk::jute::Acl>& acl);
     void writeRequested(const zk::shell::WritePlan& plan); // The receiver previews and runs a cp or import.
-    void connectAsked(const QString& hosts); // empty: nothing was said of where to
+    void connectAsked(const QString& hosts);               // empty: nothing was said of where to
     void closeAsked();
     void quitAsked();
 

@@ -187,10 +187,11 @@ bool ShellPanel::eventFilter(QObject* watched, QEvent* event) {
     return true;
 }
 
-void ShellPanel::complete(const QString& line, const QString& more, const QStringList& ways) {
+void ShellPanel::complete(const QString& line, const QString& replacement, const QStringList& ways) {
     if (line_->text().left(line_->cursorPosition()) != line) return; // it was written on meanwhile
-    if (!more.isEmpty()) return line_->insert(more);
-    transcript_->add(Shell::Kind::Note, ways.join(QStringLiteral("   ")));
+    if (replacement.isEmpty()) return transcript_->add(Shell::Kind::Note, ways.join(QStringLiteral("   ")));
+    line_->setSelection(0, int(line.size()));
+    line_->insert(replacement);
 }
 
 void ShellPanel::askToDelete(const std::vector<std::string>& paths) {

@@ -52,7 +52,7 @@ class ShellPanel : public QWidget {
     bool paste();
     void leave();
     void showBusy();
-    void complete(const QString& line, const QString& more, const QStringList& ways);
+    void complete(const QString& line, const QString& replacement, const QStringList& ways);
     void askToDelete(const std::vector<std::string>& paths);
     void askToSetAcl(const std::string& path, const std::vector<zk::jute::Acl>& acl);
     void previewWrite(const zk::shell::WritePlan& given);

@@ -57,7 +57,10 @@ class NodeTree : public QWidget {
     void confirmUndo(int id);
     // What is chosen, to a file; and a file's branch, after a question where to.
     void exportTo(const QString& file);
-    void importFrom(const QString& file);
+    // `file` may be a folder. If `parent` is not empty, the proposed destination is a child of that znode.
+    void importFrom(const QString& file, const std::string& parent = {});
+    // Previews the files of the subtree at `path`, and writes them into the folder if the user agrees.
+    void downloadTo(const QString& folder, const std::string& path);
 
   public Q_SLOTS:
     void create();
@@ -77,6 +80,8 @@ class NodeTree : public QWidget {
     void rename();
     void askToExport();
     void askToImport();
+    void askToDownload();
+    void askToUpload();
     void authenticate();
     void setLive(viv::TreeModel::Live live);
     void setOrder(viv::TreeOrder order);
@@ -125,8 +130,6 @@ class NodeTree : public QWidget {
     void bring(const CarriedZnodes& znodes, const std::string& parent);
     void bringTo(NodeTree& from, const std::vector<std::string>& roots,
                  const std::vector<std::string>& targets, bool moves);
-    void read(const std::vector<std::string>& roots, QObject* receiver,
-              std::function<void(const Branch& branch)> then);
     void write(WriteDialog::Plan plan, NodeTree* from);
 
     QPointer<Session> session_;

@@ -235,6 +235,8 @@ void NodeTree::addCommands() {
     });
     set.add("znode.export", tr("Export znodes…"), "save", {}, [this] { askToExport(); });
     set.add("znode.import", tr("Import znodes…"), nullptr, {}, [this] { askToImport(); }, writable);
+    set.add("znode.download", tr("Download to a folder…"), nullptr, {}, [this] { askToDownload(); });
+    set.add("znode.upload", tr("Upload a folder…"), nullptr, {}, [this] { askToUpload(); }, writable);
     set.section = MenuSection::ZnodeMarks;
     set.add("marks.toggle", tr("Mark or unmark the znode"), "marked", "Space", [this] { toggleMark(); });
 }
@@ -244,8 +246,8 @@ void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
     QMenu menu(this);
     for (const std::string_view id :
          {"znode.create", "znode.delete", "", "znode.copyPath", "znode.copy", "znode.cut", "znode.paste",
-          "znode.duplicate", "znode.rename", "", "znode.export", "znode.import", "", "window.refresh",
-          "marks.toggle", "znode.pin", "znode.authenticate"}) {
+          "znode.duplicate", "znode.rename", "", "znode.export", "znode.import", "znode.download",
+          "znode.upload", "", "window.refresh", "marks.toggle", "znode.pin", "znode.authenticate"}) {
         if (id.empty()) menu.addSeparator();
         if (QAction* command = findCommand(*view_, id)) menu.addAction(command);
     }

@@ -24,8 +24,8 @@ void refreshParents(NodeTree& tree, const std::vector<std::string>& roots) {
 }
 
 void readSubtrees(Session& session, const std::vector<std::string>& roots, QObject* receiver,
-                  const WriteDialog::Plan::Read& done) {
-    auto* reader = new BranchReader(session, roots, receiver);
+                  const WriteDialog::Plan::Read& done, bool valuesOnly = false) {
+    auto* reader = new BranchReader(session, roots, receiver, valuesOnly);
     QObject::connect(reader, &BranchReader::finished, receiver, done);
     QObject::connect(reader, &BranchReader::finished, reader, &QObject::deleteLater);
 }
@@ -141,10 +141,11 @@ WriteDialog::Plan planTransfer(NodeTree& source, const Branch& branch,
     plan.careful = moves && source.isCareful();
     if (moves) plan.movesFrom = source.session();
     plan.source = source.session()->describe(rootsText(branch.roots));
-    plan.reread = [session = QPointer<Session>(source.session()),
-                   roots = branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {
+    if (branch.valuesOnly) plan.warning = fromCore(valuesOnlyWarning());
+    plan.reread = [session = QPointer<Session>(source.session()), roots = branch.roots,
+                   valuesOnly = branch.valuesOnly](QObject* receiver, const WriteDialog::Plan::Read& done) {
         if (!session) return done({}, NodeTree::tr("The connection has been closed."));
-        readSubtrees(*session, roots, receiver, done);
+        readSubtrees(*session, roots, receiver, done, valuesOnly);
     };
     return plan;
 }

@@ -4,6 +4,7 @@
 
 #include <QApplication>
 #include <QDropEvent>
+#include <QMimeData>
 #include <QMouseEvent>
 
 #include <algorithm>
@@ -74,20 +75,27 @@ std::vector<QModelIndex> TreeView::rowsBetween(const QModelIndex& one, const QMo
 
 // Dropping.
 
+// Files are always copied, because a file manager may delete them after a move.
+static void acceptTreeDrop(QDropEvent& event) {
+    event.setDropAction(event.mimeData()->hasUrls() ? Qt::CopyAction : event.proposedAction());
+    event.accept();
+}
+
 void TreeView::aim(const QModelIndex& row) {
     aimed_ = row.siblingAtColumn(0);
     viewport()->update();
 }
 
 void TreeView::dragEnterEvent(QDragEnterEvent* event) {
-    if (takes_ && takes_(*event)) event->acceptProposedAction();
+    if (takes_ && takes_(*event)) acceptTreeDrop(*event);
 }
 
 void TreeView::dragMoveEvent(QDragMoveEvent* event) {
     QTreeView::dragMoveEvent(event); // Scrolls at the edges, and expands the row under the pointer.
     const QModelIndex row = indexAt(event->position().toPoint());
     aim(row);
-    row.isValid() && takes_&& takes_(*event) ? event->acceptProposedAction() : event->ignore();
+    if (!row.isValid() || !takes_ || !takes_(*event)) return event->ignore();
+    acceptTreeDrop(*event);
 }
 
 void TreeView::dragLeaveEvent(QDragLeaveEvent* event) {
@@ -99,7 +107,7 @@ void TreeView::dropEvent(QDropEvent* event) {
     const QPersistentModelIndex row = aimed_;
     aim({});
     if (!row.isValid() || !takes_ || !takes_(*event)) return;
-    event->acceptProposedAction();
+    acceptTreeDrop(*event);
     Q_EMIT dropped(row, *event);
 }
 

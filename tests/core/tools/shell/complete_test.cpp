@@ -1,5 +1,7 @@
 #include "shell/complete.h"
 
+#include "shell/words.h"
+
 #include <gtest/gtest.h>
 
 namespace zk::shell {
@@ -37,7 +39,7 @@ TEST(ShellComplete, SubtreeAndServerCommands) {
     EXPECT_EQ(completionQuery("mn").commands, Words{"mntr"});
     EXPECT_EQ(completionQuery("4lw st").commands, Words{"stat"});
     EXPECT_EQ(completionQuery("admin mon").commands, Words{"monitor"});
-    EXPECT_EQ(completionQuery("cp --").commands, (Words{"--dry-run", "--json"}));
+    EXPECT_EQ(completionQuery("cp --").commands, (Words{"--values-only", "--dry-run", "--json"}));
     EXPECT_EQ(completionQuery("export -format j").commands, Words{"json"});
     EXPECT_EQ(completionQuery("cp -r /a /b/").parent, "/b");
     EXPECT_EQ(completionQuery("export /a").parent, "/");
@@ -53,10 +55,23 @@ TEST(ShellComplete, PathsThatBeginLikeTheStem) {
 }
 
 TEST(ShellComplete, WritesOnAsFarAsAllAgree) {
-    EXPECT_EQ(continuation("get /l", {"/lock", "/log"}), "o");
-    EXPECT_EQ(continuation("get /lo", {"/lock", "/log"}), "");
-    EXPECT_EQ(continuation("get /a", {"/app"}), "pp ");
-    EXPECT_EQ(continuation("/a", {"/a", "/ab"}), "");
+    EXPECT_EQ(completedLine("get /l", {"/lock", "/log"}), "get /lo");
+    EXPECT_EQ(completedLine("get /lo", {"/lock", "/log"}), "get /lo");
+    EXPECT_EQ(completedLine("get /a", {"/app"}), "get /app ");
+    EXPECT_EQ(completedLine("/a", {"/a", "/ab"}), "/a");
+    EXPECT_EQ(completedLine("get /", {"/配", "/酒"}), "get /");
+    EXPECT_EQ(completedLine("get /a", {"/a b", "/a c"}), "get \"/a ");
+    EXPECT_EQ(completedLine("get '/a", {"/ab c", "/abd"}), "get '/ab");
+}
+
+TEST(ShellComplete, ACompletedLineNamesTheZnode) {
+    for (const std::string name : {"x y", "x\"y", "x'y", "x\\", "x\u3000y", "x "})
+        for (const char* line : {"get \"/a b/", "get '/a b/x", "get \"/a b\"/x"}) {
+            const CompletionQuery query = completionQuery(line);
+            ASSERT_EQ(query.parent, "/a b");
+            EXPECT_EQ(splitWords(completedLine(line, matchingPaths(query, {name}))).value(),
+                      (Words{"get", "/a b/" + name}));
+        }
 }
 
 } // namespace zk::shell

@@ -122,10 +122,15 @@ TEST(ShellGrammar, FormsOfOldAreAnsweredWithTheNewOnes) {
         const std::string said = answer(std::move(words));
         EXPECT_TRUE(said.starts_with(text)) << said;
     };
-    begins({"ls", "/", "watch"}, "Since ZooKeeper 3.5, the syntax is: ls -w /\n");
-    begins({"get", "/a", "true"}, "Since ZooKeeper 3.5, the syntax is: get -w /a\n");
-    begins({"delete", "/a", "3"}, "Since ZooKeeper 3.5, the syntax is: delete -v version path");
-    begins({"set", "/a", "secret", "secret"}, "set ");
+    for (const char* name : {"get", "ls", "stat"})
+        for (const char* word : {"watch", "true", "1"}) {
+            const Command command = parseCommand({name, "/a", word}).value();
+            EXPECT_TRUE(command.has("w") && command.notice && command.arguments == Words{"/a"})
+                << name << " " << word;
+        }
+    EXPECT_EQ(parseCommand({"delete", "/a", "3"}).value().number("v", -1), 3);
+    begins({"set", "/a", "x", "3"}, "Too many arguments. To require a version, use -v.");
+    EXPECT_EQ(answer({"set", "/a", "secret", "secret"}).find("secret"), std::string::npos);
     EXPECT_EQ(answer({"ls2", "/"}), "Command not found: ls2. Since ZooKeeper 3.5, use \"ls -s\" instead.");
     EXPECT_EQ(answer({"rmr", "/"}),
               "Command not found: rmr. Since ZooKeeper 3.5, use \"deleteall\" instead.");

@@ -216,6 +216,81 @@ TEST_F(ShellSubtrees, AZkuiFileNeitherChangesNorComparesAcls) {
     EXPECT_NE(type("diff /shop " + operand).out.find("/pool"), std::string::npos);
 }
 
+TEST_F(ShellSubtrees, AFolderIsDownloadedEditedAndUploaded) {
+    const std::string download = "export -format folder /app " + file("conf");
+    EXPECT_EQ(type(download).status, kStatusOk);
+    EXPECT_EQ(contents("conf/zknode.data"), "top");
+    std::ofstream(folder / "conf/config/big", std::ios::binary) << "a\r\n";
+    EXPECT_NE(type(download).err.find("use -f"), std::string::npos);
+    fs::remove(folder / "conf/zknode.data");
+    EXPECT_TRUE(type("import -f " + file("conf") + " /app")
+                    .out.starts_with("Overwrote /app/config/big\nCreated: 0,"));
+    EXPECT_EQ(client.znodes["/app"].data, "top") << "a folder without zknode.data keeps the existing value";
+    EXPECT_EQ(client.znodes["/app/config"].acl, restricted);
+    EXPECT_EQ(type("import " + file("conf") + " /configs/").status, kStatusOk);
+    EXPECT_EQ(client.znodes["/configs/conf/config/big"].data, "a\r\n");
+    EXPECT_TRUE(type("import " + file("conf/.") + " /").out.starts_with("Created /config\n"));
+    fs::create_directory(folder / "conf/zookeeper");
+    EXPECT_NE(type("import " + file("conf/.") + " /").err.find("reserved"), std::string::npos);
+}
+
+TEST_F(ShellSubtrees, ValuesOnlyWorksWithHiddenAclsAndNeverChangesAnAcl) {
+    const std::vector<jute::Acl> hidden{{jute::kPermAll, {"digest", "admin:x"}}, jute::openAcl().front()};
+    client.znodes["/app/config"].acl = hidden;
+    for (const char* line : {"export /app", "export /app/config", "cp /app/config /x"})
+        EXPECT_NE(type(line).err.find("--values-only"), std::string::npos) << line;
+    for (const char* name : {"a.txt", "a.json"}) {
+        EXPECT_EQ(type("export /app " + file(name)).status, kStatusFailed);
+        for (const char* omitted : {"/app/config/big", "/app/lock-1"})
+            EXPECT_NE(contents(name).find(omitted), std::string::npos);
+        EXPECT_NE(type("import -n " + file(name)).err.find("omits 2 znodes"), std::string::npos);
+        EXPECT_EQ(type("export -f --values-only /app " + file(name)).status, kStatusOk);
+        client.znodes["/app/config"].data = "changed";
+        EXPECT_TRUE(type("import -f " + file(name)).out.starts_with("Overwrote /app/config\n"));
+        EXPECT_EQ(client.znodes["/app/config"].acl, hidden);
+    }
+    EXPECT_NE(type("cp -r --values-only /app /copy").err.find("everyone full access"), std::string::npos);
+    EXPECT_EQ(client.znodes["/copy/config"].data, client.znodes["/app/config"].data);
+}
+
+TEST_F(ShellSubtrees, TheListOfOmissionsIsNeverTruncated) {
+    for (std::size_t number = 0; number <= acts::Subtree::kFailuresKept; ++number) {
+        put("/app/config/" + std::to_string(number), "");
+        client.refusals["/app/config/" + std::to_string(number)] = jute::ErrorCode::NoAuth;
+    }
+    EXPECT_EQ(boost::json::parse(run({"export", "-n", "--json", "/app/config"}).out)
+                  .at("omitted")
+                  .as_array()
+                  .size(),
+              client.refusals.size());
+}
+
+TEST_F(ShellSubtrees, OneValueIsTransferredByteForByte) {
+    const std::string bytes("\xFF\xFE\0a\r\n", 6);
+    std::ofstream(folder / "in", std::ios::binary) << bytes;
+    EXPECT_EQ(type("create /new -file " + file("in") + " ip:10.0.0.1:cdrwa").status, kStatusOk);
+    EXPECT_EQ(client.znodes["/new"].acl, restricted);
+    EXPECT_EQ(type("get /new -file -").out, bytes);
+    EXPECT_EQ(type("get /app -file " + file("in")).status, kStatusFailed);
+    EXPECT_EQ(type("set /app -file " + file("in")).status, kStatusOk);
+    EXPECT_EQ(type("set /app -file " + file("missing")).status, kStatusFailed);
+    EXPECT_EQ(type("set /app -file -").status, kStatusUsage);
+    EXPECT_EQ(type("get /app -file " + file("out")).status, kStatusOk);
+    EXPECT_EQ(contents("out"), bytes);
+    type("set /app -");
+    type("get /app -f -file " + file("out"));
+    EXPECT_EQ(contents("out"), "-");
+    EXPECT_FALSE(parseCommand({"set", "/app", "data", "-file", "in"}));
+}
+
+TEST_F(ShellSubtrees, CreateWithParentsAppliesItsOptionsOnlyToTheLastZnode) {
+    EXPECT_EQ(type("create -p /app/a/b/c x invalid").status, kStatusUsage);
+    EXPECT_EQ(type("create -pe /app/a/b/c x").out, "Created /app/a\nCreated /app/a/b\nCreated /app/a/b/c\n");
+    EXPECT_EQ(client.log, (Words{"create /app/a 0", "create /app/a/b 0", "create /app/a/b/c 1"}));
+    EXPECT_EQ(type("create -ps /queue/").out, "Created /queue\nCreated /queue/0000000007\n");
+    EXPECT_EQ(type("create -p /app/a other").err, "Node already exists: /app/a\n");
+}
+
 TEST_F(ShellSubtrees, ExportProtectsExistingFiles) {
     std::ofstream(folder / "a") << "mine";
     std::ofstream(folder / "a.tmp") << "also mine";

@@ -35,7 +35,8 @@ TEST(BranchFile, LinesSurviveOtherEndings) {
 TEST(BranchFile, OneChangedLineIsOneChangedLine) {
     EXPECT_EQ(branchAsLines(
                   {{"/app", "a\nb\n", {{1, {"world", "anyone"}}}, {}}, {"/app/x", std::nullopt, kOpen, {}}}),
-              "vivarium-branch 1\n\n/app\n  acl world:anyone:r\n  | a\n  | b\n  |\n/app/x\n");
+              "vivarium-branch 1\n# This file is complete only if it has the line \"# end of "
+              "export\".\n\n/app\n  acl world:anyone:r\n  | a\n  | b\n  |\n/app/x\n# end of export\n");
 }
 
 TEST(BranchFile, WhatIsBrokenSaysWhere) {
@@ -47,7 +48,7 @@ TEST(BranchFile, WhatIsBrokenSaysWhere) {
     const std::string begin = "vivarium-branch 1\n\n";
     says("hello\n", "Line 1");
     says("", "no znode");
-    says("vivarium-branch 2\n\n/app\n", "version 2");
+    says("vivarium-branch 3\n\n/app\n", "version 3");
     says(begin + "/app\n  acl anyone\n", "Line 4");
     says(begin + "/app\n  colour red\n", "Line 4");
     says(begin + "/app\nhost = 1\n", "Line 4");
@@ -105,6 +106,55 @@ TEST(BranchFile, StraySpacesAreAcceptedOrReported) {
               "Line 3, \"/config \": the path ends with a space, which becomes part of the name.");
     EXPECT_NE(readBranchFile("vivarium-branch 1\n/a\u00A0\n").warning.english().find("no-break space"),
               std::string::npos);
+}
+
+TEST(BranchFile, ATruncatedExportIsRejectedAtEveryLength) {
+    Images all = everyKind();
+    all[1].bytes->resize(100);
+    for (const std::string& text : {branchAsLines(all), branchAsJson(all)})
+        for (std::size_t size = 0; size + 1 < text.size(); ++size)
+            ASSERT_TRUE(readBranchFile(text.substr(0, size)).problem) << text.substr(0, size);
+    EXPECT_EQ(readBranchFile(branchAsLines(all) + "/app/added\n").branch.znodes.size(), all.size() + 1);
+}
+
+TEST(BranchFile, CommentsNeverChangeAnotherZnodeSilently) {
+    const std::string start = "vivarium-branch 1\n/a\n  | one\n";
+    for (const char* rest :
+         {"#/b\n  | two\n", "\n## /b\n#  | two\n  acl world:anyone:r\n", "\n  # /b\n  | two\n"})
+        EXPECT_NE(readBranchFile(start + rest).problem.english().find("commented out"), std::string::npos)
+            << rest;
+    for (const char* rest : {"/b # the pool\n", "\n# old: /b\n  | two\n"})
+        EXPECT_TRUE(readBranchFile(start + rest).warning) << rest;
+    for (const char* rest :
+         {"#/b\n#  | two\n/c\n  | three\n", "  # /etc has a copy\n  | two\n", "#  | two\n  | three\n"}) {
+        const BranchFile read = readBranchFile(start + rest);
+        EXPECT_EQ(joinWarnings(read.problem, read.warning), Sentence()) << rest;
+    }
+}
+
+TEST(BranchFile, OnlyAPathWithoutItsParentHasADepthLimit) {
+    Images chain;
+    for (std::string path = "/a"; chain.size() <= kMaxImportDepth; path += "/a")
+        chain.push_back({path, "", kOpen, {}});
+    for (const auto write : {branchAsLines, branchAsJson}) {
+        EXPECT_EQ(readBranchFile(write(chain)).problem, Sentence());
+        EXPECT_EQ(readBranchFile(write({chain[kMaxImportDepth - 1]})).problem, Sentence());
+        EXPECT_NE(readBranchFile(write({chain.back()})).problem.english().find("100 levels"),
+                  std::string::npos);
+    }
+}
+
+TEST(BranchFile, ALargeExportIsWrittenInSmallPieces) {
+    const acts::Branch branch{{}, Images(500, {"/a", std::string(1000, 'x'), kOpen, {}}), 0, {}, 0};
+    for (const ExportForm form : {ExportForm::Text, ExportForm::Json}) {
+        std::size_t largest = 0;
+        const std::uint64_t size = writeBranch(branch, form, [&](std::string_view piece) {
+            largest = std::max(largest, piece.size());
+            return true;
+        });
+        EXPECT_EQ(size, exported(branch, form).size());
+        EXPECT_LT(largest, 70'000U);
+    }
 }
 
 TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {

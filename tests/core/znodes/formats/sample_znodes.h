@@ -1,8 +1,8 @@
 // Sample znodes of every kind for the tests of the export format, and a text form to compare them by.
 #pragma once
 
-#include "acts/branch.h"
 #include "acts/znode_kind.h"
+#include "formats/branch_file.h"
 
 #include <random>
 
@@ -32,6 +32,21 @@ inline Images everyKind() {
     all.push_back({"/app/bytes", bytes, kOpen, {}});
     sortParentsFirst(all);
     return all;
+}
+
+inline std::string exported(const acts::Branch& branch, ExportForm form) {
+    std::string text;
+    writeBranch(branch, form, [&text](std::string_view piece) {
+        text += piece;
+        return true;
+    });
+    return text;
+}
+inline std::string branchAsLines(const Images& znodes) {
+    return exported({{}, znodes, 0, {}, 0}, ExportForm::Text);
+}
+inline std::string branchAsJson(const Images& znodes) {
+    return exported({{}, znodes, 0, {}, 0}, ExportForm::Json);
 }
 
 inline std::string shown(const Images& images) {

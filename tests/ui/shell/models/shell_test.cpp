@@ -120,10 +120,12 @@ TEST_F(ShellTest, TabCompletesCommandsOptionsAndPaths) {
         return completed.back()[1].toString().toStdString() + "|" +
                completed.back()[2].toStringList().join(QLatin1Char(' ')).toStdString();
     };
-    EXPECT_EQ(more("hist"), "ory |");
-    EXPECT_EQ(more("get /l"), "o|");
+    EXPECT_EQ(more("hist"), "history |");
+    EXPECT_EQ(more("get /l"), "get /lo|");
     EXPECT_EQ(more("get /lo"), "|/lock /log");
-    EXPECT_EQ(more("ls -s /log/"), "one |");
+    EXPECT_EQ(more("ls -s /log/"), "ls -s /log/one |");
+    make("/two words");
+    EXPECT_EQ(more("get /tw"), "get \"/two words\" |");
     EXPECT_EQ(more("ls -"), "|-s -w -R");
 }
 

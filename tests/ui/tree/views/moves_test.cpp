@@ -5,15 +5,18 @@
 #include "ui/changes/models/journal.h"
 #include "ui/changes/views/undo_dialog.h"
 #include "ui/changes/views/write_dialog.h"
+#include "ui/tree/views/path_list_dialog.h"
 #include "ui/tree/views/place_dialog.h"
 
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
+#include <QDir>
 #include <QDropEvent>
 #include <QFile>
 #include <QLabel>
 #include <QMimeData>
+#include <QSignalSpy>
 #include <QTreeView>
 
 namespace viv::test {
@@ -56,6 +59,9 @@ class Moves : public TreeWindow {
         dialog->findChild<QLineEdit*>(QStringLiteral("place"))->setText(QString::fromStdString(path));
         auto* button = dialog->findChild<QPushButton*>(QStringLiteral("putThere"));
         return button->isEnabled() && (button->click(), true);
+    }
+    bool choose(const char* button) {
+        return press(shown<PathListDialog>()->findChild<QPushButton*>(QString::fromLatin1(button)));
     }
     void undo() {
         console->window().undoChange();
@@ -211,6 +217,64 @@ TEST_F(Moves, ABranchGoesToAFileAndFromItAnywhere) {
     tree().importFrom(broken.fileName());
     EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("Line 4")); }))
         << notice().toStdString();
+}
+
+TEST_F(Moves, AFolderIsDownloadedAndDroppedOnTheTreeAndUndone) {
+    const QString conf = folder.filePath(QStringLiteral("conf"));
+    QSignalSpy finished(&tree(), &NodeTree::done);
+    tree().downloadTo(conf, "/app");
+    ASSERT_NE(shown<PathListDialog>(), nullptr);
+    EXPECT_FALSE(QFile::exists(conf));
+    ASSERT_TRUE(choose("download"));
+    ASSERT_TRUE(wait([&] { return !finished.isEmpty(); }));
+
+    QMimeData mime;
+    mime.setUrls({QUrl::fromLocalFile(conf)});
+    const QPoint at = tree().view().visualRect(model().indexOf("/other")).center();
+    const Qt::DropActions actions = Qt::CopyAction | Qt::MoveAction;
+    QDragEnterEvent enter(at, actions, &mime, Qt::LeftButton, Qt::ShiftModifier);
+    QDragMoveEvent move(at, actions, &mime, Qt::LeftButton, Qt::ShiftModifier);
+    QDropEvent drop(at, actions, &mime, Qt::LeftButton, Qt::ShiftModifier);
+    for (QEvent* event : std::initializer_list<QEvent*>{&enter, &move, &drop})
+        QApplication::sendEvent(tree().view().viewport(), event);
+    EXPECT_EQ(drop.dropAction(), Qt::CopyAction) << "the file manager must keep the folder";
+    ASSERT_TRUE(press(shown<PlaceDialog>()->findChild<QPushButton*>(QStringLiteral("putThere"))));
+    ASSERT_TRUE(agree());
+    EXPECT_EQ(bytesOf("/other/conf/config"), "two");
+    EXPECT_EQ(bytesOf("/other/conf/config/db"), bytesOf("/app/config/db"));
+    undo();
+    EXPECT_FALSE(exists("/other/conf"));
+
+    ASSERT_TRUE(QDir(conf).mkdir(QStringLiteral("zookeeper")));
+    tree().importFrom(conf);
+    EXPECT_FALSE(place("/"));
+}
+
+TEST_F(Moves, ADownloadKeepsAFileThatAppearedAfterThePreview) {
+    tree().downloadTo(folder.path(), "/app/config");
+    ASSERT_NE(shown<PathListDialog>(), nullptr);
+    QFile file(folder.filePath(QStringLiteral("db")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.close();
+    ASSERT_TRUE(choose("download"));
+    const QAbstractItemModel* skipped = shown<PathListDialog>()->findChild<QTreeView*>()->model();
+    EXPECT_EQ(skipped->index(0, 0).data().toString(), QStringLiteral("/app/config/db"));
+    EXPECT_EQ(file.size(), 0);
+}
+
+TEST_F(Moves, APasteOffersValuesOnlyAndReportsErrorsInItsOwnTab) {
+    make("/app/public", "three", zk::jute::CreateMode::Persistent,
+         {{zk::jute::kPermAll, {"digest", "admin:hash"}}, {zk::jute::kPermRead, {"world", "anyone"}}});
+    key(QKeySequence::Copy);
+    connectAgain(false);
+    ASSERT_TRUE(go("/other"));
+    key(QKeySequence::Paste);
+    ASSERT_TRUE(choose("valuesOnly"));
+    ASSERT_TRUE(agree());
+    EXPECT_EQ(bytesOf("/other/app/public"), "three");
+    giveToJoe("/app");
+    key(QKeySequence::Paste);
+    EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("/app")); }));
 }
 
 TEST_F(Moves, AZkuiImportKeepsExistingAclsAndCanBeUndone) {

@@ -1,0 +1,74 @@
+#include "shell/value_file.h"
+
+#include "base/path.h"
+#include "base/text_file.h"
+#include "shell/print.h"
+#include "shell/subtrees.h"
+#include "storage/disk.h"
+
+namespace zk::shell {
+
+Sentence outputFileProblem(const std::string& file, bool replaces) {
+    if (file.empty()) return Core::tr("The file name is empty.");
+    std::error_code ignored; // Writing the file reports any other problem.
+    const auto status = std::filesystem::status(pathOf(file), ignored);
+    if (!std::filesystem::exists(status)) return {};
+    if (!std::filesystem::is_regular_file(status))
+        return Core::tr("%1 is not a regular file. Choose another file.", file);
+    return replaces ? Sentence() : Core::tr("%1 already exists. Use -f to replace it.", file);
+}
+
+void runWithValueFile(const Task& task, void (Task::*write)() const) {
+    const std::string name = task.command.text("file");
+    if (task.command.has("b"))
+        return task.misuse(
+            Core::tr("-file transfers the exact bytes, so it cannot be combined with -b, -x or --decode."));
+    if (!mayReadFile(task, name)) return;
+    offload(
+        task,
+        [name, console = task.environment.console]() -> Result<std::string> {
+            const std::string file = pathText(fileArgument(name));
+            if (const Sentence problem = inputFileProblem(file, console))
+                return Error{Errc::Malformed, problem};
+            return readBytes(file, kValueFileLimit);
+        },
+        [task, write](Result<std::string> bytes) {
+            if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
+            if (!bytes) return task.fail("File", bytes.error().sentence());
+            Task loaded = task;
+            loaded.command.arguments[1] = std::move(*bytes);
+            (loaded.*write)();
+        });
+}
+
+void saveValueFile(const Task& task, const client::Data& value) {
+    const Command& command = task.command;
+    if (command.has("b") || command.has("x") || command.has("-decode"))
+        return task.misuse(
+            Core::tr("-file transfers the exact bytes, so it cannot be combined with -b, -x or --decode."));
+    const std::string bytes = value.bytes.value_or("");
+    if (command.text("file") == "-") {
+        if (task.json || command.has("s"))
+            return task.misuse(
+                Core::tr("\"-file -\" prints only the value, so it cannot be combined with -s or --json."));
+        return task.finish({kStatusOk, bytes, {}});
+    }
+    if (!mayUseFiles(task)) return;
+    const std::string file = pathText(fileArgument(command.text("file")));
+    offload(
+        task,
+        [file, bytes, replaces = command.has("f")] {
+            if (Sentence problem = outputFileProblem(file, replaces)) return problem;
+            const auto saved =
+                storage::replaceFile(*storage::systemDisk(), file, bytes, storage::kPrivateFile);
+            return saved ? Sentence() : Core::tr("The value was not saved to %1: %2", file, saved.error());
+        },
+        [task, file, size = bytes.size(), stat = value.stat](const Sentence& problem) {
+            if (problem) return task.fail("File", problem);
+            task.print(Core::tr("Saved %1 {byte|bytes} to %2", size, file).english() + "\n" +
+                           (task.command.has("s") ? statText(stat) : ""),
+                       {{"path", task.path}, {"file", file}, {"bytes", size}, {"stat", statJson(stat)}});
+        });
+}
+
+} // namespace zk::shell

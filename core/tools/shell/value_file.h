@@ -1,0 +1,21 @@
+// The option -file of create, set and get, which transfers one value byte for byte. Call the functions on the
+// client's thread, except for outputFileProblem().
+#pragma once
+
+#include "shell/task.h"
+
+namespace zk::shell {
+
+// The largest file that is read as a value. Servers accept about 1 MiB unless jute.maxbuffer is raised.
+inline constexpr std::uint64_t kValueFileLimit = std::uint64_t{64} << 20;
+
+// Reads the file into the command's data argument, and then runs `write`. On failure it ends the task.
+void runWithValueFile(const Task& task, void (Task::*write)() const);
+// Writes the value to the file, or prints it if the file is "-", and ends the task.
+void saveValueFile(const Task& task, const client::Data& value);
+
+// Returns why a command must not write this file, or an empty message. `replaces` is true if -f was given.
+// This function blocks.
+Sentence outputFileProblem(const std::string& file, bool replaces);
+
+} // namespace zk::shell

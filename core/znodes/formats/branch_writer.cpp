@@ -1,0 +1,147 @@
+// Writes the text and JSON forms of an exported subtree.
+#include "base/base64.h"
+#include "base/characters.h"
+#include "formats/branch_entry.h"
+#include "formats/znode_text.h"
+#include "storage/disk.h"
+
+#include <boost/json/array.hpp>
+#include <boost/json/serialize.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace zk::formats {
+namespace {
+
+constexpr std::size_t kExportPieceBytes = 64 * 1024;
+constexpr std::size_t kBase64LineLength = 76;
+
+std::string aclWord(const jute::Acl& entry) {
+    return entry.id.scheme + ":" + entry.id.id + ":" + permsText(entry.perms);
+}
+
+// Returns true if the value can be stored as text lines, even if version control changes the line endings.
+bool isLines(const std::string& value) {
+    return isPlainText(value) && value.find('\r') == std::string::npos;
+}
+
+void addValue(std::string& text, const std::string& value) {
+    const bool plain = isLines(value);
+    const std::string shown = plain ? value : base64(value);
+    for (std::size_t at = 0; at <= shown.size();) {
+        const std::size_t end = plain ? std::min(shown.find('\n', at), shown.size())
+                                      : std::min(at + kBase64LineLength, shown.size());
+        text += plain ? (end == at ? "  |" : "  | ") : "  base64 ";
+        text += shown.substr(at, end - at) + "\n";
+        at = end + std::size_t(plain);
+        if (!plain && at == shown.size()) break;
+    }
+}
+
+std::string znodeAsLines(const acts::Image& one) {
+    std::string text = one.path + "\n";
+    if (acts::isContainer(one.stat)) text += "  container\n";
+    if (acts::isTtl(one.stat))
+        text += "  ttl " + std::to_string(tree::ttlMsOf(one.stat.ephemeralOwner)) + "\n";
+    if (one.acl != jute::openAcl())
+        for (const jute::Acl& entry : one.acl)
+            text += "  acl " + aclWord(entry) + "\n";
+    if (one.bytes) addValue(text, *one.bytes);
+    return text;
+}
+
+std::string znodeAsJson(const acts::Image& one) {
+    boost::json::object out{{"path", one.path}};
+    if (acts::isContainer(one.stat)) out["container"] = true;
+    if (acts::isTtl(one.stat)) out["ttl"] = tree::ttlMsOf(one.stat.ephemeralOwner);
+    if (!one.acl.empty() && one.acl != jute::openAcl()) {
+        boost::json::array acl;
+        for (const jute::Acl& entry : one.acl)
+            acl.emplace_back(aclWord(entry));
+        out["acl"] = std::move(acl);
+    }
+    addDataJson(out, one.bytes);
+    return boost::json::serialize(out);
+}
+
+void writeLinesForm(const acts::Branch& branch, const TextSink& add) {
+    const auto addLine = [&add](std::string_view line) { return add(std::string(line) + "\n"); };
+    addLine(std::string(kLinesBegin) + (branch.valuesOnly ? "2" : "1"));
+    if (branch.valuesOnly) addLine(kLinesValuesOnly);
+    addLine(kLinesEndNotice);
+    for (const acts::Omission& omission : branch.omissions)
+        addLine(withoutControls(omission.expected ? "# Ephemeral, not exported: " + omission.path
+                                                  : std::string(kLinesOmitted) + omission.path + ": " +
+                                                        omission.reason.english()));
+    addLine("");
+    for (const acts::Image& znode : branch.znodes)
+        if (!add(znodeAsLines(znode))) return;
+    addLine(kLinesEnd);
+}
+
+void writeJsonForm(const acts::Branch& branch, const TextSink& add) {
+    const bool isVersion1 =
+        !branch.valuesOnly && std::ranges::all_of(branch.omissions, &acts::Omission::expected);
+    add("{\"" + std::string(kJsonVersion) + (isVersion1 ? "\": 1, " : "\": 2, "));
+    if (branch.valuesOnly) add("\"valuesOnly\": true, ");
+    if (!isVersion1) add("\"omitted\": " + boost::json::serialize(omissionsJson(branch.omissions)) + ", ");
+    add("\"znodes\": [");
+    const char* separator = "\n";
+    for (const acts::Image& znode : branch.znodes)
+        if (!add(std::exchange(separator, ",\n") + znodeAsJson(znode))) return;
+    add("\n]}\n");
+}
+
+} // namespace
+
+boost::json::array omissionsJson(const std::vector<acts::Omission>& omissions) {
+    boost::json::array list;
+    for (const auto& [path, reason, expected] : omissions)
+        list.push_back(
+            boost::json::object{{"path", path}, {"reason", reason.english()}, {"expected", expected}});
+    return list;
+}
+
+ExportForm exportFormOf(std::string_view file) {
+    return lowered(file).ends_with(".json") ? ExportForm::Json : ExportForm::Text;
+}
+
+std::uint64_t writeBranch(const acts::Branch& branch, ExportForm form, const TextSink& sink) {
+    std::string piece;
+    std::uint64_t bytes = 0;
+    bool continues = true;
+    const auto flush = [&] {
+        if (sink && continues) continues = sink(piece);
+        bytes += piece.size();
+        piece.clear();
+    };
+    const auto write = form == ExportForm::Json ? writeJsonForm : writeLinesForm;
+    write(branch, [&](std::string_view text) {
+        piece += text;
+        if (piece.size() >= kExportPieceBytes) flush();
+        return continues;
+    });
+    flush();
+    return bytes;
+}
+
+Result<std::uint64_t> saveBranchFile(const std::string& file, const acts::Branch& branch, ExportForm form,
+                                     const acts::Stopped& stopped) {
+    std::uint64_t size = 0;
+    const auto fill = [&](storage::File& target) {
+        Result<void> written;
+        writeBranch(branch, form, [&](std::string_view piece) {
+            written = target.write(size, piece);
+            size += piece.size();
+            if (acts::isStopped(stopped)) written = acts::stoppedError(Core::tr("the file was not written"));
+            return written.has_value();
+        });
+        return written;
+    };
+    const auto saved = storage::replaceFile(*storage::systemDisk(), file, fill, storage::kPrivateFile);
+    if (!saved) return saved.error();
+    return size;
+}
+
+} // namespace zk::formats

@@ -1,0 +1,160 @@
+// Uploading and downloading folders.
+#include "formats/folder.h"
+
+#include "base/path.h"
+#include "base/text_file.h"
+#include "tests/core/znodes/formats/sample_znodes.h"
+#include "tree/path.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+namespace zk::formats {
+namespace {
+
+namespace fs = std::filesystem;
+
+class Folders : public testing::Test {
+  protected:
+    Folders() { fs::create_directories(folder); }
+    ~Folders() override { fs::remove_all(outside); }
+
+    FolderReport download(const Images& znodes, bool replaces = false, bool dryRun = false) const {
+        return writeFolder(pathText(folder), znodes,
+                           {dryRun, [replaces](const std::string&) { return replaces; }})
+            .value();
+    }
+    BranchFile upload() const { return openFileOrFolder(pathText(folder) + "/"); }
+    std::string contents(const char* file) const { return readBytes(pathText(folder / file), kMiB).value(); }
+    static Image znode(const std::string& path, const Buffer& value) {
+        return {"/conf" + path, value, {}, {}};
+    }
+
+    const fs::path outside =
+        fs::temp_directory_path() / ("viv_folder_" + std::to_string(std::random_device()()));
+    const fs::path folder = outside / "conf";
+};
+
+Images randomFolderTree(unsigned seed) {
+    const std::string names[] = {"a",           "A",
+                                 "a.xml",       "a b",
+                                 "配置",        "é",
+                                 "e\u0301",     "h:2181",
+                                 "a%2Fb",       "a\\..\\..\\b",
+                                 "nul",         "-",
+                                 "a.viv-0.tmp", "zknode.data",
+                                 ".git",        std::string(256, 'n')};
+    std::mt19937 random(seed);
+    Images znodes{{"/conf", "top", {}, {}}};
+    for (int step = 0; step < 25; ++step) {
+        Image& parent = znodes[random() % znodes.size()];
+        const std::string path = tree::join(parent.path, names[random() % std::size(names)]);
+        if (std::ranges::count(znodes, path, &Image::path) > 0) continue;
+        if (parent.bytes == "") parent.bytes.reset(); // A folder does not distinguish these for a parent.
+        Buffer value;
+        if (random() % 4 != 0)
+            for (char& byte : value.emplace(random() % 4 * 50, '\0'))
+                byte = static_cast<char>(random());
+        znodes.push_back({path, value, {}, {}});
+    }
+    acts::sortParentsFirst(znodes);
+    return znodes;
+}
+
+// Set VIV_SEEDS to run more seeds.
+TEST_F(Folders, EveryZnodeSurvivesARoundTripOrIsListed) {
+    const char* const seeds = std::getenv("VIV_SEEDS");
+    for (unsigned seed = 0; seed < (seeds != nullptr ? std::stoul(seeds) : 20); ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        fs::remove_all(folder);
+        const Images all = randomFolderTree(seed);
+        const FolderReport preview = download(all, false, true);
+        ASSERT_FALSE(fs::exists(folder));
+        const FolderReport report = download(all);
+        Images expected = all;
+        std::erase_if(expected, [&](const Image& one) {
+            return std::ranges::count(report.omissions, one.path, &acts::Omission::path) > 0;
+        });
+        ASSERT_EQ(shown(upload().branch.znodes), shown(expected));
+        ASSERT_EQ(report.znodes, expected.size());
+        ASSERT_EQ(std::distance(fs::directory_iterator(outside), fs::directory_iterator()), 1);
+        ASSERT_EQ(download(all).unchanged, report.created.size());
+#ifdef __linux__
+        ASSERT_EQ(preview.created, report.created);
+        for (const acts::Omission& omission : report.omissions)
+            ASSERT_TRUE(omission.path.find("/zknode.data") != std::string::npos ||
+                        omission.path.find("/.git") != std::string::npos ||
+                        omission.path.find("/nnn") != std::string::npos)
+                << omission.path << ": " << omission.reason;
+#endif
+    }
+}
+
+TEST_F(Folders, AFileIsReplacedOnlyWithConsentAndNoneIsDeleted) {
+    for (const char* file : {"a", "b", "other", "zknode.data"})
+        std::ofstream(folder / file) << "mine";
+    const Images znodes{znode("", ""), znode("/a", "new"), znode("/b", {}), znode("/b/c", "")};
+    EXPECT_EQ(download(znodes).omissions.size(), 4U);
+    EXPECT_EQ(download(znodes, true, true).replaced, (std::vector<std::string>{"zknode.data", "a"}));
+    EXPECT_EQ(contents("a"), "mine");
+    EXPECT_EQ(download(znodes, true).omissions.size(), 2U);
+    EXPECT_EQ(contents("a"), "new");
+    EXPECT_EQ(contents("zknode.data"), "");
+    EXPECT_EQ(contents("b") + contents("other"), "minemine");
+    EXPECT_FALSE(writeFolder(pathText(folder / "other"), znodes, {}));
+}
+
+// A repeated name behaves on every file system as "a" and "A" do on one that ignores case.
+TEST_F(Folders, AnEquivalentNameNeverReplacesItsSibling) {
+    const FolderReport report = download({znode("", {}), znode("/a", "first"), znode("/a", "second")}, true);
+    EXPECT_NE(report.omissions.at(0).reason.english().find("equal to another name"), std::string::npos);
+    EXPECT_EQ(contents("a"), "first");
+}
+
+TEST_F(Folders, NamesThatCouldLeaveTheFolderAreRejected) {
+    for (const char* name : {"..\\a", "C:a", "a.", "a ", "NUL", "com1.txt", "aux .c", "a?"}) {
+        EXPECT_TRUE(fileNameProblem(name, true)) << name;
+        EXPECT_FALSE(fileNameProblem(name, false)) << name;
+    }
+    EXPECT_FALSE(fileNameProblem("common.txt", true));
+    EXPECT_EQ(download({znode("", {}), znode("/..", "x"), znode("/../a", "x"), znode("//a", "x")}, true)
+                  .omissions.size(),
+              3U);
+    EXPECT_FALSE(fs::exists(outside / "a"));
+}
+
+#ifndef _WIN32
+TEST_F(Folders, SymbolicLinksAreNeverFollowed) {
+    std::ofstream(outside / "file") << "mine";
+    std::ofstream(folder / ".env") << "secret";
+    fs::create_symlink(outside / "file", folder / "a");
+    fs::create_directory_symlink(outside, folder / "b");
+    fs::create_symlink(outside / "new", folder / "zknode.data");
+    EXPECT_EQ(download({znode("", "x"), znode("/a", "x"), znode("/b", {}), znode("/b/file", "x")}, true)
+                  .omissions.size(),
+              4U);
+    EXPECT_EQ(contents("../file"), "mine");
+    EXPECT_FALSE(fs::exists(outside / "new"));
+    const BranchFile read = upload();
+    EXPECT_EQ(shown(read.branch.znodes), shown({znode("", {})}));
+    EXPECT_EQ(read.branch.leftOut, 3U);
+    EXPECT_TRUE(read.warning.english().ends_with("skipped: .env"));
+}
+
+TEST_F(Folders, AnUploadHasLimitsAndCanBeStopped) {
+    fs::path deepest = folder;
+    for (std::size_t level = 1; level < kMaxImportDepth; ++level)
+        fs::create_directory(deepest /= "d");
+    EXPECT_EQ(upload().problem, Sentence());
+    EXPECT_TRUE(openFileOrFolder(pathText(folder), [] { return true; }).problem);
+    std::ofstream(deepest / "file") << "x";
+    EXPECT_NE(upload().problem.english().find("100 levels"), std::string::npos);
+    fs::rename(deepest / "file", folder / "file");
+    fs::resize_file(folder / "file", kFolderLimit + 1);
+    EXPECT_NE(upload().problem.english().find("256 MiB"), std::string::npos);
+}
+#endif
+
+} // namespace
+} // namespace zk::formats

@@ -1,0 +1,266 @@
+// Exporting subtrees to a file or a folder, and importing them from one.
+#include "acts/protection.h"
+#include "formats/folder.h"
+#include "tree/path.h"
+#include "ui/bridge/background_task.h"
+#include "ui/bridge/branch_disk.h"
+#include "ui/bridge/text.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/path_list_dialog.h"
+#include "ui/tree/views/place_dialog.h"
+#include "ui/tree/views/source_reading.h"
+#include "ui/tree/views/transfer.h"
+#include "ui/tree/views/tree_bar.h"
+
+#include <QFileDialog>
+
+#include <atomic>
+#include <set>
+
+namespace viv {
+namespace {
+
+using zk::formats::BranchFile;
+using zk::formats::FolderReport;
+
+// Shows above the tree that a file is being read or written, with a Stop button.
+class FileProgress {
+  public:
+    FileProgress(NodeTree& tree, const QString& text)
+        : bar_(tree.findChild<TreeBar*>()), key_(text.toStdString()) {
+        bar_->tell(key_, text, [flag = stopped_] { *flag = true; });
+    }
+    // The result may be called on any thread.
+    Stopped stopped() const {
+        return [flag = stopped_] { return flag->load(); };
+    }
+    // Hides the progress, and returns true if the user has pressed Stop.
+    bool end() const {
+        bar_->end(key_);
+        return *stopped_;
+    }
+
+  private:
+    TreeBar* bar_;
+    std::string key_;
+    std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
+};
+
+QString fileKinds() {
+    return NodeTree::tr("Diff-friendly text (*.txt);;JSON (*.json)");
+}
+
+// Returns a warning if the export contains values with restricted read access, or ACLs with password digests.
+// Otherwise returns an empty string.
+QString exportWarning(const Images& znodes) {
+    const Protection protection = protectionOf(znodes);
+    if (protection.unreadable + protection.withDigests == 0) return {};
+    return NodeTree::tr("The file contains protected data, so it is readable only by you. Values with "
+                        "restricted read access: %1. ACLs with password digests: %2.")
+        .arg(countText(protection.unreadable), countText(protection.withDigests));
+}
+
+void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const QString& file) {
+    readSource(tree, {tree.session(), roots}, [&tree, file](const std::shared_ptr<const Branch>& branch) {
+        const QString warning = exportWarning(branch->znodes);
+        const QString report =
+            NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
+                .arg(file, oneAfterTheOther({leftOutText(*branch), warning}));
+        const FileProgress progress(tree, NodeTree::tr("Writing %1…").arg(file));
+        const auto saved = [&tree, progress, report,
+                            warns = branch->leftOut > 0 || !warning.isEmpty()](const QString& problem) {
+            if (progress.end() && !problem.isEmpty())
+                return Q_EMIT tree.said(NodeTree::tr("The operation was stopped."));
+            if (!problem.isEmpty()) return Q_EMIT tree.said(problem);
+            if (warns) return Q_EMIT tree.said(report);
+            Q_EMIT tree.done(report.trimmed());
+        };
+        saveBranch(file, branch, &tree, saved, progress.stopped());
+    });
+}
+
+// Runs writeFolder() in the background, and reports its error.
+void runFolderWriter(NodeTree& tree, const QString& folder, const std::shared_ptr<const Branch>& branch,
+                     zk::formats::FolderOptions options,
+                     const std::function<void(const FolderReport&)>& then) {
+    const FileProgress progress(
+        tree, (options.dryRun ? NodeTree::tr("Reading %1…") : NodeTree::tr("Writing %1…")).arg(folder));
+    options.stopped = progress.stopped();
+    BackgroundTask::run(
+        &tree, [=] { return zk::formats::writeFolder(folder.toStdString(), branch->znodes, options); },
+        [&tree, folder, progress, then](const zk::Result<FolderReport>& report) {
+            progress.end();
+            if (report) return then(*report);
+            Q_EMIT tree.said(
+                fromCore(zk::Core::tr("The export to %1 failed: %2", folder.toStdString(), report.error())));
+        });
+}
+
+// Replaces only the files that the preview has listed.
+void performDownload(NodeTree& tree, const QString& folder, const std::shared_ptr<const Branch>& branch,
+                     const FolderReport& preview) {
+    const auto mayReplace = [files = std::set(preview.replaced.begin(), preview.replaced.end())](
+                                const std::string& file) { return files.contains(file); };
+    runFolderWriter(tree, folder, branch, {false, mayReplace}, [&tree, folder](const FolderReport& report) {
+        const QString text =
+            NodeTree::tr("Downloaded %Ln znodes to %1.", nullptr, int(report.znodes)).arg(folder);
+        if (report.omissions.empty()) return Q_EMIT tree.done(text);
+        (new PathListDialog(NodeTree::tr("Skipped znodes"), text, PathListDialog::rowsOf(report.omissions),
+                            &tree))
+            ->open();
+    });
+}
+
+void showDownloadPreview(NodeTree& tree, const QString& folder, const std::shared_ptr<const Branch>& branch,
+                         const FolderReport& preview) {
+    std::vector<PathListDialog::Row> rows;
+    const zk::Sentence replaced = zk::Core::tr("Replaces a file with different contents"),
+                       created = zk::Core::tr("New file");
+    for (const std::string& file : preview.replaced)
+        rows.push_back({file, replaced});
+    std::ranges::move(PathListDialog::rowsOf(preview.omissions), std::back_inserter(rows));
+    std::ranges::move(PathListDialog::rowsOf(branch->omissions), std::back_inserter(rows));
+    for (const std::string& file : preview.created)
+        rows.push_back({file, created});
+    QString text =
+        NodeTree::tr("Folder: %1").arg(folder) + u'\n' +
+        NodeTree::tr("New files: %1. Files to replace: %2. Unchanged files: %3. Skipped znodes: %4.")
+            .arg(countText(preview.created.size()), countText(preview.replaced.size()),
+                 countText(preview.unchanged),
+                 countText(preview.omissions.size() + branch->omissions.size()));
+    if (!preview.replaced.empty()) text += u'\n' + NodeTree::tr("Replacing a file cannot be undone.");
+    auto* dialog = new PathListDialog(NodeTree::tr("Download %1?").arg(rootsText(branch->roots)), text,
+                                      std::move(rows), &tree);
+    dialog->addChoice(
+        preview.replaced.empty()
+            ? NodeTree::tr("&Download %Ln znodes", nullptr, int(preview.znodes))
+            : NodeTree::tr("&Download and replace %Ln files", nullptr, int(preview.replaced.size())),
+        "download", preview.replaced.empty(), [=, &tree] { performDownload(tree, folder, branch, preview); });
+    dialog->open();
+}
+
+void previewImport(NodeTree& tree, const QString& name, const BranchFile& file,
+                   std::vector<std::string> targets) {
+    WriteDialog::Plan plan{WriteDialog::Why::Import, file.branch, std::move(targets)};
+    plan.branch.leftOut = 0; // The user has seen the list of skipped files.
+    plan.warning = fromCore(file.warning);
+    plan.reread = [name, roots = file.branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {
+        openBranch(name, receiver, [roots, done](const BranchFile& now) {
+            if (now.problem || now.branch.roots == roots) return done(now.branch, fromCore(now.problem));
+            done({},
+                 NodeTree::tr(
+                     "The file has changed and now contains different subtrees. Start the import again."));
+        });
+    };
+    if (tree.mayWrite()) showPlan(tree, std::move(plan), nullptr);
+}
+
+// If `parent` is empty, the dialog proposes the path that is stored in the file.
+void askWhereToImport(NodeTree& tree, const QString& name, const std::shared_ptr<const BranchFile>& file,
+                      const std::string& parent) {
+    if (!tree.mayWrite()) return;
+    const std::string place = commonPlace(file->branch.roots);
+    const auto fault = [file, place](const std::string& to) {
+        if (to != "/" || !reachesReserved(file->branch, place, to)) return QString();
+        return fromCore(
+            zk::Core::tr("%1 is reserved for ZooKeeper. Choose another path.", std::string("/zookeeper")));
+    };
+    auto* dialog =
+        new PlaceDialog({NodeTree::tr("Import %Ln znodes", nullptr, int(file->branch.znodes.size())),
+                         NodeTree::tr("&Show preview"),
+                         parent.empty() ? place : zk::tree::join(parent, zk::tree::nameOf(place)), fault},
+                        &tree);
+    QObject::connect(dialog, &PlaceDialog::placed, &tree, [&tree, name, file, place](const std::string& to) {
+        previewImport(tree, name, *file, movedFrom(place, file->branch.roots, to));
+    });
+    dialog->open();
+}
+
+QFileDialog* openFolderDialog(NodeTree& tree, const QString& title) {
+    auto* dialog = new QFileDialog(&tree, title);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::Directory);
+    dialog->open();
+    return dialog;
+}
+
+} // namespace
+
+void NodeTree::askToExport() {
+    if (chosen().empty()) return;
+    const std::string path = chosen().front();
+    const QString name = path == "/" ? tr("znodes") : fromUtf8(zk::tree::nameOf(path));
+    auto* dialog = new QFileDialog(this, tr("Export %1").arg(rootsText(chosen())), {}, fileKinds());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(QStringLiteral("txt"));
+    dialog->selectFile(name + QStringLiteral(".txt"));
+    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString& kind) {
+        const QString end =
+            kind.contains(QLatin1String("json")) ? QStringLiteral("json") : QStringLiteral("txt");
+        dialog->setDefaultSuffix(end);
+        const QFileInfo file(dialog->selectedFiles().value(0));
+        dialog->selectFile(file.completeBaseName() + QLatin1Char('.') + end);
+    });
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this, roots = chosen()](const QString& file) { exportSubtrees(*this, roots, file); });
+    dialog->open();
+}
+
+void NodeTree::exportTo(const QString& file) {
+    if (!chosen().empty()) exportSubtrees(*this, chosen(), file);
+}
+
+void NodeTree::askToDownload() {
+    const std::string path = currentPath();
+    connect(openFolderDialog(*this, tr("Download %1 to a folder").arg(fromUtf8(path))),
+            &QFileDialog::fileSelected, this,
+            [this, path](const QString& folder) { downloadTo(folder, path); });
+}
+
+void NodeTree::downloadTo(const QString& folder, const std::string& path) {
+    readSource(*this, {session_, {path}, SourceRequest::Acls::Ignored},
+               [this, folder](const std::shared_ptr<const Branch>& branch) {
+                   runFolderWriter(*this, folder, branch, {true, [](const std::string&) { return true; }},
+                                   [=, this](const FolderReport& report) {
+                                       showDownloadPreview(*this, folder, branch, report);
+                                   });
+               });
+}
+
+void NodeTree::askToImport() {
+    if (!mayWrite()) return;
+    auto* dialog = new QFileDialog(this, tr("Import a subtree"), {},
+                                   tr("Exported subtrees (*.txt *.json *.gz);;All files (*)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& file) { importFrom(file); });
+    dialog->open();
+}
+
+void NodeTree::askToUpload() {
+    if (!mayWrite()) return;
+    connect(openFolderDialog(*this, tr("Upload a folder")), &QFileDialog::fileSelected, this,
+            [this, path = currentPath()](const QString& folder) { importFrom(folder, path); });
+}
+
+void NodeTree::importFrom(const QString& file, const std::string& parent) {
+    if (!mayWrite()) return;
+    const FileProgress progress(*this, tr("Reading %1…").arg(file));
+    const auto opened = [=, this](BranchFile read) {
+        if (progress.end()) return;
+        if (read.problem) return Q_EMIT said(fromCore(read.problem));
+        const auto contents = std::make_shared<const BranchFile>(std::move(read));
+        const auto proceed = [=, this] { askWhereToImport(*this, file, contents, parent); };
+        if (contents->branch.leftOut == 0) return proceed();
+        const std::vector<Omission>& omissions = contents->branch.omissions;
+        auto* dialog =
+            new PathListDialog(tr("Skipped files"), tr("Some files in %1 cannot be uploaded.").arg(file),
+                               PathListDialog::rowsOf(omissions), this);
+        dialog->addChoice(tr("&Skip %Ln files", nullptr, int(omissions.size())), "skip", true, proceed);
+        dialog->open();
+    };
+    openBranch(file, this, opened, progress.stopped());
+}
+
+} // namespace viv

@@ -1,0 +1,66 @@
+#include "ui/tree/views/source_reading.h"
+
+#include "ui/bridge/text.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/path_list_dialog.h"
+#include "ui/tree/views/tree_bar.h"
+
+namespace viv {
+namespace {
+
+bool offersValuesOnly(const SourceRequest& request, const Branch& branch) {
+    return branch.hasHiddenAcls && request.acls == SourceRequest::Acls::Preferred;
+}
+
+void askAboutOmissions(NodeTree& front, const SourceRequest& request,
+                       const std::shared_ptr<const Branch>& branch, const SourceReceiver& then) {
+    QString text = NodeTree::tr("%Ln znodes of %1 cannot be read completely.", nullptr, int(branch->leftOut))
+                       .arg(rootsText(request.roots));
+    if (offersValuesOnly(request, *branch))
+        text +=
+            u'\n' + NodeTree::tr(
+                        "Some ACLs are visible only with the admin permission. You can use the values "
+                        "without any ACLs, but znodes that are created from them give everyone full access.");
+    auto* dialog = new PathListDialog(NodeTree::tr("Skipped znodes"), text,
+                                      PathListDialog::rowsOf(branch->omissions), &front);
+    if (offersValuesOnly(request, *branch))
+        dialog->addChoice(NodeTree::tr("Use &values only"), "valuesOnly", false, [&front, request, then] {
+            readSource(front, {request.session, request.roots, SourceRequest::Acls::Ignored}, then);
+        });
+    if (!branch->znodes.empty())
+        dialog->addChoice(NodeTree::tr("&Skip %Ln znodes", nullptr, int(branch->omissions.size())), "skip",
+                          true, [branch, then] { then(branch); });
+    dialog->open();
+}
+
+} // namespace
+
+void readSource(NodeTree& front, const SourceRequest& request, const SourceReceiver& then) {
+    if (!request.session) return Q_EMIT front.said(NodeTree::tr("The connection has been closed."));
+    const std::string about = request.roots.front();
+    auto* bar = front.findChild<TreeBar*>();
+    auto* reader = new BranchReader(*request.session, request.roots, request.session,
+                                    request.acls == SourceRequest::Acls::Ignored);
+    QObject::connect(reader, &BranchReader::progressed, bar, [bar, reader, about] {
+        bar->tell(
+            about,
+            NodeTree::tr("Reading %1: %Ln znodes so far.", nullptr, int(reader->read())).arg(fromUtf8(about)),
+            [running = QPointer<BranchReader>(reader)] {
+                if (running) running->cancel();
+            });
+    });
+    // The reader is destroyed early if the source's connection is closed.
+    QObject::connect(reader, &QObject::destroyed, bar, [bar, about] { bar->end(about); });
+    QObject::connect(reader, &BranchReader::finished, reader, &QObject::deleteLater);
+    QObject::connect(reader, &BranchReader::finished, &front,
+                     [=, &front](const Branch&, const QString& problem) {
+                         bar->end(about);
+                         const auto branch = std::make_shared<const Branch>(reader->take());
+                         if (!problem.isEmpty() && !offersValuesOnly(request, *branch))
+                             return Q_EMIT front.said(problem);
+                         if (branch->leftOut > 0) return askAboutOmissions(front, request, branch, then);
+                         then(branch);
+                     });
+}
+
+} // namespace viv
