@@ -121,6 +121,20 @@
             <numerusform>%Ln znodes are skipped, because they could not be read. %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Listing %1: %Ln znodes so far.</source>
+        <translation>
+            <numerusform>Listing %1: %Ln znode so far.</numerusform>
+            <numerusform>Listing %1: %Ln znodes so far.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading %1: %2 of %Ln znodes.</source>
+        <translation>
+            <numerusform>Reading %1: %2 of %Ln znode.</numerusform>
+            <numerusform>Reading %1: %2 of %Ln znodes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::BrowseWorkspace</name>
@@ -513,13 +527,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Reading %1: %Ln znodes so far.</source>
-        <translation>
-            <numerusform>Reading %1: %Ln znode so far.</numerusform>
-            <numerusform>Reading %1: %Ln znodes so far.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Exported %Ln znodes to %1. %2</source>
         <translation>
             <numerusform>Exported %Ln znode to %1. %2</numerusform>
@@ -690,6 +697,20 @@
         <translation>
             <numerusform>%Ln znode is skipped, for the reason in the list.</numerusform>
             <numerusform>%Ln znodes are skipped, for the reasons in the list.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The result is unknown for %Ln znodes.</source>
+        <translation>
+            <numerusform>The result is unknown for %Ln znode.</numerusform>
+            <numerusform>The result is unknown for %Ln znodes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Advance %Ln se&amp;quence counters</source>
+        <translation>
+            <numerusform>Advance %Ln se&amp;quence counter</numerusform>
+            <numerusform>Advance %Ln se&amp;quence counters</numerusform>
         </translation>
     </message>
 </context>

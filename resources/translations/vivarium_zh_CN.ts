@@ -9282,10 +9282,6 @@
         <translation>因父节点的 ACL 而无法再由此连接删除的新节点：%1。</translation>
     </message>
     <message>
-        <source>To advance %1 sequence {counter|counters}, %2 temporary {child|children} will be created and deleted.</source>
-        <translation>要推进的顺序计数器：%1。为此要创建并删除的辅助子节点：%2。</translation>
-    </message>
-    <message>
         <source>Only text in gzip, zlib or Snappy can be decoded. For other formats, install the console (vivarium) in the same directory as viv.</source>
         <translation>如果 viv 所在目录中没有安装控制台 vivarium，则只能解码 gzip、zlib 或 Snappy 压缩的文本。</translation>
     </message>
@@ -9578,6 +9574,38 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Skipped: %1</source>
         <translation>跳过：%1</translation>
+    </message>
+    <message>
+        <source>To advance %1 sequence {counter|counters}, %2 temporary {child|children} will be created and deleted. To skip this, use --no-counters.</source>
+        <translation>为推进 %1 个顺序计数器，将创建并随即删除 %2 个子节点。如需跳过，请使用 --no-counters。</translation>
+    </message>
+    <message>
+        <source>%1. Deleted znodes: %2. Deletions with an unknown result: %3. Run the command again to delete the rest.</source>
+        <translation>%1。已删除的节点：%2。结果未知的删除：%3。请再次运行该命令以删除其余节点。</translation>
+    </message>
+    <message>
+        <source>the response was lost, and the result could not be verified. Check the znode.</source>
+        <translation>响应已丢失，且无法核实结果。请检查该节点。</translation>
+    </message>
+    <message>
+        <source>Writing %1 will probably fail: %2</source>
+        <translation>写入 %1 很可能会失败：%2</translation>
+    </message>
+    <message>
+        <source>Values that exceed this limit: %1.</source>
+        <translation>超过此上限的值：%1 个。</translation>
+    </message>
+    <message>
+        <source>Sequence counters that are not advanced: %1. New sequential znodes below those parents will sort before the existing ones, and can fail with NodeExists.</source>
+        <translation>不推进的顺序计数器：%1 个。这些父节点下新建的顺序节点会排在现有节点之前，还可能因 NodeExists 而失败。</translation>
+    </message>
+    <message>
+        <source>the value has %1 {byte|bytes}, which is too large for ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server.</source>
+        <translation>该值有 %1 字节，超出了 ZooKeeper 默认的 1 MB 请求上限。请使用较小的值，或在每台服务器上调高 jute.maxbuffer。</translation>
+    </message>
+    <message>
+        <source>the connection was lost at every attempt. Check the network, and that the request does not exceed the servers&apos; jute.maxbuffer.</source>
+        <translation>每次尝试时连接都会断开。请检查网络，并确认请求没有超过服务器的 jute.maxbuffer。</translation>
     </message>
 </context>
 <context>
@@ -12373,6 +12401,18 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>There is nothing to copy, because ephemeral znodes cannot be copied.</source>
         <translation>没有可复制的内容，因为临时节点无法复制。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Listing %1: %Ln znodes so far.</source>
+        <translation>
+            <numerusform>正在列出 %1：已有 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading %1: %2 of %Ln znodes.</source>
+        <translation>
+            <numerusform>正在读取 %1：已读取 %2 个，共 %Ln 个节点。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16636,10 +16676,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>%1 was modified or recreated after this change, so the undo skipped it. Check the znode and edit it manually.</source>
         <translation>%1 在此次更改之后已被修改或重新创建，因此撤销时跳过了它。请检查该节点并手动编辑。</translation>
     </message>
-    <message>
-        <source>%1 was restored, but there is a problem: %2</source>
-        <translation>已恢复 %1，但存在问题：%2</translation>
-    </message>
 </context>
 <context>
     <name>viv::LabDesk</name>
@@ -18848,12 +18884,6 @@ Uses Qt %1.</source>
         <translation>未移动 %1：不能把节点移动到它自己的子树中。请改用复制。</translation>
     </message>
     <message numerus="yes">
-        <source>Reading %1: %Ln znodes so far.</source>
-        <translation>
-            <numerusform>正在读取 %1：已读取 %Ln 个节点。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Exported %Ln znodes to %1. %2</source>
         <translation>
             <numerusform>已将 %Ln 个节点导出到 %1。%2</numerusform>
@@ -20039,6 +20069,30 @@ You see a preview before anything is written.</source>
     <message>
         <source>Result for %1</source>
         <translation>%1 的结果</translation>
+    </message>
+    <message>
+        <source>The operation was stopped, because the session ended. The remaining znodes were not changed.</source>
+        <translation>会话已结束，操作因此停止。其余节点未被更改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The result is unknown for %Ln znodes.</source>
+        <translation>
+            <numerusform>%Ln 个节点的结果未知。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The operation was stopped without a connection. After reconnecting, the console checks the result and adds it to the undo history.</source>
+        <translation>操作在连接断开期间被停止。重新连接后，控制台会核实结果并将其加入撤销历史。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Advance %Ln se&amp;quence counters</source>
+        <translation>
+            <numerusform>推进 %Ln 个顺序计数器(&amp;Q)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Advancing the sequence counters takes %1 additional writes, which trigger watches.</source>
+        <translation>推进顺序计数器需要额外写入 %1 次，这些写入会触发监听。</translation>
     </message>
 </context>
 <context>

@@ -25,6 +25,14 @@ BranchReader::BranchReader(Session& session, std::vector<std::string> roots, QOb
     connect(walk_, &Subtree::progressed, this, &BranchReader::look);
 }
 
+QString BranchReader::progressText() const {
+    const QString root = fromUtf8(walk_->roots().front());
+    if (walk_->stage() == Subtree::Stage::Counting)
+        return tr("Listing %1: %Ln znodes so far.", nullptr, int(walk_->report().inspected)).arg(root);
+    return tr("Reading %1: %2 of %Ln znodes.", nullptr, int(walk_->found()))
+        .arg(root, countText(walk_->done()));
+}
+
 void BranchReader::look() {
     switch (walk_->stage()) {
     case Subtree::Stage::Counted:

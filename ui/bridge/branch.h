@@ -21,7 +21,8 @@ class BranchReader : public QObject {
     BranchReader(Session& session, std::vector<std::string> roots, QObject* parent = nullptr,
                  bool valuesOnly = false);
 
-    std::size_t read() const { return walk_->done(); }
+    // Returns a sentence about the progress of counting or reading the znodes.
+    QString progressText() const;
     void cancel() { walk_->cancel(); }
     // Moves the result out of the reader. The only receiver of finished() may call this to avoid a copy.
     Branch take() { return std::move(branch_); }

@@ -66,8 +66,16 @@ void Subtree::watchProgress() {
 }
 
 bool Subtree::take(const Report& report) {
+    const bool verifyingLater = report_.unverified > 0;
+    // Each call gets the session's current client, which is a new one after an expiry.
+    if (report.waiting && (verifyingLater || report.stage == Stage::Working))
+        use([verifyingLater](zk::acts::Subtree& subtree, Client& client) {
+            if (verifyingLater || subtree.report().stage == Stage::Working) subtree.verify(client);
+        });
+    if (verifyingLater && report.unverified > 0) return true;
     const auto facts = [](const Report& of) {
-        return std::tuple(of.stage, of.survey.znodes, of.done, of.failed, of.kept, of.waiting);
+        return std::tuple(of.stage, of.survey.znodes, of.done, of.failed, of.kept, of.waiting, of.inspected,
+                          of.unknown, of.unverified);
     };
     const bool changed = facts(report) != facts(report_);
     report_ = report;

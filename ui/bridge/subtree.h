@@ -53,6 +53,9 @@ class Subtree : public QObject {
     void perform(Act act);
     // It rests once nothing is under way any more.
     void cancel();
+    // Verifies the writes that Report::unverified counts, as soon as there is a connection, and then emits
+    // progressed(). Until then, the operation's results belong to the dialer's thread.
+    void verifyLater() { watchProgress(); }
 
   Q_SIGNALS:
     void progressed(); // stage or a number changed

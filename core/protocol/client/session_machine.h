@@ -10,6 +10,7 @@
 #pragma once
 
 #include "client/hosts.h"
+#include "client/schedulable.h"
 #include "client/session.h"
 #include "client/watch_set.h"
 
@@ -33,7 +34,7 @@ bool isRead(jute::OpCode op);
 // Returns true for an operation that ZooKeeper 3.4 does not have.
 bool isNewer(jute::OpCode op);
 
-class SessionMachine final : public SessionClient {
+class SessionMachine final : public SessionClient, public Schedulable {
   public:
     explicit SessionMachine(Options options);
     ~SessionMachine() override;

@@ -152,6 +152,12 @@ Outcome copyOutcome(const Task& task, const CopyJob& job, const acts::Subtree::R
     Outcome outcome = report.outcome(*job.plan, acts::isStopped(task.stopped));
     const acts::Subtree::Notes& notes = run.survey.notes;
     std::vector<Sentence> lines = task.command.has("n") ? notes.details : std::vector<Sentence>();
+    if (notes.counters > 0 && !job.plan->advancesCounters)
+        lines.push_back(acts::skippedCountersWarning(notes.counters));
+    else if (notes.counters > 0 && task.command.has("n"))
+        lines.push_back(Core::tr("To advance %1 sequence {counter|counters}, %2 temporary {child|children} "
+                                 "will be created and deleted. To skip this, use --no-counters.",
+                                 notes.counters, notes.counterSteps));
     if (notes.warning) lines.push_back(notes.warning);
     if (run.unfinished > 0 && !task.command.has("n"))
         lines.push_back(acts::unfinishedWarning(run.unfinished));
@@ -166,6 +172,7 @@ acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dry
     const auto options = std::make_shared<acts::BranchWriting>();
     options->overwrites = job->plan->overwrites;
     acts::Subtree::Act act = acts::writing(job->images, options, std::make_shared<acts::Kept>());
+    act.advancesCounters = job->plan->advancesCounters;
     act.run = [job, dryRun, write = act.run](client::Client& client, const acts::Subtree::Found& found,
                                              std::size_t at, const client::Callback<void>& next) {
         const Kind planned = plannedResult(found.obstacle, job->plan->overwrites);
@@ -174,10 +181,12 @@ acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dry
             ZnodeResult& entry = job->results[at];
             if (result)
                 entry = {last ? planned : Kind::Remaining, obstacle};
-            else if (acts::isInDoubt(result.error()) ||
+            else if (acts::isWithheld(result.error()))
+                entry.kind = Kind::Remaining;
+            else if (acts::isInDoubt(result.error()) || acts::isUnverifiable(result.error()) ||
                      result.error().code == boost::system::errc::operation_canceled)
                 entry.kind = Kind::Unknown;
-            else if (entry.kind != Kind::Unknown) // An earlier attempt may have succeeded.
+            else if (!client::is(result.error(), jute::ErrorCode::SessionExpired)) // It proves nothing.
                 entry = {Kind::Failed, obstacle, result.error()};
             next(result);
         };
@@ -209,6 +218,7 @@ void writePlan(const Task& task, WritePlan given) {
             return task.fail("Refused",
                              Core::tr("%1 is reserved for ZooKeeper. Choose another path.", target));
     const auto plan = std::make_shared<WritePlan>(std::move(given));
+    plan->advancesCounters = !task.command.has("no-counters");
     if (task.environment.console && !task.command.has("n")) return task.finish({kStatusOk, {}, {}, plan});
     offload(
         task,

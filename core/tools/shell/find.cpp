@@ -22,7 +22,6 @@ namespace zk::shell {
 namespace {
 
 constexpr std::size_t kMaxMatches = 1'000'000;
-constexpr std::size_t kFindWindow = 128; // Each request may be followed by one for a value.
 
 struct FindQuery {
     std::vector<Matcher> name, path, value;
@@ -129,16 +128,16 @@ class Finder : public std::enable_shared_from_this<Finder> {
     void start() {
         const auto self = shared_from_this();
         acts::walk(task_.client, {task_.path},
-                   {.window = kFindWindow,
-                    .deepFirst = true,
+                   {.deepFirst = true,
+                    .needsStats = !query_.stat.empty() || !query_.value.empty() || task_.json ||
+                                  task_.command.has("ls"),
                     .stopped = [self] { return self->problem_ || acts::isStopped(self->task_.stopped); },
                     .listed = [self](const std::string& path,
                                      Result<client::Children>& children) { self->listed(path, children); },
-                    .over =
-                        [self](bool whole) {
-                            self->whole_ = whole;
-                            self->stepEnded();
-                        },
+                    .wantsValue = [self](const std::string& path) { return self->wantsValue(path); },
+                    .valueRead = [self](const std::string& path,
+                                        const Result<client::Data>& data) { self->testValue(path, data); },
+                    .over = [self](bool whole) { self->end(whole); },
                     .retries = acts::Subtree::kRetries});
     }
 
@@ -165,20 +164,10 @@ class Finder : public std::enable_shared_from_this<Finder> {
         if (!std::ranges::all_of(query_.stat, [&](const auto& test) { return test(stat); })) return;
         const Match match{path, stat.dataLength, stat.numChildren, stat.ephemeralOwner};
         if (query_.value.empty()) return add(match);
-        if (stat.dataLength > 0) return testValue(match);
-        if (passes(query_.value, "", path)) add(match);
-    }
-
-    void testValue(const Match& match) {
-        ++steps_;
-        task_.client.getData(match.path, nullptr,
-                             [self = shared_from_this(), match](const Result<client::Data>& data) {
-                                 if (!data)
-                                     self->noteError(match.path, data.error());
-                                 else if (self->valuePasses(match.path, data->bytes.value_or("")))
-                                     self->add(match);
-                                 self->stepEnded();
-                             });
+        if (stat.dataLength > 0)
+            candidates_.emplace(path, match);
+        else if (passes(query_.value, "", path))
+            add(match);
     }
 
     // Decodes on the client's thread, so that values cannot arrive faster than they are tested.
@@ -186,6 +175,18 @@ class Finder : public std::enable_shared_from_this<Finder> {
         if (passes(query_.value, bytes, path)) return true;
         const auto text = decodedForFind(task_.environment.decode, path, bytes);
         return text && passes(query_.value, *text, path);
+    }
+
+    bool wantsValue(const std::string& path) const {
+        return candidates_.contains(path) && !problem_ && !acts::isStopped(task_.stopped);
+    }
+
+    void testValue(const std::string& path, const Result<client::Data>& data) {
+        const auto candidate = candidates_.extract(path);
+        if (!data)
+            noteError(path, data.error());
+        else if (candidate && valuePasses(path, data->bytes.value_or("")))
+            add(candidate.mapped());
     }
 
     bool passes(const std::vector<Matcher>& matchers, std::string_view text, const std::string& path) {
@@ -216,8 +217,8 @@ class Finder : public std::enable_shared_from_this<Finder> {
             {Errc::Malformed, Core::tr("More than %1 znodes match. Narrow the search.", kMaxMatches)}};
     }
 
-    void stepEnded() {
-        if (--steps_ > 0) return;
+    void end(bool whole) {
+        whole_ = whole && candidates_.empty();
         if (problem_ && matches_.empty()) return failAt(task_, problem_->path, problem_->error);
         offload(task_, [self = shared_from_this()] { return self->outcome(); }, task_.finish);
     }
@@ -278,8 +279,8 @@ class Finder : public std::enable_shared_from_this<Finder> {
     std::vector<Match> matches_;
     std::size_t unreadable_ = 0;
     std::string firstUnreadable_;
-    std::optional<acts::Failure> problem_; // The error that has ended the search.
-    std::size_t steps_ = 1;                // The walk, and the values that are being read.
+    std::optional<acts::Failure> problem_;              // The error that has ended the search.
+    std::unordered_map<std::string, Match> candidates_; // These match if their values do.
     bool whole_ = false;
 };
 

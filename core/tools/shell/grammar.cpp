@@ -33,7 +33,7 @@ constexpr Spec kSpecs[] = {
      "Delete a znode that has no children. -v requires the znode to have the given version.", "v=int", 1, 1,
      true},
     {Verb::DeleteAll, "deleteall", "path [-b batch size]",
-     "Delete a znode and all its descendants. -b sets the number of requests in flight.", "b=int", 1, 1,
+     "Delete a znode and all its descendants. -b limits the number of requests in flight.", "b=int", 1, 1,
      true},
     {Verb::DelQuota, "delquota", "[-n|-b|-N|-B] path",
      "Remove a subtree's quota. To remove only one limit, use -n (znode count), -b (bytes), -N (hard count) "
@@ -100,10 +100,11 @@ constexpr Spec kSpecs[] = {
      "Send an AdminServer command to all members, or to the member with the given ID or address. -p sets "
      "the AdminServer's port, -scheme its scheme, and -trust the certificate authorities for HTTPS.",
      "p=int scheme=text trust=text", 1, 2, false},
-    {Verb::Cp, "cp", "[-r] [-f] [-n] [--values-only] source target",
+    {Verb::Cp, "cp", "[-r] [-f] [-n] [--no-counters] [--values-only] source target",
      "Copy a znode with its ACL. -r copies the whole subtree, -f overwrites znodes that differ, -n (or "
-     "--dry-run) only prints what would change, --values-only copies no ACLs.",
-     "r f n values-only", 2, 2, true},
+     "--dry-run) only prints what would change, --values-only copies no ACLs. --no-counters does not advance "
+     "sequence counters.",
+     "r f n no-counters values-only", 2, 2, true},
     {Verb::Diff, "diff", "path|file path|file",
      "Compare the values and ACLs of two subtrees. Either can be an export file; write an absolute file "
      "name as file:/name.",
@@ -126,11 +127,11 @@ constexpr Spec kSpecs[] = {
      "name=text iname=text regex=text value=text grep=text i ephemeral owner=text size=text children=text "
      "mindepth=int maxdepth=int ls",
      0, 1, true},
-    {Verb::Import, "import", "[-f] [-n] file|folder [path]",
+    {Verb::Import, "import", "[-f] [-n] [--no-counters] file|folder [path]",
      "Create the znodes of an export file or a folder, at their original path or at the given one. -f "
-     "overwrites znodes "
-     "that differ, -n (or --dry-run) only prints what would change.",
-     "f n", 1, 2, false},
+     "overwrites znodes that differ, -n (or --dry-run) only prints what would change. --no-counters does not "
+     "advance sequence counters.",
+     "f n no-counters", 1, 2, false},
     {Verb::Summary, "summary", "path",
      "Explain a known structure, such as a lock, a queue or an application's cluster. For any other znode, "
      "print a table of its children.",

@@ -1,4 +1,5 @@
 #include "acts/delete_branch.h"
+#include "acts/request_limit.h"
 #include "base/base64.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
@@ -23,7 +24,16 @@ std::string jsonLine(const object& value) {
     return boost::json::serialize(value) + "\n";
 }
 
-void Task::fail(const Error& error) const {
+// Returns the size of the value that create or set writes, and 0 for other commands.
+static std::size_t writtenBytes(const Command& command) {
+    const Verb verb = command.spec->verb;
+    if ((verb != Verb::Create && verb != Verb::Set) || command.arguments.size() < 2) return 0;
+    const std::string& value = command.arguments[1];
+    return command.has("b") ? fromBase64(value).value_or("").size() : value.size();
+}
+
+void Task::fail(const Error& cause) const {
+    const Error error = acts::explainOversizedWrite(cause, path, writtenBytes(command));
     if (json) return finish({kStatusFailed, jsonLine(errorJson(error, path)), {}});
     finish({kStatusFailed, {}, errorText(error, path)});
 }
@@ -136,7 +146,7 @@ void Task::remove() const {
 }
 
 void Task::removeAll() const {
-    const std::int64_t batch = command.number("b", acts::kWindow);
+    const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
     if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
     acts::deleteBranch(client, path, static_cast<std::size_t>(batch), stopped,
                        answer<std::size_t>([](const Task& task, std::size_t count) {
@@ -163,9 +173,9 @@ void setAcls(const Task& task, const std::vector<jute::Acl>& acl, std::vector<st
     const auto sent = std::make_shared<Sent>();
     const auto version = static_cast<std::int32_t>(task.command.number("v", -1));
     acts::forEach(
-        std::move(paths), acts::kWindow, task.stopped,
-        [&client = task.client, acl, version, sent,
-         wanted = task.command.has("s")](const std::string& path, const client::Callback<void>& done) {
+        task.client, std::move(paths), task.stopped,
+        [acl, version, sent, wanted = task.command.has("s")](client::Client& client, const std::string& path,
+                                                             const client::Callback<void>& done) {
             ++sent->count;
             client.setAcl(path, acl, version, [sent, wanted, done](const Result<jute::Stat>& stat) {
                 if (!stat) return done(stat.error());

@@ -29,6 +29,7 @@ struct WritePlan {
     bool imports = false;             // True for import, false for cp.
     bool overwrites = false;          // True if -f was given.
     Sentence warning = {};            // Describes something that is valid, but probably a mistake.
+    bool advancesCounters = true;     // False if --no-counters was given.
 };
 
 // What a command prints, and its exit status.

@@ -1,5 +1,6 @@
 #include "acts/branch.h"
 
+#include "acts/sequence_counter.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -38,12 +39,33 @@ client::Callback<void> notingError(const std::shared_ptr<BranchRead>& read, cons
     };
 }
 
-void readValueOnly(client::Client& client, const std::string& path, const std::shared_ptr<BranchRead>& read,
-                   const client::Callback<void>& done) {
-    client.getData(path, nullptr, [path, read, done](Result<client::Data> value) {
+// Reads a znode. It does not request the ACL if the one that count() has read is still current.
+void readCounted(client::Client& client, const Subtree::Found& one, bool valueOnly,
+                 const client::Callback<Image>& done) {
+    if (!one.acl && !valueOnly) return readImage(client, one.path, done);
+    client.getData(one.path, nullptr, [&client, one, valueOnly, done](Result<client::Data> value) {
         if (!value) return done(value.error());
-        read->znodes.push_back({path, std::move(value->bytes), {}, value->stat});
-        done({});
+        if (valueOnly) return done(Image{one.path, std::move(value->bytes), {}, value->stat});
+        if (value->stat.czxid != one.czxid || value->stat.aversion != one.aversion)
+            return readImage(client, one.path, done);
+        done(Image{one.path, std::move(value->bytes), *one.acl, value->stat});
+    });
+}
+
+// Reads a znode. The parent of a root is not copied, so a root that may be sequential records its counter.
+void readWithCounter(client::Client& client, const Subtree::Found& one, bool valueOnly,
+                     const client::Callback<Image>& done) {
+    if (!one.isRoot || sequenceOf(one.path) < 0) return readCounted(client, one, valueOnly, done);
+    readCounted(client, one, valueOnly, [&client, done](Result<Image> image) {
+        if (!image) return done(std::move(image));
+        client.exists(std::string(tree::parentOf(image->path)), nullptr,
+                      [image, done](const auto& parent) mutable {
+                          if (!parent && !client::is(parent.error(), ErrorCode::NoAuth))
+                              return done(parent.error());
+                          if (parent && *parent)
+                              image->parentCounter = static_cast<std::int32_t>(counterOf(**parent));
+                          done(std::move(image));
+                      });
     });
 }
 
@@ -64,8 +86,7 @@ Subtree::Act reading(std::shared_ptr<BranchRead> read) {
                     return done(refusal(ErrorCode::NoAuth,
                                         Core::tr("its ACL does not allow this connection to list its "
                                                  "children. Authenticate as another user.")));
-                if (read->valuesOnly) return readValueOnly(client, one.path, read, done);
-                readImage(client, one.path, [read, done](Result<Image> image) {
+                readWithCounter(client, one, read->valuesOnly, [read, done](Result<Image> image) {
                     if (!image) return done(image.error());
                     if (hidesAcl(*image)) {
                         read->hasHiddenAcls = true;

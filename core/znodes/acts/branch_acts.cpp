@@ -95,9 +95,15 @@ void replace(Client& client, const Image& wanted, const Stat& left, const Subtre
     readImage(client, wanted.path, [=, &client](Result<Image> now) {
         if (!now) return done(now.error());
         if (one.losses > 0 ? !isPartlyReplaced(*now, left, wanted) : !isUnchanged(now->stat, left)) {
+            // If exactly one other write has followed the plan, the lost one cannot have been applied.
+            const bool overwrittenOnce =
+                now->stat.czxid == left.czxid &&
+                now->stat.version + now->stat.aversion == left.version + left.aversion + 1;
             kept->dropDoubtful(wanted.path);
-            return done(changedSince());
+            return done(one.inDoubt && !overwrittenOnce ? unverifiableWrite() : changedSince());
         }
+        if (isUnchanged(now->stat, left)) kept->dropDoubtful(wanted.path);
+        if (kept->pending(wanted.path) != nullptr) kept->add({wanted.path, {}, {}, now->stat}, true);
         Image complete = wanted;
         if (!changesAcl(now->acl, wanted.acl)) complete.acl = now->acl;
         if (complete.acl != now->acl && hidesAcl(*now))
@@ -126,19 +132,17 @@ void make(Client& client, const Image& wanted, const Subtree::Found& one, const 
 
 void takeAway(Client& client, const std::string& path, const Stat& left, const std::shared_ptr<Kept>& kept,
               const Callback<void>& done) {
-    readAsLeft(client, path, left, [&client, kept, done](Result<Image> now) {
+    const auto remove = [&client, kept, done](Result<Image> now) {
         if (!now) return is(now.error(), ErrorCode::NoNode) ? done({}) : done(now.error());
         const auto image = std::make_shared<Image>(std::move(*now));
         image->deleted = true;
         kept->announce(*image);
         client.remove(image->path, image->stat.version, [image, kept, done](const Result<void>& gone) {
-            if (gone || isInDoubt(gone.error()))
-                kept->add(std::move(*image), !gone);
-            else if (!is(gone.error(), ErrorCode::NoNode))
-                kept->dropDoubtful(image->path);
+            if (gone || isInDoubt(gone.error())) kept->add(std::move(*image), !gone);
             done(gone);
         });
-    });
+    };
+    readAsLeft(client, path, left, unlessDeletedEarlier(client, path, kept, done, remove));
 }
 
 // Detects a copy onto itself. The zxids and times alone also match for znodes of one multi, and in a cloned
@@ -211,10 +215,14 @@ Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<Branc
 }
 
 Subtree::Known asWritten(std::shared_ptr<const Images> images) {
-    return {std::move(images), obstacleSinceWrite, {}, [](const Image& was) {
+    return {std::move(images),
+            obstacleSinceWrite,
+            {},
+            [](const Image& was) {
                 if (was.deleted) return Subtree::Edit::Create;
                 return was.isAbsent() ? Subtree::Edit::Delete : Subtree::Edit::Overwrite;
-            }};
+            },
+            true};
 }
 
 Subtree::Known asRead(std::shared_ptr<const Images> images) {

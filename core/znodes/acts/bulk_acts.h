@@ -48,6 +48,14 @@ struct Kept {
 void createKept(client::Client& client, const Image& wanted, const Subtree::Found& one,
                 const std::shared_ptr<Kept>& kept, const client::Callback<void>& done);
 
+// Returns the callback for the read that precedes a deletion, which must be sent next. If an earlier attempt
+// lost its response and the znode has been deleted, it confirms the image in `kept` and calls `done`.
+// Otherwise it calls `proceed`.
+client::Callback<Image> unlessDeletedEarlier(client::Client& client, const std::string& path,
+                                             const std::shared_ptr<Kept>& kept,
+                                             const client::Callback<void>& done,
+                                             client::Callback<Image> proceed);
+
 // A znode as it is now. An error where it is not the one that was counted, in that
 // version, or where it could not be put back as it was.
 void readBefore(client::Client& client, const Subtree::Found& one, client::Callback<Image> done);

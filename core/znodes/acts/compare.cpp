@@ -136,8 +136,9 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
     using Step = void (SubtreeComparison::*)();
 
     // Starts a batch for one side. `index` identifies the path or parent that a query belongs to.
-    void add(WhichSide side, std::size_t index, const std::string& path, ZnodeQuery::Property property) {
-        queries_[side].push_back({scope_.pathOn(side, path), property});
+    void add(WhichSide side, std::size_t index, const std::string& path, ZnodeQuery::Property property,
+             std::int32_t valueBytes = -1) {
+        queries_[side].push_back({scope_.pathOn(side, path), property, valueBytes});
         owners_[side].push_back(index);
     }
 
@@ -192,7 +193,8 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
             if (!each.needsValues()) continue;
             bytes += static_cast<std::size_t>(each.znode.left.stat.dataLength);
             for (const WhichSide side : kBothSides)
-                add(side, nextValue_, each.path, ZnodeQuery::Property::Value);
+                add(side, nextValue_, each.path, ZnodeQuery::Property::Value,
+                    each.znode.left.stat.dataLength);
         }
         send(queries_.left.empty() ? &SubtreeComparison::finishBatch : &SubtreeComparison::takeValues);
     }

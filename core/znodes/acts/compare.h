@@ -74,7 +74,7 @@ struct CompareScope {
 };
 
 // The limits of one batch, for each side. A single value or list of children may exceed them.
-inline constexpr std::size_t kCompareBatchZnodes = kWindow;
+inline constexpr std::size_t kCompareBatchZnodes = 2000;
 inline constexpr std::size_t kCompareBatchBytes = 4 * 1024 * 1024;
 inline constexpr std::size_t kCompareBatchNames = 50'000;
 

@@ -29,58 +29,48 @@ void fillReply(ZnodeReply& reply, client::Children children) {
         reply.children.append(name).push_back('/');
 }
 
-class ServerQueryBatch : public std::enable_shared_from_this<ServerQueryBatch> {
+// The job owns this object, and outlives the callbacks of its requests.
+class ServerQueryBatch {
   public:
-    ServerQueryBatch(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done)
-        : client_(client), queries_(std::move(queries)), replies_(queries_.size()),
-          unanswered_(queries_.size()), done_(std::move(done)) {}
+    explicit ServerQueryBatch(ZnodeQueries queries)
+        : queries_(std::move(queries)), replies_(queries_.size()) {}
 
-    void start() {
-        if (queries_.empty()) return finish(ZnodeReplies());
-        for (std::size_t index = 0; index < queries_.size() && done_; ++index)
-            send(index, 0);
+    bool sendNext(BulkClient& client) {
+        if (error_ || sent_ == queries_.size()) return false;
+        const auto answered = [this, &reply = replies_[sent_]](auto result) {
+            if (!result) return failed(reply, result.error());
+            reply.status = ZnodeReply::Status::Present;
+            reply.stat = result->stat;
+            fillReply(reply, std::move(*result));
+        };
+        const ZnodeQuery& query = queries_[sent_++];
+        switch (query.property) {
+        case ZnodeQuery::Property::Acl: client.getAcl(query.path, answered); break;
+        case ZnodeQuery::Property::Value: client.getValue(query.path, query.valueBytes, answered); break;
+        case ZnodeQuery::Property::Children: client.getChildren(query.path, nullptr, answered); break;
+        }
+        return true;
+    }
+
+    Result<ZnodeReplies> takeResult() {
+        if (error_) return *error_;
+        return std::move(replies_);
     }
 
   private:
-    void send(std::size_t index, int retries) {
-        const auto answered = [self = shared_from_this(), index, retries](auto result) {
-            if (!self->done_) return;
-            if (!result) return self->failed(index, retries, result.error());
-            self->replies_[index].stat = result->stat;
-            fillReply(self->replies_[index], std::move(*result));
-            self->complete(index, ZnodeReply::Status::Present);
-        };
-        const std::string& path = queries_[index].path;
-        switch (queries_[index].property) {
-        case ZnodeQuery::Property::Acl: return client_.getAcl(path, answered);
-        case ZnodeQuery::Property::Value: return client_.getData(path, nullptr, answered);
-        case ZnodeQuery::Property::Children: return client_.getChildren(path, nullptr, answered);
-        }
-    }
-
-    void failed(std::size_t index, int retries, const Error& error) {
+    void failed(ZnodeReply& reply, const Error& error) {
         switch (client::toErrorCode(error)) {
-        case jute::ErrorCode::NoNode: return complete(index, ZnodeReply::Status::Missing);
-        case jute::ErrorCode::NoAuth: return complete(index, ZnodeReply::Status::Denied);
-        case jute::ErrorCode::MarshallingError: return complete(index, ZnodeReply::Status::TooLarge);
-        case jute::ErrorCode::ConnectionLoss: // The client holds the new request until it has reconnected.
-            return retries < Subtree::kRetries ? send(index, retries + 1) : finish(error);
-        default: return finish(error);
+        case jute::ErrorCode::NoNode: reply.status = ZnodeReply::Status::Missing; break;
+        case jute::ErrorCode::NoAuth: reply.status = ZnodeReply::Status::Denied; break;
+        case jute::ErrorCode::MarshallingError: reply.status = ZnodeReply::Status::TooLarge; break;
+        default: error_ = error_.value_or(error);
         }
     }
 
-    void complete(std::size_t index, ZnodeReply::Status status) {
-        replies_[index].status = status;
-        if (--unanswered_ == 0) finish(std::move(replies_));
-    }
-
-    void finish(Result<ZnodeReplies> result) { std::exchange(done_, nullptr)(std::move(result)); }
-
-    client::Client& client_;
     const ZnodeQueries queries_;
     ZnodeReplies replies_;
-    std::size_t unanswered_;
-    client::Callback<ZnodeReplies> done_;
+    std::size_t sent_ = 0;
+    std::optional<Error> error_;
 };
 
 // Returns the znodes of the file that are at or below the path. They are adjacent in tree order.
@@ -118,8 +108,17 @@ ZnodeReply replyFromFile(const Branch& file, const ZnodeQuery& query) {
 
 } // namespace
 
-void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done) {
-    std::make_shared<ServerQueryBatch>(client, std::move(queries), std::move(done))->start();
+void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done,
+                 Stopped stopped) {
+    const auto batch = std::make_shared<ServerQueryBatch>(std::move(queries));
+    const auto ended = [batch, stopped, done = std::move(done)] {
+        if (isStopped(stopped)) return done(stoppedError(Core::tr("the preview is incomplete")));
+        done(batch->takeResult());
+    };
+    const auto next = [batch, stopped](BulkClient& bulk) {
+        return !isStopped(stopped) && batch->sendNext(bulk);
+    };
+    schedule(client, {next, ended, kLossRetries});
 }
 
 ZnodeReplies queryFile(const Branch& file, const ZnodeQueries& queries) {

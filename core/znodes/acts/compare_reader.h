@@ -11,6 +11,7 @@ struct ZnodeQuery {
     enum class Property { Acl, Value, Children };
     std::string path;
     Property property = Property::Acl;
+    std::int32_t valueBytes = -1; // The expected size of the value, or -1 if it is unknown.
 };
 
 // The response to a query. Only the stat and the requested property are set.
@@ -38,10 +39,11 @@ using ZnodeReplies = std::vector<ZnodeReply>;
 // thread, and may do so before it returns. An error ends the comparison.
 using SideReader = std::function<void(ZnodeQueries queries, client::Callback<ZnodeReplies> done)>;
 
-// Sends all queries to the server at once. After a lost connection, a query is repeated up to
+// Sends the queries through the scheduler. After a lost connection, a query is repeated up to
 // Subtree::kRetries times. Fails with the first error that a reply's status cannot express. Call it on the
 // client's thread.
-void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done);
+void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done,
+                 Stopped stopped = {});
 
 // Answers the queries from an export file, whose znodes must be in tree order. May be called on any thread.
 ZnodeReplies queryFile(const Branch& file, const ZnodeQueries& queries);

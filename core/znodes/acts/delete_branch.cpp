@@ -1,5 +1,6 @@
 #include "acts/delete_branch.h"
 
+#include "acts/overwrite.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -12,9 +13,7 @@ using jute::ErrorCode;
 
 namespace {
 
-// The maximum number of getChildren requests in flight in the first pass. Each response can be very large.
-constexpr std::size_t kListsAtOnce = 50;
-// A soft limit on the names that are queued for deletion or expected from getChildren requests in flight.
+// A soft limit on the names that are queued for deletion.
 constexpr std::size_t kNamesAhead = 100'000;
 
 // A znode whose children must be deleted first.
@@ -24,90 +23,95 @@ struct Parent {
     std::size_t left = 0;          // The number of children that still exist.
 };
 
-struct Deletion : std::enable_shared_from_this<Deletion> {
+// The jobs own this object, and outlive the callbacks of their requests.
+struct Deletion {
     struct Next {
         std::shared_ptr<Parent> above;
         std::string path;
         bool emptied = false; // True once its children have been deleted.
     };
 
-    Client& client;
-    Window window;
+    const std::size_t window;
     const Stopped stopped;
-    client::Callback<std::size_t> done;
+    // The hashes of the paths that had children in the first pass. A collision costs only one listing.
+    std::unordered_set<std::size_t> parents;
     std::vector<Next> next;                        // A stack of the znodes to delete.
     std::vector<std::shared_ptr<Parent>> unlisted; // A stack of the znodes whose children must be listed.
-    std::size_t listing = 0, deleted = 0;
-    std::size_t expected = kNamesAhead; // Estimated names per getChildren response; initially the worst case.
+    std::size_t inFlight = 0, deleted = 0, unknown = 0;
     bool givenUp = false;
     std::optional<Error> error;
 
-    Deletion(Client& on, std::size_t most, Stopped over, client::Callback<std::size_t> then)
-        : client(on), window(most), stopped(std::move(over)), done(std::move(then)) {}
+    Deletion(std::size_t most, Stopped over) : window(most), stopped(std::move(over)) {}
 
-    void go() {
-        const bool idle = window.fill([this] {
-            if (error || givenUp || (next.empty() && unlisted.empty())) return false;
-            const bool lists = mayList();
-            if (!lists && next.empty()) return false; // Wait for the pending getChildren responses.
-            if ((givenUp = isStopped(stopped))) return false;
-            lists ? list() : remove();
-            return true;
-        });
-        if (!idle || !done) return;
-        const auto callback = std::exchange(done, {});
-        if (error) return callback(*error);
-        if (!givenUp) return callback(deleted);
-        callback(stoppedError(Core::tr("%1 {znode was|znodes were} deleted", deleted)));
-    }
-    bool mayList() const {
-        if (unlisted.empty()) return false;
-        return next.size() + listing * expected < kNamesAhead || (next.empty() && listing == 0);
+    // Takes a response of the first pass.
+    void checked(const std::string& path, Result<client::Children>& children) {
+        if (children && path == "/") std::erase(children->names, tree::nameOf("/zookeeper"));
+        if (children && !children->names.empty()) parents.insert(std::hash<std::string>()(path));
+        if (!children && !is(children.error(), ErrorCode::NoNode)) fail(children.error());
     }
 
-    void list() {
+    bool step(BulkClient& client) {
+        if (error || givenUp || inFlight >= window || (next.empty() && unlisted.empty())) return false;
+        if ((givenUp = isStopped(stopped))) return false;
+        if (!unlisted.empty() && next.size() < kNamesAhead)
+            list(client);
+        else
+            remove(client);
+        return true;
+    }
+
+    Result<std::size_t> result() const {
+        if (error && isInDoubt(*error))
+            return Error{error->code, Core::tr("%1. Deleted znodes: %2. Deletions with an unknown result: "
+                                               "%3. Run the command again to delete the rest.",
+                                               *error, deleted, unknown)};
+        if (error) return *error;
+        if (givenUp) return stoppedError(Core::tr("%1 {znode was|znodes were} deleted", deleted));
+        return deleted;
+    }
+
+    void list(BulkClient& client) {
         const auto parent = std::move(unlisted.back());
         unlisted.pop_back();
-        ++listing;
-        client.getChildren(parent->path, {},
-                           [self = shared_from_this(), parent](Result<client::Children> children) {
-                               self->window.answered();
-                               --self->listing;
-                               if (children)
-                                   self->listed(parent, std::move(children->names));
-                               else if (is(children.error(), ErrorCode::NoNode))
-                                   self->gone(parent->above);
-                               else
-                                   self->fail(children.error());
-                               self->go();
-                           });
+        ++inFlight;
+        client.getNames(parent->path, [this, parent](Result<client::Children> children) {
+            --inFlight;
+            if (children)
+                listed(parent, std::move(children->names));
+            else if (is(children.error(), ErrorCode::NoNode))
+                gone(parent->above);
+            else
+                fail(children.error());
+        });
     }
     void listed(const std::shared_ptr<Parent>& parent, std::vector<std::string> names) {
         if (parent->path == "/") std::erase(names, tree::nameOf("/zookeeper"));
         std::ranges::sort(names);
-        expected = std::max(expected / 2, names.size());
         parent->left = names.size() + 1; // The call to gone() below subtracts the extra 1.
         for (const std::string& name : names)
             next.push_back({parent, tree::join(parent->path, name)});
         gone(parent);
     }
 
-    void remove() {
-        Next one = std::move(next.back());
+    void remove(BulkClient& client) {
+        const Next one = std::move(next.back());
         next.pop_back();
-        const std::string path = one.path;
-        client.remove(path, -1,
-                      [self = shared_from_this(), one = std::move(one)](const Result<void>& result) {
-                          self->window.answered();
-                          self->deleted += result.has_value();
-                          if (result || (is(result.error(), ErrorCode::NoNode) && (one.above || one.emptied)))
-                              self->gone(one.above);
-                          else if (is(result.error(), ErrorCode::NotEmpty) && !one.emptied)
-                              self->unlisted.push_back(std::make_shared<Parent>(Parent{one.path, one.above}));
-                          else
-                              self->fail(result.error());
-                          self->go();
-                      });
+        if (!one.emptied && parents.contains(std::hash<std::string>()(one.path))) return descend(one);
+        ++inFlight;
+        client.remove(one.path, -1, [this, one](const Result<void>& removed) {
+            --inFlight;
+            deleted += removed.has_value();
+            unknown += !removed && isInDoubt(removed.error());
+            if (removed || (is(removed.error(), ErrorCode::NoNode) && (one.above || one.emptied)))
+                gone(one.above);
+            else if (is(removed.error(), ErrorCode::NotEmpty) && !one.emptied)
+                descend(one);
+            else
+                fail(removed.error());
+        });
+    }
+    void descend(const Next& one) {
+        unlisted.push_back(std::make_shared<Parent>(Parent{one.path, one.above}));
     }
     // Records that one child of `parent` has been deleted.
     void gone(const std::shared_ptr<Parent>& parent) {
@@ -119,39 +123,27 @@ struct Deletion : std::enable_shared_from_this<Deletion> {
     }
 };
 
-// Checks that every znode of the subtree can be listed, without keeping the names.
-void checkLists(Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
-                client::Callback<void> done) {
-    const auto error = std::make_shared<std::optional<Error>>();
-    walk(client, {path},
-         {.window = window,
-          .deepFirst = true,
-          .stopped = [=] { return *error || isStopped(stopped); },
-          .listed =
-              [=](const std::string& at, Result<client::Children>& children) {
-                  if (children && at == "/") std::erase(children->names, tree::nameOf("/zookeeper"));
-                  if (!children && !is(children.error(), ErrorCode::NoNode)) *error = children.error();
-              },
-          .over =
-              [=](bool whole) {
-                  if (*error) return done(**error);
-                  whole ? done({}) : done(stoppedError(Core::tr("nothing was deleted")));
-              }});
-}
-
 } // namespace
 
 void deleteBranch(Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
                   client::Callback<std::size_t> done) {
-    const auto deletion = std::make_shared<Deletion>(client, window, stopped, std::move(done));
+    const auto deletion = std::make_shared<Deletion>(window, stopped);
     if (path == "/")
         deletion->unlisted.push_back(std::make_shared<Parent>(Parent{path, nullptr}));
     else
         deletion->next.push_back({nullptr, path});
-    checkLists(client, path, std::min(window, kListsAtOnce), stopped, [deletion](const Result<void>& listed) {
-        if (listed) return deletion->go();
-        std::exchange(deletion->done, {})(listed.error());
-    });
+    const auto secondPass = [&client, deletion, done = std::move(done)](bool whole) {
+        if (!whole && !deletion->error) return done(stoppedError(Core::tr("nothing was deleted")));
+        schedule(client, {[deletion](BulkClient& bulk) { return deletion->step(bulk); },
+                          [deletion, done] { done(deletion->result()); }});
+    };
+    walk(client, {path},
+         {.window = window,
+          .deepFirst = true,
+          .needsStats = false,
+          .stopped = [deletion] { return deletion->error || isStopped(deletion->stopped); },
+          .listed = [deletion](const std::string& at, auto& children) { deletion->checked(at, children); },
+          .over = secondPass});
 }
 
 } // namespace zk::acts

@@ -1,7 +1,7 @@
 // Deletes a subtree without holding all of its paths in memory.
 //
 // The first pass lists the children of every znode; if an ACL denies that, nothing is deleted. The second
-// pass tries to delete each znode. If the server reports that a znode has children, they are deleted first.
+// pass deletes each znode. If a znode has children, it is listed again, and they are deleted first.
 #pragma once
 
 #include "acts/walk.h"
@@ -10,7 +10,7 @@ namespace zk::acts {
 
 // Calls back with the number of deleted znodes. For "/", deletes the descendants except /zookeeper. Stops at
 // the first error. A missing `path` is an error, but a descendant that disappears is not. `window` is the
-// maximum number of requests in flight, and must be positive.
+// user's limit on the operations in flight, and must be positive.
 void deleteBranch(client::Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
                   client::Callback<std::size_t> done);
 

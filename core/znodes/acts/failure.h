@@ -19,4 +19,21 @@ inline Error refusal(jute::ErrorCode code, Sentence why) {
     return {client::toErrorCode(code), std::move(why)};
 }
 
+// Returns the error for a write whose response was lost, and whose result could not be found out afterwards.
+inline Error unverifiableWrite() {
+    return refusal(jute::ErrorCode::OperationTimeout,
+                   Core::tr("the response was lost, and the result could not be verified. Check the znode."));
+}
+inline bool isUnverifiable(const Error& error) {
+    return client::is(error, jute::ErrorCode::OperationTimeout);
+}
+
+// Returns the error for a write that was not sent, because its operation has been stopped.
+inline Error withheldWrite() {
+    return {boost::system::errc::make_error_code(boost::system::errc::interrupted), {}};
+}
+inline bool isWithheld(const Error& error) {
+    return error.code == boost::system::errc::interrupted;
+}
+
 } // namespace zk::acts

@@ -2,6 +2,7 @@
 
 #include "acts/compare_reader.h"
 #include "acts/overwrite.h"
+#include "acts/request_limit.h"
 #include "acts/sequence_counter.h"
 #include "acts/temporary_acl.h"
 #include "acts/znode_kind.h"
@@ -77,7 +78,7 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
         for (auto& [path, place] : places_)
             if (isNew(place))
                 place.now.acl = images_[*place.at].acl;
-            else
+            else if (!recall(place))
                 unread_.push_back(path);
         read();
     }
@@ -114,18 +115,27 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
     Place& parentOf(std::size_t at) { return places_[tree::parentOf(found_[at].path)]; }
     bool isOpen(const AclEntries& acl) const { return acl.empty() || std::ranges::count(acl, open_) > 0; }
 
+    // Completes the place from its image, if count() has found the znode unchanged. Returns true if it has.
+    bool recall(Place& place) const {
+        if (!place.at || editOf(*place.at) != Edit::Delete) return false;
+        const Image& image = images_[*place.at];
+        if (image.acl.empty() || found_[*place.at].children < 0) return false;
+        place.now = {ZnodeReply::Status::Present, image.stat, image.acl, {}, {}};
+        place.now.stat.numChildren = found_[*place.at].children;
+        return true;
+    }
+
     void read() {
-        if (isStopped(stopped_)) return done_(stoppedError(Core::tr("the preview is incomplete")));
-        if (unread_.empty()) return identify(0);
         ZnodeQueries queries;
-        for (; !unread_.empty() && queries.size() < kWindow; unread_.pop_back())
-            queries.push_back({std::string(unread_.back()), ZnodeQuery::Property::Acl});
-        queryServer(client_, queries, [self = shared_from_this(), queries](Result<ZnodeReplies> replies) {
+        for (const std::string_view path : unread_)
+            queries.push_back({std::string(path), ZnodeQuery::Property::Acl});
+        const auto answered = [self = shared_from_this()](Result<ZnodeReplies> replies) {
             if (!replies) return self->done_(replies.error());
-            for (std::size_t index = 0; index < queries.size(); ++index)
-                self->places_.at(queries[index].path).now = std::move((*replies)[index]);
-            self->read();
-        });
+            for (std::size_t index = 0; index < replies->size(); ++index)
+                self->places_.at(self->unread_[index]).now = std::move((*replies)[index]);
+            self->identify(0);
+        };
+        queryServer(client_, std::move(queries), answered, stopped_);
     }
 
     // Servers before 3.7 close the connection when they receive whoAmI, so it is sent only if it matters.
@@ -163,6 +173,7 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
                 ++parentOf(at).deletes;
         }
         planParents();
+        noteOversizedValues();
         done_(std::move(notes_));
     }
 
@@ -213,11 +224,37 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
         if (early) place.now.acl = wanted;
     }
 
+    // This is a note and not a risk, because the servers may have a higher limit.
+    void noteOversizedValues() {
+        constexpr std::size_t kListed = 3;
+        std::size_t count = 0;
+        for (std::size_t at = 0; at < found_.size(); ++at) {
+            const Image& image = images_[at];
+            const bool writes = editOf(at) == Edit::Create || editOf(at) == Edit::Overwrite;
+            found_[at].oversized =
+                writes && image.bytes && exceedsDefaultLimit(image.path, image.bytes->size());
+            if (found_[at].oversized && ++count <= kListed)
+                notes_.details.push_back(Core::tr("Writing %1 will probably fail: %2", image.path,
+                                                  oversizedValueText(image.bytes->size())));
+        }
+        if (count > kListed) notes_.details.push_back(Core::tr("Values that exceed this limit: %1.", count));
+    }
+
+    // Returns the counter that the znode's parent had at the source, or -1 if it is unknown, as for a file.
+    std::int64_t sourceCounter(std::size_t at, const Place& parent) const {
+        if (parent.at && images_[*parent.at].stat.czxid != Zxid()) return counterOf(images_[*parent.at].stat);
+        // The parent has survived the change that is undone, so its counter is still right.
+        if (known_.undoes) return counterOf(parent.now.stat);
+        return images_[at].parentCounter;
+    }
+
     void planCounter(std::size_t at) {
         Place& parent = parentOf(at);
         const std::string& path = found_[at].path;
         const std::int64_t number = sequenceOf(path);
         if (number < parent.counter()) return;
+        // If the source's counter never reached the number, the name only looks sequential.
+        if (const std::int64_t source = sourceCounter(at, parent); source >= 0 && number >= source) return;
         const bool tooFar = number - parent.counter() >= kMaxCounterSteps;
         // More than ten digits, as in a timestamp in milliseconds, are unlikely to end in a sequence number.
         if (tooFar && path.size() - path.find_last_not_of("0123456789") > 11) return;
@@ -234,7 +271,7 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
     }
 
     void planParents() {
-        std::int64_t steps = 0, permanent = 0, temporary = 0;
+        std::int64_t permanent = 0, temporary = 0;
         std::vector<std::string_view> stuck;
         for (const auto& [path, place] : places_) {
             const AclEntries& acl = isNew(place) ? images_[*place.at].acl : place.now.acl;
@@ -248,10 +285,10 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
             if (place.stuck) stuck.push_back(path);
             if (!place.last) continue;
             found_[*place.last].passes |= Subtree::Counter;
-            steps += sequenceOf(found_[*place.last].path) + 1 - place.counter();
+            notes_.counterSteps += sequenceOf(found_[*place.last].path) + 1 - place.counter();
             ++notes_.counters;
         }
-        addNotes(steps, permanent, temporary);
+        addNotes(permanent, temporary);
         if (!stuck.empty())
             notes_.warning = Core::tr("The sequence counter of %1 stays below the numbers of its children, "
                                       "because it is more than %2 "
@@ -261,7 +298,7 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
                                       std::ranges::min(stuck), kMaxCounterSteps, stuck.size());
     }
 
-    void addNotes(std::int64_t steps, std::int64_t permanent, std::int64_t temporary) {
+    void addNotes(std::int64_t permanent, std::int64_t temporary) {
         std::vector<Sentence>& details = notes_.details;
         if (temporary > 0)
             details.push_back(Core::tr("%2 {parent gets|parents get} a temporary ACL entry (%1, without read "
@@ -272,10 +309,6 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
             details.push_back(Core::tr("This connection will not be able to delete %1 new {znode|znodes}, "
                                        "because of {its|their} parent's ACL.",
                                        permanent));
-        if (steps > 0)
-            details.push_back(Core::tr("To advance %1 sequence {counter|counters}, %2 temporary "
-                                       "{child|children} will be created and deleted.",
-                                       notes_.counters, steps));
     }
 
     client::Client& client_;
@@ -314,6 +347,12 @@ Error expectedError(Subtree::Risk risk) {
 Sentence unfinishedWarning(std::size_t count) {
     return Core::tr("Znodes that still have a temporary ACL entry and may lack their value: %1. Repeat the "
                     "operation to finish them.",
+                    count);
+}
+
+Sentence skippedCountersWarning(std::size_t count) {
+    return Core::tr("Sequence counters that are not advanced: %1. New sequential znodes below those parents "
+                    "will sort before the existing ones, and can fail with NodeExists.",
                     count);
 }
 

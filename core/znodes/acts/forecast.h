@@ -18,5 +18,7 @@ void forecast(client::Client& client, const Subtree::Known& known, std::vector<S
 Error expectedError(Subtree::Risk risk);
 // Returns the warning for a stopped operation that has left this many znodes with a temporary ACL.
 Sentence unfinishedWarning(std::size_t count);
+// Returns the warning for an operation whose user has chosen not to advance this many sequence counters.
+Sentence skippedCountersWarning(std::size_t count);
 
 } // namespace zk::acts

@@ -1,6 +1,6 @@
 #include "acts/image.h"
 
-#include "acts/overwrite.h"
+#include "acts/bulk_client.h"
 #include "acts/znode_kind.h"
 #include "tree/acl.h"
 #include "tree/path.h"
@@ -16,17 +16,31 @@ void sortParentsFirst(Images& images) {
     std::ranges::sort(images, tree::inTreeOrder, &Image::path);
 }
 
+static Result<Image> imageFrom(const std::string& path, Result<client::Data> value,
+                               const Result<client::AclAndStat>& acl) {
+    if (!value) return value.error();
+    if (!acl) return acl.error();
+    // The value and its stat are read together, so only a change of the ACL can make the image inconsistent.
+    if (value->stat.czxid != acl->stat.czxid || value->stat.aversion != acl->stat.aversion)
+        return Error{client::toErrorCode(jute::ErrorCode::BadVersion), {}};
+    return Image{path, std::move(value->bytes), acl->acl, value->stat};
+}
+
 void readImage(client::Client& client, const std::string& path, client::Callback<Image> done) {
     // Both requests are sent together, and the responses arrive in this order.
     const auto value = std::make_shared<Result<client::Data>>(client::Data());
     client.getData(path, nullptr, [value](Result<client::Data> read) { *value = std::move(read); });
     client.getAcl(path, [path, value, done = std::move(done)](const Result<client::AclAndStat>& acl) {
-        if (!*value) return done(value->error());
+        done(imageFrom(path, std::move(*value), acl));
+    });
+}
+
+void readImageOfUnknownSize(BulkClient& client, const std::string& path, client::Callback<Image> done) {
+    client.getAcl(path, [&client, path, done = std::move(done)](const Result<client::AclAndStat>& acl) {
         if (!acl) return done(acl.error());
-        const jute::Stat& stat = (*value)->stat;
-        if (!isUnchanged(stat, acl->stat))
-            return done(Error{client::toErrorCode(jute::ErrorCode::BadVersion), {}});
-        done(Image{path, std::move((*value)->bytes), acl->acl, stat});
+        client.getValue(path, acl->stat.dataLength, [path, acl, done](Result<client::Data> value) {
+            done(imageFrom(path, std::move(value), acl));
+        });
     });
 }
 

@@ -8,12 +8,16 @@
 
 namespace zk::acts {
 
+class BulkClient;
+
 struct Image {
     std::string path;
     Buffer bytes;
     std::vector<jute::Acl> acl;
     jute::Stat stat;
     bool deleted = false; // the change that it was kept for has deleted it
+    // For the root of a copied subtree, this is the sequence counter of its parent. It is -1 if unknown.
+    std::int32_t parentCounter = -1;
 
     // No znode is without an ACL: it was not there before the change.
     bool isAbsent() const { return acl.empty(); }
@@ -26,8 +30,10 @@ using Images = std::vector<Image>; // parents before children
 // And the children of one by their bytes, so that the same znodes always stand in the same order.
 void sortParentsFirst(Images& images);
 
-// The znode as it is now. Error BadVersion where it changed while it was read.
+// The znode as it is now. Fails with BadVersion if it was recreated or got another ACL during the read.
 void readImage(client::Client& client, const std::string& path, client::Callback<Image> done);
+// Like readImage(), but it reads the ACL first, so that the scheduler knows the size of the value.
+void readImageOfUnknownSize(BulkClient& client, const std::string& path, client::Callback<Image> done);
 // Servers show no hash of a digest to who may not administer the znode.
 bool hidesAcl(const Image& image);
 // Returns true if the ACLs have the same entries in any order, ignoring digests if either has hidden ones. An

@@ -57,14 +57,14 @@ void findOtherQuota(Client& client, const std::string& path, const Callback<std:
         above.emplace_back(up);
     const auto found = std::make_shared<std::string>();
     forEach(
-        std::move(above), kWindow, {},
-        [&client, found](const std::string& ancestor, const Callback<void>& then) {
-            client.exists(quotaLimitsPath(ancestor), {},
-                          [found, ancestor, then](const Result<std::optional<Stat>>& limits) {
-                              if (!limits) return then(limits.error());
-                              if (*limits) *found = ancestor;
-                              then({});
-                          });
+        client, std::move(above), {},
+        [found](Client& bulk, const std::string& ancestor, const Callback<void>& then) {
+            bulk.exists(quotaLimitsPath(ancestor), {},
+                        [found, ancestor, then](const Result<std::optional<Stat>>& limits) {
+                            if (!limits) return then(limits.error());
+                            if (*limits) *found = ancestor;
+                            then({});
+                        });
         },
         [&client, path, found, done](const Result<bool>& looked) {
             if (!looked) return done(looked.error());

@@ -8,21 +8,23 @@ using client::Client;
 using client::is;
 using jute::ErrorCode;
 
-static constexpr std::size_t kReadsInFlight = 64;
-
 void Search::start(Client& client) {
     const auto self = shared_from_this();
     walk(client, {query_.root},
-         {.window = query_.values ? kReadsInFlight / 2 : kReadsInFlight,
+         {.needsStats = query_.values,
           .stopped = [self] { return self->isOver(); },
-          .reached = [self, &client](const std::string& path) { self->reached(client, path); },
+          .reached = [self](const std::string& path) { self->reached(path); },
           .listed = [self](const std::string& path,
                            Result<client::Children>& children) { self->listed(path, children); },
+          .wantsValue = [self](const std::string&) { return self->wantsValue(); },
+          .valueRead = [self](const std::string& path,
+                              const Result<client::Data>& data) { self->valueRead(path, data); },
           .over =
               [self](bool) {
                   if (self->report_.stage == Stage::Looking)
                       self->report_.stage = isStopped(self->stopped_) ? Stage::Cancelled : Stage::Finished;
-              }});
+              },
+          .retries = kLossRetries});
 }
 
 // Called only while there are more znodes to search.
@@ -35,17 +37,20 @@ bool Search::isOver() {
     return report_.budget != Budget::Enough;
 }
 
-// The value is requested before the children, so its response arrives before the walk ends.
-void Search::reached(Client& client, const std::string& path) {
+void Search::reached(const std::string& path) {
     ++report_.znodes;
     if (query_.names && path != query_.root && look_(tree::nameOf(path))) hit({path, true, {}});
-    if (!query_.values) return;
-    client.getData(path, nullptr, [self = shared_from_this(), path](const Result<client::Data>& data) {
-        if (!data)
-            self->refused(Deed::Read, path, data.error());
-        else if (data->bytes)
-            self->lookAtValue(path, *data->bytes);
-    });
+}
+
+// The limit on znodes does not apply here, because the znode has already been counted.
+bool Search::wantsValue() {
+    if (!query_.values || report_.stage != Stage::Looking || isStopped(stopped_)) return false;
+    return (report_.bytes < query_.mostBytes && report_.hits < query_.mostHits) || !isOver();
+}
+
+void Search::valueRead(const std::string& path, const Result<client::Data>& data) {
+    if (!data) return refused(Deed::Read, path, data.error());
+    if (data->bytes) lookAtValue(path, *data->bytes);
 }
 
 void Search::listed(const std::string& path, Result<client::Children>& children) {
@@ -58,12 +63,13 @@ void Search::listed(const std::string& path, Result<client::Children>& children)
 
 void Search::refused(Deed deed, const std::string& path, const Error& error) {
     if (is(error, ErrorCode::NoAuth)) {
-        report_.unread += deed == Deed::List || !query_.values ? 1 : 0;
+        ++report_.unread;
         return;
     }
     if (is(error, ErrorCode::NoNode) && path != query_.root) return; // Deleted in the meantime.
     if (report_.stage != Stage::Looking) return;
     report_.problem = Failure{deed, path, error};
+    report_.incomplete = is(error, ErrorCode::ConnectionLoss) || is(error, ErrorCode::SessionExpired);
     report_.stage = Stage::Failed;
 }
 

@@ -1,5 +1,6 @@
 // Searches a subtree by name, value or both. The search reads level by level with many requests in flight,
-// and reports matches as it finds them. It can be cancelled, and never exceeds its limits.
+// and reports matches as it finds them. It can be cancelled, and never exceeds its limits. It resumes
+// after a lost connection.
 //
 // Use it on the client's thread only.
 #pragma once
@@ -55,7 +56,9 @@ class Search : public std::enable_shared_from_this<Search> {
 
   private:
     bool isOver();
-    void reached(client::Client& client, const std::string& path);
+    bool wantsValue();
+    void valueRead(const std::string& path, const Result<client::Data>& data);
+    void reached(const std::string& path);
     void listed(const std::string& path, Result<client::Children>& children);
     void refused(Deed deed, const std::string& path, const Error& error);
     void lookAtValue(const std::string& path, const std::string& value);

@@ -2,7 +2,7 @@
 // If a sequential znode is recreated under its old name, the counter can be lower than the number in that
 // name. When the counter reaches that number, every sequential create fails with NodeExists, because a failed
 // create does not advance the counter. No request sets a counter, so it is advanced by creating and deleting
-// a child.
+// a child. The forecast (forecast.h) decides which counters are advanced, and never exceeds the source's.
 #pragma once
 
 #include "client/client.h"

@@ -56,8 +56,7 @@ void findRemainder(client::Client& client, const std::vector<std::string>& roots
         done(std::move(tally->remainder));
     };
     walk(client, roots,
-         {.window = Subtree::kMaxInFlight,
-          .stopped = [tally] { return tally->error.has_value(); },
+         {.stopped = [tally] { return tally->error.has_value(); },
           .listed = listed,
           .over = over,
           .retries = Subtree::kRetries});

@@ -14,15 +14,6 @@ std::string SpaceScan::Parent::path() const {
     return whole;
 }
 
-// Siblings tend to be alike. Requesting hundreds of long child lists at once would fill the memory of both
-// the server and the scan, so the first responses decide how many siblings are requested together.
-bool SpaceScan::Parent::mayRequestChild() const {
-    constexpr std::size_t kAtFirst = 16, kAtLeast = 2;
-    constexpr std::int64_t kBytesInFlight = 1024 * 1024;
-    const auto bySize = static_cast<std::size_t>(kBytesInFlight / largestResponse);
-    return inFlight < std::clamp(bySize, kAtLeast, kAtFirst + answered);
-}
-
 SpaceScan::SpaceScan(std::string root, Measured measured, Ended ended, Stopped stopped)
     : measured_(std::move(measured)), ended_(std::move(ended)), stopped_(std::move(stopped)) {
     waiting_.push_back({nullptr, std::move(root)});
@@ -30,23 +21,24 @@ SpaceScan::SpaceScan(std::string root, Measured measured, Ended ended, Stopped s
 
 void SpaceScan::grant(client::Client& client, std::size_t requests) {
     granted_ = requests;
-    fillWindow(client);
+    if (isStopped(stopped_)) stop();
+    if (wake_ && wake_()) return;
+    wake_ =
+        schedule(client, {[self = shared_from_this()](BulkClient& bulk) { return self->sendNext(bulk); }});
 }
 
 void SpaceScan::stop() {
     if (status_.stage == Stage::Running) end(Stage::Cancelled);
 }
 
-void SpaceScan::fillWindow(client::Client& client) {
-    window_.fill([&] {
-        if (status_.stage == Stage::Running && isStopped(stopped_)) stop();
-        if (status_.stage != Stage::Running || granted_ == 0) return false;
-        std::optional<Request> request = nextRequest();
-        if (!request) return false;
-        --granted_;
-        send(client, std::move(*request));
-        return true;
-    });
+bool SpaceScan::sendNext(client::Client& client) {
+    if (status_.stage == Stage::Running && isStopped(stopped_)) stop();
+    if (status_.stage != Stage::Running || granted_ == 0) return false;
+    std::optional<Request> request = nextRequest();
+    if (!request) return false;
+    --granted_;
+    send(client, std::move(*request));
+    return true;
 }
 
 std::optional<SpaceScan::Request> SpaceScan::nextRequest() {
@@ -55,19 +47,16 @@ std::optional<SpaceScan::Request> SpaceScan::nextRequest() {
         waiting_.pop_front();
         return request;
     }
-    const auto found = std::find_if(listing_.rbegin(), listing_.rend(),
-                                    [](const Parent* each) { return each->mayRequestChild(); });
-    if (found == listing_.rend()) return std::nullopt;
-    Parent& parent = **found;
+    if (listing_.empty()) return std::nullopt;
+    Parent& parent = *listing_.back();
     const std::size_t slash = parent.names.find('/', parent.nextName);
     const auto name = std::string_view(parent.names).substr(parent.nextName, slash - parent.nextName);
     Request request{&parent, tree::join(parent.usage.subtree.path, name)};
     parent.nextName = slash + 1;
-    ++parent.inFlight;
     if (parent.nextName == parent.names.size()) {
         std::string().swap(parent.names); // Unlike clear(), this frees the memory.
         std::string().swap(parent.usage.subtree.path);
-        listing_.erase(std::next(found).base());
+        listing_.pop_back();
     }
     return request;
 }
@@ -76,15 +65,13 @@ void SpaceScan::send(client::Client& client, Request request) {
     ++request.attempts;
     std::string path = request.path;
     const bool isList = request.kind == Request::Kind::List;
-    auto take = [self = shared_from_this(), &client,
+    auto take = [self = shared_from_this(),
                  sent = std::move(request)]<class T>(const Result<T>& response) mutable {
-        self->window_.answered();
         if (self->status_.stage != Stage::Running) return;
         if constexpr (std::is_same_v<T, client::Children>)
             self->takeList(std::move(sent), response);
         else
             self->takeStat(std::move(sent), response);
-        self->fillWindow(client);
     };
     if (isList)
         client.getChildren(std::move(path), {}, std::move(take));
@@ -126,11 +113,7 @@ void SpaceScan::takeStat(Request request, const Result<std::optional<jute::Stat>
 
 void SpaceScan::takeError(Request request, const Error& error) {
     const jute::ErrorCode code = client::toErrorCode(error);
-    if (code == jute::ErrorCode::NoNode && request.parent != nullptr) {
-        --request.parent->inFlight;
-        ++request.parent->answered;
-        return finishChild(request.parent);
-    }
+    if (code == jute::ErrorCode::NoNode && request.parent != nullptr) return finishChild(request.parent);
     const bool temporary = code == jute::ErrorCode::ConnectionLoss || code == jute::ErrorCode::ThrottledOp;
     if (temporary && request.attempts < kAttempts) return waiting_.push_back(std::move(request));
     status_.failure = Failure{Deed::List, std::move(request.path), error};
@@ -140,11 +123,6 @@ void SpaceScan::takeError(Request request, const Error& error) {
 // Counts a response, and returns the measurements of its znode without the descendants.
 ZnodeUsage SpaceScan::accept(Request request, const jute::Stat& stat, std::int64_t listBytes) {
     ++status_.znodes;
-    if (Parent* const parent = request.parent) {
-        --parent->inFlight;
-        ++parent->answered;
-        parent->largestResponse = std::max(parent->largestResponse, listBytes);
-    }
     const std::int64_t bytes = std::max(stat.dataLength, 0);
     return {{std::move(request.path), 1, bytes, isEphemeral(stat) ? 1 : 0},
             bytes,

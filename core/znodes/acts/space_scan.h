@@ -83,11 +83,9 @@ class SpaceScan : public std::enable_shared_from_this<SpaceScan> {
         std::size_t pathBytes = 0;
         std::string names; // The children's names, each followed by a slash.
         std::size_t nextName = 0;
-        std::size_t unfinished = 0, inFlight = 0, answered = 0; // These count the children in each state.
-        std::int64_t largestResponse = 1; // The largest response for a child had this many bytes.
+        std::size_t unfinished = 0; // The children that have not been measured.
 
         std::string path() const;
-        bool mayRequestChild() const;
     };
     struct Request {
         // After the children could not be listed, the stat is requested for the reason given here.
@@ -98,7 +96,7 @@ class SpaceScan : public std::enable_shared_from_this<SpaceScan> {
         int attempts = 0;
     };
 
-    void fillWindow(client::Client& client);
+    bool sendNext(client::Client& client);
     std::optional<Request> nextRequest();
     void send(client::Client& client, Request request);
     void takeList(Request request, const Result<client::Children>& children);
@@ -115,7 +113,7 @@ class SpaceScan : public std::enable_shared_from_this<SpaceScan> {
     const Ended ended_;
     const Stopped stopped_;
     Status status_;
-    Window window_{kWindow};
+    WakeJob wake_;
     std::size_t granted_ = 0;
     std::deque<Request> waiting_;             // The root's request, retries and stat requests wait here.
     std::map<std::uint64_t, Parent> parents_; // The key is Parent::id, so ancestors come first.

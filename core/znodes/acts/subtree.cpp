@@ -3,7 +3,6 @@
 #include "acts/forecast.h"
 #include "acts/natural_order.h"
 #include "acts/znode_kind.h"
-#include "base/assert.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -19,7 +18,7 @@ namespace {
 void describe(Subtree::Found& one, const jute::Stat& stat) {
     one.version = stat.version;
     one.aversion = stat.aversion;
-    one.bytes = stat.dataLength;
+    one.bytes = one.existingBytes = stat.dataLength;
     one.czxid = stat.czxid;
     one.session = isEphemeral(stat) ? stat.ephemeralOwner : 0;
 }
@@ -28,13 +27,14 @@ void describe(Subtree::Found& one, const jute::Stat& stat) {
 
 void Subtree::count(Client& client, const std::vector<std::string>& roots, std::size_t atMost, Seen seen) {
     report_.survey.znodes = roots.size();
+    rootCount_ = roots.size();
     const auto self = shared_from_this();
     walk(client, roots,
-         {.window = kMaxInFlight,
-          .stopped = [self] { return self->report_.stage != Stage::Counting || self->isOver(); },
+         {.stopped = [self] { return self->report_.stage != Stage::Counting || self->isOver(); },
           .listed = [self, atMost, seen = std::move(seen)](
                         const std::string& path,
                         Result<client::Children>& children) { self->listed(path, children, atMost, seen); },
+          .aclRead = [self](const std::vector<jute::Acl>& acl) { self->keepAcl(acl); },
           .over =
               [self](bool whole) {
                   if (self->report_.stage == Stage::Counting)
@@ -46,7 +46,7 @@ void Subtree::count(Client& client, const std::vector<std::string>& roots, std::
 void Subtree::listed(const std::string& path, Result<client::Children>& children, std::size_t atMost,
                      const Seen& seen) {
     if (report_.stage != Stage::Counting) return;
-    Found one{.path = path};
+    Found one{.path = path, .isRoot = report_.inspected++ < rootCount_}; // The roots are listed first.
     if (children) {
         describe(one, children->stat);
         if (seen) seen(path, children->stat);
@@ -67,29 +67,47 @@ void Subtree::listed(const std::string& path, Result<client::Children>& children
     found_.push_back(std::move(one));
 }
 
+// Stores the ACL of the znode that was listed last. Consecutive znodes usually share one.
+void Subtree::keepAcl(const std::vector<jute::Acl>& acl) {
+    if (report_.stage != Stage::Counting) return;
+    const auto previous = found_.size() > 1 ? found_[found_.size() - 2].acl : nullptr;
+    found_.back().acl =
+        previous && *previous == acl ? previous : std::make_shared<const std::vector<jute::Acl>>(acl);
+}
+
 void Subtree::count(Client& client, Known known) {
     known_ = std::move(known);
     for (const Image& image : *known_.images) {
         Found& one = found_.emplace_back(Found{.path = image.path});
-        describe(one, image.stat);
+        if (!known_.compare) describe(one, image.stat);
         one.bytes = static_cast<std::int32_t>(image.bytes ? image.bytes->size() : 0);
+        one.existingBytes = -1;
     }
     report_.survey.znodes = found_.size();
-    look(client);
+    const auto self = shared_from_this();
+    schedule(client, {.next = [self](BulkClient& bulk) { return self->inspectNext(bulk); },
+                      .ended = [self, &client] { self->endCount(client); },
+                      .retries = kRetries,
+                      .abandoned = stopped_});
 }
 
-void Subtree::look(Client& client) {
-    const bool idle = window_.fill([&] {
-        if (report_.stage != Stage::Counting || isOver() || next_ == found_.size()) return false;
-        known_.compare ? compareAt(client, next_++) : lookAt(client, next_++);
-        return true;
-    });
-    if (!idle || report_.stage != Stage::Counting) return;
-    if (next_ == found_.size()) return endCount(client);
-    report_.stage = Stage::Cancelled;
+bool Subtree::inspectNext(BulkClient& client) {
+    if (report_.stage != Stage::Counting || isOver() || next_ == found_.size()) return false;
+    const std::size_t at = next_++;
+    ++report_.inspected;
+    if (found_[at].path != "/" && missing_.contains(tree::parentOf(found_[at].path)))
+        noteMissing(at);
+    else if (known_.compare)
+        compareAt(client, at);
+    else
+        lookAt(client, at);
+    return true;
 }
 
 void Subtree::endCount(Client& client) {
+    missing_ = {};
+    if (isOver()) report_.stage = Stage::Cancelled;
+    if (report_.stage != Stage::Counting) return;
     const auto end = [self = shared_from_this()](Result<Notes> notes) {
         if (!notes && self->isOver()) return void(self->report_.stage = Stage::Cancelled);
         if (!notes) return self->fail(Deed::ReadAcl, self->found_.front().path, notes.error());
@@ -101,50 +119,45 @@ void Subtree::endCount(Client& client) {
     known_.edit ? forecast(client, known_, found_, stopped_, end) : end(Notes());
 }
 
-bool Subtree::countsAgain(std::size_t at, const Error& error) {
-    // BadVersion means that the znode changed between the two requests that read it.
-    const bool temporary = is(error, ErrorCode::ConnectionLoss) || is(error, ErrorCode::BadVersion);
-    return temporary && !isOver() && found_[at].losses++ < kRetries;
+void Subtree::noteMissing(std::size_t at) {
+    Found& one = found_[at];
+    missing_.insert(one.path);
+    if (known_.judge) one.obstacle = known_.judge((*known_.images)[at], std::nullopt);
 }
 
-void Subtree::lookAt(Client& client, std::size_t at) {
-    client.exists(found_[at].path, nullptr, [self = shared_from_this(), at, &client](const auto& stat) {
-        if (!stat && self->countsAgain(at, stat.error())) return self->lookAt(client, at);
-        self->window_.answered();
-        Found& one = self->found_[at];
-        const Image& image = (*self->known_.images)[at];
+void Subtree::lookAt(BulkClient& client, std::size_t at) {
+    client.exists(found_[at].path, nullptr, [this, at](const Result<std::optional<jute::Stat>>& stat) {
+        Found& one = found_[at];
+        if (!stat && !is(stat.error(), ErrorCode::NoAuth)) return fail(Deed::Read, one.path, stat.error());
+        if (!stat && known_.edit) one.obstacle = Obstacle::Unreadable;
+        if (!stat) return;
+        if (!*stat) return noteMissing(at);
+        const Image& image = (*known_.images)[at];
+        one.existingBytes = (*stat)->dataLength;
+        one.children = (*stat)->numChildren;
         // If the image has no value, report the size of the existing znode instead.
-        if (stat && *stat && !image.bytes) one.bytes = (*stat)->dataLength;
-        if (stat)
-            one.obstacle = self->known_.judge(image, *stat);
-        else if (!is(stat.error(), ErrorCode::NoAuth))
-            self->fail(Deed::Read, one.path, stat.error());
-        else if (self->known_.edit)
-            one.obstacle = Obstacle::Unreadable;
-        self->look(client);
+        if (!image.bytes) one.bytes = one.existingBytes;
+        one.obstacle = known_.judge(image, *stat);
     });
 }
 
-void Subtree::compareAt(Client& client, std::size_t at) {
-    readImage(client, found_[at].path, [self = shared_from_this(), at, &client](const Result<Image>& there) {
-        if (!there && self->countsAgain(at, there.error())) return self->compareAt(client, at);
-        self->window_.answered();
-        Found& one = self->found_[at];
-        one.version = one.aversion = -1;
-        one.czxid = {};
-        one.session = 0;
+void Subtree::compareAt(BulkClient& client, std::size_t at) {
+    readImageOfUnknownSize(client, found_[at].path, [this, at, &client](const Result<Image>& there) {
+        Found& one = found_[at];
+        // BadVersion means that the znode changed between the two requests that read it.
+        if (!there && is(there.error(), ErrorCode::BadVersion) && one.losses++ < kRetries)
+            return compareAt(client, at);
         if (there) {
             const std::int32_t bytes = one.bytes; // The size of the value to be written.
             describe(one, there->stat);
             one.bytes = bytes;
-            one.obstacle = self->known_.compare((*self->known_.images)[at], *there);
+            one.obstacle = known_.compare((*known_.images)[at], *there);
         } else if (is(there.error(), ErrorCode::NoAuth))
             one.obstacle = Obstacle::Unreadable;
-        else if (!is(there.error(), ErrorCode::NoNode))
-            self->fail(Deed::Read, one.path, there.error());
-        else if (self->known_.judge)
-            one.obstacle = self->known_.judge((*self->known_.images)[at], std::nullopt);
-        self->look(client);
+        else if (is(there.error(), ErrorCode::NoNode))
+            noteMissing(at);
+        else
+            fail(Deed::Read, one.path, there.error());
     });
 }
 
@@ -167,103 +180,10 @@ void Subtree::took(const Found& one) {
 }
 
 void Subtree::fail(Deed deed, const std::string& path, const Error& error) {
+    if (isOver()) report_.stage = Stage::Cancelled;
     if (report_.stage != Stage::Counting) return;
     report_.problem = Failure{deed, path, error};
     report_.stage = Stage::Failed;
-}
-
-void Subtree::perform(Client& client, Act act) {
-    ZK_ASSERT(report_.stage == Stage::Counted);
-    report_.stage = Stage::Working;
-    act_ = std::move(act);
-    next_ = 0;
-    for (Found& one : found_)
-        one.losses = 0;
-    connection_ = client.subscribe([weak = weak_from_this(), &client](const client::Status& status) {
-        const auto self = weak.lock();
-        if (!self || status.state == client::SessionState::Connecting) return;
-        if (std::exchange(self->report_.waiting, false)) self->work(client);
-    });
-    work(client);
-}
-
-void Subtree::work(Client& client) {
-    if (report_.stage != Stage::Working) return;
-    const bool idle = window_.fill([&] {
-        if (isOver() || report_.waiting) return false;
-        // Retries run one at a time. That keeps their order, and isolates a request that itself ends the
-        // connection.
-        if (inFlight_ > 0 && (retrying_ || !retries_.empty())) return false;
-        retrying_ = !retries_.empty();
-        if (!retrying_ && !findNext()) return false;
-        attempt(client, retrying_ ? retries_.extract(retries_.begin()).key() : next_++);
-        return true;
-    });
-    if (!idle) return;
-    if (retries_.empty() && !findNext()) {
-        report_.stage = Stage::Finished;
-    } else if (isOver()) {
-        for (const auto& [turn, error] : std::exchange(retries_, {}))
-            if (const Found& one = found_[placeOf(turn)]; !one.failed) worked(one, error);
-        for (const Found& one : found_)
-            report_.unfinished += one.grantee && one.obstacle == Obstacle::None &&
-                                  (one.resumes || (one.passes & Main) == 0) && (one.passes & Late) != 0;
-        report_.stage = Stage::Cancelled;
-    }
-}
-
-bool Subtree::findNext() {
-    for (;; pass_ = static_cast<Pass>(pass_ * 2), next_ = 0) {
-        while (next_ < found_.size() && (found_[placeOf(next_)].passes & pass_) == 0)
-            ++next_;
-        if (next_ < found_.size()) return true;
-        if (inFlight_ > 0 || pass_ == Late) return false;
-    }
-}
-
-void Subtree::attempt(Client& client, std::size_t turn) {
-    const std::size_t at = placeOf(turn);
-    ++inFlight_;
-    found_[at].pass = pass_;
-    act_.run(client, found_[at], at,
-             [self = shared_from_this(), turn, at, &client](const Result<void>& result) {
-                 self->window_.answered();
-                 --self->inFlight_;
-                 if (result || !self->queueRetry(turn, result.error()))
-                     self->passed(self->found_[at], result);
-                 self->work(client);
-             });
-}
-
-bool Subtree::queueRetry(std::size_t turn, const Error& error) {
-    const bool lost = is(error, ErrorCode::ConnectionLoss);
-    // Send nothing until the client reconnects, because requests queued in the client cannot be cancelled.
-    if (lost) report_.waiting = true;
-    // A request that was sent on the new connection has overtaken the one that it depends on.
-    const bool overtook = !retries_.empty() && retries_.begin()->first < turn &&
-                          (is(error, ErrorCode::NoNode) || is(error, ErrorCode::NotEmpty));
-    if (!overtook && (!lost || found_[placeOf(turn)].losses++ >= kRetries)) return false;
-    retries_.emplace(turn, error);
-    return true;
-}
-
-void Subtree::passed(Found& one, const Result<void>& result) {
-    one.losses = 0;
-    one.passes &= static_cast<std::uint8_t>(~pass_);
-    if (!result && pass_ != Counter) one.passes &= Counter; // Its siblings need the counter in any case.
-    if (!one.failed && (!result || one.passes == 0)) worked(one, result);
-    one.failed = one.failed || !result;
-}
-
-void Subtree::worked(const Found& one, const Result<void>& result) {
-    if (result) return void(++report_.done);
-    if (is(result.error(), ErrorCode::NotEmpty) && above_.contains(one.path)) return void(++report_.kept);
-    if (is(result.error(), ErrorCode::SessionExpired)) sessionOver_ = true;
-    for (std::string_view up = tree::parentOf(one.path); up.size() > 1; up = tree::parentOf(up))
-        if (!above_.insert(std::string(up)).second) break;
-    ++report_.failed;
-    if (report_.failures.size() < kFailuresKept)
-        report_.failures.push_back({act_.deed, one.path, result.error()});
 }
 
 std::vector<std::string> withoutThoseBelowOthers(std::vector<std::string> paths) {

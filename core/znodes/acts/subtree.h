@@ -4,6 +4,9 @@
 // does not stop the others. After a lost connection, the requests that were in flight are repeated, in order,
 // once the session has reconnected.
 //
+// If a write has lost its response and must not be repeated, it is verified instead: the operation runs on
+// that znode again while all writes are refused. It then succeeds only if the first write was applied.
+//
 // Use it on the client's thread only.
 #pragma once
 
@@ -12,6 +15,7 @@
 #include "acts/walk.h"
 
 #include <map>
+#include <set>
 #include <unordered_set>
 
 namespace zk::acts {
@@ -79,6 +83,12 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         bool failed = false;        // True if an earlier pass has failed.
         bool resumes = false; // True if an interrupted operation created the znode with a temporary ACL.
         std::shared_ptr<const jute::Id> grantee = {}; // If set, a temporary ACL must admit this identity.
+        // The size and the number of children of the existing znode, or -1 if they are unknown.
+        std::int32_t existingBytes = -1, children = -1;
+        bool isRoot = true;     // False if it was found by listing its parent.
+        bool oversized = false; // True if writing it exceeds the default jute.maxbuffer.
+        bool inDoubt = false;   // True if a write of the current pass has lost its response.
+        std::shared_ptr<const std::vector<jute::Acl>> acl = {}; // The ACL at `aversion`, or null if unknown.
 
         // Returns true if the current pass is the last one that writes the znode itself.
         bool completes() const { return pass != Counter && (passes & ~Counter) == pass; }
@@ -86,8 +96,9 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // Notes holds the information that a preview must show in addition to the znodes.
     struct Notes {
         std::vector<Sentence> details;
-        Sentence warning;         // A problem that the operation will leave behind.
-        std::size_t counters = 0; // The number of sequence counters to advance.
+        Sentence warning;              // A problem that the operation will leave behind.
+        std::size_t counters = 0;      // The number of sequence counters to advance.
+        std::int64_t counterSteps = 0; // The number of temporary children that this takes.
     };
     // The result of count(): totals, and the details of the first znodes.
     struct Survey {
@@ -117,6 +128,10 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         bool waiting = false;           // True while the client is reconnecting.
         std::vector<Failure> failures;  // Only the first kFailuresKept failures are listed.
         std::optional<Failure> problem; // In Stage::Failed, this explains why count() failed.
+        std::size_t inspected = 0;      // The znodes that count() has reached.
+        std::size_t unknown = 0;    // Znodes whose write could not be verified. `failures` lists them too.
+        std::size_t unverified = 0; // In Stage::Cancelled, the writes that verify() has yet to check.
+        bool sessionEnded = false;  // True if the session ended during perform(), which stops the operation.
     };
     // The operation to run on each znode. `at` is the znode's index, in the order in which the subtree was
     // listed.
@@ -124,6 +139,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         Deed deed = Deed::Delete; // Selects the message of a failure.
         bool childrenFirst = false;
         std::function<void(client::Client&, const Found&, std::size_t at, client::Callback<void>)> run;
+        bool advancesCounters = true; // If false, the Counter pass is skipped.
     };
     // The images to restore or write, and how to compare them with the current znodes.
     struct Known {
@@ -134,14 +150,14 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::function<Obstacle(const Image& wanted, const Image& there)> compare = {};
         // If this is set, count() ends with a forecast (forecast.h), which can add passes to the znodes.
         std::function<Edit(const Image& image)> edit = {};
+        bool undoes = false; // True if the images return to the place from which they were read.
     };
     // Called for each znode that has been listed.
     using Seen = std::function<void(const std::string& path, const jute::Stat& stat)>;
 
     static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kFoundAtMost = 4'000'000;
-    static constexpr std::size_t kMaxInFlight = 128; // Each request may carry a value.
 
-    static constexpr int kRetries = 5; // The maximum retries per znode after lost connections.
+    static constexpr int kRetries = kLossRetries; // The maximum retries per znode after lost connections.
 
     // `session` is the id of the client's own session.
     Subtree(std::int64_t session, Stopped stopped) : session_(session), stopped_(std::move(stopped)) {}
@@ -154,46 +170,59 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // Call this once `stopped` returns true. Otherwise an operation that is waiting for a connection would
     // not notice the cancellation.
     void stop(client::Client& client) { work(client); }
+    // Verifies the writes that were in doubt when the operation was stopped or its session ended. The client
+    // may have a new session. Does nothing if it is not connected, or if there is nothing to verify. After
+    // the end of a session, the operation waits for this call or for stop().
+    void verify(client::Client& client);
 
     const Report& report() const { return report_; }
 
   private:
+    // Only attempts of the same kind are in flight together.
+    enum class Attempt { First, Retry, Verification, Alone };
+
     void listed(const std::string& path, Result<client::Children>& children, std::size_t atMost,
                 const Seen& seen);
-    void look(client::Client& client);
-    void lookAt(client::Client& client, std::size_t at);
-    void compareAt(client::Client& client, std::size_t at);
+    void keepAcl(const std::vector<jute::Acl>& acl);
+    bool inspectNext(BulkClient& client);
+    void lookAt(BulkClient& client, std::size_t at);
+    void compareAt(BulkClient& client, std::size_t at);
+    void noteMissing(std::size_t at);
     void endCount(client::Client& client);
     void took(const Found& one);
     void fail(Deed deed, const std::string& path, const Error& error);
+    void begin(client::Client& client);
     void work(client::Client& client);
+    bool attemptNext(BulkClient& client);
+    Attempt attemptFor(const Found& one) const;
+    void endWork();
     // Moves to the next znode to attempt. Returns false if there is none, or if the pass must end first.
     bool findNext();
-    void attempt(client::Client& client, std::size_t turn);
+    void attempt(BulkClient& client, std::size_t turn);
     // Returns true if the znode has been queued for another attempt.
     bool queueRetry(std::size_t turn, const Error& error);
-    // Returns true if the request that lists this znode should be sent again.
-    bool countsAgain(std::size_t at, const Error& error);
     std::size_t placeOf(std::size_t turn) const {
         return act_.childrenFirst ? found_.size() - 1 - turn : turn;
     }
     void passed(Found& one, const Result<void>& result);
     void worked(const Found& one, const Result<void>& result);
-    bool isOver() const { return sessionOver_ || isStopped(stopped_); }
+    bool isOver() const { return report_.sessionEnded || isStopped(stopped_); }
 
     const std::int64_t session_;
     const Stopped stopped_;
     Report report_;
-    std::vector<Found> found_; // Each parent precedes its children.
-    Window window_{kMaxInFlight};
-    bool sessionOver_ = false;
+    std::vector<Found> found_;                     // Each parent precedes its children.
+    std::unordered_set<std::string_view> missing_; // The images that count() has not found on the server.
+    std::size_t rootCount_ = 0;
+    WakeJob wake_;
     // The index of the next znode to request, while counting images or performing the operation.
     std::size_t next_ = 0;
     Pass pass_ = Early;
-    // The znodes to retry, keyed by their position in the processing order, with their last error.
-    std::map<std::size_t, Error> retries_;
+    std::set<std::size_t> retries_; // The positions, in the processing order, of the znodes to retry.
     std::size_t inFlight_ = 0;
-    bool retrying_ = false;
+    Attempt attempting_ = Attempt::First;
+    bool lostConnection_ = false;
+    bool incomplete_ = false; // True if a znode that was started has been left unprocessed.
     Known known_;
     Act act_;
     std::unordered_set<std::string> above_; // The ancestors of failed znodes.

@@ -29,6 +29,7 @@ struct FinalAcl : std::enable_shared_from_this<FinalAcl> {
     Image before;
     const std::shared_ptr<Kept> kept;
     const Callback<void> done;
+    std::optional<Error> refused; // The error of the last attempt to set the temporary ACL.
 
     FinalAcl(Client& on, Image to, std::shared_ptr<Kept> keep, Callback<void> then)
         : client(on), wanted(std::move(to)), before(*keep->pending(wanted.path)), kept(std::move(keep)),
@@ -44,6 +45,10 @@ struct FinalAcl : std::enable_shared_from_this<FinalAcl> {
         Stat& stat = before.stat;
         if (!now && !client::is(now.error(), ErrorCode::NoAuth)) return done(now.error());
         if (now && now->stat.czxid != stat.czxid) return end(changedSince());
+        if (now && now->stat.aversion < stat.aversion && refused) { // The temporary ACL was never set.
+            kept->dropDoubtful(wanted.path);
+            return done(*refused);
+        }
         // The temporary ACL allows getAcl, so NoAuth shows that it has been replaced.
         if (retried && (!now || now->stat.aversion == stat.aversion + 1)) {
             ++stat.aversion;
@@ -67,7 +72,8 @@ struct FinalAcl : std::enable_shared_from_this<FinalAcl> {
     void setAcl(const Result<void>& written) {
         client.setAcl(wanted.path, written || before.isAbsent() ? wanted.acl : before.acl,
                       before.stat.aversion, [self = shared_from_this(), written](const Result<Stat>& stat) {
-                          if (!stat && isInDoubt(stat.error())) return self->done(stat.error());
+                          if (!stat && (isInDoubt(stat.error()) || isWithheld(stat.error())))
+                              return self->done(stat.error());
                           if (!stat) return self->end(stat.error());
                           self->before.stat.aversion = stat->aversion;
                           self->end(written);
@@ -110,6 +116,7 @@ void createWithTemporaryAcl(Client& client, const Image& wanted, const Subtree::
     const auto recognise = [&client, wanted, created, done](const Error& exists) {
         client.sync(wanted.path, [](const auto&) {});
         client.getAcl(wanted.path, [=](const Result<client::AclAndStat>& now) {
+            if (!now && client::is(now.error(), ErrorCode::SessionExpired)) return done(now.error());
             if (!now) return done(isInDoubt(now.error()) ? now.error() : exists);
             isUnfinished(wanted, now->acl, now->stat) ? created(now->stat) : done(exists);
         });
@@ -121,8 +128,8 @@ void createWithTemporaryAcl(Client& client, const Image& wanted, const Subtree::
     client::create(client, std::move(op),
                    [=, mayExist = one.losses > 0](const Result<client::Created>& made) {
                        if (made) return created(made->stat);
-                       mayExist&& client::is(made.error(), ErrorCode::NodeExists) ? recognise(made.error())
-                                                                                  : done(made.error());
+                       if (mayExist && !isInDoubt(made.error())) return recognise(made.error());
+                       done(made.error());
                    });
 }
 
@@ -141,7 +148,9 @@ void replaceWithTemporaryAcl(Client& client, const Image& wanted, Image before, 
                       if (!stat && !retried && !isInDoubt(stat.error())) return done(stat.error());
                       kept->add(before, true);
                       if (!stat && isInDoubt(stat.error())) return done(stat.error());
-                      std::make_shared<FinalAcl>(client, wanted, kept, done)->begin(true, !stat);
+                      const auto last = std::make_shared<FinalAcl>(client, wanted, kept, done);
+                      if (!stat) last->refused = stat.error();
+                      last->begin(true, !stat);
                   });
 }
 

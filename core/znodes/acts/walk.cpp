@@ -1,10 +1,10 @@
 #include "acts/walk.h"
 
+#include "acts/failure.h"
 #include "tree/path.h"
 
 #include <algorithm>
 #include <deque>
-#include <map>
 
 namespace zk::acts {
 
@@ -16,73 +16,85 @@ using jute::ErrorCode;
 
 namespace {
 
-struct Walking : std::enable_shared_from_this<Walking> {
-    Client& client;
+// The job owns this object, and outlives the callbacks of its requests.
+struct Walking {
     Walk told;
-    Window window;
     std::deque<std::string> ahead;
-    std::map<std::string, int> losses;
+    std::deque<std::pair<std::string, std::int32_t>> values = {}; // The listed znodes, with their sizes.
+    std::size_t listing = 0;
 
-    Walking(Client& on, const std::vector<std::string>& roots, Walk how)
-        : client(on), told(std::move(how)), window(told.window), ahead(roots.begin(), roots.end()) {}
-
-    void go() {
-        const bool idle = window.fill([this] {
-            if (ahead.empty() || isStopped(told.stopped)) return false;
-            const std::string path = std::move(told.deepFirst ? ahead.back() : ahead.front());
-            told.deepFirst ? ahead.pop_back() : ahead.pop_front();
-            if (told.reached) told.reached(path);
-            client.getChildren(path, {}, [self = shared_from_this(), path](Result<Children> children) {
-                self->window.answered();
-                if (!children && is(children.error(), ErrorCode::ConnectionLoss) &&
-                    self->losses[path]++ < self->told.retries)
-                    self->ahead.push_front(path);
-                else
-                    self->told.listed(path, children);
-                if (children)
-                    for (const std::string& name : children->names)
-                        self->ahead.push_back(tree::join(path, name));
-                self->go();
-            });
+    bool next(BulkClient& client) {
+        if (!values.empty()) {
+            readValue(client);
             return true;
+        }
+        if (ahead.empty() || listing >= told.window || isStopped(told.stopped)) return false;
+        list(client);
+        return true;
+    }
+
+    void list(BulkClient& client) {
+        const std::string path = std::move(told.deepFirst ? ahead.back() : ahead.front());
+        ahead.erase(told.deepFirst ? std::prev(ahead.end()) : ahead.begin());
+        if (told.reached) told.reached(path);
+        ++listing;
+        const auto listed = [this, path](Result<Children> children) {
+            --listing;
+            told.listed(path, children);
+            if (!children) return;
+            if (told.wantsValue) values.emplace_back(path, children->stat.dataLength);
+            for (const std::string& name : children->names)
+                ahead.push_back(tree::join(path, name));
+        };
+        if (told.aclRead && client.isLinkSlow())
+            listWithAcl(client, path, listed);
+        else if (told.needsStats)
+            client.getChildren(path, {}, listed);
+        else
+            client.getNames(path, listed);
+    }
+
+    void listWithAcl(BulkClient& client, const std::string& path, const Callback<Children>& listed) {
+        // The responses arrive in this order.
+        const auto children = std::make_shared<Result<Children>>(Children());
+        client.getNames(path, [children](Result<Children> names) { *children = std::move(names); });
+        client.getAcl(path, [this, children, listed](const Result<client::AclAndStat>& acl) {
+            if (!*children) return listed(children->error());
+            if (!acl) return listed(acl.error());
+            listed(Children{std::move((*children)->names), acl->stat});
+            told.aclRead(acl->acl);
         });
-        if (idle && told.over) std::exchange(told.over, {})(ahead.empty());
+    }
+
+    void readValue(BulkClient& client) {
+        const std::string& path = values.front().first;
+        if (told.wantsValue(path))
+            client.getValue(path, values.front().second,
+                            [this, path](const Result<client::Data>& data) { told.valueRead(path, data); });
+        values.pop_front();
     }
 };
 
-struct Round : std::enable_shared_from_this<Round> {
-    std::vector<std::string> paths;
-    Window window;
-    Stopped stopped;
-    ActOnPath act;
-    Callback<bool> done;
-    std::size_t next = 0;
-    std::optional<Error> error;
-
-    Round(std::vector<std::string> of, std::size_t most, Stopped over, ActOnPath what, Callback<bool> then)
-        : paths(std::move(of)), window(most), stopped(std::move(over)), act(std::move(what)),
-          done(std::move(then)) {}
-
-    void go() {
-        const bool idle = window.fill([this] {
-            if (error || next == paths.size() || isStopped(stopped)) return false;
-            act(paths[next++], [self = shared_from_this()](const Result<void>& result) {
-                self->window.answered();
-                if (!result && !self->error) self->error = result.error();
-                self->go();
-            });
-            return true;
-        });
-        if (!idle || !done) return;
-        const auto callback = std::exchange(done, {});
-        error ? callback(*error) : callback(next == paths.size());
-    }
-};
+void readStatAndValue(BulkClient& client, const std::string& path, std::int32_t maxValueBytes,
+                      Callback<client::Data> done) {
+    client.exists(path, {}, [&client, path, maxValueBytes, done = std::move(done)](const auto& stat) {
+        if (!stat) return done(stat.error());
+        if (!*stat) return done(refusal(ErrorCode::NoNode, {}));
+        if ((*stat)->dataLength > maxValueBytes) return done(client::Data{{}, **stat});
+        client.getValue(path, (*stat)->dataLength, done);
+    });
+}
 
 } // namespace
 
 void walk(Client& client, const std::vector<std::string>& roots, Walk told) {
-    std::make_shared<Walking>(client, roots, std::move(told))->go();
+    const auto state = std::make_shared<Walking>(Walking{std::move(told), {roots.begin(), roots.end()}});
+    schedule(client, {.next = [state](BulkClient& bulk) { return state->next(bulk); },
+                      .ended =
+                          [state] {
+                              if (state->told.over) state->told.over(state->ahead.empty());
+                          },
+                      .retries = state->told.retries});
 }
 
 Error stoppedError(const Sentence& howFar) {
@@ -98,7 +110,7 @@ void listBranch(Client& client, const std::string& path, const Stopped& stopped,
     };
     const auto listing = std::make_shared<Listing>();
     walk(client, {path},
-         {.window = kWindow,
+         {.needsStats = false,
           .stopped = [listing, stopped] { return listing->error || isStopped(stopped); },
           .listed =
               [listing](const std::string& at, const Result<Children>& children) {
@@ -118,10 +130,38 @@ void listBranch(Client& client, const std::string& path, const Stopped& stopped,
               }});
 }
 
-void forEach(std::vector<std::string> paths, std::size_t window, Stopped stopped, ActOnPath act,
+void forEach(Client& client, std::vector<std::string> paths, Stopped stopped, ActOnPath act,
              Callback<bool> done) {
-    std::make_shared<Round>(std::move(paths), window, std::move(stopped), std::move(act), std::move(done))
-        ->go();
+    struct Round {
+        std::vector<std::string> paths;
+        std::size_t started = 0;
+        std::optional<Error> error = {};
+    };
+    const auto round = std::make_shared<Round>(Round{std::move(paths)});
+    const auto next = [round, stopped = std::move(stopped), act = std::move(act)](BulkClient& bulk) {
+        if (round->error || round->started == round->paths.size() || isStopped(stopped)) return false;
+        act(bulk, round->paths[round->started++], [round](const Result<void>& result) {
+            if (!result && !round->error) round->error = result.error();
+        });
+        return true;
+    };
+    const auto ended = [round, done = std::move(done)] {
+        if (round->error) return done(*round->error);
+        done(round->started == round->paths.size());
+    };
+    schedule(client, {next, ended});
+}
+
+void readZnodes(Client& client, std::vector<std::string> paths, ZnodeReading reading) {
+    const auto how = std::make_shared<const ZnodeReading>(std::move(reading));
+    auto next = [how, paths = std::move(paths), index = std::size_t{0}](BulkClient& bulk) mutable {
+        if (index == paths.size() || isStopped(how->stopped)) return false;
+        readStatAndValue(bulk, paths[index], how->maxValueBytes,
+                         [how, index](Result<client::Data> znode) { how->read(index, std::move(znode)); });
+        ++index;
+        return true;
+    };
+    schedule(client, {std::move(next), how->ended, kLossRetries, how->stopped});
 }
 
 } // namespace zk::acts

@@ -70,8 +70,9 @@ void findWhatWasDone(client::Client& client, const Operation& operation, Operati
     // A retry announces a znode again. The first announcement has its original state.
     for (const Image& image : state->contents.announced)
         if (state->before.emplace(image.path, &image).second) paths.push_back(image.path);
-    const auto compare = [&client, state](const std::string& path, const client::Callback<void>& next) {
-        acts::readImage(client, path, [state, path, next](const Result<Image>& now) {
+    const auto compare = [state](acts::BulkClient& bulk, const std::string& path,
+                                 const client::Callback<void>& next) {
+        acts::readImageOfUnknownSize(bulk, path, [state, path, next](const Result<Image>& now) {
             const auto failedWith = [&](jute::ErrorCode code) {
                 return !now && client::is(now.error(), code);
             };
@@ -84,7 +85,7 @@ void findWhatWasDone(client::Client& client, const Operation& operation, Operati
         });
     };
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.
-    acts::forEach(std::move(paths), acts::Subtree::kMaxInFlight, {}, compare,
+    acts::forEach(client, std::move(paths), {}, compare,
                   [state, operation, done = std::move(done)](const Result<bool>& finished) {
                       if (!finished) return done(finished.error());
                       done(changeOf(operation, std::move(state->done)));

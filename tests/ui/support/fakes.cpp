@@ -326,7 +326,7 @@ class FakeClient : public zk::client::Client {
     void expire(const std::vector<std::string>& lost) {
         status_.state = SessionState::Expired;
         status_.lostEphemerals = lost;
-        if (callback_) callback_(status_);
+        report();
     }
     void begin() { callback_(status()); }
 

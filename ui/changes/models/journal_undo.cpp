@@ -1,7 +1,6 @@
 // How the journal undoes a change, and what that means to the changes before it.
 #include "ui/changes/models/journal.h"
 
-#include "acts/sequence_counter.h"
 #include "ui/bridge/text.h"
 
 #include <algorithm>
@@ -108,18 +107,7 @@ void Journal::undoAlone(const Entry& entry) {
         if (kind == Kind::Create && kept->images.empty()) return finish(id, goneAlready(one.path));
         undid(id, std::move(kept->images));
     });
-    const auto advanced = guarded(this, [this, path = one.path](const zk::Result<void>& result) {
-        if (!result)
-            Q_EMIT refused(tr("%1 was restored, but there is a problem: %2")
-                               .arg(fromUtf8(path), fromCore(result.error().sentence())));
-    });
-    session_.use([act, one, back, advanced](zk::client::Client& client) {
-        act.run(client, one, 0,
-                [&client, deed = act.deed, path = one.path, back, advanced](const auto& result) {
-                    back(result);
-                    if (result && deed == Deed::Create) advanceCounter(client, path, advanced);
-                });
-    });
+    session_.use([act, one, back](zk::client::Client& client) { act.run(client, one, 0, back); });
 }
 
 // The preview shows whatever stands there now, with all that is below it. It is asked for only where that is

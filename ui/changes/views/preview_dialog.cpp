@@ -86,7 +86,23 @@ PreviewDialog::PreviewDialog(Session& session, std::vector<std::string> roots, S
     column->addWidget(name_);
     column->addWidget(progress_);
     column->addLayout(makeButtons());
+    counters_ = new QCheckBox(this);
+    counters_->setObjectName(QStringLiteral("counters"));
+    counters_->setChecked(true);
+    counters_->hide();
+    addOption(counters_);
+    connect(counters_, &QCheckBox::toggled, this, &PreviewDialog::refresh);
     refresh();
+}
+
+PreviewDialog::~PreviewDialog() {
+    if (!session_ || subtree_->report().unverified == 0) return;
+    subtree_->setParent(session_); // See recordAfterVerification().
+    connect(subtree_, &Subtree::progressed, subtree_, &QObject::deleteLater);
+}
+
+void PreviewDialog::setAdvancesCounters(bool advances) {
+    counters_->setChecked(advances);
 }
 
 void PreviewDialog::count(std::vector<std::string> paths) {
@@ -201,7 +217,9 @@ void PreviewDialog::perform() {
     if (!act_.memory || keep_->isChecked())
         kept_ = act_.memory ? std::make_shared<Kept>(act_.budget) : std::make_shared<Kept>();
     if (act_.operation) log_ = Journal::of(*session_).beginOperation(*act_.operation, act_.plan, kept_.get());
-    subtree_->perform(act_.act(kept_));
+    Subtree::Act act = act_.act(kept_);
+    act.advancesCounters = counters_->isChecked();
+    subtree_->perform(std::move(act));
     refresh();
 }
 
@@ -216,7 +234,7 @@ void PreviewDialog::refresh() {
     switch (stage) {
     case Subtree::Stage::Counting:
         progress_->setRange(0, 0);
-        detail_->setText(tr("Counting znodes: %1 so far.").arg(countText(subtree_->found())));
+        detail_->setText(tr("Counting znodes: %1 so far.").arg(countText(subtree_->report().inspected)));
         break;
     case Subtree::Stage::Counted: showSurvey(); break;
     case Subtree::Stage::Working: showProgress(); break;
@@ -226,18 +244,36 @@ void PreviewDialog::refresh() {
 
 void PreviewDialog::end() {
     if (std::exchange(ended_, true)) return;
+    if (subtree_->report().unverified > 0) return recordAfterVerification();
     if (begun_ && act_.over) act_.over(*subtree_, kept_);
     Q_EMIT worked();
     // After the signal, so that a move starts the log of its second half before this one is deleted.
     if (session_) Journal::of(*session_).endOperation(std::exchange(log_, nullptr));
-    if (subtree_->stage() == Subtree::Stage::Finished && subtree_->failed() == 0 && subtree_->kept() == 0)
+    if (subtree_->stage() == Subtree::Stage::Finished && subtree_->failures().empty() &&
+        subtree_->kept() == 0)
         accept();
     else
         showReport();
 }
 
+// The operation was stopped without a connection. Its undo entry waits until the writes have been verified,
+// even if the dialog is closed. If the console quits first, the operation's log remains for recovery.
+void PreviewDialog::recordAfterVerification() {
+    showReport();
+    connect(subtree_, &Subtree::progressed, subtree_,
+            [dialog = QPointer(this), subtree = subtree_, session = session_, over = act_.over, kept = kept_,
+             log = std::exchange(log_, nullptr)] {
+                if (over) over(*subtree, kept);
+                if (dialog) Q_EMIT dialog->worked();
+                if (session) Journal::of(*session).endOperation(log);
+                if (dialog) dialog->showReport();
+            });
+    subtree_->verifyLater();
+}
+
 void PreviewDialog::showProgress() {
-    const std::size_t past = subtree_->done() + subtree_->failed() + subtree_->kept();
+    const std::size_t past =
+        subtree_->done() + subtree_->failed() + subtree_->kept() + subtree_->report().unknown;
     name_->hide();
     keep_->hide();
     overwrite_->hide();
@@ -277,7 +313,8 @@ void PreviewDialog::showReport() {
     compare_->hide();
     cancel_->setText(tr("Close"));
     const Subtree::Stage stage = subtree_->stage();
-    retry_->setVisible(act_.operation && stage != Subtree::Stage::TooMany);
+    const Subtree::Report& report = subtree_->report();
+    retry_->setVisible(act_.operation && report.unverified == 0 && stage != Subtree::Stage::TooMany);
     if (stage == Subtree::Stage::Failed || stage == Subtree::Stage::TooMany) {
         copy_->hide();
         list_->hide();
@@ -287,9 +324,17 @@ void PreviewDialog::showReport() {
                                           .arg(countText(Subtree::kFoundAtMost)));
     }
     QStringList sentences;
-    if (subtree_->stage() == Subtree::Stage::Cancelled)
-        sentences += tr("The operation was stopped. The remaining znodes were not changed.");
+    if (stage == Subtree::Stage::Cancelled && report.unverified == 0)
+        sentences += report.sessionEnded
+                         ? tr("The operation was stopped, because the session ended. The remaining znodes "
+                              "were not changed.")
+                         : tr("The operation was stopped. The remaining znodes were not changed.");
     sentences += totalsText();
+    if (const std::size_t unknown = report.unknown + report.unverified; unknown > 0)
+        sentences += tr("The result is unknown for %Ln znodes.", nullptr, int(unknown));
+    if (report.unverified > 0)
+        sentences += tr("The operation was stopped without a connection. After reconnecting, the console "
+                        "checks the result and adds it to the undo history.");
     if (const std::size_t unfinished = subtree_->report().unfinished; unfinished > 0)
         sentences += fromCore(unfinishedWarning(unfinished));
     detail_->setText(oneAfterTheOther(sentences));
@@ -305,7 +350,9 @@ void PreviewDialog::showReport() {
     list_->setCurrentIndex(rows_->index(0, 0));
     copy_->setText(tr("&Copy the report"));
     copy_->setVisible(rows_->rowCount() > 0);
-    if (session_ && act_.operation && act_.operation->kind == Operation::Kind::Delete) showRemainder();
+    if (session_ && report.unverified == 0 && act_.operation &&
+        act_.operation->kind == Operation::Kind::Delete)
+        showRemainder();
 }
 
 // The plan's numbers do not include the znodes that were created after it was shown.

@@ -56,7 +56,10 @@ class PreviewDialog : public QDialog {
     // `known`: without images, everything below the roots is counted.
     PreviewDialog(Session& session, std::vector<std::string> roots, Subtree::Known known, BulkAct act,
                   QWidget* parent = nullptr);
+    ~PreviewDialog() override;
 
+    // Selects or clears the option to advance sequence counters, which is selected initially.
+    void setAdvancesCounters(bool advances);
     const std::vector<std::string>& roots() const { return subtree_->roots(); }
     // To how many it has been done.
     std::size_t performed() const { return doneBefore_ + subtree_->done(); }
@@ -92,6 +95,8 @@ class PreviewDialog : public QDialog {
     bool several() const { return roots().size() > 1; }
     void askFor(const QStringList& words, const QString& sentence);
     void end();
+    void recordAfterVerification();
+    QString offerToAdvanceCounters(const Subtree::Survey& survey);
     void showSurvey();
     QString offerToKeep(const Subtree::Survey& survey);
     QString offerToOverwrite(const Subtree::Survey& survey);
@@ -115,8 +120,9 @@ class PreviewDialog : public QDialog {
     QStandardItemModel* rows_;
     QCheckBox* keep_; // hidden where keeping is no question
     QCheckBox* overwrite_;
-    QLineEdit* name_;   // hidden where nothing has to be typed
-    QStringList typed_; // one of these has to be
+    QCheckBox* counters_ = nullptr; // Hidden unless the plan advances sequence counters.
+    QLineEdit* name_;               // hidden where nothing has to be typed
+    QStringList typed_;             // one of these has to be
     QProgressBar* progress_;
     QPushButton *copy_, *compare_, *perform_, *cancel_, *retry_;
     QList<QWidget*> options_;

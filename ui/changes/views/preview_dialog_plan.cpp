@@ -56,7 +56,8 @@ void PreviewDialog::showSurvey() {
     const Subtree::Survey survey = subtree_->survey();
     const std::size_t count = touched(survey);
     perform_->setText(act_.buttonText(int(count)));
-    if (act_.writing && count + survey.notes.counters == 0 && !act_.dangerous) perform_->setEnabled(false);
+    const std::size_t counters = counters_->isChecked() ? survey.notes.counters : 0;
+    if (act_.writing && count + counters == 0 && !act_.dangerous) perform_->setEnabled(false);
     if (act_.careful && several()) // The name of one znode would not confirm the others.
         askFor({countText(count), QString::number(count)}, tr("Type the number of znodes, %1, to confirm"));
     QStringList sentences;
@@ -86,6 +87,7 @@ void PreviewDialog::showSurvey() {
     else if (survey.obstacles > 0)
         sentences += tr("%Ln znodes cannot be fully restored.", nullptr, int(survey.obstacles));
     sentences += forecastText(survey);
+    sentences += offerToAdvanceCounters(survey);
     if (act_.note) sentences += act_.note(survey);
     if (act_.memory) sentences += offerToKeep(survey);
     sentences += status_;
@@ -176,6 +178,17 @@ QString PreviewDialog::offerToOverwrite(const Subtree::Survey& survey) {
     const std::size_t same = survey.obstacles - survey.differing;
     return same == 0 ? QString()
                      : tr("%Ln znodes are skipped, for the reasons in the list.", nullptr, int(same));
+}
+
+// Offers to advance the sequence counters. Returns the cost of doing so, or the risk of not doing so.
+QString PreviewDialog::offerToAdvanceCounters(const Subtree::Survey& survey) {
+    const std::size_t count = survey.notes.counters;
+    counters_->setText(tr("Advance %Ln se&quence counters", nullptr, int(count)));
+    counters_->setVisible(count > 0);
+    if (count == 0) return {};
+    if (!counters_->isChecked()) return fromCore(skippedCountersWarning(count));
+    return tr("Advancing the sequence counters takes %1 additional writes, which trigger watches.")
+        .arg(countText(std::size_t(2 * survey.notes.counterSteps)));
 }
 
 // Offers to keep a copy for undo. Returns a warning if no copy will be kept.

@@ -224,6 +224,7 @@ void ShellPanel::previewWrite(const zk::shell::WritePlan& given) {
     if (!given.imports) plan.source = session.describe(rootsText(given.source.roots));
     auto* dialog = new WriteDialog(session, plan, browser_);
     dialog->findChild<QCheckBox*>(QStringLiteral("overwrite"))->setChecked(given.overwrites);
+    dialog->setAdvancesCounters(given.advancesCounters);
     connect(dialog, &QDialog::finished, this, [this, dialog, total = given.source.znodes.size()] {
         shell_.decided(dialog->performed() == 0
                            ? tr("Nothing was written.")

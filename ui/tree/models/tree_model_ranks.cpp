@@ -1,5 +1,6 @@
 // Implements the sort orders that need each child's stat. A stat is requested once, when the child first
 // appears. The children of a znode are sorted by name until the responses have arrived.
+#include "acts/walk.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/models/tree_model.h"
@@ -44,12 +45,16 @@ void TreeModel::askRanks(TreeNode* node) {
                        takeRanks(path, ticket, order, ranked);
                    })](zk::client::Client& client) {
         const auto ranked = std::make_shared<Ranked>();
-        for (const std::string& name : names)
-            client.exists(zk::tree::join(path, name), nullptr,
-                          [ranked, name, order, back, all = names.size()](const auto& stat) {
-                              ranked->emplace_back(name, stat && *stat ? rankOf(order, **stat) : -1);
-                              if (ranked->size() == all) back(*ranked);
-                          });
+        std::vector<std::string> paths;
+        for (const std::string& name : names) {
+            paths.push_back(zk::tree::join(path, name));
+            ranked->emplace_back(name, -1);
+        }
+        const auto rank = [ranked, order](std::size_t at, const zk::Result<zk::client::Data>& znode) {
+            if (znode) (*ranked)[at].second = rankOf(order, znode->stat);
+        };
+        zk::acts::readZnodes(client, std::move(paths),
+                             {.read = rank, .ended = [ranked, back] { back(*ranked); }});
     });
 }
 

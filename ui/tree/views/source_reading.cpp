@@ -42,12 +42,9 @@ void readSource(NodeTree& front, const SourceRequest& request, const SourceRecei
     auto* reader = new BranchReader(*request.session, request.roots, request.session,
                                     request.acls == SourceRequest::Acls::Ignored);
     QObject::connect(reader, &BranchReader::progressed, bar, [bar, reader, about] {
-        bar->tell(
-            about,
-            NodeTree::tr("Reading %1: %Ln znodes so far.", nullptr, int(reader->read())).arg(fromUtf8(about)),
-            [running = QPointer<BranchReader>(reader)] {
-                if (running) running->cancel();
-            });
+        bar->tell(about, reader->progressText(), [running = QPointer<BranchReader>(reader)] {
+            if (running) running->cancel();
+        });
     });
     // The reader is destroyed early if the source's connection is closed.
     QObject::connect(reader, &QObject::destroyed, bar, [bar, about] { bar->end(about); });

@@ -107,7 +107,8 @@ class ChildrenModel : public TableModel {
     void readVisibleRows();
     void continueSort();
     void readForSort(ChildRows children);
-    void readNextForSort();
+    void takeForSort(const Child& child, const zk::Result<zk::client::Data>& znode,
+                     std::int32_t maxValueBytes);
     void sortReadEnded(const ChildRow& child);
     bool isSortedByValue(const ChildRow& child) const;
     bool wantsValue(const ChildRow& child) const;
@@ -130,7 +131,8 @@ class ChildrenModel : public TableModel {
 
     int sortColumn_ = Name;
     Qt::SortOrder sortOrder_ = Qt::AscendingOrder;
-    ChildRows sortQueue_;  // The rows whose reads for sorting have not been sent yet.
+    std::shared_ptr<const ChildRows>
+        sortRows_;         // The rows being read for sorting. Resetting it stops the reads.
     int sortReads_ = 0;    // The number of rows whose reads for sorting are queued or in flight.
     int unread_ = 0;       // Like sortReads_, but includes the rows whose reads have failed.
     int arrangements_ = 0; // Counts the calls of arrange(), so that an outdated result is ignored.

@@ -2,6 +2,7 @@
 // so that a long sort delays neither scrolling nor live updates.
 #include "ui/znode/models/children_model.h"
 
+#include "acts/walk.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
@@ -13,7 +14,7 @@ namespace viv {
 
 void ChildrenModel::stop() {
     receiver_.reset();
-    sortQueue_.clear();
+    sortRows_.reset();
     visibleReads_ = sortReads_ = unread_ = 0;
     isListing_ = listsAgain_ = false;
     timer_.stop();
@@ -162,20 +163,34 @@ void ChildrenModel::continueSort() {
 
 // Reads each child, and then calls sortReadEnded() for it. stop() cancels the reads.
 void ChildrenModel::readForSort(ChildRows children) {
-    constexpr int kInFlight = 64;
-    sortQueue_ = std::move(children);
-    for (int count = 0; count < kInFlight; ++count)
-        readNextForSort();
+    std::vector<std::string> paths;
+    for (const Child& child : children)
+        paths.push_back(zk::tree::join(path_, child->name));
+    sortRows_ = std::make_shared<const ChildRows>(std::move(children));
+    zk::acts::ZnodeReading reading;
+    if (sortColumn_ == Value) reading.maxValueBytes = kSortedBytes;
+    reading.stopped = [wanted = std::weak_ptr(sortRows_)] { return wanted.expired(); };
+    reading.read = guarded(receiver_.get(), [this, most = reading.maxValueBytes](
+                                                std::size_t at, const zk::Result<zk::client::Data>& znode) {
+        const Child child = (*sortRows_)[at];
+        takeForSort(child, znode, most);
+    });
+    session_->use([paths = std::move(paths), reading](zk::client::Client& client) {
+        zk::acts::readZnodes(client, paths, reading);
+    });
 }
 
-void ChildrenModel::readNextForSort() {
-    if (sortQueue_.empty() || !session_) return;
-    const Child child = std::move(sortQueue_.back());
-    sortQueue_.pop_back();
-    read(child, [this, child] {
-        readNextForSort();
-        sortReadEnded(*child);
-    });
+void ChildrenModel::takeForSort(const Child& child, const zk::Result<zk::client::Data>& znode,
+                                std::int32_t maxValueBytes) {
+    const Done done = [this, child] { sortReadEnded(*child); };
+    if (znode)
+        takeStat(*child, std::optional(znode->stat));
+    else
+        takeStat(*child, znode.error());
+    if (znode && znode->stat.dataLength <= maxValueBytes && wantsValue(*child))
+        return takeValue(child, znode, done);
+    if (isVisible(*child)) readVisibleRows();
+    done();
 }
 
 void ChildrenModel::sortReadEnded(const ChildRow& child) {

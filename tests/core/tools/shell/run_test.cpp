@@ -143,10 +143,21 @@ TEST(ShellRun, DeleteAllStopsAtARefusal) {
     EXPECT_EQ(bench.run({"deleteall", "/a"}).err, "Insufficient permission : /a\n");
     bench.client.refusals.clear();
     bench.add({"/m"});
-    for (std::size_t index = 0; index < 3 * acts::kWindow; ++index)
+    for (std::size_t index = 0; index < 3 * acts::LinkBudget::kMaxRequests; ++index)
         bench.client.znodes["/m/" + std::to_string(index)] = {};
     EXPECT_EQ(bench.run({"deleteall", "/m"}).status, kStatusOk);
     EXPECT_FALSE(bench.client.znodes.contains("/m"));
+}
+
+TEST(ShellRun, ALostOversizedWriteNamesItsSizeAndTheLimit) {
+    Bench bench;
+    bench.client.refusals["/"] = bench.client.refusals["/a"] = jute::ErrorCode::ConnectionLoss;
+    for (const char* verb : {"create", "set"}) {
+        const std::string error = bench.run({verb, "/a", std::string(2'000'000, 'x')}).err;
+        EXPECT_NE(error.find("2000000 bytes"), std::string::npos) << error;
+        EXPECT_NE(error.find("jute.maxbuffer"), std::string::npos) << error;
+        EXPECT_EQ(bench.run({verb, "/a", "small"}).err.find("jute.maxbuffer"), std::string::npos);
+    }
 }
 
 TEST(ShellRun, DeleteAllTakesABatchSize) {

@@ -152,6 +152,15 @@ TEST_F(ShellSubtrees, CpOverwritesOnlyWithForce) {
     EXPECT_EQ(client.znodes["/copy"].data, "top");
 }
 
+TEST_F(ShellSubtrees, ImportCanSkipAdvancingSequenceCounters) {
+    std::ofstream(folder / "orders") << "vivarium-branch 1\n/orders\n/orders/order-0000099000\n";
+    EXPECT_NE(type("import -n " + file("orders")).err.find("use --no-counters"), std::string::npos);
+    const Outcome imported = type("import --no-counters " + file("orders"));
+    EXPECT_EQ(imported.status, kStatusOk);
+    EXPECT_NE(imported.err.find("not advanced: 1."), std::string::npos);
+    EXPECT_EQ(client.log.size(), 2U);
+}
+
 TEST_F(ShellSubtrees, CpRefusesUnsafeCopies) {
     for (const char* line :
          {"cp -r /app /app/config/x", "cp -r /app /", "cp -r / /x", "cp /app /app", "cp /app x"})

@@ -5,13 +5,14 @@
 #include "acts/branch_acts.h"
 #include "acts/sequence_counter.h"
 #include "acts/znode_kind.h"
+#include "seeds.h"
+#include "slow_link.h"
 #include "tests/core/protocol/client/recipes/room.h"
 #include "tree/acl.h"
 #include "tree/path.h"
 
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <set>
 
 namespace zk::acts {
@@ -41,7 +42,8 @@ struct Outcome {
 class Trial {
   public:
     // The user is authenticated in every other trial. `disturbed` adds another writer and lost connections.
-    Trial(std::uint64_t seed, bool disturbed) : room_(seed), disturbed_(disturbed) {
+    Trial(std::uint64_t seed, bool disturbed) : room_(seed), link_(room_.world), disturbed_(disturbed) {
+        link_.roundTrip = seed % 4 < 2 ? 0ms : 12ms; // The slower link uses batches.
         for (sim::SimSession* session : {seed % 2 == 0 ? user_.get() : other_.get(), other_.get()})
             EXPECT_TRUE(room_.ask<void>(*session, [](Client& client, const Callback<void>& done) {
                 client.addAuth({"digest", "ann:secret"}, done);
@@ -295,22 +297,16 @@ class Trial {
     }
 
     client::recipes::Room room_;
-    const std::unique_ptr<sim::SimSession> user_ = room_.session(), other_ = room_.session();
+    SlowLink link_;
+    const std::unique_ptr<sim::SimSession> user_ =
+        std::make_unique<sim::SimSession>(link_, sim::sessionOptions(room_.world, 4s, room_.rng.next()));
+    const std::unique_ptr<sim::SimSession> other_ = room_.session();
     const bool disturbed_;
     bool disturbs_ = false;
     std::optional<int> stopAfter_;
     Paths theirs_; // The znodes that the other client has changed.
     Subtree::Report report_;
 };
-
-void forEachSeed(const std::function<void(std::uint64_t seed)>& run) {
-    const char* const given = std::getenv("VIV_SEEDS");
-    for (std::uint64_t seed = 1; seed <= (given != nullptr ? std::stoull(given) : 40); ++seed) {
-        SCOPED_TRACE(testing::Message() << "seed " << seed);
-        run(seed);
-        if (testing::Test::HasFailure()) return;
-    }
-}
 
 TEST(BulkProperties, AnImportIntoAnEmptyTreeIsComplete) {
     forEachSeed([](std::uint64_t seed) {

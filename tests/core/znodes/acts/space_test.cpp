@@ -125,7 +125,7 @@ TEST_F(SpaceScans, AMillionChildrenTakeOnePipelinedRequestPerZnodeAndGiveABounde
     const SpaceSummary summary = scanAll();
     EXPECT_EQ(scan->status().stage, Stage::Complete);
     EXPECT_EQ(server.requests, 1'000'001u);
-    EXPECT_EQ(server.mostInFlight, kWindow);
+    EXPECT_EQ(server.mostInFlight, LinkBudget::kInitial.operations);
     EXPECT_EQ(summary.find("/")->subtree.znodes, 1'000'001);
     EXPECT_EQ(summary.find("/")->subtree.valueBytes, 10'500'000);
     EXPECT_LE(summary.znodes.size(), SpaceSummary::kSubtrees + 1);

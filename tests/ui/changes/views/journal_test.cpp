@@ -230,7 +230,7 @@ TEST_F(JournalWindow, RestoresChildrenBelowAnAclThatDeniesCreating) {
     EXPECT_EQ(branch("/app"), before);
 }
 
-TEST_F(JournalWindow, RestoringOneSequentialZnodeAdvancesTheCounter) {
+TEST_F(JournalWindow, RestoringAZnodeBelowASurvivingParentDoesNotAdvanceTheCounter) {
     create("/app", "", zk::jute::openAcl());
     create("/app/job-0000000004", "", zk::jute::openAcl());
     ASSERT_TRUE(go("/app/job-0000000004"));
@@ -239,10 +239,11 @@ TEST_F(JournalWindow, RestoringOneSequentialZnodeAdvancesTheCounter) {
     ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/app/job-0000000004", -1, done); }));
     journal().deleted({"/app/job-0000000004"}, 1, {{"/app/job-0000000004", "", zk::jute::openAcl(), **stat}});
     journal().undo(0);
-    EXPECT_TRUE(wait([this] {
-        return counterOf(**ask<std::optional<zk::jute::Stat>>(
-                   [](auto& client, auto done) { client.exists("/app", nullptr, done); })) == 5;
-    }));
+    ASSERT_TRUE(wait([this] { return journal().rowCount() == 2; }));
+    ASSERT_TRUE(go("/app"));
+    EXPECT_EQ(counterOf(**ask<std::optional<zk::jute::Stat>>(
+                  [](auto& client, auto done) { client.exists("/app", nullptr, done); })),
+              2);
 }
 
 TEST_F(JournalWindow, EphemeralsOfOthersAreAnnouncedAndReported) {

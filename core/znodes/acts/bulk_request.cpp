@@ -1,0 +1,109 @@
+#include "acts/bulk_request.h"
+
+#include "acts/failure.h"
+
+namespace zk::acts {
+namespace {
+
+void sendAsMulti(client::Client& client, const BulkBatch& batch, client::Callback<BatchResults> done) {
+    std::vector<client::Op> ops;
+    for (const BulkRequest& request : batch)
+        ops.push_back(*request.write);
+    client.multi(std::move(ops), [&batch,
+                                  done = std::move(done)](Result<std::vector<client::OpOutcome>> outcomes) {
+        if (!outcomes) return done(outcomes.error());
+        BatchResults results;
+        for (client::OpOutcome& outcome : *outcomes) {
+            if (outcome.err != jute::ErrorCode::Ok)
+                return done(refusal(jute::ErrorCode::RuntimeInconsistency, {}));
+            if (!std::holds_alternative<client::CreateOp>(*batch[results.size()].write))
+                results.emplace_back(BulkResponse(std::in_place_type<jute::Stat>, outcome.stat));
+            else
+                results.emplace_back(BulkResponse(client::Created{std::move(outcome.path), outcome.stat}));
+        }
+        done(std::move(results));
+    });
+}
+
+Result<BulkResponse> resultOfRead(const BulkRequest& request, client::ReadOutcome outcome) {
+    if (outcome.err != jute::ErrorCode::Ok)
+        return refusal(outcome.err, Core::tr("%1: %2", request.path, jute::describe(outcome.err)));
+    if (request.kind == BulkRequest::Kind::Value) return BulkResponse(std::move(outcome.data));
+    return BulkResponse(client::Children{std::move(outcome.names), {}});
+}
+
+void sendAsMultiRead(client::Client& client, const BulkBatch& batch, client::Callback<BatchResults> done) {
+    std::vector<client::ReadOp> ops;
+    for (const BulkRequest& request : batch) {
+        if (request.kind == BulkRequest::Kind::Value)
+            ops.emplace_back(client::GetDataOp{request.path});
+        else
+            ops.emplace_back(client::GetChildrenOp{request.path});
+    }
+    client.multiRead(std::move(ops),
+                     [&batch, done = std::move(done)](Result<std::vector<client::ReadOutcome>> outcomes) {
+                         if (!outcomes) return done(outcomes.error());
+                         BatchResults results;
+                         for (std::size_t index = 0; index < batch.size(); ++index)
+                             results.push_back(resultOfRead(batch[index], std::move((*outcomes)[index])));
+                         done(std::move(results));
+                     });
+}
+
+} // namespace
+
+BulkBatch takeBatch(std::deque<BulkRequest>& queue, bool combines) {
+    const BulkRequest::Kind kind = queue.front().kind;
+    std::size_t most = kind == BulkRequest::Kind::Names ? kMaxBatchLists : kMaxBatch.operations;
+    if (!combines || !queue.front().batchable) most = 1;
+    BulkBatch batch;
+    std::size_t bytes = 0;
+    do {
+        bytes += queue.front().load.bytes;
+        batch.push_back(std::move(queue.front()));
+        queue.pop_front();
+    } while (batch.size() < most && !queue.empty() && queue.front().kind == kind && queue.front().batchable &&
+             bytes + queue.front().load.bytes <= kMaxBatch.bytes);
+    return batch;
+}
+
+void sendBatch(client::Client& client, const BulkBatch& batch, client::Callback<BatchResults> done) {
+    const BulkRequest& first = batch.front();
+    if (batch.size() > 1 && first.kind == BulkRequest::Kind::Write)
+        return sendAsMulti(client, batch, std::move(done));
+    if (batch.size() > 1 && first.kind != BulkRequest::Kind::Sync)
+        return sendAsMultiRead(client, batch, std::move(done));
+    // A server ignores the path of a sync, so one request serves the whole batch.
+    first.send(client, first.path,
+               [count = batch.size(), done = std::move(done)](Result<BulkResponse> response) {
+                   if (!response) return done(response.error());
+                   BatchResults results(count);
+                   results.front() = std::move(response);
+                   done(std::move(results));
+               });
+}
+
+LinkLoad loadOf(const BulkBatch& batch) {
+    if (batch.front().kind == BulkRequest::Kind::Sync) return batch.front().load;
+    LinkLoad total;
+    for (const BulkRequest& request : batch) {
+        total.operations += request.load.operations;
+        total.bytes += request.load.bytes;
+    }
+    return total;
+}
+
+std::size_t actualBytes(const BulkRequest& request, const BulkResponse& response) {
+    std::size_t bytes = kResponseOverhead;
+    if (const auto* children = std::get_if<client::Children>(&response)) {
+        for (const std::string& name : children->names)
+            bytes += sizeof(std::int32_t) + name.size();
+    } else if (const auto* data = std::get_if<client::Data>(&response)) {
+        if (data->bytes) bytes += data->bytes->size();
+    } else {
+        bytes = request.load.bytes;
+    }
+    return std::max(bytes, request.path.size());
+}
+
+} // namespace zk::acts

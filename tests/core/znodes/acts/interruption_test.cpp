@@ -1,0 +1,142 @@
+// Interrupts operations at random moments, and compares their reports with the server.
+#include "acts/search.h"
+#include "seeds.h"
+#include "slow_link.h"
+
+namespace zk::acts {
+namespace {
+
+enum class Interruption { Reconnection, Expiry, StopOffline, StopOnline };
+
+void interruptOperation(RemoteUser& user, Interruption how) {
+    user.world.runFor(user.link.roundTrip * static_cast<int>(user.rng.below(300)) / 100);
+    user.session->cut();
+    user.world.runFor(user.link.roundTrip * static_cast<int>(user.rng.below(60)) / 100);
+    if (how == Interruption::Expiry) {
+        user.session->expire();
+        user.openSession();
+    } else {
+        user.session->mend();
+        if (how == Interruption::StopOffline) {
+            user.stopped = true;
+            user.session->use([&](client::Client& client) { user.subtree->stop(client); });
+            EXPECT_NE(user.report().stage, Subtree::Stage::Working);
+        }
+        user.until([&] { return user.session->status().state == client::SessionState::Connected; });
+        if (how == Interruption::StopOnline) user.stopped = true;
+    }
+}
+
+std::size_t countChanges(RemoteUser::Values before, const RemoteUser::Values& after) {
+    std::size_t count = 0;
+    for (const auto& [path, value] : after)
+        if (const auto old = before.extract(path); !old || old.mapped() != value) ++count;
+    return count + before.size();
+}
+
+void checkInterrupted(std::uint64_t seed, const std::string& operation) {
+    RemoteUser user(seed);
+    user.link.roundTrip = user.rng.chance(0.7) ? 150ms : 6ms; // Only the slow link uses batches.
+    user.createTree(1 + user.rng.below(6), user.rng.below(150), 20);
+    const std::string root = operation == "create" ? "/copy" : "/app";
+    const auto images = std::make_shared<Images>(*user.readFor("/app", root));
+    const auto before = user.values(root);
+    if (operation == "delete") {
+        user.count({});
+        user.start(deletion(user.kept));
+    } else if (operation == "move away") {
+        user.count(asRead(images));
+        user.start(takingAway(images, user.kept));
+    } else {
+        for (Image& image : *images)
+            image.bytes = "new";
+        user.start(user.plan(images));
+    }
+    const auto how = static_cast<Interruption>(seed % 4);
+    interruptOperation(user, how);
+    const std::size_t applied = countChanges(before, user.values(root));
+    if (how == Interruption::StopOffline) {
+        EXPECT_LE(user.report().done, applied);
+        EXPECT_GE(user.report().done + user.report().unverified, applied);
+    }
+    user.session->use([&](client::Client& client) { user.subtree->verify(client); });
+    user.finish();
+
+    const std::size_t changed = countChanges(before, user.values(root));
+    if (how != Interruption::StopOnline) {
+        EXPECT_EQ(changed, how == Interruption::Reconnection ? images->size() : applied);
+    }
+    EXPECT_EQ(user.report().done, changed);
+    EXPECT_EQ(user.kept->images.size(), changed);
+    EXPECT_EQ(user.report().failed + user.report().unknown + user.report().unverified, 0U);
+    if (operation == "delete" || operation == "move away")
+        user.undoDeletion();
+    else
+        user.undoWrite();
+    EXPECT_EQ(user.report().failed, 0U);
+    EXPECT_TRUE(user.values(root) == before);
+}
+
+TEST(Interruptions, EachAppliedWriteIsCountedOnceAndCanBeUndone) {
+    for (const std::string operation : {"delete", "move away", "create", "overwrite"}) {
+        SCOPED_TRACE(operation);
+        forEachSeed([&](std::uint64_t seed) { checkInterrupted(seed, operation); }, 20);
+    }
+}
+
+TEST(Interruptions, ACreationThatAnotherClientHasOverwrittenIsUnknown) {
+    RemoteUser user;
+    user.start(user.plan(std::make_shared<const Images>(Images{{"/app", "ours", jute::openAcl(), {}}})));
+    user.until([&] { return user.find("/app") != nullptr; });
+    user.session->cut();
+    user.asOther([](client::Client& client) { client.setData("/app", "theirs", -1, {}); });
+    user.session->mend();
+    user.finish();
+    EXPECT_EQ(user.report().unknown, 1U);
+    EXPECT_EQ(user.report().done + user.report().failed, 0U);
+}
+
+TEST(Interruptions, ASearchResumesOrIsMarkedAsIncomplete) {
+    forEachSeed(
+        [](std::uint64_t seed) {
+            RemoteUser user(seed);
+            user.createTree(5, 200, 1);
+            const auto look = [](std::string_view text) {
+                return text == "key7" || text == "8x" ? std::optional(std::string(text)) : std::nullopt;
+            };
+            const bool values = seed % 2 == 0, expires = seed % 3 == 0;
+            const auto search =
+                std::make_shared<Search>(Search::Query{.root = "/app", .values = values}, look, Stopped());
+            user.session->use([&](client::Client& client) { search->start(client); });
+            user.world.runFor(1ms * static_cast<int>(user.rng.below(700)));
+            if (expires)
+                user.session->expire();
+            else
+                user.session->mend();
+            user.until([&] { return search->report().stage != Search::Stage::Looking; });
+            EXPECT_EQ(search->report().incomplete, expires);
+            if (expires) return;
+            EXPECT_EQ(search->report().znodes, 1006U);
+            EXPECT_EQ(search->report().hits, values ? 10U : 5U);
+        },
+        12);
+}
+
+TEST(Interruptions, AnOversizedValueFailsAloneAndNamesTheLimit) {
+    RemoteUser user;
+    const auto images = std::make_shared<Images>();
+    for (const char* path : {"/app", "/app/a", "/app/b", "/app/c"})
+        images->push_back({path, "", jute::openAcl(), {}});
+    (*images)[2].bytes = std::string(2'000'000, 'x');
+    user.perform(user.plan(images));
+    EXPECT_EQ(user.report().done, 3U);
+    EXPECT_EQ(user.report().failed, 1U);
+    for (const std::string& text :
+         {user.report().survey.notes.details.at(0).english(), user.report().failures.at(0).error.message()}) {
+        EXPECT_NE(text.find("000 bytes"), std::string::npos) << text;
+        EXPECT_NE(text.find("jute.maxbuffer"), std::string::npos) << text;
+    }
+}
+
+} // namespace
+} // namespace zk::acts

@@ -1,0 +1,176 @@
+// The scheduler on a simulated link. All times are virtual, so the results do not depend on the machine.
+#include "acts/delete_branch.h"
+#include "seeds.h"
+#include "slow_link.h"
+
+namespace zk::acts {
+namespace {
+
+void deleteAsTheShell(RemoteUser& user, const std::string& root) {
+    std::optional<Result<std::size_t>> result;
+    const std::size_t count = user.values(root).size();
+    user.session->use([&](client::Client& client) {
+        deleteBranch(client, root, SIZE_MAX, {}, [&](const Result<std::size_t>& ended) { result = ended; });
+    });
+    user.until([&] { return result.has_value(); });
+    EXPECT_EQ(result.value().value(), count);
+    EXPECT_EQ(user.find(root), nullptr);
+}
+
+TEST(Scheduling, OperationsTakeAtMostTwiceTheTimeOfTheLink) {
+    forEachSeed(
+        [](std::uint64_t seed) {
+            RemoteUser user(seed);
+            user.link.roundTrip = 1ms * static_cast<int>(20 + user.rng.below(131));
+            const std::size_t bytes = std::size_t{16} << user.rng.below(12), parents = 1 + user.rng.below(40);
+            user.createTree(parents, 2'000'000 / (bytes + 500) / parents, bytes);
+            const auto original = user.values("/app");
+            const auto expectFast = [&](const char* name, const std::function<void()>& operation) {
+                user.link.up.bytes = user.link.down.bytes = 0;
+                const Instant start = user.now();
+                operation();
+                EXPECT_LE((user.now() - start) / 1ms, 2 * user.link.minimumTime() / 1ms)
+                    << name << ", " << bytes;
+            };
+            std::shared_ptr<const Images> images;
+            expectFast("read", [&] { images = user.readFor("/app", "/copy"); });
+            expectFast("delete", [&] {
+                user.count({});
+                user.perform(deletion(user.kept));
+            });
+            EXPECT_EQ(user.find("/app"), nullptr);
+            expectFast("undo", [&] { user.undoDeletion(); });
+            EXPECT_TRUE(user.values("/app") == original);
+            expectFast("write", [&] { user.perform(user.plan(images)); });
+            EXPECT_TRUE(user.values("/copy") == original);
+            expectFast("deleteall", [&] { deleteAsTheShell(user, "/copy"); });
+            EXPECT_LE(user.mostPending, LinkBudget::kMaxRequests);
+            EXPECT_LE(user.link.largestRequest, kMaxBatch.bytes + 1000);
+        },
+        6);
+}
+
+TEST(Scheduling, AClickTakesLessThanASecondDuringAnExport) {
+    for (const std::size_t bytes : {2'000U, 200'000U, 800'000U}) {
+        RemoteUser user;
+        user.createTree(1, 6'400'000 / bytes, bytes);
+        user.count({});
+        user.start(reading(std::make_shared<BranchRead>()));
+        while (user.report().stage == Subtree::Stage::Working) {
+            const Instant start = user.now();
+            bool answered = false;
+            user.session->use([&](client::Client& client) {
+                client.getData("/app", {}, [&](const auto&) { answered = true; });
+            });
+            user.until([&] { return answered; });
+            EXPECT_LT((user.now() - start) / 1ms, 1000) << bytes;
+        }
+    }
+}
+
+TEST(Scheduling, OperationsShareOneBudgetThatIsSmallForANearbyServer) {
+    for (const Duration roundTrip : {0ms, 150ms}) {
+        RemoteUser user;
+        user.link.roundTrip = roundTrip;
+        std::vector<int> ended;
+        user.session->use([&](client::Client& client) {
+            for (const int count : {3000, 2000, 10})
+                readZnodes(client, std::vector<std::string>(static_cast<std::size_t>(count), "/"),
+                           {.read = [](std::size_t, const auto& znode) { EXPECT_TRUE(znode); },
+                            .ended = [&ended, count] { ended.push_back(count); }});
+        });
+        user.until([&] { return ended.size() == 3; });
+        EXPECT_EQ(ended, (std::vector{10, 2000, 3000})) << "they take turns";
+        if (roundTrip > 0ms) {
+            EXPECT_EQ(user.mostPending, LinkBudget::kMaxRequests);
+        } else {
+            EXPECT_LE(user.mostPending, 2 * LinkBudget::kMin.operations);
+        }
+    }
+}
+
+TEST(Scheduling, TheBudgetGrowsToItsMaximumAndShrinksWhenTheServerSlowsDown) {
+    LinkBudget budget;
+    const auto exchange = [&](Duration roundTrip) {
+        for (int round = 0; round < 10; ++round) {
+            const LinkLoad load = budget.limit();
+            budget.received(budget.sent(load), load.bytes, roundTrip);
+        }
+        return std::pair(budget.limit().operations, budget.limit().bytes);
+    };
+    EXPECT_EQ(exchange(50ms), std::pair(LinkBudget::kMax.operations, LinkBudget::kMax.bytes));
+    EXPECT_EQ(exchange(1s), std::pair(LinkBudget::kMin.operations, LinkBudget::kMin.bytes));
+}
+
+TEST(Scheduling, ValuesOfUnknownSizeAreFewAndNotBatched) {
+    RemoteUser user;
+    user.count({}, "/"); // The session measures the link.
+    user.link.requests = 0;
+    int started = 0;
+    bool ended = false;
+    const auto next = [&](BulkClient& client) {
+        if (started == 100) return false;
+        ++started;
+        client.getData("/", {}, [](const auto&) {});
+        return true;
+    };
+    user.session->use([&](client::Client& client) { schedule(client, {next, [&] { ended = true; }}); });
+    user.until([&] { return ended; });
+    EXPECT_EQ(user.link.requests, 100U);
+    EXPECT_EQ(user.mostPending, BulkClient::kMaxUnknownSizes);
+}
+
+TEST(Scheduling, APreviewDoesNotLookBelowAMissingDestination) {
+    RemoteUser user;
+    user.createTree(10, 300, 1);
+    const auto images = user.readFor("/app", "/copy");
+    user.link.requests = 0;
+    user.plan(images);
+    EXPECT_LT(user.link.requests, 2 * LinkBudget::kMaxRequests);
+}
+
+TEST(Scheduling, ReadingRequestsOnlyTheAclsThatHaveChangedSinceTheCount) {
+    RemoteUser user;
+    user.createTree(1, 100, 1);
+    user.count({});
+    const std::vector<jute::Acl> readOnly{{jute::kPermRead, jute::openAcl().front().id}};
+    user.asOther([&](client::Client& client) { client.setAcl("/app/p0/key7", readOnly, -1, {}); });
+    user.link.requests = 0;
+    const auto read = std::make_shared<BranchRead>();
+    user.perform(reading(read));
+    EXPECT_LT(user.link.requests, 10U);
+    EXPECT_EQ(read->znodes.size(), 102U);
+    for (const Image& image : read->znodes)
+        EXPECT_EQ(image.acl, image.path == "/app/p0/key7" ? readOnly : jute::openAcl()) << image.path;
+}
+
+TEST(Scheduling, EachZnodeGetsItsOwnResultIfABatchFailsOrIsNotSupported) {
+    forEachSeed(
+        [](std::uint64_t seed) {
+            RemoteUser user(seed);
+            user.link.isKeeper = seed % 2 == 0;
+            user.openSession();
+            user.createTree(1 + user.rng.below(8), 1 + user.rng.below(150), 10);
+            auto expected = user.values("/app");
+            const Subtree::Act act = user.plan(user.readFor("/app", "/copy"));
+            for (const std::string path : {"", "/p0", "/p0/key0"})
+                user.create("/copy" + path, expected[path] = "theirs");
+            user.perform(act);
+            EXPECT_EQ(user.report().failed, 3U);
+            EXPECT_EQ(user.takeKept()->size(), expected.size() - 3);
+            EXPECT_TRUE(user.values("/copy") == expected);
+
+            user.count({}, "/copy");
+            user.create("/copy/p0/key0/new", expected["/p0/key0/new"] = "new");
+            user.perform(deletion(user.kept));
+            EXPECT_EQ(user.report().failed, 1U);
+            EXPECT_EQ(user.values("/copy").size(), 4U);
+            user.undoDeletion();
+            EXPECT_TRUE(user.values("/copy") == expected);
+            deleteAsTheShell(user, "/copy");
+        },
+        8);
+}
+
+} // namespace
+} // namespace zk::acts
