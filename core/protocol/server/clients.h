@@ -159,8 +159,10 @@ class Clients {
             probe_->answered(connection.link, xid, zxid, err);
     }
     void probeCommit(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied);
+    // Writes a watch event, unless `acl` does not let the connection read the znode. Every event passes here.
+    // `acl` is null if every client may receive the event.
     void notify(Connection& connection, std::string& out, jute::EventType type, const std::string& path,
-                Zxid zxid);
+                const std::vector<jute::Acl>* acl, Zxid zxid);
     void notifyWatchers(const std::vector<tree::Change>& changes, Zxid zxid);
     void sessionOpened(const Origin& origin, SessionId session);
     void sessionClosed(const Origin& origin, SessionId session);

@@ -218,7 +218,10 @@ void Clients::answerRead(Connection& connection, std::string& out, std::int32_t 
     ErrorCode err = ErrorCode::Ok;
     if (way == Way::SetWatches) {
         err = setWatches(context, op, body, [&](jute::EventType type, const std::string& path) {
-            notify(connection, out, type, path, Zxid(-1));
+            // A deleted znode has no ACL, and any client can find out that it does not exist.
+            const tree::Znode* const znode = context.tree.find(path);
+            notify(connection, out, type, path, znode != nullptr ? &context.tree.acl(*znode) : nullptr,
+                   Zxid(-1));
         });
     }
     Reply reply(out, way == Way::Ping ? jute::kXidPing : xid, zxid);
@@ -406,7 +409,10 @@ void Clients::sessionClosed(const Origin& origin, SessionId session) {
 // --- Watch events ---
 
 void Clients::notify(Connection& connection, std::string& out, jute::EventType type, const std::string& path,
-                     Zxid zxid) {
+                     const std::vector<jute::Acl>* acl, Zxid zxid) {
+    if (acl != nullptr && !common_.config.skipAcl &&
+        !tree::permits(*acl, jute::kPermRead, connection.identities))
+        return;
     constexpr std::size_t lengthSize = 4;
     const std::size_t before = out.size();
     writeNotification(out, type, path, zxid);
@@ -423,10 +429,7 @@ void Clients::notifyWatchers(const std::vector<tree::Change>& changes, Zxid zxid
             ++fired;
             Connection* const connection = find(watcher);
             if (connection == nullptr) return;
-            if (change.readers && !common_.config.skipAcl &&
-                !tree::permits(*change.readers, jute::kPermRead, connection->identities))
-                return;
-            notify(*connection, connection->output(), change.type, change.path, zxid);
+            notify(*connection, connection->output(), change.type, change.path, change.readers.get(), zxid);
             dirty(connection->link);
         };
         watches_.trigger(change.type, change.path, std::cref(tell));

@@ -92,6 +92,24 @@ TEST_F(AccessControl, WatchEventsGoOnlyToThoseWhoMayRead) {
         << "a watch is used up whether its client may hear of it or not";
 }
 
+TEST_F(AccessControl, RestoredWatchesReportOnlyReadableZnodes) {
+    owner.create("/secret", "", 0, acl(jute::kPermAll, "auth", ""));
+    owner.create("/public");
+    const std::vector<std::string> paths{"/secret", "/public"};
+    for (const auto& [op, body] :
+         {std::pair(OpCode::SetWatches, jute::encode(jute::SetWatchesRequest{Zxid(), paths, paths, paths})),
+          std::pair(OpCode::SetWatches2,
+                    jute::encode(jute::SetWatches2Request{Zxid(), paths, paths, paths, {}, {}}))}) {
+        for (TestClient* const client : {&owner, &stranger})
+            client->call(op, body, jute::kXidSetWatches);
+        EXPECT_EQ(owner.events().size(), 6U);
+        const auto events = stranger.events();
+        EXPECT_EQ(events.size(), 3U);
+        for (const auto& event : events)
+            EXPECT_EQ(event.path, "/public");
+    }
+}
+
 TEST_F(AccessControl, AnAuthPacketWithoutASecretFails) {
     EXPECT_EQ(
         stranger.call(OpCode::Auth, jute::encode(jute::AuthPacket{0, "digest", std::nullopt}), jute::kXidAuth)
