@@ -5,4 +5,4 @@ zk_module(client
           recipes/common.cpp recipes/config_node.cpp recipes/counter.cpp recipes/double_barrier.cpp recipes/leader_latch.cpp
           recipes/lock.cpp recipes/presence.cpp recipes/progress.cpp recipes/queue.cpp recipes/roster.cpp recipes/seat.cpp
           recipes/services.cpp
-  DEPENDS jute sasl base)
+  DEPENDS tree jute sasl base)

@@ -26,8 +26,9 @@ void SessionMachine::call(jute::OpCode op, const std::string& path, const Reques
         if (!response) return tell(response.error());
         tell(convert(std::move(*response)));
     };
-    if (auto error = refusalOf(op)) return refuse(std::move(*error), std::move(answer));
-    enqueue(op, path, jute::encode(request), std::move(answer));
+    const std::string encoded = jute::encode(request);
+    if (auto error = refusalOf(op, encoded)) return refuse(std::move(*error), std::move(answer));
+    enqueue(op, path, encoded, std::move(answer));
 }
 
 } // namespace zk::client

@@ -1,5 +1,6 @@
 #include "client/multi_reply.h"
 #include "client/session_call.h"
+#include "tree/quota_fault.h"
 
 #include <algorithm>
 #include <limits>
@@ -60,6 +61,22 @@ OpCode createCode(CreateMode mode, OpCode plain) {
     return mode == CreateMode::Container ? OpCode::CreateContainer : plain;
 }
 
+// Applies tree::quotaFault() to an encoded request, so that chroots and raw requests are covered.
+Sentence quotaFaultOfRequest(OpCode op, std::string_view body) {
+    if (op == OpCode::Multi && body.find("/zookeeper_") != std::string_view::npos) {
+        const auto operations = jute::decodeMulti(body);
+        if (!operations) return {};
+        for (const jute::MultiOp& each : *operations)
+            if (Sentence fault = quotaFaultOfRequest(each.type, each.body)) return fault;
+    }
+    const bool creates = op == OpCode::Create || op == OpCode::Create2 || op == OpCode::CreateContainer ||
+                         op == OpCode::CreateTtl;
+    if (!creates && op != OpCode::SetData) return {};
+    jute::Reader in(body); // Each of these requests starts with the path and the value.
+    const auto path = in.buffer();
+    return tree::quotaFault(path.value_or(""), in.buffer());
+}
+
 // An Answer that is only ever called with an error.
 template <class T>
 auto errorTo(Callback<T> done) {
@@ -84,7 +101,7 @@ std::string SessionMachine::toUser(std::string_view path) const {
     return path[chroot.size()] == '/' ? std::string(path.substr(chroot.size())) : std::string(path);
 }
 
-std::optional<Error> SessionMachine::refusalOf(OpCode op) const {
+std::optional<Error> SessionMachine::refusalOf(OpCode op, std::string_view body) const {
     switch (state_) {
     case SessionState::Connecting:
     case SessionState::Connected: break;
@@ -97,6 +114,8 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op) const {
     if (options_.readOnly && !isRead(op))
         return refusal(ErrorCode::NotReadOnly,
                        Core::tr("this connection is read-only, so %1 is not allowed", jute::name(op)));
+    if (Sentence fault = quotaFaultOfRequest(op, body))
+        return refusal(ErrorCode::BadArguments, std::move(fault));
     if (pending_.size() >= kPendingMax)
         return refusal(
             ErrorCode::ThrottledOp,
@@ -307,7 +326,6 @@ void SessionMachine::multi(std::vector<Op> ops, Callback<std::vector<OpOutcome>>
         }
         tell(std::move(outcomes));
     };
-    if (auto error = refusalOf(OpCode::Multi)) return refuse(std::move(*error), std::move(answer));
     const auto bodyWith = [&](OpCode plainCreate) {
         std::vector<jute::MultiOp> wire;
         for (const Op& op : ops)
@@ -315,6 +333,7 @@ void SessionMachine::multi(std::vector<Op> ops, Callback<std::vector<OpOutcome>>
         return jute::encodeMulti(wire);
     };
     const std::string body = bodyWith(OpCode::Create2);
+    if (auto error = refusalOf(OpCode::Multi, body)) return refuse(std::move(*error), std::move(answer));
     enqueue(OpCode::Multi, "", body, std::move(answer));
     for (const Op& op : ops)
         if (const auto* create = std::get_if<CreateOp>(&op)) {
@@ -351,7 +370,7 @@ void SessionMachine::request(OpCode op, std::string body, Callback<std::string> 
                     Core::tr("%1 cannot be sent as a raw request; use the client method for this operation",
                              jute::name(op))),
             std::move(answer));
-    if (auto error = refusalOf(op)) return refuse(std::move(*error), std::move(answer));
+    if (auto error = refusalOf(op, body)) return refuse(std::move(*error), std::move(answer));
     enqueue(op, "", body, std::move(answer));
 }
 

@@ -165,6 +165,10 @@ void SessionMachine::disconnected(Instant now, const Sentence& why) {
         return (void)continueLogin(login_->unsupported());
     if (phase_ == Phase::Handshake && everWritable_ && lastZxid_ != Zxid() && !closing_)
         return (void)resumeRefused(why);
+    if (phase_ == Phase::Handshake && !everRunning_ && !options_.tls)
+        return connectFailed(
+            now, Core::tr("%1: %2 (the port may require TLS, or the server may not be accepting sessions)",
+                          toString(server_), why));
     connectFailed(now, Core::tr("%1: %2", toString(server_), why));
 }
 

@@ -126,7 +126,7 @@ class SessionMachine final : public SessionClient, public Schedulable {
     void refuse(Error error, Answer done);
     void keepEphemeral(const std::string& path, const jute::Stat& stat);
     jute::MultiOp toWire(const Op& op, jute::OpCode plainCreate) const;
-    std::optional<Error> refusalOf(jute::OpCode op) const;
+    std::optional<Error> refusalOf(jute::OpCode op, std::string_view body = {}) const;
     std::string toServer(const std::string& path) const;
     std::string toUser(std::string_view path) const;
 

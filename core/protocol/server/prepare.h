@@ -94,7 +94,6 @@ class Preparer {
     tree::OwnerKind ownerKind(const Future& znode) const {
         return tree::ownerKind(znode.stat.ephemeralOwner, config_.extendedTypes);
     }
-    static bool isFitForQuota(std::string_view path, std::optional<std::string_view> data);
     jute::ErrorCode checkQuota(std::string_view path, std::int64_t count, std::int64_t bytes);
     jute::ErrorCode fixAcl(const Context& context, std::string_view asked);
     void removeZnode(const tree::PathKey& key, Zxid zxid);

@@ -20,14 +20,6 @@ Sentence describeExcess(std::string_view path, bool isCount, bool isHard, std::i
 
 using jute::ErrorCode;
 
-// A quota's own znodes hold what every server reads while it applies transactions: what cannot be read, or
-// stands where no quota can be, ends an Apache server.
-bool Preparer::isFitForQuota(std::string_view path, std::optional<std::string_view> data) {
-    const auto of = tree::quotaSubject(path);
-    if (!of) return true;
-    return !of->empty() && data && tree::QuotaNumbers::parse(*data);
-}
-
 ErrorCode Preparer::checkQuota(std::string_view path, std::int64_t count, std::int64_t bytes) {
     if (!config_.enforceQuota) return ErrorCode::Ok;
     const std::string_view of = outstanding_.tree().quotaOf(path);

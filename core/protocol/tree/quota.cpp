@@ -11,7 +11,7 @@ namespace {
 
 // As Java's Long.parseLong does, for the digits that anybody writes.
 std::optional<std::int64_t> number(std::string_view text) {
-    if (text.starts_with('+')) text.remove_prefix(1);
+    if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
     return parseInteger(text);
 }
 

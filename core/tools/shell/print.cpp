@@ -74,7 +74,10 @@ std::string errorText(const Error& error, const std::string& path) {
     case ErrorCode::NoAuth: return "Insufficient permission : " + path + "\n";
     case ErrorCode::InvalidAcl: return "Acl is not valid : " + path + "\n";
     case ErrorCode::NoChildrenForEphemerals: return "Ephemerals cannot have children: " + path + "\n";
-    case ErrorCode::BadArguments: return "Arguments are not valid : " + path + "\n";
+    case ErrorCode::BadArguments: {
+        const bool hasReason = !error.message().ends_with(jute::describe(code).english());
+        return "Arguments are not valid : " + path + "\n" + (hasReason ? error.message() + "\n" : "");
+    }
     case ErrorCode::QuotaExceeded: return "Quota has exceeded : " + path + "\n";
     case ErrorCode::NoWatcher: return "KeeperErrorCode = No such watcher for " + path + "\n";
     case ErrorCode::ReconfigDisabled: return "KeeperErrorCode = Reconfig is disabled\n";

@@ -165,4 +165,39 @@ TEST(ReadOnly, ReadsAndTheSessionsOwnCallsGoThrough) {
     EXPECT_EQ(script.requests().size(), 15u);
 }
 
+TEST(QuotaData, IsSentOnlyIfApacheCanParseIt) {
+    const auto countSent = [](const std::string& chroot, const std::string& path, const Buffer& data) {
+        Script script(testOptions("a:1" + chroot));
+        script.open();
+        std::vector<ErrorCode> codes;
+        script.use([&](Client& client) {
+            client.setData(path, data, -1, noteRefusal<jute::Stat>(codes));
+            for (const auto mode : {jute::CreateMode::Persistent, jute::CreateMode::Container})
+                client.create(path, data, jute::openAcl(), mode, noteRefusal<Created>(codes));
+            client.createTtl(path, data, jute::openAcl(), jute::CreateMode::Ttl, 1s,
+                             noteRefusal<Created>(codes));
+            for (const Op& op : {Op(SetDataOp{path, data}), Op(CreateOp{path, data, jute::openAcl()})})
+                client.multi({DeleteOp{"/other"}, op}, noteRefusal<std::vector<OpOutcome>>(codes));
+            client.request(OpCode::SetData, jute::encode(jute::SetDataRequest{chroot + path, data, -1}),
+                           noteRefusal<std::string>(codes));
+        });
+        const std::size_t sent = script.requests().size();
+        EXPECT_EQ(codes, std::vector(7 - sent, ErrorCode::BadArguments));
+        return sent;
+    };
+    for (const Buffer& data :
+         std::vector<Buffer>{"count=0,bytes=0 ", "count=0,bytes=0\n", "count=+-1,bytes=0", "count=,bytes=0",
+                             "10", std::nullopt}) {
+        SCOPED_TRACE(data.value_or("null"));
+        EXPECT_EQ(countSent("", "/zookeeper/quota/a/zookeeper_stats", data), 0U);
+        EXPECT_EQ(countSent("/zookeeper/quota", "/a/zookeeper_limits", data), 0U);
+        EXPECT_EQ(countSent("/backup", "/zookeeper/quota/a/zookeeper_stats", data), 7U);
+    }
+    const std::string valid = "count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=5";
+    for (const std::string parent : {"", "/app", "/zookeeper/quota/a"})
+        EXPECT_EQ(countSent("", parent + "/zookeeper_limits", valid), 7U) << parent;
+    for (const std::string parent : {"/zookeeper", "/zookeeper/quota", "/zookeeper/quota/zookeeper_limits2"})
+        EXPECT_EQ(countSent("", parent + "/zookeeper_limits", valid), 0U) << parent;
+}
+
 } // namespace zk::client

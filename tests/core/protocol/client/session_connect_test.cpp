@@ -285,4 +285,12 @@ TEST(SessionConnect, IdentitiesAreSentBeforeAnythingElseAndAgainAfterReconnectin
     EXPECT_TRUE(added);
 }
 
+TEST(FirstHandshake, AClosedPlainConnectionSuggestsTls) {
+    Script script;
+    script.start();
+    script.connect();
+    script.lose();
+    EXPECT_NE(script.session->status().lastError.english().find("may require TLS"), std::string::npos);
+}
+
 } // namespace zk::client

@@ -49,6 +49,12 @@ TEST(ShellPrint, ChildrenAreSorted) {
     EXPECT_EQ(childrenText({}), "[]\n");
 }
 
+TEST(ShellPrint, ARefusalByTheClientIncludesItsReason) {
+    const auto code = client::toErrorCode(jute::ErrorCode::BadArguments);
+    EXPECT_EQ(errorText({code, {}}, "/a"), "Arguments are not valid : /a\n");
+    EXPECT_EQ(errorText({code, Sentence::data("Why.")}, "/a"), "Arguments are not valid : /a\nWhy.\n");
+}
+
 TEST(ShellPrint, Acls) {
     const auto acl = parseAcl("world:anyone:cdrwa,digest:u:hash=:r,ip:10.0.0.0/8:").value();
     ASSERT_EQ(acl.size(), 3u);

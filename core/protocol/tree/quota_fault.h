@@ -1,0 +1,16 @@
+// Detects writes to quota znodes that would stop an Apache server, which parses these znodes only after it
+// has logged a transaction. The client and the server both refuse such writes. The rules follow Apache's
+// StatsTrack, DataTree and PathTrie. The function may be called on any thread.
+#pragma once
+
+#include "base/sentence.h"
+
+#include <optional>
+#include <string_view>
+
+namespace zk::tree {
+
+// Returns why `data` must not be stored at `path`, or an empty message. The path includes any chroot.
+Sentence quotaFault(std::string_view path, std::optional<std::string_view> data);
+
+} // namespace zk::tree
