@@ -2,6 +2,7 @@
 
 #include "base/parse.h"
 #include "lab/member_list.h"
+#include "lab/relocation.h"
 #include "lab/secured.h"
 
 #include <algorithm>
@@ -17,32 +18,15 @@ std::string directoryOf(const std::string& lab, Sid sid) {
     return lab + "/" + std::string(kPrefix) + std::to_string(sid);
 }
 
-bool isThere(storage::Disk& disk, const std::string& path) {
-    const auto there = disk.exists(path);
-    return there && *there;
-}
-
-// A lab that was moved as a whole: its configuration names data where the server stood before, and the data
-// stands here.
-bool isMoved(storage::Disk& disk, const std::string& directory, const std::string& dataDir) {
-    return dataDir.ends_with(dataDirectory(directory.substr(directory.rfind('/')))) &&
-           !isThere(disk, dataDir) && isThere(disk, dataDirectory(directory));
-}
-
 Result<Server> readServer(storage::Disk& disk, const std::string& directory, Sid sid) {
     Server server;
     server.directory = directory;
     server.configFile = directory + "/zoo.cfg";
     const auto text = storage::readFile(disk, server.configFile);
     if (!text) return text.error();
-    const std::string lab = storage::parentOf(directory);
+    const Relocation relocation(disk, directory);
     const auto named = [&](const std::string& path) -> std::optional<std::string> {
-        const bool moved = isMoved(disk, directory, path.substr(0, path.rfind('/')));
-        auto read = storage::readFile(disk, moved ? dataDirectory(directory) + "/myid" : path);
-        if (!read && isCredentialsPath(path)) read = storage::readFile(disk, credentialsPathIn(lab, path));
-        if (const std::string name = path.substr(path.find_last_of("/\\") + 1);
-            !read && isDynamicConfigName(name))
-            read = storage::readFile(disk, directory + "/" + name); // The lab has been moved.
+        auto read = storage::readFile(disk, relocation.input(path));
         if (!read) return std::nullopt;
         return std::move(*read);
     };
@@ -51,11 +35,8 @@ Result<Server> readServer(storage::Disk& disk, const std::string& directory, Sid
     if (!parsed) return parsed.error();
     server.config = std::move(parsed->config);
     server.config.self = server.config.self.value_or(sid);
-    server.moved = isMoved(disk, directory, server.config.dataDir);
-    if (server.moved) {
-        server.config.dataDir = dataDirectory(directory);
-        relocateCredentials(server.config, lab);
-    }
+    server.moved = relocation.isNeeded();
+    if (const auto applied = relocation.apply(server.config); !applied) return applied.error();
     return server;
 }
 
@@ -212,6 +193,7 @@ Result<void> moveLayout(storage::Disk& disk, const std::string& at, const std::s
     auto servers = readLayout(disk, at);
     if (!servers) return servers.error();
     for (Server& server : *servers) {
+        rebasePaths(server.config, at, directory);
         server.config.dataDir = dataDirectory(directory + server.directory.substr(at.size()));
         relocateCredentials(server.config, directory);
         if (otherPorts) clientEndpoint(server.config).port = 0;

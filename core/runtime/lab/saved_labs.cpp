@@ -354,7 +354,9 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
                                                      held->files.dataBytes >> 20, home_, *room >> 20)};
         std::vector<std::string> all = held->files.data;
         for (const std::string& file : held->files.rest)
-            if (tree::nameOf(file) == "zoo.cfg" || tree::nameOf(file) == "myid") all.push_back(file);
+            if (tree::nameOf(file) == "zoo.cfg" || tree::nameOf(file) == "myid" ||
+                (isDynamicConfigName(tree::nameOf(file)) && !file.ends_with(".next")))
+                all.push_back(file);
         for (const std::string& file : all) {
             const std::string target = draft + file.substr(held->directory.size());
             if (auto made = disk_->makeDirectories(target.substr(0, target.rfind('/'))); !made) return made;

@@ -7,6 +7,7 @@
 #include "lab/files.h"
 #include "lab/layout.h"
 #include "lab/pass.h"
+#include "lab/relocation.h"
 #include "lab/saved_labs.h"
 #include "lab/secured.h"
 #include "lab/temporary.h"
@@ -47,14 +48,21 @@ struct Hosted {
     }
 };
 
+// A copy of a running lab contains the original's ensemble.json until the copy has started.
+bool isCopiedPass(storage::Disk& disk, const lab::Pass& pass, const std::string& directory,
+                  const std::string& reached) {
+    const auto original = lab::readPass(disk, reached);
+    return original && original->token == pass.token && !lab::isSameDirectory(directory, reached);
+}
+
 Result<std::shared_ptr<control::AttachedEnsemble>> attachTo(storage::Disk& disk,
                                                             const std::string& directory) {
     const auto pass = lab::readPass(disk, directory);
     Sentence why = Core::tr("ensemble.json is missing");
     if (pass) {
         auto attached = control::attach(pass->port, pass->token, kAttachPatience);
-        if (attached) return attached;
-        why = attached.error().sentence();
+        if (attached && !isCopiedPass(disk, *pass, directory, (*attached)->view().directory)) return attached;
+        why = attached ? Core::tr("ensemble.json belongs to another lab") : attached.error().sentence();
     }
     return Error{storage::Errc::Locked,
                  Core::tr("Another process is running the ensemble in %1 but cannot be reached (%2). Stop "
@@ -307,9 +315,9 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
         if (!wanted.empty()) return Error{storage::Errc::Missing, problem};
         // They are only named, because a command such as "down" must not reach the lab of another program.
         for (const std::string& other : lab::runningTemporaries(*disk))
-            problem = Core::tr(
-                "%1 %2", problem,
-                Core::tr("To use a running temporary or in-memory lab, add \"--dir %1\".", other));
+            problem =
+                Core::tr("%1 %2", problem,
+                         Core::tr("To use a running temporary or in-memory lab, add \"--dir %1\".", other));
         return Error{storage::Errc::Missing, problem};
     });
 }

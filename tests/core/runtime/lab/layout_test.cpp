@@ -72,5 +72,53 @@ TEST_F(LayoutTest, ARowOfFreePortsSkipsWhatIsTakenOrPromised) {
     EXPECT_EQ(freeRow(isFree, 65535, 2, {}), 0);
 }
 
+class CopiedLab : public LayoutTest {
+  protected:
+    // Creates /lab with additional settings, and copies its files unchanged to `to`.
+    void copy(const std::string& to, const std::string& settings) {
+        const auto servers = open(3);
+        ASSERT_TRUE(servers.has_value());
+        for (const Server& server : *servers) {
+            ASSERT_TRUE(
+                storage::replaceFile(disk, server.configFile, config::write(server.config) + settings));
+            const std::string target = to + "/server" + std::to_string(server.sid());
+            ASSERT_TRUE(disk.makeDirectories(target + "/data"));
+            for (const char* file : {"/zoo.cfg", "/data/myid"})
+                ASSERT_TRUE(storage::replaceFile(disk, target + file,
+                                                 *storage::readFile(disk, server.directory + file)));
+        }
+    }
+};
+
+TEST_F(CopiedLab, UsesOnlyItsOwnFiles) {
+    for (const std::string to : {"/copy", "/lab2", "/lab/backup"}) {
+        copy(to, "dataLogDir=/lab/logs\naudit.enable=true\naudit.file=/lab/audit.log\n");
+        ASSERT_TRUE(storage::replaceFile(disk, "/lab/server1/data/myid", "must not be read"));
+        for (int start = 0; start < 2; ++start) {
+            const auto servers = openLayout(disk, to, {}, isFree);
+            ASSERT_TRUE(servers.has_value()) << servers.error().message();
+            EXPECT_EQ(servers->front().config.dataDir, to + "/server1/data");
+            EXPECT_EQ(servers->front().config.dataLogDir, to + "/logs");
+            EXPECT_EQ(servers->front().config.audit.file, to + "/audit.log");
+        }
+        ASSERT_TRUE(storage::replaceFile(disk, "/lab/server1/data/myid", "1\n"));
+    }
+}
+
+TEST_F(CopiedLab, IsRefusedIfItWouldShareAnExternalLogDirectory) {
+    copy("/copy", "dataLogDir=/fast\n");
+    const auto servers = readLayout(disk, "/copy");
+    ASSERT_FALSE(servers.has_value());
+    EXPECT_NE(servers.error().message().find("both would write to /fast"), std::string::npos);
+    EXPECT_TRUE(readLayout(disk, "/lab").has_value());
+}
+
+TEST_F(LayoutTest, ADataDirectoryThatBelongsToNoLabIsKept) {
+    Server server = open(1)->front();
+    server.config.dataDir = "/fast/server1/data";
+    ASSERT_TRUE(saveServer(disk, server));
+    EXPECT_EQ(open(1)->front().config.dataDir, "/fast/server1/data");
+}
+
 } // namespace
 } // namespace zk::lab
