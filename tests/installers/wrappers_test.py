@@ -162,6 +162,19 @@ class Wrappers(unittest.TestCase):
         (conf / "zookeeper-env.sh").write_text("CLIENT_JVMFLAGS=-Djava.security.auth.login.config=$HOME/client.jaas")
         self.assertEqual(self.client("ls", "/").stdout, "[zookeeper]\n")
 
+    def test_environment_files_from_other_systems(self):
+        self.configure()
+        file = self.home / "conf/zookeeper-env.sh"
+        shutil.copy(self.home / "conf/zoo.cfg", self.home / "conf/other.cfg")
+        text = "# A comment\nif true; then\nZOOCFG=other.cfg\nfi\n"
+        for line_end, encoding in ("\r\n", "utf-8"), ("\r", "utf-8"), ("\n", "utf-8-sig"):
+            file.write_bytes(text.replace("\n", line_end).encode(encoding))
+            self.assertIn('other.cfg"', self.server("print-cmd")[1])
+            self.assertNotIn("not found", self.last.stderr)
+        file.write_bytes(text.encode("utf-16"))
+        self.assertEqual(self.server("print-cmd"), (1, ""))
+        self.assertIn("Save the file as UTF-8", self.last.stderr)
+
     def test_installed_scripts_use_the_program_of_their_installation(self):
         prefix = self.folder / "prefix"
         self.home = shutil.copytree(self.home, prefix / "share/vivarium/zookeeper")

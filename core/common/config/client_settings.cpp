@@ -169,6 +169,9 @@ class ClientReader {
         const auto found = set_.find(name);
         if (found == set_.end()) return {};
         const auto value = truth(found->second.value);
+        if (found->second.value.starts_with('"') || found->second.value.starts_with('\''))
+            return refusal(found->second,
+                           Core::tr("the value must be true or false, without quotation marks"));
         if (!value) return refusal(found->second, Core::tr("the value must be true or false"));
         to = *value;
         return {};

@@ -4,6 +4,7 @@
 #include "config/protection.h"
 
 #include <algorithm>
+#include <bitset>
 #include <unordered_map>
 
 namespace zk::config {
@@ -28,14 +29,29 @@ const Key* findKey(std::string_view name) {
     return nullptr;
 }
 
+using LetterSet = std::bitset<26>;
+
+static LetterSet letterSetOf(std::string_view name) {
+    LetterSet letters;
+    for (const char each : lowered(std::string(name)))
+        if (each >= 'a' && each <= 'z') letters.set(std::size_t(each - 'a'));
+    return letters;
+}
+
 const Key* findNearest(std::string_view name) {
-    static const std::vector<std::string_view> kNames = [] {
-        std::vector<std::string_view> names;
+    static const auto kNames = [] {
+        std::vector<std::pair<std::string_view, LetterSet>> names;
         for (const Key& key : keys())
-            if (!key.name.ends_with('*')) names.push_back(key.name);
+            if (!key.name.ends_with('*')) names.emplace_back(key.name, letterSetOf(key.name));
         return names;
     }();
-    const auto nearest = nearestName(name, kNames);
+    // An edit adds or removes at most one letter each. This excludes most keys without the slow comparison.
+    const LetterSet typed = letterSetOf(name);
+    std::vector<std::string_view> candidates;
+    for (const auto& [known, letters] : kNames)
+        if ((typed & ~letters).count() <= kMostTypos && (letters & ~typed).count() <= kMostTypos)
+            candidates.push_back(known);
+    const auto nearest = nearestName(name, candidates);
     return nearest ? findKey(*nearest) : nullptr;
 }
 

@@ -12,6 +12,8 @@ namespace zk::config {
 
 namespace {
 
+constexpr std::size_t kUnknownKeysReported = 100;
+
 // Returns this server's default for a key, or an empty text if it has none.
 std::string_view defaultOf(const Key& key) {
     const std::size_t ours = key.usual.find("; ");
@@ -130,6 +132,8 @@ Parser::Done Parser::read(const Key&, const Line& row, const Property& property)
 
 Parser::Done Parser::read(const Key& key, const Numbered& row, const Property& property) {
     const auto id = wholeNumber(withoutPrefix(property.key).substr(key.name.size() - 1));
+    if (const auto character = id ? std::nullopt : lookAlike(property.key))
+        return Error{Errc::BadValue, Core::tr("%1: %2", where(property), *character)};
     if (!id || *id < 0) return bad(property, row.noId);
     return row.read(*this, property, *id);
 }
@@ -164,10 +168,13 @@ void Parser::reportUnknown(const Property& property, const std::string& name) {
                            prefix + std::string(meant->name));
     }
     if (meant != nullptr && meant->name == "dataDir") misspeltDataDir_ = Error{Errc::Contradiction, unknown};
-    if (part == Protects::Nothing)
+    if (part != Protects::Nothing) return cannotHonour(part, unknown);
+    if (++unknownKeys_ <= kUnknownKeysReported)
         parsed_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
-    else
-        cannotHonour(part, unknown);
+    else if (unknownKeys_ == kUnknownKeysReported + 1)
+        warn(property,
+             Core::tr("more than %1 keys are unknown; the remaining ones are ignored without a warning",
+                      kUnknownKeysReported));
 }
 
 void Parser::reportMisplaced(const Property& property) {

@@ -143,6 +143,7 @@ class Parser {
     std::map<std::string, std::pair<Error, std::size_t>> invalid_;
     std::optional<Error> repeatedServer_, misspeltDataDir_;
     std::optional<Role> peerType_;
+    std::size_t unknownKeys_ = 0;
     bool requiresSasl_ = false, enforcesAuth_ = false;
     std::vector<sasl::JaasSection> jaas_;
 };

@@ -145,7 +145,7 @@ std::optional<std::string_view> nearestName(std::string_view name,
                                             const std::vector<std::string_view>& known) {
     const std::string wanted = lettersAndDigits(name);
     std::optional<std::string_view> nearest;
-    std::size_t limit = std::clamp<std::size_t>(wanted.size() / 4, 1, 3) + 1;
+    std::size_t limit = std::clamp<std::size_t>(wanted.size() / 4, 1, kMostTypos) + 1;
     for (const std::string_view each : known) {
         const std::string letters = lettersAndDigits(each);
         if (std::max(letters.size(), wanted.size()) - std::min(letters.size(), wanted.size()) >= limit)

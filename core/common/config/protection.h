@@ -9,6 +9,9 @@
 
 namespace zk::config {
 
+// The largest edit distance at which nearestName() considers two names similar.
+inline constexpr std::size_t kMostTypos = 3;
+
 // The part of a server that a setting protects. The setting matters only if that part is in use. Plaintext
 // stands for a request for TLS in general, which matters only if no port uses TLS.
 enum class Protects { Nothing, Server, Tls, Plaintext, Admin, Metrics, Ensemble, QuorumTls };

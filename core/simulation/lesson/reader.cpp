@@ -317,6 +317,9 @@ Read read(std::string_view text) {
     if (syntaxError != nullptr && syntaxError->line == 0) return {{}, {*syntaxError}};
     Read made = syntaxError != nullptr ? Read{{}, {*syntaxError}}
                                        : LessonReader().read(std::get<YamlTree>(yaml).root());
+    if (syntaxError == nullptr)
+        std::ranges::move(std::get<YamlTree>(yaml).findTruncatedTexts(plain),
+                          std::back_inserter(made.warnings));
     // A mistyped line changes the structure of the file, so the other errors are probably its effects.
     std::vector<Fault> mistyped = findMistypedLines(plain, allKeys(), syntaxError != nullptr);
     // The tree holds only the first document. A line that is indented less than the first line ends it.

@@ -135,4 +135,24 @@ YamlNode YamlTree::root() const {
     return {*document_, yaml_document_get_root_node(document_.get())};
 }
 
+std::vector<Fault> YamlTree::findTruncatedTexts(std::string_view text) const {
+    std::vector<std::size_t> offsets; // libyaml counts characters, not bytes.
+    for (std::size_t at = 0; at < text.size(); ++at)
+        if ((text[at] & 0xC0) != 0x80) offsets.push_back(at);
+    std::vector<Fault> warnings;
+    for (yaml_node_t* each = document_->nodes.start; each != document_->nodes.top; ++each) {
+        const YamlNode node(*document_, each);
+        if (!node.isPlain() || node.number() || each->end_mark.index >= offsets.size()) continue;
+        std::string_view rest = text.substr(offsets[each->end_mark.index]);
+        if (!rest.starts_with(" #")) continue;
+        const std::string_view comment = trimmed(takeLine(rest));
+        if (comment.size() == 1 || comment[1] == ' ') continue;
+        warnings.push_back({static_cast<int>(each->end_mark.line) + 1,
+                            Core::tr("“%1” is ignored, because “#” starts a comment. To keep it, put the "
+                                     "whole value in quotation marks. For a comment, add a space after “#”.",
+                                     comment)});
+    }
+    return warnings;
+}
+
 } // namespace zk::lesson

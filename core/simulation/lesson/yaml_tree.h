@@ -53,6 +53,9 @@ class YamlTree {
     // Returns a Fault if the text is not valid YAML.
     static std::variant<YamlTree, Fault> parse(std::string_view text);
     YamlNode root() const;
+    // Returns a warning for each unquoted text that a comment seems to cut short, as in "Server #3 starts".
+    // `text` is the text that was parsed.
+    std::vector<Fault> findTruncatedTexts(std::string_view text) const;
 
   private:
     explicit YamlTree(std::shared_ptr<yaml_document_s> document) : document_(std::move(document)) {}

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2034
+# shellcheck shell=bash disable=SC2034
 # Sourced by zkServer.sh and zkCli.sh after they have set ZOOBINDIR. Reads the environment files as Apache ZooKeeper's script of
 # this name does, and sets ZOOCFGDIR and viv, the path of the program.
 #
@@ -11,15 +11,27 @@ fi
 ZOOKEEPER_PREFIX=$ZOOBINDIR/..
 ZOOCFGDIR=${ZOOCFGDIR:-$ZOOKEEPER_PREFIX/conf}
 
-for environment_file in zookeeper-env.sh java.env; do
-  [ -f "$ZOOCFGDIR/$environment_file" ] || continue
+for environment_file in "$ZOOCFGDIR/zookeeper-env.sh" "$ZOOCFGDIR/java.env"; do
+  [ -f "$environment_file" ] || continue
   # The file may enable authentication or TLS, so it must not be skipped.
-  if [ ! -r "$ZOOCFGDIR/$environment_file" ] || ! bash -n "$ZOOCFGDIR/$environment_file" 2>/dev/null; then
-    echo "Cannot read $ZOOCFGDIR/$environment_file. Check its permissions and its syntax." >&2
+  if [ -r "$environment_file" ] && read -r -d '' environment_text <"$environment_file"; then # It contains a zero byte.
+    echo "Cannot read $environment_file, because it appears to be UTF-16. Save the file as UTF-8." >&2
+    exit 1
+  fi
+  # Bash would treat carriage returns and a byte order mark as parts of the commands.
+  environment_script=${environment_text#$'\xef\xbb\xbf'}
+  environment_script=${environment_script//$'\r\n'/$'\n'}
+  environment_script=${environment_script//$'\r'/$'\n'}
+  if [ ! -r "$environment_file" ] || ! printf '%s\n' "$environment_script" | bash -n 2>/dev/null; then
+    echo "Cannot read $environment_file. Check its permissions and its syntax." >&2
     exit 1
   fi
   # shellcheck source=/dev/null
-  . "$ZOOCFGDIR/$environment_file"
+  if [ "$environment_script" = "$environment_text" ]; then
+    . "$environment_file"
+  else
+    . /dev/stdin <<<"$environment_script"
+  fi
 done
 # If the container's entry point cannot write to ZOOCFGDIR, it generates the configuration in one of these directories.
 for generated in ${VIV_CONTAINER:+/tmp/vivarium-conf /dev/shm/vivarium-conf}; do

@@ -99,6 +99,7 @@ TEST_F(ClientSaslTest, ARequestThatCannotBeHonouredIsRefused) {
     expectRefused(read("zookeeper.sasl.clientconfig=Hadoop"), "needs a JAAS file");
     expectRefused(read("zookeeper.fips-mode=true", {}, both), "does not allow DIGEST-MD5");
     expectRefused(read("zookeeper.sasl.client.canonicalize.hostname=maybe", {}, both), "true or false");
+    expectRefused(read("zookeeper.client.secure=\"true\""), "without quotation marks");
 }
 
 } // namespace

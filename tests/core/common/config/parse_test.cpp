@@ -420,5 +420,23 @@ TEST(Parse, ExtendedTypesLeaveNoRoomForServer255) {
             {"zoo.cfg:8", "at most 254", "id is 255"}, "255");
 }
 
+TEST(UnknownKeys, CauseALimitedNumberOfWarningsButNeverHideASecuritySetting) {
+    const auto noFile = [](const std::string&) { return std::optional<std::string>(); };
+    std::string text = "dataDir=/data\nclientPort=2181\n";
+    for (int each = 0; each < 300; ++each)
+        text += "other" + std::to_string(each) + "=1\n";
+    const auto limited = parse(text, "zoo.cfg", noFile);
+    ASSERT_TRUE(limited.has_value());
+    ASSERT_EQ(limited->warnings.size(), 101U);
+    EXPECT_TRUE(limited->warnings.back().english().starts_with("zoo.cfg:103: more than 100 keys"));
+    EXPECT_FALSE(parse(text + "secureClientPrt=2281\n", "zoo.cfg", noFile).has_value());
+}
+
+TEST(ServerKeys, AFullWidthEqualsSignIsNamed) {
+    const auto result = parse("server.3＝zk3:2888:3888\n", "zoo.cfg", nullptr);
+    ASSERT_FALSE(result.has_value());
+    EXPECT_EQ(result.error().message(), "zoo.cfg:1: ＝ is a full-width character; replace it with =");
+}
+
 } // namespace
 } // namespace zk::config

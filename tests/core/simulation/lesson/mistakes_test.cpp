@@ -181,5 +181,16 @@ TEST(Mistakes, ThatEarlierVersionsAcceptedAreWarnings) {
         true);
 }
 
+TEST(LessonComments, ATextThatACommentCutsShortIsReported) {
+    const auto isReported = [](const std::string& title) {
+        return listed(read("# 选举\r\ntitle: " + title + "\r\n").warnings).find("starts a comment") !=
+               std::string::npos;
+    };
+    for (const char* title : {"Server #3 starts", "服务器 #3 启动", "#3 starts"})
+        EXPECT_TRUE(isReported(title)) << title;
+    for (const char* title : {"\"Server #3 starts\"", "Server#3", "Server # a comment", "|\n  Server #3"})
+        EXPECT_FALSE(isReported(title)) << title;
+}
+
 } // namespace
 } // namespace zk::lesson
