@@ -18,7 +18,7 @@ add_custom_target(translations WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM 
   COMMAND ${collect_texts} ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_en.ts -pluralonly)
 
 add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_window.cpp home.cpp lab_desk.cpp language.cpp
-            open_labs.cpp open_sessions.cpp shutdown.cpp stored_histories.cpp)
+            open_labs.cpp open_sessions.cpp previous_tabs.cpp production_check.cpp shutdown.cpp stored_histories.cpp)
 zk_resources(vivarium_console ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
 zk_moc(vivarium_console *.h)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)

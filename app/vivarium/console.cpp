@@ -1,6 +1,7 @@
 #include "vivarium/console.h"
 
 #include "ui/common/models/theme.h"
+#include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/window/views/settings_dialog.h"
@@ -21,7 +22,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
     if (!choices_.theme.isEmpty()) settings_.set(Choice::Theme, choices_.theme);
     putThemeOn(); // before there is a window: nothing has to be drawn anew
     connect(&settings_, &Settings::changed, this, [this](Choice choice) {
-        if (choice == Choice::Theme || choice == Choice::Motion) putThemeOn();
+        if (choice == Choice::Theme || choice == Choice::Motion || choice == Choice::Zoom) putThemeOn();
         // Queued: the window that it is chosen in gives way to another one.
         if (choice == Choice::Language)
             QMetaObject::invokeMethod(this, &Console::recreateWindow, Qt::QueuedConnection);
@@ -44,6 +45,7 @@ void Console::makeWindow() {
     sessions_.join(*window_);
     openLabs_.join(*window_);
     labs_.join(*window_);
+    previousTabs_.join(*window_);
     shutdown_.join(*window_);
     connect(&window_->connections(), &ConnectionTabs::currentChanged, this, &Console::showFront);
     connect(window_.get(), &MainWindow::themeAsked, this,
@@ -83,6 +85,7 @@ void Console::recreateWindow() {
 
 void Console::putThemeOn() {
     const Theme& theme = *themeNamed(settings_.value(Choice::Theme).toString());
+    applyZoom(*qApp, settings_.value(Choice::Zoom).toInt());
     applyTheme(*qApp, theme, settings_.value(Choice::Motion).toBool());
 }
 

@@ -9,6 +9,7 @@
 #include "vivarium/lab_desk.h"
 #include "vivarium/language.h"
 #include "vivarium/open_sessions.h"
+#include "vivarium/previous_tabs.h"
 #include "vivarium/shutdown.h"
 #include "vivarium/stored_histories.h"
 
@@ -42,6 +43,7 @@ class Console : public QObject {
     void open();
 
     const Choices& choices() const { return choices_; }
+    std::shared_ptr<const zk::ensemble::DeploymentFinder> finder() const { return ports_.finder; }
     Settings& settings() { return settings_; }
     Connections& saved() { return saved_; }
     OpenLabs& openLabs() { return openLabs_; }
@@ -51,6 +53,7 @@ class Console : public QObject {
     ConsoleWindow& window() { return *window_; }
     LabDesk& labs() { return labs_; }
     BackgroundLabs& background() { return background_; }
+    PreviousTabs& previousTabs() { return previousTabs_; }
     Shutdown& shutdown() { return shutdown_; }
 
     // These are shorthand for functions of the parts. Each pointer that they return may be null.
@@ -88,6 +91,7 @@ class Console : public QObject {
     std::unique_ptr<ConsoleWindow> window_; // shows the above: goes first
     LabDesk labs_;
     BackgroundLabs background_{*this};
+    PreviousTabs previousTabs_{*this};
     Shutdown shutdown_{*this};
     bool movingTabs_ = false; // True while connections move to a new window. They are not closed.
 };

@@ -5,6 +5,7 @@
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "vivarium/console.h"
+#include "vivarium/production_check.h"
 
 namespace viv {
 
@@ -35,7 +36,11 @@ void OpenSessions::onEntered(const zk::client::Options& options, const Connectio
     window_->browse().setRecent(recent);
     Connection named = connection;
     if (named.name.isEmpty()) named.name = console_.saved().recognised(connection).name;
-    connectWithCare(options, named, console_.saved().careOf(connection));
+    // The user may turn off the lock of a production ensemble, but cannot open it as another kind.
+    const Care known = console_.saved().careOf(connection);
+    const bool hidesProduction =
+        known.first == Connection::Kind::Production && connection.kind != known.first;
+    connectWithCare(options, named, hidesProduction ? Care() : known);
 }
 
 void OpenSessions::connectToHosts(const QString& hosts, const std::optional<zk::SaslOptions>& sasl) {
@@ -58,9 +63,9 @@ void OpenSessions::connectWithCare(const zk::client::Options& options, const Con
         const Connection* known = console_.saved().sharingServers(connection);
         Connection careful = connection;
         careful.kind = known->kind;
-        careful.readOnly = known->readOnly;
+        careful.readOnly = known->readOnly || connection.readOnly;
         zk::client::Options locked = options;
-        locked.readOnly = known->readOnly;
+        locked.readOnly = careful.readOnly;
         connectTo(locked, careful);
         window_->notices().say(tr("These servers belong to the saved connection “%1” (%2), so its safety "
                                   "settings also apply here.")
@@ -73,6 +78,8 @@ void OpenSessions::connectTo(const zk::client::Options& options, const Connectio
     Session* const session = add(std::make_unique<Session>(dialer_, options));
     console_.histories().store(*session, connection);
     window_->browse().addSession(session, connection);
+    new ProductionCheck(console_, *session);
+    Q_EMIT opened(session, connection);
 }
 
 void OpenSessions::close(Session* session) {

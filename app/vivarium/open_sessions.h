@@ -31,6 +31,10 @@ class OpenSessions : public QObject {
     // Returns the connections that belong to no lab, and whose servers can be polled without a tunnel.
     std::vector<ClassroomModel::Remote> remotes() const;
 
+  Q_SIGNALS:
+    // Emitted when a connection has been opened, and its new tab is in front.
+    void opened(viv::Session* session, const viv::Connection& connection);
+
   private:
     void onEntered(const zk::client::Options& options, const Connection& connection);
     void connectWithCare(const zk::client::Options& options, const Connection& connection, Care shown);

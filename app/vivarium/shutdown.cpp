@@ -90,6 +90,7 @@ void Shutdown::close() {
     closing_ = true;
     window_->saveLayout();
     console_.background().remember();
+    console_.previousTabs().remember();
     window_->showWorkspace(nullptr); // Another workspace might start monitoring each lab in turn.
     console_.sessions().closeAll();
     if (std::ranges::any_of(console_.openLabs().all(), [](const auto& lab) { return lab->isHostedHere(); }))

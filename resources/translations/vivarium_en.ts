@@ -922,6 +922,16 @@
     </message>
 </context>
 <context>
+    <name>viv::Welcome</name>
+    <message numerus="yes">
+        <source>Reopen %Ln previous tabs</source>
+        <translation>
+            <numerusform>Reopen %Ln previous tab</numerusform>
+            <numerusform>Reopen %Ln previous tabs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::WriteDialog</name>
     <message numerus="yes">
         <source>C&amp;opy %Ln znodes</source>

@@ -9607,6 +9607,46 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>the connection was lost at every attempt. Check the network, and that the request does not exceed the servers&apos; jute.maxbuffer.</source>
         <translation>每次尝试时连接都会断开。请检查网络，并确认请求没有超过服务器的 jute.maxbuffer。</translation>
     </message>
+    <message>
+        <source>the value must be true or false, without quotation marks</source>
+        <translation>值必须是 true 或 false，且不能加引号</translation>
+    </message>
+    <message>
+        <source>Server %1 was omitted, because the file lists it as %2, which would connect to this computer. Enter that server&apos;s host name yourself.</source>
+        <translation>已略过服务器 %1，因为文件中它的地址是 %2，该地址会连接到本机。请自行输入该服务器的主机名。</translation>
+    </message>
+    <message>
+        <source>more than %1 keys are unknown; the remaining ones are ignored without a warning</source>
+        <translation>未知的键超过 %1 个；其余的将被忽略，不再警告</translation>
+    </message>
+    <message>
+        <source>%1: %2 (the port may require TLS, or the server may not be accepting sessions)</source>
+        <translation>%1：%2（该端口可能要求 TLS，或服务器当前不接受会话）</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid location for a quota znode, and could crash an Apache ZooKeeper server. Choose another path.</source>
+        <translation>%1 不是配额节点的有效位置，可能导致 Apache ZooKeeper 服务器崩溃。请选择其他路径。</translation>
+    </message>
+    <message>
+        <source>The value for %1 is not valid quota data, and could crash an Apache ZooKeeper server. Use the form count=10,bytes=-1, without spaces or line breaks.</source>
+        <translation>%1 的值不是有效的配额数据，可能导致 Apache ZooKeeper 服务器崩溃。请使用 count=10,bytes=-1 的格式，不要包含空格或换行。</translation>
+    </message>
+    <message>
+        <source>This lab is a copy of %1, and both would write to %2. Copy that directory too, and set %3 in %4 to the copy.</source>
+        <translation>此实验集群是 %1 的副本，两者都会写入 %2。请同时复制该目录，并把 %4 中的 %3 设为复制后的目录。</translation>
+    </message>
+    <message>
+        <source>ensemble.json belongs to another lab</source>
+        <translation>ensemble.json 属于另一个实验集群</translation>
+    </message>
+    <message>
+        <source>“%1” is ignored, because “#” starts a comment. To keep it, put the whole value in quotation marks. For a comment, add a space after “#”.</source>
+        <translation>“%1”被忽略，因为“#”表示注释开始。如需保留，请给整个值加上引号。如果确实是注释，请在“#”后加一个空格。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid shortcut; use a function key such as F7, or a key with Ctrl or Alt, such as Ctrl+Alt+Y</source>
+        <translation>“%1”不是有效的快捷键；请使用 F7 等功能键，或带 Ctrl 或 Alt 的组合键，例如 Ctrl+Alt+Y</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -11908,6 +11948,10 @@ The rest of the value cannot be shown. %1</source>
         <source>The server has hidden the password hash in “%1”, so writing this entry would lock that user out. Discard your changes, and authenticate as a user with the admin permission.</source>
         <translation>服务器隐藏了“%1”中的密码哈希，写入此条目会使该用户失去访问权限。请放弃更改，并以拥有管理权限的用户身份认证。</translation>
     </message>
+    <message>
+        <source>The id of user “%1” appears to contain a password instead of its hash. Storing it would expose the password and grant no access. Click “Hash password”.</source>
+        <translation>用户“%1”的 ID 中似乎是密码而不是其哈希值。这样保存会泄露密码，且不会授予任何权限。请点击“计算密码哈希”。</translation>
+    </message>
 </context>
 <context>
     <name>viv::AclPage</name>
@@ -12010,6 +12054,22 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Give up access</source>
         <translation>放弃访问权限</translation>
+    </message>
+    <message>
+        <source>Current ACL</source>
+        <translation>当前 ACL</translation>
+    </message>
+    <message>
+        <source>New ACL</source>
+        <translation>新 ACL</translation>
+    </message>
+    <message>
+        <source>&amp;Hash password</source>
+        <translation>计算密码哈希(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The digest was not added, because %1 is no longer open.</source>
+        <translation>未添加摘要，因为 %1 已不再处于打开状态。</translation>
     </message>
 </context>
 <context>
@@ -13615,6 +13675,10 @@ The rest of the value cannot be shown. %1</source>
         <source>%1 is already used by “%2”. Choose another shortcut.</source>
         <translation>%1 已被“%2”使用。请选择其他快捷键。</translation>
     </message>
+    <message>
+        <source>Your settings assign %1 to “%2”, so it does not run “%3”. Change one of the two shortcuts in Settings.</source>
+        <translation>您的设置把 %1 分配给了“%2”，因此它不会执行“%3”。请在“设置”中更改其中一个快捷键。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Commands</name>
@@ -14443,6 +14507,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>Find an ensemble in Kubernetes, Docker or Podman</source>
         <translation>在 Kubernetes、Docker 或 Podman 中查找集群</translation>
+    </message>
+    <message>
+        <source>These servers require TLS, so it has been turned on. Choose the certificates on the TLS tab.</source>
+        <translation>这些服务器要求 TLS，已为您启用。请在 TLS 标签页中选择证书。</translation>
     </message>
 </context>
 <context>
@@ -17991,6 +18059,18 @@ Uses Qt %1.</source>
         <source>not available now</source>
         <translation>当前不可用</translation>
     </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Reset zoom</source>
+        <translation>重置缩放</translation>
+    </message>
 </context>
 <context>
     <name>viv::ManualView</name>
@@ -20096,6 +20176,24 @@ You see a preview before anything is written.</source>
     </message>
 </context>
 <context>
+    <name>viv::PreviousTabs</name>
+    <message>
+        <source>Reopen previous tabs</source>
+        <translation>重新打开上次的标签页</translation>
+    </message>
+    <message>
+        <source>This connection was not saved. Enter its TLS, tunnel and login settings again.</source>
+        <translation>此连接未保存。请重新输入其 TLS、隧道和登录设置。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ProductionCheck</name>
+    <message>
+        <source>Cannot check whether this is a production ensemble. Reconnect to try again. Cause: %1</source>
+        <translation>无法检查这是否为生产环境集群。请重新连接后再试。原因：%1</translation>
+    </message>
+</context>
+<context>
     <name>viv::Question</name>
     <message>
         <source>Not now</source>
@@ -21703,6 +21801,10 @@ Double-click for details</source>
     <message>
         <source>&amp;Keyboard shortcuts…</source>
         <translation>键盘快捷键(&amp;K)…</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom</source>
+        <translation>缩放(&amp;Z)</translation>
     </message>
 </context>
 <context>
@@ -23834,6 +23936,12 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>and %1 more (use “Search commands” to find them)</source>
         <translation>还有 %1 个（可通过“搜索命令”查找）</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reopen %Ln previous tabs</source>
+        <translation>
+            <numerusform>重新打开上次的 %Ln 个标签页</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 #include <QHostInfo>
 #include <QTimer>
 
+#include <QNetworkInterface>
 #include <memory>
 
 namespace viv {
@@ -19,6 +20,8 @@ void HostNames::learn(const QString& host, const QStringList& addresses) {
                             : parsed.isLoopback() ? QStringLiteral("localhost")
                                                   : parsed.toString();
         if (!written.contains(one)) written += one;
+        if (!parsed.isLoopback() && QNetworkInterface::allAddresses().contains(parsed))
+            written += QStringLiteral("localhost");
     }
     known_[host.toLower()] = written;
 }

@@ -14,9 +14,36 @@ Error bad(const std::string& file, const Property& property, const Sentence& wha
     return {Errc::BadValue, Core::tr("%1:%2: %3: %4", file, property.line, property.key, what)};
 }
 
+// `own` is the client address of the server that the file belongs to.
+Result<ClientHosts> clientHostsOf(const std::vector<Server>& servers, const Endpoint& own,
+                                  std::uint16_t securePort, const std::string& file) {
+    ClientHosts hosts;
+    for (const Server& server : servers) {
+        Endpoint client = server.client.value_or(Endpoint{{}, own.port});
+        if (client.port == 0)
+            return Error{
+                Errc::Missing,
+                Core::tr(
+                    "%1: no client port is set; add clientPort=2181, or append ;2181 to each server.N line",
+                    file)};
+        if (isWildcard(client.host)) client.host = server.quorum.host;
+        if (isWildcard(client.host) && !isLoopback(own.host)) client.host = own.host;
+        if (isWildcard(client.host)) {
+            hosts.warning = Core::tr("Server %1 was omitted, because the file lists it as %2, which would "
+                                     "connect to this computer. Enter that server's host name yourself.",
+                                     server.sid, server.quorum.host);
+            continue;
+        }
+        hosts.needsTls = hosts.needsTls || client.port == securePort;
+        hosts.connectString += (hosts.connectString.empty() ? "" : ",") + text(client);
+    }
+    if (hosts.connectString.empty()) return Error{Errc::Missing, hosts.warning};
+    return hosts;
+}
+
 } // namespace
 
-Result<std::string> connectStringOf(std::string_view text, const std::string& file) {
+Result<ClientHosts> connectStringOf(std::string_view text, const std::string& file) {
     const Error isNone{Errc::Missing, Core::tr("%1 is not a zoo.cfg file: it has no server.N lines and no "
                                                "clientPort; choose the file that ZooKeeper is started with",
                                                file)};
@@ -25,19 +52,21 @@ Result<std::string> connectStringOf(std::string_view text, const std::string& fi
     if (!properties) return properties.error();
     constexpr std::string_view prefix = "server.";
     std::vector<Server> servers;
-    Endpoint own;
+    Endpoint own, secure;
     std::string dynamicFile;
     for (const Property& property : *properties) {
         if (const auto character = lookAlikeAtName(property.key))
             return Error{Errc::Unreadable, Core::tr("%1:%2: %3", file, property.line, *character)};
         if (property.key == "dynamicConfigFile") dynamicFile = property.value;
         if (property.key == "clientPortAddress") own.host = property.value;
-        if (property.key == "clientPort") {
+        if (property.key == "secureClientPortAddress") secure.host = property.value;
+        if (property.key == "clientPort" || property.key == "secureClientPort") {
             const auto port = wholeNumber(property.value);
             if (!port || *port < 0 || *port > UINT16_MAX)
                 return bad(file, property,
                            Core::tr("\"%1\" is not a valid port; use a number such as 2181", property.value));
-            own.port = static_cast<std::uint16_t>(*port);
+            Endpoint& endpoint = property.key == "clientPort" ? own : secure;
+            endpoint.port = static_cast<std::uint16_t>(*port);
         }
         if (!property.key.starts_with(prefix)) continue;
         const auto sid = wholeNumber(std::string_view(property.key).substr(prefix.size()));
@@ -52,21 +81,10 @@ Result<std::string> connectStringOf(std::string_view text, const std::string& fi
     if (servers.empty() && !dynamicFile.empty())
         return Error{Errc::Missing, Core::tr("%1: the servers are listed in %2; choose that file instead",
                                              file, dynamicFile)};
+    if (own.port == 0 && secure.port != 0) own = secure;
     if (servers.empty() && own.port == 0) return isNone;
     if (servers.empty()) servers.push_back({0, {"127.0.0.1", 0}, {}, Role::Participant, own});
-    std::string all;
-    for (const Server& server : servers) {
-        Endpoint client = server.client.value_or(Endpoint{{}, own.port});
-        if (isWildcard(client.host)) client.host = server.quorum.host;
-        if (client.port == 0)
-            return Error{
-                Errc::Missing,
-                Core::tr(
-                    "%1: no client port is set; add clientPort=2181, or append ;2181 to each server.N line",
-                    file)};
-        all += (all.empty() ? "" : ",") + zk::config::text(client);
-    }
-    return all;
+    return clientHostsOf(servers, own, secure.port, file);
 }
 
 } // namespace zk::config

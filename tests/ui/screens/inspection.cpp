@@ -235,12 +235,27 @@ QString called(const QWidget& widget) {
     return name;
 }
 
+// Returns true if the widget extends beyond an ancestor that cannot be scrolled.
+bool overflowsAncestor(const QWidget& widget) {
+    constexpr QMargins kPadding(4, 4, 4, 4); // A button can lose this much without losing text.
+    for (const QWidget* inner = &widget; !inner->isWindow(); inner = inner->parentWidget()) {
+        const QWidget* outer = inner->parentWidget();
+        if (outer->objectName() == QLatin1String("qt_scrollarea_viewport")) return false;
+        if (!outer->rect().contains(QRect(widget.mapTo(outer, QPoint()), widget.size()) - kPadding))
+            return true;
+    }
+    return false;
+}
+
 // It has less room than its text. A CutLabel shows that itself.
 bool isCutOff(const QWidget& widget) {
     if (const auto* button = qobject_cast<const QAbstractButton*>(&widget))
-        return !button->text().isEmpty() && button->sizeHint().width() > button->width();
+        return !button->text().isEmpty() &&
+               (button->sizeHint().width() > button->width() ||
+                button->fontMetrics().height() > button->height() || overflowsAncestor(widget));
     const auto* label = qobject_cast<const QLabel*>(&widget);
     if (label == nullptr || label->text().isEmpty() || label->inherits("viv::CutLabel")) return false;
+    if (label->fontMetrics().height() > label->height() || overflowsAncestor(widget)) return true;
     return label->wordWrap() ? label->heightForWidth(label->width()) > label->height()
                              : label->sizeHint().width() > label->width();
 }
@@ -435,14 +450,16 @@ QStringList findingsIn(QWidget& root, const QSet<QString>& latin) {
 QString enterFindingIn(QWidget& root) {
     if (!root.inherits("QDialog")) return {};
     const auto* pressed = qobject_cast<const QPushButton*>(root.focusWidget());
-    bool hasPrimary = false;
+    bool hasPrimary = false, isDangerous = false;
     for (const QPushButton* each : root.findChildren<QPushButton*>()) {
         if (!each->isVisible() || each->window() != &root) continue;
         if (pressed == nullptr && each->isDefault()) pressed = each;
         hasPrimary = hasPrimary || each->property("primary").toBool();
+        isDangerous = isDangerous || each->property("danger").toBool();
     }
     if (pressed == nullptr) return {};
     const QString text = plain(pressed->text()).remove(u'&');
+    if (isDangerous && text == u"Cancel") return {};
     const bool isWrong = text == u"Cancel" || (hasPrimary && !pressed->property("primary").toBool() &&
                                                (text == u"Close" || !pressed->isDefault()));
     return isWrong ? QStringLiteral("%1: Enter presses “%2”").arg(called(root), text) : QString();

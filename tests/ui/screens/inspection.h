@@ -30,7 +30,7 @@ QStringList findingsIn(QWidget& root, const QSet<QString>& latin = {});
 QStringList cutOffIn(QWidget& root);
 
 // Returns what Enter does wrong in a dialog that has just opened, or an empty string. Enter may press the
-// primary button or do nothing, but it must not cancel.
+// primary button or do nothing, but it must not cancel unless the operation is dangerous.
 QString enterFindingIn(QWidget& root);
 
 // Gives each control the keyboard focus, and returns those that look the same as without it. Controls whose

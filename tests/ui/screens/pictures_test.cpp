@@ -2,6 +2,7 @@
 // pictures` writes them, with a page that shows the themes side by side. That all of them can be painted is
 // tested always, and that no text is cut off in them.
 // VIV_PICTURES_SIZE=1024x700 makes the window so large.
+// VIV_PICTURES_ZOOM=150 sets the zoom.
 #include "tests/ui/screens/inspection.h"
 #include "tests/ui/screens/tour.h"
 
@@ -71,6 +72,8 @@ TEST_P(Pictures, OfEveryScreen) {
                   chinese ? QStringLiteral("zh_CN") : QStringLiteral("system"));
         const QStringList size = qEnvironmentVariable("VIV_PICTURES_SIZE").split(QLatin1Char('x'));
         if (size.size() == 2) tour.window().resize(size[0].toInt(), size[1].toInt());
+        if (const int zoom = qEnvironmentVariableIntValue("VIV_PICTURES_ZOOM"))
+            tour.console->settings().set(Choice::Zoom, zoom);
         goRound(tour);
     }
     if (!into.isEmpty()) writePage(QDir(into));

@@ -11,6 +11,7 @@
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/letter_dialog.h"
 #include "ui/classroom/views/record_menu.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/tree/views/address_bar.h"
@@ -19,6 +20,7 @@
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/value_editor.h"
 #include "ui/window/views/dock.h"
+#include "ui/window/views/welcome.h"
 #include "ui/znode/views/children_page.h"
 
 #include <QBuffer>
@@ -27,6 +29,7 @@
 #include <QLabel>
 #include <QListView>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QProgressDialog>
 #include <QTabBar>
 #include <QTabWidget>
@@ -40,6 +43,9 @@ using zk::ensemble::Verb;
 
 void welcome(Tour& tour) {
     tour.look("welcome", tour.window());
+    tour.window().browse().welcome().offerTabs({tour.text("payments"), tour.text("staging")});
+    tour.look("welcome-tabs", tour.window());
+    tour.window().browse().welcome().offerTabs({});
     tour.window().showOperate(OperatePage::Health);
     tour.look("operate-empty", tour.window());
     tour.window().showWorkspace(nullptr);
@@ -172,6 +178,12 @@ void recordings(Tour& tour, ClassroomPage& classroom) {
     const QTemporaryDir folder;
     const QString file = folder.filePath(tour.text("election"));
     classroom.staged()->note(classroom.staged()->playback().moment(), tour.word("3 is the largest"));
+    findCommand(tour.window(), "help.about")->trigger();
+    tour.look("about", *tour.dialog<QMessageBox>());
+    tour.closeDialogs();
+    classroom.records().letGo([] {});
+    tour.look("unsaved-notes", *tour.dialog<QMessageBox>());
+    tour.closeDialogs();
     records.save(file);
     ASSERT_TRUE(tour.wait([&] { return QFile::exists(file); }));
     records.openToCompare(file);

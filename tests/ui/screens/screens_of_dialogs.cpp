@@ -263,6 +263,14 @@ void access(Tour& tour) {
     tour.press("aclBelow");
     tour.look("acl-below", *tour.dialog<AclBelowDialog>());
     tour.closeDialogs();
+    AclModel& acl = tour.page().aclPage().model();
+    acl.setData(acl.index(0, AclModel::Admin), Qt::Unchecked, Qt::CheckStateRole);
+    tour.press("aclApply");
+    tour.look("acl-lock-out", *tour.dialog<QDialog>("confirmation"));
+    tour.closeDialogs();
+    acl.add({zk::jute::kPermAll, {"digest", tour.word("bob:secret")}});
+    tour.look("acl-password", tour.window());
+    tour.press("aclDiscard");
     tour.page().tabs().setCurrentIndex(0);
 }
 

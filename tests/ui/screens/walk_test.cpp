@@ -2,6 +2,7 @@
 // another language. See inspection.h for what counts as wrong, and screens() for the way.
 #include "tests/ui/screens/inspection.h"
 #include "tests/ui/screens/tour.h"
+#include "ui/common/views/style.h"
 
 #include <QApplication>
 #include <QDialog>
@@ -11,6 +12,7 @@
 #include <QRegularExpression>
 #include <QXmlStreamReader>
 
+#include <QLabel>
 #include <set>
 
 namespace viv::test {
@@ -47,6 +49,7 @@ TEST_F(Walk, FindsNamesKeysAndTranslationsEverywhere) {
     goRound(tour);
     if (HasFatalFailure()) return;
     EXPECT_GT(focused.size(), 200);
+    EXPECT_TRUE(seen.contains("QMessageBox"));
 
     // What is a dialog is called one: the file tells that there is something to open.
     QStringList headers;
@@ -170,6 +173,19 @@ TEST_F(Walk, ADefaultCancelButtonIsFound) {
     EXPECT_FALSE(enterFindingIn(dialog).isEmpty());
     button->setText(QObject::tr("Save"));
     EXPECT_TRUE(enterFindingIn(dialog).isEmpty());
+}
+
+TEST(ClippedText, IsFoundAndPreventedWhenAnOpenDialogGainsText) {
+    for (const bool usesDialogColumn : {false, true}) {
+        QDialog dialog;
+        auto* column = usesDialogColumn ? makeDialogColumn(dialog) : new QVBoxLayout(&dialog);
+        auto* text = new QLabel(QStringLiteral("Short."), &dialog);
+        text->setWordWrap(true);
+        column->addWidget(text);
+        dialog.show();
+        text->setText(QStringLiteral("A warning that needs several lines. ").repeated(4));
+        EXPECT_EQ(cutOffIn(dialog).isEmpty(), usesDialogColumn);
+    }
 }
 
 } // namespace

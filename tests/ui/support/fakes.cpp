@@ -287,8 +287,11 @@ class FakeClient : public zk::client::Client {
         admitted_ = identity.auth == keeper_.password;
         done({});
     }
-    void request(zk::jute::OpCode, std::string, zk::client::Callback<std::string> done) override {
-        done(errorOf(ErrorCode::Unimplemented));
+    void request(zk::jute::OpCode op, std::string body, zk::client::Callback<std::string> done) override {
+        if (op != zk::jute::OpCode::GetData) return done(errorOf(ErrorCode::Unimplemented));
+        const auto* node = keeper_.find(zk::jute::decode<zk::jute::ReadRequest>(body)->path);
+        if (node == nullptr) return done(errorOf(ErrorCode::NoNode));
+        done(zk::jute::encode(zk::jute::GetDataResponse{node->data, node->stat}));
     }
     void close(std::function<void()> done) override { done(); }
     zk::client::RequestNumber lastRequest() const override { return 0; }

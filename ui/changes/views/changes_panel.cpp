@@ -110,7 +110,7 @@ void ChangesPanel::setBrowser(Browser* browser) {
     journalRows_->setSourceModel(session != nullptr ? &Journal::of(*session) : nullptr);
     const std::vector widths{110, 200, 180};
     for (int column = 0; column < std::min(int(widths.size()), pending_->header()->count()); ++column)
-        pending_->header()->resizeSection(column, widths[std::size_t(column)]);
+        pending_->header()->resizeSection(column, zoomed(widths[std::size_t(column)]));
     if (pending != nullptr) connect(pending, &PendingChanges::refused, this, &ChangesPanel::enable);
     enable();
 }

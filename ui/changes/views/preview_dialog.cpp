@@ -114,9 +114,9 @@ void PreviewDialog::count(std::vector<std::string> paths) {
     rows_->clear();
     rows_->setHorizontalHeaderLabels(columns);
     list_->setAccessibleName(tr("Affected znodes"));
-    list_->header()->resizeSection(Path, act_.showsAcls ? 270 : 310);
-    list_->header()->resizeSection(Size, 80);
-    if (act_.showsAcls) list_->header()->resizeSection(Special, 280);
+    list_->header()->resizeSection(Path, zoomed(act_.showsAcls ? 270 : 310));
+    list_->header()->resizeSection(Size, zoomed(80));
+    if (act_.showsAcls) list_->header()->resizeSection(Special, zoomed(280));
     copy_->setText(tr("&Copy as a script"));
     cancel_->setText(tr("Cancel"));
     retry_->hide();
@@ -346,7 +346,7 @@ void PreviewDialog::showReport() {
         rows_->appendRow({new QStandardItem(fromUtf8(failure.path)), reason});
     }
     list_->setAccessibleName(tr("Failed znodes"));
-    list_->header()->resizeSection(Path, 200);
+    list_->header()->resizeSection(Path, zoomed(200));
     list_->setCurrentIndex(rows_->index(0, 0));
     copy_->setText(tr("&Copy the report"));
     copy_->setVisible(rows_->rowCount() > 0);

@@ -39,7 +39,7 @@ RemainderDialog::RemainderDialog(const QString& source, const zk::acts::Remainde
          problem, tr("To transfer the rest, repeat the move. Ephemeral znodes cannot be moved.")}));
     auto* list = new Table(tr("Znodes that differ from the destination"), {0}, this);
     list->setModel(rows);
-    list->header()->resizeSection(0, 360);
+    list->header()->resizeSection(0, zoomed(360));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto* column = makeDialogColumn(*this);

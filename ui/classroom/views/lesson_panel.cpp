@@ -5,6 +5,7 @@
 #include "ui/classroom/views/lesson_question.h"
 #include "ui/classroom/views/lesson_text.h"
 #include "ui/common/views/command.h"
+#include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 
 #include <QAction>
@@ -57,7 +58,7 @@ LessonPanel::LessonPanel(QWidget& page)
       question_(new LessonQuestion(*words_)), counts_(new QPushButton(this)), on_(new QPushButton(this)),
       answers_(new QActionGroup(this)) {
     setObjectName(QStringLiteral("sidebar"));
-    setFixedWidth(kPanelWidth);
+    followZoom(*this, [this] { setFixedWidth(zoomed(kPanelWidth)); });
     makeCaption(*place_);
     title_->setFont(inBold(scaled(font(), kTitleSize)));
     for (QLabel* each : {place_, title_, text_, clients_, notice_})

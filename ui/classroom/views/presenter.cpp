@@ -142,6 +142,8 @@ void Presenter::enlargeWhilePresenting(QWidget& widget) {
 void Presenter::begin() {
     if (std::exchange(isOn_, true)) return;
     Q_EMIT aboutToMove(true);
+    for (auto& [widget, font] : enlarged_)
+        font = widget->font(); // The zoom may have changed.
     for (const auto& [widget, font] : enlarged_)
         widget->setFont(scaled(font, kPresentedTextFactor));
     view_.setSlideEditor([this](Slide& slide) { editSlide(slide); });

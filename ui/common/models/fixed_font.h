@@ -5,6 +5,9 @@
 
 namespace viv {
 
+// Returns the font at the current zoom.
 QFont fixedFont();
+// Returns the font at the size that the system specifies.
+QFont unzoomedFixedFont();
 
 } // namespace viv

@@ -84,7 +84,7 @@ std::span<const ChoiceRule> Settings::rules() {
             made += QString::fromLatin1(each);
         return made;
     };
-    static const std::array<ChoiceRule, 11> kRules = {{
+    static const std::array<ChoiceRule, 12> kRules = {{
         {Choice::Language, key("language"), QStringLiteral("system"), words({"system", "en", "zh_CN"})},
         {Choice::Theme, key("theme"), desktopIsDark() ? QStringLiteral("dark") : QStringLiteral("light"),
          words({"light", "dark", "contrast"})},
@@ -97,6 +97,7 @@ std::span<const ChoiceRule> Settings::rules() {
         {Choice::TypedName, key("typedName"), QStringLiteral("production"), words({"production", "always"})},
         {Choice::SessionTimeout, key("sessionTimeout"), 30, {}, 1, 3600},
         {Choice::LabsFolder, key("labsFolder"), QString()},
+        {Choice::Zoom, key("zoom"), 100, {}, 80, 200},
     }};
     return kRules;
 }

@@ -37,6 +37,7 @@ enum class Choice {
     TypedName,      // where a deletion wants the znode's name typed
     SessionTimeout, // seconds, of a new connection
     LabsFolder,     // empty: the usual place
+    Zoom,           // The size of all text, in percent.
 };
 
 struct ChoiceRule {

@@ -6,6 +6,7 @@
 #include "client/target.h"
 #include "ui/common/models/ini_format.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/models/shortcut_text.h"
 
 #include <QDir>
 #include <QFile>
@@ -197,6 +198,8 @@ class Reader {
         const QString name = simplified(parts.last());
         bool numbered = false;
         const int number = parts.size() == 3 ? parts[1].toInt(&numbered) : 0;
+        if (section == u"shortcuts" && parts.size() == 2 && parts.last().contains(u'.'))
+            return readShortcut(parts.last(), entry);
         if (section == u"connections" && numbered) return readConnectionEntry(connections_[number], entry);
         if (section == u"connections" && name == u"size") return;
         if (section == u"connections" ||
@@ -209,8 +212,16 @@ class Reader {
         if (section.isEmpty() || section == u"choices")
             for (const ChoiceRule& rule : Settings::rules())
                 if (simplified(rule.key.section(u'/', -1)) == name) return readChoice(rule, entry);
-        if (section == u"choices") warn(entry.line, unknownKey(entry));
+        if (section == u"choices" || section == u"shortcuts") warn(entry.line, unknownKey(entry));
         file_.values[entry.key] = entry.value;
+    }
+
+    void readShortcut(const QString& command, const IniEntry& entry) {
+        if (!parseShortcuts(entry.text))
+            warn(entry.line, zk::Core::tr("\"%1\" is not a valid shortcut; use a function key such as F7, or "
+                                          "a key with Ctrl or Alt, such as Ctrl+Alt+Y",
+                                          entry.text.left(80).toStdString()));
+        file_.values[QStringLiteral("shortcuts/") + command] = entry.text;
     }
 
     void readSchema(const IniEntry& entry) {

@@ -4,6 +4,7 @@
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/number_fields.h"
 #include "ui/common/views/plain_text.h"
+#include "ui/common/views/sizing.h"
 
 #include <QAbstractItemView>
 #include <QApplication>
@@ -31,7 +32,7 @@ QMainWindow::separator { background: %line; width: 3px; height: 3px; }
 QMainWindow::separator:hover { background: %accent; }
 QDockWidget { background: %ground; border: 1px solid %line; }
 QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
-QPushButton { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 5px 12px; min-height: 16px; }
+QPushButton { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 5px 12px; min-height: %buttonHeight; }
 QPushButton:hover { background: %hover; }
 QPushButton:focus { border-color: %accent; }
 QPushButton:disabled { color: %faint; }
@@ -50,7 +51,7 @@ QToolButton:checked { background: %selection; border-color: %accent; }
 QToolButton:checked:focus, QPushButton[primary="true"][danger="true"]:enabled:focus { border-color: %text; }
 QToolButton::menu-indicator { image: none; }
 QLineEdit, QSpinBox, QComboBox { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 4px 8px;
-  min-height: 18px; selection-background-color: %selection; selection-color: %text; }
+  min-height: %fieldHeight; selection-background-color: %selection; selection-color: %text; }
 QLineEdit:focus, QSpinBox:focus, QComboBox:focus { border-color: %accent; }
 QComboBox::drop-down { border: 0; width: 22px; }
 QComboBox::down-arrow { image: url(:/icons/arrow-%mode.svg); width: 12px; height: 12px; }
@@ -85,7 +86,7 @@ QMenuBar::item:selected { background: %selection; color: %text; }
 #workspaces QToolButton { color: %quiet; padding: 4px 8px; }
 #workspaces QToolButton:checked { color: %accent; background: %ground; }
 #workspaces QToolButton:focus { background: %selection; }
-#searchCommands { color: %quiet; text-align: left; min-width: 200px; }
+#searchCommands { color: %quiet; text-align: left; min-width: %searchWidth; }
 #searchCommands QLabel { padding-right: 8px; }
 QMenu { background: %ground; border: 1px solid %line; padding: 4px; }
 QMenu::item { padding: 5px 24px 5px 12px; border-radius: 4px; }
@@ -202,6 +203,9 @@ void applyTheme(QApplication& application, const Theme& theme, bool motion) {
         {"%crashed", theme.crashed}};
     for (const auto& [name, colour] : colours)
         sheet.replace(QLatin1String(name), colour.name());
+    for (const auto& [name, pixels] :
+         {std::pair("%searchWidth", 200), {"%fieldHeight", 18}, {"%buttonHeight", 16}})
+        sheet.replace(QLatin1String(name), QStringLiteral("%1px").arg(zoomed(pixels)));
     application.setStyleSheet(sheet);
     QPixmapCache::clear();
 }
@@ -261,6 +265,7 @@ QVBoxLayout* makeDialogColumn(QDialog& dialog) {
     auto* column = new QVBoxLayout(&dialog);
     column->setContentsMargins(16, 16, 16, 16);
     column->setSpacing(12);
+    keepTextVisible(dialog);
     return column;
 }
 

@@ -4,6 +4,7 @@
 
 #include "ui/common/models/fixed_font.h"
 #include "ui/common/models/theme.h"
+#include "ui/common/models/zoom.h"
 
 #include <QFont>
 

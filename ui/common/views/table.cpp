@@ -47,7 +47,7 @@ class RowDelegate : public QStyledItemDelegate {
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         return {kBefore + QFontMetrics(fontOf(option, index)).horizontalAdvance(index.data().toString()) +
                     kBehind,
-                kRowHeight};
+                zoomed(kRowHeight)};
     }
 
     // What is cut is told whole.

@@ -7,6 +7,7 @@
 #include "ui/common/models/settings_file.h"
 #include "ui/common/models/shared_file.h"
 
+#include <QCryptographicHash>
 #include <algorithm>
 #include <array>
 #include <tuple>
@@ -157,23 +158,44 @@ struct Place {
     std::string chroot;
 };
 
-// Nothing where the hosts are no connect string.
+// Returns the typed and the learned addresses. Through a tunnel, a loopback address means the SSH host.
+std::vector<zk::client::Address> knownAddressesOf(const Connection& connection) {
+    std::vector<zk::client::Address> all;
+    for (const QString& hosts : QStringList(connection.hosts) + connection.learned.addresses)
+        if (const auto parsed = zk::client::parseServers(hosts.toStdString()))
+            all.insert(all.end(), parsed->servers.begin(), parsed->servers.end());
+    const auto isOwn = [](const std::string& host) { return zk::isLoopback(host) || zk::isWildcard(host); };
+    for (zk::client::Address& server : all) {
+        if (connection.tunnel.on && isOwn(server.host))
+            server.host = connection.tunnel.host.section(u'@', -1).toStdString();
+        if (isOwn(server.host)) server.host = "localhost";
+    }
+    return all;
+}
+
 Place placeOf(const Connection& connection, const HostNames& names) {
     const auto parsed = zk::client::parseServers(connection.hosts.toStdString());
-    if (!parsed) return {};
-    Place place{{}, parsed->chroot};
-    for (zk::client::Address server : parsed->servers) {
-        const bool loopback = zk::isLoopback(server.host);
-        if (loopback) server.host = "localhost";
-        QString written = fromUtf8(zk::client::toString(server)).toLower();
-        // At the other end of a tunnel it is another machine.
-        if (loopback && connection.tunnel.on) written += QLatin1Char('@') + connection.tunnel.host.toLower();
-        place.servers += written;
-        if (connection.tunnel.on) continue;
+    Place place{connection.learned.fingerprints, parsed ? parsed->chroot : std::string()};
+    for (const zk::client::Address& server : knownAddressesOf(connection)) {
+        place.servers += fromUtf8(zk::client::toString(server)).toLower();
         for (const QString& address : names.addressesOf(fromUtf8(server.host)))
             place.servers += fromUtf8(zk::client::toString({address.toStdString(), server.port})).toLower();
     }
     return place;
+}
+
+// Returns the settings key for the fingerprints of a connection's hosts. "v1" is the version of their format.
+QString fingerprintsKeyOf(const Connection& connection) {
+    const QString route =
+        connection.hosts + u' ' + (connection.tunnel.on ? connection.tunnel.host : QString());
+    return QStringLiteral("fingerprints/v1/") +
+           QString::fromLatin1(
+               QCryptographicHash::hash(route.toUtf8(), QCryptographicHash::Sha256).left(8).toHex());
+}
+
+bool hasProtectedRoute(const std::vector<Connection>& all, const QString& key) {
+    return std::ranges::any_of(
+        all, [&](const Connection& one) { return one.isProtected() && fingerprintsKeyOf(one) == key; });
 }
 
 } // namespace
@@ -216,6 +238,9 @@ void Connections::change(const QString& name, const Connection* to) {
         std::erase_if(all, [&](const Connection& one) { return one.name == name; });
         if (to != nullptr) all.insert(std::upper_bound(all.begin(), all.end(), *to, comesBefore), *to);
         writeAll(settings_, all);
+        for (const Connection& former : all_)
+            if (const QString key = fingerprintsKeyOf(former); !hasProtectedRoute(all, key))
+                settings_.remove(key);
     });
     take(std::move(all));
     if (!kept) Q_EMIT notKept();
@@ -240,25 +265,35 @@ QStringList Connections::groups() const {
     return groups;
 }
 
-static bool isCareful(const Connection& one) {
-    return one.kind == Connection::Kind::Production || one.readOnly;
+Care Connections::strictestCare() const {
+    Care strictest;
+    for (const Connection& one : all_)
+        if (one.isProtected()) strictest = std::max(strictest, Care(one.kind, one.readOnly));
+    return strictest;
 }
 
-bool Connections::hasCareful() const {
-    return std::any_of(all_.begin(), all_.end(), isCareful);
+void Connections::storeFingerprints(const Connection& open) {
+    const QString key = fingerprintsKeyOf(open);
+    const QStringList& fingerprints = open.learned.fingerprints;
+    if (fingerprints.isEmpty() || !hasProtectedRoute(all_, key) ||
+        settings_.value(key).toStringList() == fingerprints)
+        return;
+    changeShared(settings_, [&] { settings_.setValue(key, fingerprints); });
 }
 
 void Connections::lookUp(const Connection& connection, std::function<void()> then) {
     QStringList hosts;
     const auto add = [&hosts](const Connection& of) {
-        if (const auto parsed = zk::client::parseConnectString(of.hosts.toStdString());
-            parsed && !of.tunnel.on)
-            for (const zk::client::Address& server : parsed->servers)
-                hosts += fromUtf8(server.host);
+        for (const zk::client::Address& server : knownAddressesOf(of)) {
+            const QString host = fromUtf8(server.host);
+            // Names behind a tunnel belong to another network.
+            if (of.tunnel.on && host != of.tunnel.host.section(u'@', -1)) continue;
+            if (host != u"localhost" && !zk::client::targetOf({server})) hosts += host;
+        }
     };
     for (const Connection& one : all_)
-        if (isCareful(one)) add(one);
-    if (hosts.isEmpty()) return then(); // there is nothing to be careful with
+        if (one.isProtected()) add(one);
+    if (strictestCare() == Care()) return then(); // there is nothing to be careful with
     add(connection);
     names_.lookUp(hosts, std::move(then));
 }
@@ -272,7 +307,12 @@ const Connection* Connections::sharingServers(const Connection& with) const {
     const Connection* found = nullptr;
     std::tuple<Connection::Kind, bool, bool> most;
     for (const Connection& one : all_) {
-        const Place place = placeOf(one, names_);
+        Connection known = one;
+        // Published ports change, so they count only for a tab, whose check has just listed them.
+        if (!with.learned.addresses.isEmpty())
+            known.learned = {published_.value(one.hosts),
+                             settings_.value(fingerprintsKeyOf(one)).toStringList()};
+        const Place place = placeOf(known, names_);
         const std::tuple care(one.kind, one.readOnly, place.chroot == wanted.chroot);
         if (!shares(place) || (found != nullptr && care <= most)) continue;
         found = &one;

@@ -59,6 +59,16 @@ struct Connection {
     };
     Sasl sasl = {};
 
+    // What an open tab has learned about its ensemble (see ensemble/identity.h). It is not saved.
+    struct Learned {
+        QStringList addresses, fingerprints; // Each address has the form "host:port".
+        bool operator==(const Learned&) const = default;
+    };
+    Learned learned = {};
+
+    // Returns true for a production or read-only connection.
+    bool isProtected() const { return kind == Kind::Production || readOnly; }
+
     bool operator==(const Connection&) const = default;
 };
 
@@ -90,8 +100,12 @@ class Connections : public QAbstractListModel {
     // too. `then`: at once where nothing has to be looked up.
     void lookUp(const Connection& connection, std::function<void()> then);
     HostNames& names() { return names_; }
-    // Production, or what is locked, is among them.
-    bool hasCareful() const;
+    // Returns the strictest settings of all protected connections, or the default if there is none.
+    Care strictestCare() const;
+    // If `open` uses the hosts of a protected connection, stores its fingerprints for sharingServers().
+    void storeFingerprints(const Connection& open);
+    // Sets the addresses at which the containers of a target currently publish their client ports.
+    void setPublished(const QString& target, const QStringList& addresses) { published_[target] = addresses; }
     // One that is not saved, with the kind, the lock and the colour that are known of its servers; with the
     // name, too, where it is the same part of their tree.
     Connection recognised(Connection unsaved) const;
@@ -110,6 +124,7 @@ class Connections : public QAbstractListModel {
 
     QSettings& settings_;
     HostNames names_;
+    QMap<QString, QStringList> published_;
     std::vector<Connection> all_;
 };
 

@@ -45,16 +45,16 @@ CertificateDialog::CertificateDialog(std::vector<zk::CertificateInfo> chain, QWi
     resize(980, 500);
     list_->setAccessibleName(tr("Certificate chain, starting with the server's certificate"));
     list_->setUniformItemSizes(true);
-    list_->setFixedHeight(kRowHeight * std::min(int(chain_.size()), 4) + 8);
+    list_->setFixedHeight(zoomed(kRowHeight) * std::min(int(chain_.size()), 4) + 8);
     list_->setVisible(chain_.size() > 1);
     for (std::size_t each = 0; each < chain_.size(); ++each)
         list_->addItem(tr("%1. %2").arg(each + 1).arg(fromUtf8(chain_[each].subject)));
     for (int row = 0; row < list_->count(); ++row)
-        list_->item(row)->setSizeHint({0, kRowHeight});
+        list_->item(row)->setSizeHint({0, zoomed(kRowHeight)});
     details_->setHorizontalHeaderLabels({tr("Field"), tr("Value")});
     auto* table = new Table(tr("Certificate fields"), {1}, this);
     table->setModel(details_);
-    table->header()->resizeSection(0, 170);
+    table->header()->resizeSection(0, zoomed(170));
     auto* copy = new QPushButton(icon(QStringLiteral("copy")), tr("&Copy as PEM"), this);
     auto* close = new QPushButton(tr("Close"), this);
     connect(list_, &QListWidget::currentRowChanged, this, &CertificateDialog::showAt);

@@ -400,8 +400,16 @@ void ConnectDialog::readZooCfg() {
     if (!text) return say(fromCore(text.error().sentence()));
     const auto hosts = zk::config::connectStringOf(*text, path.toStdString());
     if (!hosts) return say(fromCore(hosts.error().sentence()));
-    hosts_->setCurrentText(fromUtf8(*hosts));
-    say({});
+    hosts_->setCurrentText(fromUtf8(hosts->connectString));
+    if (hosts->needsTls) {
+        Connection::Tls tls = tls_->tls();
+        tls.on = true;
+        tls_->show(tls, secrets());
+    }
+    say(oneAfterTheOther(
+        {fromCore(hosts->warning), hosts->needsTls ? tr("These servers require TLS, so it has been turned "
+                                                        "on. Choose the certificates on the TLS tab.")
+                                                   : QString()}));
 }
 
 QString ConnectDialog::problemOf(const Connection& entered) {

@@ -1,6 +1,5 @@
 #include "ui/connections/views/connection_tabs.h"
 
-#include "config/connect.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/icons.h"
@@ -173,10 +172,7 @@ void ConnectionTabs::add(Session* session, const Connection& connection) {
     connect(close, &QToolButton::clicked, this, [this, session] { Q_EMIT closeAsked(session); });
     bar_->setTabButton(tab, QTabBar::RightSide, close);
     showTitle(tab);
-    connect(session, &Session::statusChanged, browser, [this, session, browser, known = false]() mutable {
-        showState(tabOf(session));
-        if (session->connected() && !std::exchange(known, true)) lookAtMembers(browser);
-    });
+    connect(session, &Session::statusChanged, browser, [this, session] { showState(tabOf(session)); });
     showState(tab);
     showCurrent();
 }
@@ -207,33 +203,37 @@ void ConnectionTabs::treat(int tab, Care care) {
     showTitle(tab);
 }
 
-// The members of an ensemble tell whose it is, whatever name, address or member one has come by.
-void ConnectionTabs::lookAtMembers(Browser* browser) {
-    Session* session = browser->session();
-    if (saved_ == nullptr || !saved_->hasCareful() || !session->options().connect.chroot.empty()) return;
-    session->data(
-        "/zookeeper/config", false, browser, [this, browser](const zk::Result<zk::client::Data>& read) {
-            if (!read || browser->session() == nullptr) return;
-            const auto hosts = zk::config::connectStringOf(read->bytes.value_or(""), "/zookeeper/config");
-            if (!hosts) return; // of an old server
-            Connection members = browser->connection();
-            members.hosts = fromUtf8(*hosts);
-            saved_->lookUp(members, [this, members, browser = QPointer<Browser>(browser)] {
-                if (browser) treatAsMembers(*browser, members);
-            });
-        });
+const Connection& ConnectionTabs::connectionOf(const Session* session) const {
+    return browserOf(tabOf(session))->connection();
 }
 
-void ConnectionTabs::treatAsMembers(Browser& browser, const Connection& members) {
-    const int tab = tabOf(browser.session());
-    const Care care = saved_->careOf(members);
-    if (tab < 0 || care <= std::max(cares_[&browser], Care(members.kind, members.readOnly))) return;
-    treat(tab, care);
-    showCurrent();
-    const Connection* known = saved_->sharingServers(members);
-    browser.say(
-        tr("This is the same ensemble as “%1” (%2), so the same write protection applies to this connection.")
-            .arg(known->name, kindWord(known->kind).toLower()));
+// Returns the protection that the tab has, or that the user has knowingly turned off.
+Care ConnectionTabs::settledCare(const Browser& browser) const {
+    return std::max(cares_.at(&browser), Care(browser.connection().kind, browser.connection().readOnly));
+}
+
+bool ConnectionTabs::mayNeedProtection(const Session* session) const {
+    const int tab = tabOf(session);
+    return tab >= 0 && saved_->strictestCare() > settledCare(*browserOf(tab));
+}
+
+void ConnectionTabs::recognise(const Session* session, const Connection::Learned& learned) {
+    if (tabOf(session) < 0) return;
+    Connection identified = connectionOf(session);
+    identified.learned = learned;
+    browserOf(tabOf(session))->setConnection(identified);
+    saved_->storeFingerprints(identified);
+    for (Browser* browser : browsers()) {
+        const Care care = saved_->careOf(browser->connection()), settled = settledCare(*browser);
+        cares_[browser] = care;
+        if (care <= settled) continue;
+        treat(tabOf(browser->session()), {care.first, care.second || browser->connection().readOnly});
+        showCurrent();
+        const Connection* known = saved_->sharingServers(browser->connection());
+        browser->say(tr("This is the same ensemble as “%1” (%2), so the same write protection applies to "
+                        "this connection.")
+                         .arg(known->name, kindWord(known->kind).toLower()));
+    }
 }
 
 QString ConnectionTabs::title(int tab) const {

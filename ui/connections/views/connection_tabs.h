@@ -55,6 +55,13 @@ class ConnectionTabs : public QWidget {
     ViewChoices* viewChoices() const { return viewChoices_; }
     // Those that are saved: what is said of their servers holds for the tabs that are open, too.
     void setSaved(Connections* saved);
+    // Returns the connection of the session's tab, or an empty one if it has no tab.
+    const Connection& connectionOf(const Session* session) const;
+    // Returns true if a saved connection has stricter settings than are known to apply to the session's tab.
+    bool mayNeedProtection(const Session* session) const;
+    // Records what the session has learned about its ensemble. Then protects each tab that turns out to share
+    // an ensemble with a stricter saved connection. It never unlocks a tab.
+    void recognise(const Session* session, const Connection::Learned& learned);
     // What all of them follow.
     void setSettings(Settings* settings) { settings_ = settings; }
     Settings* settings() const { return settings_; }
@@ -77,8 +84,7 @@ class ConnectionTabs : public QWidget {
     void showMenu(const QPoint& where);
     void treatAsSaved();
     void treat(int tab, Care care);
-    void lookAtMembers(Browser* browser);
-    void treatAsMembers(Browser& browser, const Connection& members);
+    Care settledCare(const Browser& browser) const;
     void showTitle(int tab);
     QString title(int tab) const;
     QWidget* placeOf(Browser* browser) const;

@@ -3,6 +3,7 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/models/connections.h"
@@ -27,7 +28,7 @@ class ConnectionDelegate : public QStyledItemDelegate {
     using QStyledItemDelegate::QStyledItemDelegate;
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {120, kRowHeight};
+        return {120, zoomed(kRowHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -108,12 +109,12 @@ void ConnectionsPanel::show(Connections* connections) {
         const int rows = connections_->rowCount();
         hint_->setVisible(rows == 0);
         list_->setVisible(rows > 0);
-        list_->setMinimumHeight(std::min(rows, kFewestSavedRows) * kRowHeight + 8);
-        list_->setMaximumHeight(rows * kRowHeight + 8);
+        list_->setMinimumHeight(std::min(rows, kFewestSavedRows) * zoomed(kRowHeight) + 8);
+        list_->setMaximumHeight(rows * zoomed(kRowHeight) + 8);
     };
     connect(connections, &QAbstractItemModel::modelReset, this, fit);
     connect(connections, &QAbstractItemModel::rowsRemoved, this, fit);
-    fit();
+    followZoom(*this, fit);
 }
 
 void ConnectionsPanel::remove() {

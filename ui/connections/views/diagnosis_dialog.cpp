@@ -31,10 +31,10 @@ DiagnosisDialog::DiagnosisDialog(zk::ensemble::Examiner& examiner, const zk::cli
     setAttribute(Qt::WA_DeleteOnClose);
     resize(880, 460);
     table_->setModel(&model_);
-    table_->header()->resizeSection(DiagnosisModel::Step, 150);
-    table_->header()->resizeSection(DiagnosisModel::Server, 160);
-    table_->header()->resizeSection(DiagnosisModel::Outcome, 90);
-    table_->header()->resizeSection(DiagnosisModel::Time, 80);
+    table_->header()->resizeSection(DiagnosisModel::Step, zoomed(150));
+    table_->header()->resizeSection(DiagnosisModel::Server, zoomed(160));
+    table_->header()->resizeSection(DiagnosisModel::Outcome, zoomed(90));
+    table_->header()->resizeSection(DiagnosisModel::Time, zoomed(80));
     progress_->setRange(0, 0);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("In progress"));

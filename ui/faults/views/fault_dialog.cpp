@@ -72,7 +72,7 @@ QSpinBox* FaultDialog::addDelayField(const QString& label, const char* name, zk:
     field->setSingleStep(50);
     field->setSuffix(tr("%1 ms").arg(QString()));
     field->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    field->setFixedWidth(140);
+    field->setFixedWidth(zoomed(140));
     form_->addRow(label, field);
     return field;
 }

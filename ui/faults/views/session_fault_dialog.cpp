@@ -43,7 +43,7 @@ void SessionFaultDialog::addTable() {
     header.setSectionResizeMode(LabSessionList::Server, QHeaderView::ResizeToContents);
     header.setSectionResizeMode(LabSessionList::Ephemerals, QHeaderView::ResizeToContents);
     table_->ensurePolished();
-    if (!choosing_) table_->setFixedHeight(header.sizeHint().height() + kRowHeight + 4);
+    if (!choosing_) table_->setFixedHeight(header.sizeHint().height() + zoomed(kRowHeight) + 4);
     form().addRow(table_);
     connect(sessions_, &LabSessionList::refreshed, this, &SessionFaultDialog::onSessionsRefreshed);
     connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {

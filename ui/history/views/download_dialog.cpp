@@ -1,6 +1,7 @@
 #include "ui/history/views/download_dialog.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/models/zoom.h"
 #include "ui/common/views/file_field.h"
 #include "ui/connections/models/ssh_asker.h"
 #include "ui/operate/views/monitor_settings_dialog.h"
@@ -50,7 +51,7 @@ DownloadDialog::DownloadDialog(const std::vector<EnsembleHealth*>& connections,
     port_->setObjectName(QStringLiteral("adminPort"));
     port_->setRange(1, 65535);
     port_->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    port_->setFixedWidth(80);
+    port_->setFixedWidth(zoomed(80));
     method_->addItem(tr("User and password (digest)"), QStringLiteral("digest"));
     method_->addItem(tr("Client certificate (x509)"), QStringLiteral("x509"));
     method_->addItem(tr("IP address (ip)"), QStringLiteral("ip"));

@@ -5,6 +5,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/history/models/directory_text.h"
 #include "ui/history/models/history_moments.h"
@@ -119,7 +120,9 @@ void HistoryPage::addMomentControls(QWidget& bar) {
         tr("Type a time, such as 20:14 or 2026-03-01 20:14:07,\nor a zxid, such as 0x700000012 "
            "or 7.18. Then press Enter."));
     moment_->setFont(fixedFont());
-    moment_->setFixedWidth(QFontMetrics(fixedFont()).horizontalAdvance(fullTimeText({})) + 28);
+    followZoom(*moment_, [this] {
+        moment_->setFixedWidth(QFontMetrics(fixedFont()).horizontalAdvance(fullTimeText({})) + 28);
+    });
     label->setBuddy(moment_);
     connect(moment_, &QLineEdit::returnPressed, this, &HistoryPage::goToTypedMoment);
     connect(moment_, &QLineEdit::textEdited, this, [this] { momentProblem_->hide(); });

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/lab_from_tree.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/zoom.h"
 #include "ui/history/models/directory_text.h"
 #include "ui/labs/models/labs_model.h"
 #include "ui/labs/views/lab_dialog.h"
@@ -36,7 +37,7 @@ LabFromDialog::LabFromDialog(std::shared_ptr<const zk::inspect::PastTree> tree, 
     servers_->setObjectName(QStringLiteral("servers"));
     servers_->setRange(1, LabDialog::kServersAtMost);
     servers_->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    servers_->setFixedWidth(80);
+    servers_->setFixedWidth(zoomed(80));
     form().addRow(tr("&Name"), name_);
     form().addRow(tr("Se&rvers"), servers_);
     addNote(tr(

@@ -85,7 +85,7 @@ void PastZnodePane::makeHead() {
 void PastZnodePane::makePages() {
     pages_ = new QStackedWidget(this);
     pages_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    pages_->setMinimumHeight(2 * kRowHeight + 8);
+    pages_->setMinimumHeight(2 * zoomed(kRowHeight) + 8);
     editor_ = new ValueEditor(pages_);
     // In Operate, Alt with a digit chooses a page, so the editor's view modes must not use these keys.
     const auto* modes = editor_->findChild<QWidget*>(QStringLiteral("viewModes"));

@@ -26,7 +26,7 @@ TransactionTable::TransactionTable(TransactionModel& model, QScrollBar& scrollBa
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setAutoScroll(false);
     resizeColumnToContents(TransactionModel::Details); // It stretches, so this is only its minimum.
-    setMinimumHeight(2 * kRowHeight + 4);
+    setMinimumHeight(2 * zoomed(kRowHeight) + 4);
     connect(&scrollBar_, &QScrollBar::valueChanged, this, &TransactionTable::updateWindow);
     connect(&model_, &TransactionModel::selectionChanged, this, [this] {
         selected_ = -1;
@@ -37,7 +37,7 @@ TransactionTable::TransactionTable(TransactionModel& model, QScrollBar& scrollBa
 }
 
 int TransactionTable::wholeRows() const {
-    return std::max(viewport()->height() / kRowHeight, 1);
+    return std::max(viewport()->height() / zoomed(kRowHeight), 1);
 }
 
 void TransactionTable::updateWindow() {
@@ -127,7 +127,7 @@ void TransactionTable::paintEvent(QPaintEvent* event) {
     const std::int64_t row = beforeMoment_ - std::int64_t(model_.first());
     if (model_.rowCount() == 0 || row < 0 || row > model_.rowCount()) return;
     QPainter painter(viewport());
-    painter.fillRect(0, std::max(int(row) * kRowHeight - 2, 0), viewport()->width(), 2,
+    painter.fillRect(0, std::max(int(row) * zoomed(kRowHeight) - 2, 0), viewport()->width(), 2,
                      themeOf(*this).accent);
 }
 

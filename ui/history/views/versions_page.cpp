@@ -27,7 +27,7 @@ VersionsPage::VersionsPage(QWidget* parent)
     list_->setObjectName(QStringLiteral("versions"));
     list_->setModel(model_);
     list_->header()->setResizeContentsPrecision(100);
-    list_->setMinimumSize(160, 2 * kRowHeight);
+    list_->setMinimumSize(160, 2 * zoomed(kRowHeight));
     splitter_->setHandleWidth(1);
     splitter_->setChildrenCollapsible(false);
     difference_ = makeDifference();

@@ -34,7 +34,7 @@ QSpinBox* makeNumber(QWidget* parent, const char* name, int least, int most, int
     number->setRange(least, most);
     number->setValue(value);
     number->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    number->setFixedWidth(80);
+    number->setFixedWidth(zoomed(80));
     return number;
 }
 

@@ -28,7 +28,7 @@ Table* makeList(QDialog* dialog, const char* name, const QString& title, const Q
     auto* list = new Table(title, {0}, dialog);
     list->setObjectName(QString::fromLatin1(name));
     list->setModel(rows);
-    list->header()->resizeSection(0, 300);
+    list->header()->resizeSection(0, zoomed(300));
     list->setFixedHeight(kListHeight);
     list->hide();
     return list;

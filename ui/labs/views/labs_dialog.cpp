@@ -38,7 +38,7 @@ LabsDialog::LabsDialog(LabsModel& model, QWidget* parent)
     list_->setModel(&model);
     const int widths[] = {150, 130, 110, 110, 80, 120};
     for (int column = 0; column < int(std::size(widths)); ++column)
-        list_->header()->resizeSection(column, widths[column]);
+        list_->header()->resizeSection(column, zoomed(widths[column]));
     connect(list_, &QTreeView::activated, open_, &QPushButton::click);
     connect(list_->selectionModel(), &QItemSelectionModel::currentChanged, this, &LabsDialog::refresh);
     connect(&model, &QAbstractItemModel::modelReset, this, &LabsDialog::selectAgain);

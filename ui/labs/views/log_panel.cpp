@@ -95,8 +95,8 @@ void LogPanel::show(LogModel& model, const ServersModel* servers, std::optional<
     servers_ = servers;
     only_ = only;
     table_->setModel(model_);
-    table_->header()->resizeSection(LogModel::Time, 120);
-    table_->header()->resizeSection(LogModel::Server, 70);
+    table_->header()->resizeSection(LogModel::Time, zoomed(120));
+    table_->header()->resizeSection(LogModel::Server, zoomed(70));
     connect(model_, &QAbstractItemModel::rowsAboutToBeInserted, this, [this] {
         const QScrollBar* scroll = table_->verticalScrollBar();
         following_ = scroll->value() >= scroll->maximum() - 1;

@@ -85,14 +85,14 @@ ServerPage::ServerPage(OpenLab& lab, zk::Sid sid, QWidget* parent)
     state_->setObjectName(QStringLiteral("serverState"));
     state_->setFont(scaled(state_->font(), 1.2));
     Table* facts = makeRows(facts_, tr("Server status"), {tr("Property"), tr("Value")}, {1}, this);
-    facts->header()->resizeSection(0, 180);
+    facts->header()->resizeSection(0, zoomed(180));
     Table* connections = makeRows(connections_, tr("Connected clients"),
                                   {tr("Address"), tr("Session"), tr("Timeout"), tr("Received"), tr("Sent"),
                                    tr("Latency"), tr("Status")},
                                   {0, 1}, this);
     const int widths[] = {150, 170, 80, 90, 80, 80};
     for (int column = 0; column < int(std::size(widths)); ++column)
-        connections->header()->resizeSection(column, widths[column]);
+        connections->header()->resizeSection(column, zoomed(widths[column]));
     configuration_->setObjectName(QStringLiteral("zoo.cfg"));
     configuration_->setReadOnly(true);
     configuration_->setFont(fixedFont());

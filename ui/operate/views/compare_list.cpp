@@ -42,7 +42,7 @@ class DifferenceCheckDelegate : public QStyledItemDelegate {
         : QStyledItemDelegate(parent), example_(example) {}
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {kWidth, kRowHeight};
+        return {kWidth, zoomed(kRowHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,

@@ -18,7 +18,7 @@ class EnsembleRowDelegate : public QStyledItemDelegate {
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
         const bool heading = !(index.flags() & Qt::ItemIsEnabled);
-        return {120, !heading ? 30 : index.row() == 0 ? 36 : 44};
+        return {120, zoomed(!heading ? 30 : index.row() == 0 ? 36 : 44)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,

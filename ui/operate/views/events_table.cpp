@@ -23,7 +23,7 @@ class HealthEventDelegate : public QStyledItemDelegate {
     using QStyledItemDelegate::QStyledItemDelegate;
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {80, kRowHeight};
+        return {80, zoomed(kRowHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,

@@ -105,7 +105,7 @@ QWidget* HealthPage::makeHistory(QWidget* parent) {
     charts_->setMaximumHeight(kHighestHealthCharts);
     events_ = new EventsTable(history);
     events_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    events_->setMinimumHeight(2 * kRowHeight);
+    events_->setMinimumHeight(2 * zoomed(kRowHeight));
     auto* column = makeInnerColumn(history, 0);
     column->addWidget(charts_, 3);
     column->addSpacing(10);

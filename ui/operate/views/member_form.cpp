@@ -79,7 +79,7 @@ QSpinBox* MemberForm::makePort(const char* name) {
     port->setObjectName(QLatin1String(name));
     port->setRange(1, 0xffff);
     port->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    port->setFixedWidth(80);
+    port->setFixedWidth(zoomed(80));
     return port;
 }
 

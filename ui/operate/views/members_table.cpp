@@ -29,7 +29,7 @@ class MemberCellDelegate : public QStyledItemDelegate {
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const int sign = index.column() <= MembersModel::State ? kMemberSignWidth : 0;
         const int text = QFontMetrics(fontOf(option, index)).horizontalAdvance(index.data().toString());
-        return {2 * kMemberCellPadding + sign + text + 1, kMemberRowHeight};
+        return {2 * kMemberCellPadding + sign + text + 1, zoomed(kMemberRowHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -146,8 +146,9 @@ void MembersTable::fitColumns() {
     for (int column = 0; column < MembersModel::Columns; ++column)
         setColumnWidth(column,
                        needed_[std::size_t(column)] + extra / shown + (column == 0 ? extra % shown : 0));
-    setFixedHeight(header()->sizeHint().height() + std::max(model_->rowCount(), 1) * kMemberRowHeight +
-                   2 * frameWidth() + (spare < 0 ? horizontalScrollBar()->sizeHint().height() : 0));
+    setFixedHeight(header()->sizeHint().height() +
+                   std::max(model_->rowCount(), 1) * zoomed(kMemberRowHeight) + 2 * frameWidth() +
+                   (spare < 0 ? horizontalScrollBar()->sizeHint().height() : 0));
 }
 
 } // namespace viv

@@ -87,7 +87,7 @@ QFormLayout* MonitorSettingsDialog::makeForm() {
     const auto add = [this, form](const QString& label, QWidget* field, const QString& explanation) {
         if (auto* number = qobject_cast<QSpinBox*>(field)) {
             number->setButtonSymbols(QAbstractSpinBox::NoButtons);
-            number->setFixedWidth(160);
+            number->setFixedWidth(zoomed(160));
         }
         field->setAccessibleDescription(explanation);
         form->addRow(label, field);

@@ -1,6 +1,7 @@
 #include "ui/operate/views/operate_workspace.h"
 
 #include "ui/common/views/icons.h"
+#include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connection_tabs.h"
 #include "ui/history/models/open_directories.h"
@@ -72,7 +73,10 @@ QWidget* OperateWorkspace::makeEmptyState() {
     text->setAlignment(Qt::AlignCenter);
     text->setFixedWidth(420);
     makeQuiet(*text);
-    text->setMinimumHeight(text->heightForWidth(420));
+    followZoom(*text, [text] {
+        text->setMinimumHeight(
+            text->fontMetrics().boundingRect(0, 0, 420, 0, Qt::TextWordWrap, text->text()).height());
+    });
     auto* open = new QPushButton(tr("Connect to ZooKeeper…"), empty);
     open->setObjectName(QStringLiteral("operateConnect"));
     makePrimary(*open);

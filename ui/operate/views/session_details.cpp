@@ -51,7 +51,7 @@ SessionDetails::SessionDetails(EnsembleHealth& health, const SessionOwnership& o
         list.table->setToolTip(tr("Double-click a path or press Enter to open it in Browse."));
         list.table->setModel(list.model);
         list.table->header()->hide();
-        list.table->setMinimumHeight(2 * kRowHeight);
+        list.table->setMinimumHeight(2 * zoomed(kRowHeight));
         connect(list.table, &Table::activated, this,
                 [this](const QModelIndex& index) { open(index.data().toString()); });
         grid->addWidget(list.caption, 1, kind);

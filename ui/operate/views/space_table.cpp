@@ -23,7 +23,7 @@ class SpaceCellDelegate : public QStyledItemDelegate {
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
         const int text = QFontMetrics(fixedFont()).horizontalAdvance(index.data().toString());
-        return {text + 2 * kSpaceCellMargin, kRowHeight};
+        return {text + 2 * kSpaceCellMargin, zoomed(kRowHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,

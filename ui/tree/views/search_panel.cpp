@@ -58,7 +58,7 @@ SearchPanel::SearchPanel(QWidget* parent)
     text_->installEventFilter(this);
     root_->installEventFilter(this);
     setSession(nullptr);
-    list_->header()->resizeSection(0, 420);
+    list_->header()->resizeSection(0, zoomed(420));
 }
 
 QWidget* SearchPanel::makeQuestion() {

@@ -40,7 +40,7 @@ class NodeDelegate : public QStyledItemDelegate {
     }
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {120, kRowHeight};
+        return {120, zoomed(kRowHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -186,7 +186,7 @@ void TreeView::setModel(QAbstractItemModel* model) {
     header()->setAccessibleName(tr("Columns"));
     header()->setMinimumSectionSize(48);
     for (int column = 0; column < TreeModel::ColumnCount; ++column)
-        header()->resizeSection(column, kWidths[column]);
+        header()->resizeSection(column, zoomed(kWidths[column]));
     setColumns({});
 }
 
@@ -196,7 +196,7 @@ void TreeView::setColumns(const std::vector<int>& columns) {
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(TreeModel::Name,
                                    columns.empty() ? QHeaderView::Stretch : QHeaderView::Interactive);
-    if (!columns.empty()) header()->resizeSection(TreeModel::Name, kWidths[0]);
+    if (!columns.empty()) header()->resizeSection(TreeModel::Name, zoomed(kWidths[0]));
     setHeaderHidden(columns.empty());
     setHorizontalScrollBarPolicy(columns.empty() ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
 }

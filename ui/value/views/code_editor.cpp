@@ -84,7 +84,7 @@ class TextView : public QsciScintilla {
 } // namespace
 
 CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
-    : QWidget(parent), sci_(new TextView(this, [this] { tellChange(); })), letters_(fixedFont()) {
+    : QWidget(parent), sci_(new TextView(this, [this] { tellChange(); })), letters_(unzoomedFixedFont()) {
     sci_->setUtf8(true);
     sci_->setAccessibleName(accessibleName);
     sci_->setMarginType(0, QsciScintilla::NumberMargin);
@@ -138,7 +138,8 @@ void CodeEditor::freeKeys() {
         const int plain = key & ~int(Qt::KeyboardModifierMask);
         const bool usual = plain == Qt::Key_Z || plain == Qt::Key_Y || plain == Qt::Key_X ||
                            plain == Qt::Key_C || plain == Qt::Key_V || plain == Qt::Key_A;
-        return letter && control && !usual;
+        const bool zooms = plain == Qt::Key_Plus || plain == Qt::Key_Minus; // The window zooms all text.
+        return control && (zooms || (letter && !usual));
     };
     for (QsciCommand* command : sci_->standardCommands()->commands()) {
         if (isOurs(command->key())) command->setKey(0);

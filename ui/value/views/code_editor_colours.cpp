@@ -79,7 +79,7 @@ void CodeEditor::setLetters(const QFont& font) {
 
 void CodeEditor::colour() {
     const Theme& theme = themeOf(*this);
-    const QFont& font = letters_;
+    const QFont font = zoomed(letters_);
     if (lexer_) {
         lexer_->setDefaultColor(theme.text);
         lexer_->setDefaultPaper(theme.ground);
@@ -120,6 +120,7 @@ void CodeEditor::colour() {
 void CodeEditor::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange) colour();
+    if (event->type() == QEvent::FontChange) setLetters(letters_);
 }
 
 } // namespace viv

@@ -17,7 +17,7 @@ constexpr int kPerLine = 16, kMargin = 8, kOffsetDigits = 8;
 constexpr std::size_t kCopied = 1024 * 1024; // as many bytes are put on the clipboard at once
 } // namespace
 
-HexView::HexView(QWidget* parent) : QAbstractScrollArea(parent), letters_(fixedFont()) {
+HexView::HexView(QWidget* parent) : QAbstractScrollArea(parent), letters_(unzoomedFixedFont()) {
     setFocusPolicy(Qt::StrongFocus);
     setObjectName(QStringLiteral("hex"));
     setAccessibleName(tr("Value in hex"));
@@ -48,7 +48,7 @@ QString HexView::place() const {
 }
 
 void HexView::measure() {
-    const QFontMetrics metrics(letters_);
+    const QFontMetrics metrics(zoomed(letters_));
     letter_ = std::max(1, metrics.horizontalAdvance(QLatin1Char('0')));
     line_ = metrics.height() + 2;
     const int lines = int(buffer_.size() / kPerLine) + 1;
@@ -119,7 +119,7 @@ void HexView::paintLine(QPainter& painter, std::size_t line, int y) {
 void HexView::paintEvent(QPaintEvent*) {
     QPainter painter(viewport());
     painter.fillRect(viewport()->rect(), themeOf(*this).ground);
-    painter.setFont(letters_);
+    painter.setFont(zoomed(letters_));
     painter.translate(-horizontalScrollBar()->value(), 0);
     const int lines = int(buffer_.size() / kPerLine) + 1;
     for (int line = verticalScrollBar()->value(), y = line_; line < lines && y < viewport()->height() + line_;

@@ -109,11 +109,11 @@ ValueEditor::ValueEditor(QWidget* parent)
 void ValueEditor::follow(Settings& settings) {
     const auto take = [this, &settings](Choice choice) {
         if (choice == Choice::ValueLetters) {
-            QFont font = fixedFont();
+            QFont font = unzoomedFixedFont();
             if (const int points = settings.value(choice).toInt(); points > 0) font.setPointSize(points);
             text_->setLetters(font);
             hex_->setLetters(font);
-            java_->setFont(font);
+            java_->setFont(zoomed(font));
         } else if (choice == Choice::LargeValue) {
             shownAtOnce_ = std::size_t(settings.value(choice).toInt()) * 1024;
             if (!modified()) showDocument(); // what somebody types is not cut short

@@ -22,7 +22,7 @@ class CommandDelegate : public QStyledItemDelegate {
     using QStyledItemDelegate::QStyledItemDelegate;
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {120, kRowHeight};
+        return {120, zoomed(kRowHeight)};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -100,7 +100,7 @@ void CommandPalette::type(const QString& text) {
 bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
     if (watched != line_ || event->type() != QEvent::KeyPress) return QDialog::eventFilter(watched, event);
     const int key = static_cast<QKeyEvent*>(event)->key();
-    const int row = list_->currentIndex().row(), page = std::max(1, list_->height() / kRowHeight - 1);
+    const int row = list_->currentIndex().row(), page = std::max(1, list_->height() / zoomed(kRowHeight) - 1);
     const auto choose = [&](int to) {
         list_->setCurrentIndex(commands_->index(std::clamp(to, 0, std::max(0, commands_->rowCount() - 1))));
         return true;

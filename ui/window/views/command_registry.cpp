@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/models/shared_file.h"
+#include "ui/common/models/shortcut_text.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -17,11 +18,12 @@ namespace viv {
 
 static const QString kShortcutsKey = QStringLiteral("shortcuts");
 
-// Returns false for keys that are invalid, or that text fields and lists need.
-static bool isAssignable(const QKeySequence& keys) {
-    if (keys.count() != 1 || keys[0].key() == Qt::Key_unknown) return false;
-    return (keys[0].key() >= Qt::Key_F1 && keys[0].key() <= Qt::Key_F35) ||
-           keys[0].keyboardModifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
+// Returns the identifiers of the commands that have stored shortcuts, as they are spelt in the file.
+static QStringList storedCommandIds(QSettings& file) {
+    file.beginGroup(kShortcutsKey);
+    const QStringList ids = file.allKeys();
+    file.endGroup();
+    return ids;
 }
 
 // Returns true if the widgets are on different pages of a stack, and thus never visible together.
@@ -66,10 +68,10 @@ QList<CommandAction*> CommandRegistry::commands() {
         if (one->section == MenuSection::None) return false;
         return other->section == MenuSection::None || one->section < other->section;
     });
+    applyShortcuts(all);
     QHash<QString, qsizetype> positions;
     for (CommandAction* command : std::as_const(all)) {
         command->refresh();
-        command->setShortcuts(shortcutsOf(*command));
         if (command->context == CommandContext::Window && !window_.actions().contains(command))
             window_.addAction(command);
         if (!command->isVisible()) continue;
@@ -97,14 +99,45 @@ void CommandRegistry::fill(QMenu& menu, MenuSection first, MenuSection last) {
     }
 }
 
-// An invalid shortcut in a manually edited file leaves the default in effect.
-QList<QKeySequence> CommandRegistry::shortcutsOf(const CommandAction& command) const {
-    const QVariant stored = settings_.file().value(kShortcutsKey + u'/' + command.id);
-    if (!stored.isValid()) return command.defaultKeys;
-    const QString text = stored.toStringList().join(u','); // An unquoted comma splits the value.
-    if (text.isEmpty()) return {};
-    const QList<QKeySequence> keys = QKeySequence::listFromString(text);
-    return std::ranges::all_of(keys, isAssignable) ? keys : command.defaultKeys;
+// Qt ignores a shortcut that two commands have. A stored shortcut therefore overrides a default one, and of
+// two stored ones the first in menu order applies. An invalid entry leaves the default in effect.
+void CommandRegistry::applyShortcuts(const QList<CommandAction*>& all) {
+    QHash<QString, QList<QKeySequence>> stored;
+    for (const QString& id : storedCommandIds(settings_.file()))
+        if (const auto keys = parseShortcuts(settings_.file().value(kShortcutsKey + u'/' + id).toString()))
+            stored[id.toLower()] = *keys;
+    QList<CommandAction*> customised;
+    const auto assign = [&](CommandAction& command, QList<QKeySequence> keys) {
+        for (const CommandAction* other : std::as_const(customised))
+            for (const QKeySequence& taken : other->shortcuts()) {
+                if (!keys.contains(taken) || other->id == command.id || !contextsOverlap(command, *other))
+                    continue;
+                keys.removeAll(taken);
+                reportConflict(
+                    tr("Your settings assign %1 to “%2”, so it does not run “%3”. Change one of the two "
+                       "shortcuts in Settings.")
+                        .arg(taken.toString(QKeySequence::NativeText), other->title(), command.title()));
+            }
+        command.setShortcuts(keys);
+    };
+    for (CommandAction* command : all)
+        if (const auto keys = stored.constFind(command->id.toLower()); keys != stored.cend()) {
+            assign(*command, *keys);
+            customised += command;
+        }
+    for (CommandAction* command : all)
+        if (!customised.contains(command)) assign(*command, command->defaultKeys);
+    for (const CommandAction* command : std::as_const(customised))
+        for (const QKeySequence& keys : command->shortcuts())
+            if (const QString button = conflict(*command, keys); !button.isEmpty())
+                reportConflict(tr("%1 is already used by “%2”. Choose another shortcut.")
+                                   .arg(keys.toString(QKeySequence::NativeText), button));
+}
+
+void CommandRegistry::reportConflict(const QString& message) {
+    if (reported_.contains(message)) return;
+    reported_ += message;
+    Q_EMIT conflictFound(message);
 }
 
 QString CommandRegistry::conflict(const CommandAction& command, const QKeySequence& keys) const {
@@ -129,8 +162,11 @@ QString CommandRegistry::setShortcuts(const CommandAction& command, const QList<
     }
     QSettings& file = settings_.file();
     const QString key = kShortcutsKey + u'/' + command.id;
-    const bool saved = changeShared(
-        file, [&] { isDefault ? file.remove(key) : file.setValue(key, QKeySequence::listToString(keys)); });
+    const bool saved = changeShared(file, [&] {
+        for (const QString& id : storedCommandIds(file))
+            if (id.compare(command.id, Qt::CaseInsensitive) == 0) file.remove(kShortcutsKey + u'/' + id);
+        if (!isDefault) file.setValue(key, QKeySequence::listToString(keys));
+    });
     commands();
     return saved ? QString() : settings_.notKeptSentence();
 }

@@ -32,16 +32,20 @@ class CommandRegistry : public QObject {
   Q_SIGNALS:
     // Emitted before the commands are collected, for features whose set of commands varies.
     void aboutToCollect();
+    // Emitted once for each stored shortcut that another command or a button also has.
+    void conflictFound(const QString& message);
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    QList<QKeySequence> shortcutsOf(const CommandAction& command) const;
+    void applyShortcuts(const QList<CommandAction*>& all);
+    void reportConflict(const QString& message);
     QString withCurrentShortcut(QString toolTip);
 
     QWidget& window_;
     Settings& settings_;
+    QStringList reported_;
 };
 
 } // namespace viv

@@ -40,7 +40,9 @@ MainWindow::MainWindow(Settings& settings)
     busyColumn->addStretch(1);
     place_->addWidget(busyPage);
 
+    connect(registry_, &CommandRegistry::conflictFound, this, &MainWindow::say);
     addCommands();
+    addZoomCommands(settings);
     makeMenuBar();
     auto* whole = new QWidget(this);
     column_ = makeInnerColumn(whole, 0);

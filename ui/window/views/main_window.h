@@ -78,6 +78,7 @@ class MainWindow : public QMainWindow {
     void makeMenuBar();
     void addCommands();
     void addThemes();
+    void addZoomCommands(Settings& settings);
     void showPlace();
     void showAbout();
     HelpWindow& help();

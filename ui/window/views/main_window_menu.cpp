@@ -1,6 +1,7 @@
 // The menu bar, the command search and the shortcut reference, which are all built from the registry.
 #include "ui/window/views/main_window.h"
 
+#include "ui/common/models/settings.h"
 #include "ui/common/models/theme.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/command_registry.h"
@@ -76,6 +77,20 @@ void MainWindow::addThemes() {
     addTheme(contrastTheme().name, tr("High contrast"));
     themes.add("theme.next", tr("Next theme"), nullptr, "Ctrl+Shift+D",
                [this] { Q_EMIT themeAsked(themeAfter(themeOf(QApplication::palette())).name); });
+}
+
+void MainWindow::addZoomCommands(Settings& settings) {
+    constexpr int kStepPercent = 10;
+    const auto zoomBy = [&settings](int percent) {
+        const ChoiceRule& rule = Settings::ruleOf(Choice::Zoom);
+        settings.set(Choice::Zoom,
+                     std::clamp(settings.value(Choice::Zoom).toInt() + percent, rule.least, rule.most));
+    };
+    const CommandSet zoom{*this, MenuSection::ViewAppearance};
+    zoom.add("window.zoomIn", tr("Zoom in"), nullptr, "Ctrl+=; Ctrl++", [zoomBy] { zoomBy(kStepPercent); });
+    zoom.add("window.zoomOut", tr("Zoom out"), nullptr, "Ctrl+-", [zoomBy] { zoomBy(-kStepPercent); });
+    zoom.add("window.zoomReset", tr("Reset zoom"), nullptr, "Ctrl+0",
+             [&settings] { settings.reset(Choice::Zoom); });
 }
 
 void MainWindow::showAbout() {

@@ -34,6 +34,7 @@ SettingsDialog::SettingsDialog(Settings& settings, ViewChoices* choices, QWidget
               {tr("System default"), QStringLiteral("English"), QStringLiteral("简体中文")});
     addChoice(Choice::Theme, tr("&Theme"), {tr("Light"), tr("Dark"), tr("High contrast")});
     addSwitch(Choice::Motion, tr("Animation"), tr("&Animate progress indicators"));
+    addNumber(Choice::Zoom, tr("&Zoom"), QStringLiteral("%"));
     addNumber(Choice::ValueLetters, tr("Font size for &values"), tr(" pt"), tr("System default"));
     addGroup(tr("ZNODES"));
     addChoice(Choice::Live, tr("&Watch for changes in"),

@@ -45,7 +45,7 @@ ShortcutsDialog::ShortcutsDialog(CommandRegistry& registry, QWidget* parent)
     rows_->setHorizontalHeaderLabels({tr("Command"), tr("Shortcut")});
     table_->setModel(rows_);
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table_->setColumnWidth(0, 420);
+    table_->setColumnWidth(0, zoomed(420));
     table_->setEmptyText(tr("No command matches the filter."));
     makeProblemText(*problem_);
     auto* field = new ShortcutField(this);

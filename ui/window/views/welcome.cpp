@@ -1,8 +1,10 @@
 #include "ui/window/views/welcome.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connections.h"
 
@@ -54,10 +56,16 @@ Welcome::Welcome(QWidget* parent)
         recentGrid_->setColumnStretch(each, 1);
 
     auto* content = new QWidget(this);
-    content->setMaximumWidth(kWelcomeWidth);
+    followZoom(*content, [content] { content->setMaximumWidth(zoomed(kWelcomeWidth)); });
     auto* column = makeInnerColumn(content, 6);
     column->addStretch(2);
-    column->addWidget(title);
+    auto* heading = new QHBoxLayout;
+    heading->addWidget(title, 1);
+    reopen_ = appendButton(*heading, {}, "reopenTabs");
+    column->addLayout(heading);
+    makePrimary(*reopen_);
+    reopen_->hide();
+    connect(reopen_, &QPushButton::clicked, this, &Welcome::previousTabsRequested);
     column->addWidget(words);
     column->addSpacing(12);
     column->addLayout(cards);
@@ -98,7 +106,15 @@ QWidget* Welcome::makeCard(const char* picture, QLabel* sentence, const Choice& 
 
 void Welcome::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    if (window()->focusWidget() == nullptr) lab_->setFocus();
+    QPushButton* const first = reopen_->isHidden() ? lab_ : reopen_;
+    if (window()->focusWidget() == nullptr) first->setFocus();
+}
+
+void Welcome::offerTabs(const QStringList& names) {
+    reopen_->setText(tr("Reopen %Ln previous tabs", nullptr, int(names.size())));
+    reopen_->setToolTip(names.join(u'\n'));
+    reopen_->setAccessibleDescription(listed(names));
+    reopen_->setVisible(!names.isEmpty());
 }
 
 void Welcome::follow(const Connections& saved) {

@@ -26,8 +26,11 @@ class Welcome : public QWidget {
     void follow(const Connections& saved);
     // Sets the connect strings that were used last, the newest first.
     void setRecent(const QStringList& connectStrings);
+    // Offers to reopen the tabs with these names. An empty list removes the offer.
+    void offerTabs(const QStringList& names);
 
   Q_SIGNALS:
+    void previousTabsRequested();
     void openAsked(const viv::Connection& connection);
     // Requests the connection dialog for a connect string whose other settings were not saved.
     void dialogRequested(const viv::Connection& connection);
@@ -40,7 +43,7 @@ class Welcome : public QWidget {
     void directoryRequested();
 
   protected:
-    // In a new window, gives the focus to the button that starts a lab.
+    // In a new window, gives the focus to the button that reopens tabs, or else starts a lab.
     void showEvent(QShowEvent* event) override;
 
   private:
@@ -55,7 +58,7 @@ class Welcome : public QWidget {
     QStringList recent_;
     QLabel* recentTitle_;
     QGridLayout* recentGrid_;
-    QPushButton* lab_;
+    QPushButton *lab_, *reopen_;
     QLabel* labWords_;
 };
 

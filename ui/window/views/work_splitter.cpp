@@ -1,5 +1,6 @@
 #include "ui/window/views/work_splitter.h"
 
+#include "ui/common/views/sizing.h"
 #include "ui/connections/models/connections.h"
 
 #include <QVBoxLayout>
@@ -24,7 +25,7 @@ WorkSplitter::WorkSplitter(QWidget* labs, QWidget* connections, QWidget* work, Q
     addWidget(work);
     setStretchFactor(0, 0);
     setStretchFactor(1, 1);
-    adapt();
+    followZoom(*this, [this] { adapt(); });
 }
 
 void WorkSplitter::setLabs(bool anyOpen, bool showsServers) {
@@ -51,7 +52,7 @@ void WorkSplitter::adapt() {
     column_->setStretchFactor(connections_, showsServers_ ? 0 : 1);
     connections_->setMaximumHeight(
         showsServers_ ? std::max(height() / 3, connections_->minimumSizeHint().height()) : QWIDGETSIZE_MAX);
-    const int wanted = anyLab_ ? kWideSidebar : kNarrowSidebar;
+    const int wanted = zoomed(anyLab_ ? kWideSidebar : kNarrowSidebar);
     if (sidebar_->isHidden() || wanted == defaultWidth_) return;
     defaultWidth_ = wanted;
     sidebar_->setMinimumWidth(wanted - kSidebarSlack);

@@ -1,5 +1,6 @@
 #include "ui/znode/models/acl_model.h"
 
+#include "base/base64.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
 
@@ -116,6 +117,16 @@ std::vector<AclScheme> aclSchemes() {
              AclModel::tr("CN=name,O=organisation")}};
 }
 
+bool hasPlainPassword(const zk::jute::Id& id) {
+    const std::size_t colon = id.id.find(':');
+    if (id.scheme != "digest" || colon == 0 || colon == std::string::npos) return false;
+    const std::string secret = id.id.substr(colon + 1);
+    if (secret.empty() || secret == "x") return false;             // A server shows a hidden hash as "x".
+    constexpr std::size_t kHashBytes[] = {16, 20, 28, 32, 48, 64}; // MD5, SHA-1, SHA-2 and SHA-3.
+    const auto hash = zk::fromBase64(secret);
+    return !hash || std::ranges::count(kHashBytes, hash->size()) == 0;
+}
+
 QString aclFault(const zk::jute::Acl& entry) {
     const std::string& id = entry.id.id;
     if (entry.id.scheme.empty())
@@ -131,6 +142,10 @@ QString aclFault(const zk::jute::Acl& entry) {
     if (entry.id.scheme == "auth" && !id.empty())
         return AclModel::tr("For the auth scheme, leave the id empty. The server ignores it, and inserts the "
                             "identities of this connection.");
+    if (hasPlainPassword(entry.id))
+        return AclModel::tr("The id of user “%1” appears to contain a password instead of its hash. Storing "
+                            "it would expose the password and grant no access. Click “Hash password”.")
+            .arg(fromUtf8(id.substr(0, id.find(':'))));
     const auto colons = std::count(id.begin(), id.end(), ':');
     if (entry.id.scheme == "digest" && (colons != 1 || id.front() == ':' || id.back() == ':'))
         return AclModel::tr("For the digest scheme, the id must have the form “user:hash”. Click “Generate "

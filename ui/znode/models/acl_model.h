@@ -59,6 +59,9 @@ struct AclScheme {
     QString idHint; // Describes the form of an id, in a few words.
 };
 std::vector<AclScheme> aclSchemes();
+// Returns true for a digest id of the form "user:text" whose text cannot be a hash, and so is probably a
+// password.
+bool hasPlainPassword(const zk::jute::Id& id);
 // Why an entry cannot be right; empty where it can. The server has the last word.
 QString aclFault(const zk::jute::Acl& entry);
 // Returns why `acl` cannot be written as it is shown, or an empty string. The ids in `stored`, which is the

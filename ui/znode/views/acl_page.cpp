@@ -11,6 +11,7 @@
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/value/models/znode_edits.h"
+#include "ui/znode/views/acl_confirmation.h"
 #include "ui/znode/views/acl_table.h"
 #include "ui/znode/views/page_layout.h"
 #include "ui/znode/views/write_confirmation.h"
@@ -109,6 +110,8 @@ QWidget* AclPage::makeButtons() {
     auto* right = new QWidget(place);
     auto* pair = makeInnerRow(right, 8);
     row->addWidget(right);
+    hash_ = appendButton(*pair, tr("&Hash password"), "aclHash");
+    connect(hash_, &QPushButton::clicked, this, &AclPage::hashPasswords);
     discard_ = appendButton(*pair, tr("D&iscard"), "aclDiscard");
     apply_ = appendButton(*pair, tr("&Apply"), "aclApply");
     makePrimary(*apply_);
@@ -183,9 +186,7 @@ void AclPage::freeze() {
     path_.clear();
     written_ = false;
     table_->reset(); // This closes the editor of a cell.
-    model_->setEditable(false);
-    apply_->setEnabled(false);
-    below_->setEnabled(false);
+    enable();
 }
 
 void AclPage::enable() {
@@ -202,6 +203,7 @@ void AclPage::enable() {
     apply_->setEnabled(editable && fault.isEmpty() && modified());
     below_->setEnabled(editable && fault.isEmpty());
     if (editable) below_->setToolTip(fault);
+    hash_->setVisible(editable && std::ranges::any_of(model_->acl(), hasPlainPassword, &Acl::id));
     discard_->setEnabled(modified());
     problem_->setText(modified() && !fault.isEmpty() ? fault : readProblem_);
     problem_->setVisible(!problem_->text().isEmpty());
@@ -235,53 +237,63 @@ void AclPage::showPermissions() {
                             permissionWords(permissionsOf(read_.acl, all))));
 }
 
-bool AclPage::confirmLockOut(std::function<void()> confirmed) {
-    if (!locksOut(model_->acl(), identities())) return false;
-    QDialog* dialog = openConfirmation(*this, lockOut_->text(), tr("Give up access"), std::move(confirmed));
-    addWriteTarget(*dialog, *session_, path_);
-    return true;
+void AclPage::hashPasswords() {
+    table_->setFocus(); // This closes the editor of a cell, and the button is about to be hidden.
+    std::vector<Acl> acl = model_->acl();
+    for (Acl& entry : acl)
+        if (hasPlainPassword(entry.id)) entry.id.id = zk::tree::digestId(entry.id.id);
+    model_->setAcl(std::move(acl));
+}
+
+AclChange AclPage::currentChange() const {
+    return {session_, path_, read_, model_->acl()};
+}
+
+bool AclPage::shows(const AclChange& change) const {
+    return session_ && session_ == change.session && path_ == change.path;
+}
+
+QString AclPage::lockOutWarning() const {
+    return locksOut(model_->acl(), identities()) ? lockOut_->text() : QString();
 }
 
 void AclPage::apply() {
     if (!apply_->isEnabled()) return;
-    const auto confirmed = [this, path = path_] {
-        if (session_ && path == path_ && modified()) write();
-    };
-    if (confirmLockOut(confirmed)) return;
-    confirmZnodeWrite(*this, *session_, path_, tr("Change the ACL of this znode?"), tr("Apply ACL"),
-                      confirmed);
+    const AclChange change = currentChange();
+    if (lockOutWarning().isEmpty() && !session_->isProduction()) return write(change);
+    confirmAclChange(*this, change, lockOutWarning(), [this, change] { write(change); });
 }
 
-void AclPage::write() {
+void AclPage::write(const AclChange& change) {
     if (window()->focusWidget() == apply_) table_->setFocus();
     apply_->setEnabled(false);
-    setAclOf(*session_, path_, model_->acl(), read_.stat, this,
-             [this, path = path_, acl = model_->acl(), before = read_.acl](const auto& result) {
-                 if (!session_) return; // its tab has been closed
+    setAclOf(*change.session, change.path, change.after, change.before.stat, this,
+             [this, change](const auto& result) {
+                 if (!change.session) return; // Its tab has been closed.
                  if (!result) {
                      enable();
-                     if (path == path_ &&
-                         zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::BadVersion)
+                     if (shows(change) && zk::client::is(result.error(), zk::jute::ErrorCode::BadVersion))
                          return onConflict();
-                     return Q_EMIT said(failureSentence(Deed::Write, path, result.error()));
+                     return Q_EMIT said(failureSentence(Deed::Write, change.path, result.error()));
                  }
-                 Journal::of(*session_).changedAcl(path, before, *result);
-                 // Until it is read again: the server words some of it otherwise.
-                 if (path == path_) read_ = {acl, *result};
-                 written_ = path == path_;
-                 auto& drafts = ZnodeEdits::of(*session_).aclDrafts();
-                 if (const auto draft = drafts.find(path); draft != drafts.end()) {
-                     draft->second.read = {acl, *result};
-                     if (draft->second.acl == acl) drafts.erase(draft);
+                 Journal::of(*change.session).changedAcl(change.path, change.before.acl, *result);
+                 written_ = shows(change);
+                 if (written_) read_ = {change.after, *result}; // The server's version is read back later.
+                 auto& drafts = ZnodeEdits::of(*change.session).aclDrafts();
+                 if (const auto draft = drafts.find(change.path); draft != drafts.end()) {
+                     draft->second.read = {change.after, *result};
+                     if (draft->second.acl == change.after) drafts.erase(draft);
                  }
-                 Q_EMIT changed(path);
+                 Q_EMIT changed(change.path);
                  enable();
              });
 }
 
 void AclPage::onConflict() {
     session_->acl(path_, this, [this, path = path_](const auto& theirs) {
-        if (path != path_) return;
+        if (path != path_)
+            return Q_EMIT said(
+                failureSentence(Deed::Write, path, zk::acts::refusal(zk::jute::ErrorCode::BadVersion, {})));
         if (!theirs) return Q_EMIT said(failureSentence(Deed::Write, path, theirs.error()));
         auto* dialog = new ConflictDialog(
             fromUtf8(path), {aclLines(read_.acl), aclLines(model_->acl()), aclLines(theirs->acl), true, true},
@@ -303,21 +315,25 @@ void AclPage::onChoice(ConflictDialog::Choice choice, const std::string& merged,
     if (choice == ConflictDialog::Choice::Discard) model_->setAcl(theirs.acl);
     if (choice == ConflictDialog::Choice::TakeMerged) model_->setAcl(aclOfLines(merged));
     enable();
-    if (choice == ConflictDialog::Choice::Overwrite && apply_->isEnabled()) write();
+    if (choice == ConflictDialog::Choice::Overwrite && apply_->isEnabled()) write(currentChange());
 }
 
 void AclPage::applyBelow() {
     if (!below_->isEnabled()) return;
-    const auto preview = [this, path = path_] {
-        if (!session_ || path != path_) return;
-        auto* dialog = new AclBelowDialog(*session_, path, model_->acl(), this);
-        connect(dialog, &QDialog::finished, this, [this, path, dialog] {
-            if (dialog->performed() > 0) model_->setAcl(read_.acl); // it is applied, and read again now
-            Q_EMIT changed(path);
+    const AclChange change = currentChange();
+    const auto preview = [this, change] {
+        auto* dialog = new AclBelowDialog(*change.session, change.path, change.after, this);
+        connect(dialog, &QDialog::finished, this, [this, change, dialog] {
+            if (change.session && dialog->performed() > 0) {
+                ZnodeEdits::of(*change.session).aclDrafts().erase(change.path);
+                if (shows(change)) model_->setAcl(read_.acl); // The applied ACL is read again now.
+            }
+            Q_EMIT changed(change.path);
         });
         dialog->open();
     };
-    if (!confirmLockOut(preview)) preview();
+    if (lockOutWarning().isEmpty()) return preview();
+    confirmAclChange(*this, change, lockOutWarning(), preview);
 }
 
 void AclPage::generateDigest() {
@@ -353,7 +369,10 @@ void AclPage::generateDigest() {
     connect(password, &QLineEdit::textChanged, dialog, judge);
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
-    connect(dialog, &QDialog::accepted, this, [this, made] {
+    connect(dialog, &QDialog::accepted, this, [this, made, change = currentChange()] {
+        if (!shows(change))
+            return Q_EMIT said(
+                tr("The digest was not added, because %1 is no longer open.").arg(fromUtf8(change.path)));
         // If the current entry is a digest without an id, the generated id completes it.
         const QModelIndex id = table_->currentIndex().siblingAtColumn(AclModel::Id);
         if (id.isValid() && model_->acl()[std::size_t(id.row())].id == zk::jute::Id{"digest", ""})

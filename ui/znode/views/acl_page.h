@@ -17,6 +17,7 @@ class QToolButton;
 namespace viv {
 
 class AclTable;
+struct AclChange;
 
 class AclPage : public QWidget {
     Q_OBJECT
@@ -56,9 +57,13 @@ class AclPage : public QWidget {
     void askWho();
     void enable();
     void addEntry(const zk::jute::Acl& entry, AclModel::Column focus);
-    // Asks for confirmation and returns true if the table's ACL would lock this connection out.
-    bool confirmLockOut(std::function<void()> confirmed);
-    void write();
+    void hashPasswords();
+    AclChange currentChange() const;
+    // Returns true if the page still shows the connection and the znode of the change.
+    bool shows(const AclChange& change) const;
+    // Returns a warning if the table's ACL would lock this connection out, or else an empty string.
+    QString lockOutWarning() const;
+    void write(const AclChange& change);
     void onConflict();
     void onChoice(ConflictDialog::Choice choice, const std::string& merged,
                   const zk::client::AclAndStat& theirs);
@@ -73,7 +78,7 @@ class AclPage : public QWidget {
     bool written_ = false; // True from a write until its result has been read back.
     QLabel *mine_, *problem_, *lockOut_, *readBack_;
     QToolButton* presets_;
-    QPushButton *add_, *remove_, *generate_, *apply_, *below_, *discard_, *me_;
+    QPushButton *add_, *remove_, *generate_, *apply_, *below_, *discard_, *me_, *hash_;
 };
 
 } // namespace viv

@@ -23,7 +23,7 @@ class AclDelegate : public QStyledItemDelegate {
     }
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-        return {kRowHeight, kRowHeight + 4};
+        return {zoomed(kRowHeight), zoomed(kRowHeight) + 4};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,

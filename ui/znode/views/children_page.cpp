@@ -169,7 +169,7 @@ void ChildrenPage::closeField() {
 bool ChildrenPage::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Paint && watched == table_->viewport())
         model_->setVisibleRows(std::max(table_->indexAt({0, 0}).row(), 0),
-                               table_->viewport()->height() / kRowHeight + 2);
+                               table_->viewport()->height() / zoomed(kRowHeight) + 2);
     if (event->type() != QEvent::KeyPress) return false;
     const int key = static_cast<QKeyEvent*>(event)->key();
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;

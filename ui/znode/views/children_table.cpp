@@ -1,4 +1,5 @@
 #include "ui/znode/views/children_table.h"
+#include "ui/common/models/zoom.h"
 
 #include <QFocusEvent>
 #include <QHeaderView>
@@ -24,8 +25,8 @@ ChildrenTable::ChildrenTable(ChildrenModel& children, QWidget* parent)
     setSortingEnabled(true);
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(ChildrenModel::Value, QHeaderView::Stretch);
-    header()->resizeSection(ChildrenModel::Name, 210);
-    header()->resizeSection(ChildrenModel::Size, 80);
+    header()->resizeSection(ChildrenModel::Name, zoomed(210));
+    header()->resizeSection(ChildrenModel::Size, zoomed(80));
     // Otherwise the header would check the selection of every row each time it is painted.
     header()->setSelectionModel(new QItemSelectionModel(&children, this));
     connect(&children, &ChildrenModel::statusChanged, this,

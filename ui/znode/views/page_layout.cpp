@@ -5,6 +5,7 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
+#include <QEvent>
 #include <algorithm>
 
 namespace viv {
@@ -34,7 +35,9 @@ QSize PageRow::minimumSize() const {
 
 void PageRow::setGeometry(const QRect& area) {
     QLayout::setGeometry(area);
-    place(area, true);
+    const int height = place(area, true);
+    // In a low window, Qt would otherwise clip the lines after the first.
+    if (parent()->isWidgetType()) parentWidget()->setMinimumHeight(height);
 }
 
 int PageRow::place(const QRect& area, bool apply) const {
@@ -57,9 +60,26 @@ int PageRow::place(const QRect& area, bool apply) const {
     return y + minimumSize().height();
 }
 
+namespace {
+
+// Reserves the height of its wrapped content, because QScrollArea counts a shrinking view as 0 pixels high.
+class ScrolledPage : public QWidget {
+  public:
+    using QWidget::QWidget;
+
+  protected:
+    bool event(QEvent* event) override {
+        if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+            setMinimumHeight(std::max(0, layout()->minimumHeightForWidth(width())));
+        return QWidget::event(event);
+    }
+};
+
+} // namespace
+
 QVBoxLayout* makeScrollingColumn(QWidget& page) {
     auto* scroll = new QScrollArea(&page);
-    auto* content = new QWidget(scroll);
+    auto* content = new ScrolledPage(scroll);
     auto* column = new QVBoxLayout(content);
     makeSeamless(*scroll);
     scroll->setWidget(content);

@@ -1,6 +1,7 @@
 #include "ui/znode/views/stat_page.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/models/zoom.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/table.h"
 #include "ui/znode/views/owned_dialog.h"
@@ -21,8 +22,8 @@ StatPage::StatPage(QWidget* parent)
       owned_(new QPushButton(tr("&Other ephemerals of this session\u2026"), this)),
       copyAll_(new QPushButton(icon(QStringLiteral("copy")), tr("&Copy all fields"), this)) {
     table_->setModel(model_);
-    table_->header()->resizeSection(0, 130);
-    table_->header()->resizeSection(1, 270);
+    table_->header()->resizeSection(0, zoomed(130));
+    table_->header()->resizeSection(1, zoomed(270));
     showSession_->setObjectName(QStringLiteral("showSession"));
     showSession_->setToolTip(tr("Show the session that owns this znode, with its client's address."));
     owned_->setObjectName(QStringLiteral("owned"));

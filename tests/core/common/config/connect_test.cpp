@@ -9,7 +9,7 @@ namespace {
 
 std::string of(std::string_view text) {
     const auto made = connectStringOf(text, "zoo.cfg");
-    return made ? *made : "error: " + made.error().message();
+    return made ? made->connectString : "error: " + made.error().message();
 }
 
 TEST(ConnectStringOf, NamesEveryServer) {
@@ -48,6 +48,28 @@ TEST(ConnectStringOf, AnotherKindOfFileIsSaidToBeNone) {
                                         std::string_view("\x89PNG\r\n\0\0", 8)})
         EXPECT_EQ(of(text).find("error: zoo.cfg is not a zoo.cfg file: it has no server.N lines"), 0U)
             << of(text);
+}
+
+TEST(ConnectStringOf, OmitsAWildcardAddress) {
+    for (const std::string any : {"0.0.0.0", "[::]"}) {
+        const std::string own = "clientPort=2181\nserver.1=" + any + ":2888:3888\n",
+                          other = "server.2=zk2:2888:3888\n";
+        EXPECT_EQ(of(own + other), "zk2:2181");
+        EXPECT_TRUE(connectStringOf(own + other, "")->warning.english().starts_with("Server 1 was omitted"));
+        EXPECT_EQ(of(own + other + "clientPortAddress=zk1\n"), "zk1:2181,zk2:2181");
+        EXPECT_TRUE(of(own).starts_with("error: Server 1 was omitted"));
+    }
+}
+
+TEST(ConnectStringOf, UsesTheSecurePortIfThereIsNoOther) {
+    const std::string secure = "secureClientPort=2281\nserver.1=zk1:2888:3888";
+    EXPECT_EQ(of(secure), "zk1:2281");
+    EXPECT_TRUE(connectStringOf(secure, "")->needsTls);
+    EXPECT_EQ(of("secureClientPort=2281\n"), "127.0.0.1:2281");
+    for (const char* plain : {";2181", "\nclientPort=2181"}) {
+        EXPECT_EQ(of(secure + plain), "zk1:2181");
+        EXPECT_FALSE(connectStringOf(secure + plain, "")->needsTls);
+    }
 }
 
 } // namespace

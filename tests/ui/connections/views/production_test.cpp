@@ -178,8 +178,9 @@ TEST_F(Production, ByItsMembersItIsLockedAllTheSame) {
     other.hosts = QStringLiteral("10.0.7.7:2181");
     console->window().connector().open(other);
     ASSERT_TRUE(connected());
-    EXPECT_TRUE(wait([this] { return console->session()->readOnly(); }));
-    EXPECT_TRUE(console->window().connections().current().isProduction());
+    EXPECT_TRUE(console->session()->readOnly()) << "before the members are known";
+    EXPECT_TRUE(wait([this] { return console->window().connections().current().isProduction(); }));
+    EXPECT_TRUE(console->session()->readOnly());
 }
 
 TEST_F(Production, WhatIsOpenWhenItBecomesProductionIsMarkedAndLocked) {
@@ -187,7 +188,7 @@ TEST_F(Production, WhatIsOpenWhenItBecomesProductionIsMarkedAndLocked) {
     open.hosts = QStringLiteral("10.0.5.1:2181");
     console->window().connector().open(open);
     ASSERT_TRUE(connected());
-    ASSERT_FALSE(console->session()->readOnly());
+    ASSERT_TRUE(wait([this] { return !console->session()->readOnly(); }));
     open.name = QStringLiteral("shop & co");
     open.kind = Connection::Kind::Production;
     open.readOnly = true;

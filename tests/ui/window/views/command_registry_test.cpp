@@ -10,6 +10,7 @@
 #include "ui/window/views/shortcuts_dialog.h"
 
 #include <QClipboard>
+#include <QFile>
 #include <QHelpEvent>
 #include <QKeySequenceEdit>
 #include <QLabel>
@@ -24,6 +25,7 @@
 #include <QTabWidget>
 #include <QToolButton>
 #include <QToolTip>
+#include <QTreeView>
 
 namespace viv::test {
 namespace {
@@ -253,6 +255,67 @@ TEST_F(Registry, TheClassroomShowsTheBannerOfARemoteEnsemble) {
     const auto* diagnose = child<QPushButton>("diagnoseLink", classroom);
     ASSERT_NE(diagnose, nullptr);
     EXPECT_TRUE(wait([&] { return diagnose->isVisible(); }));
+}
+
+TEST(EditedShortcuts, AreAppliedOrReported) {
+    for (const auto& [typed, expected] : {std::pair("F8", "F8"),
+                                          {"Ctrl-Alt-Y", "Ctrl+Alt+Y"},
+                                          {"ctrl + alt + y", "Ctrl+Alt+Y"},
+                                          {"F7, F8", "F7; F8"},
+                                          {"\"F7; F8\"", "F7; F8"},
+                                          {"Alt+,", "Alt+,"},
+                                          {"Alt++, Alt--", "Alt++; Alt+-"},
+                                          {"", ""},
+                                          {"Strg+Y", "F2"},
+                                          {"Y", "F2"}}) {
+        SCOPED_TRACE(typed);
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(QStringLiteral("vivarium.ini")));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(QByteArray("schema=4\n[Shortcuts]\nZnode.COPYPATH=") + typed + "\n");
+        file.close();
+        Settings settings(file.fileName());
+        QWidget window;
+        CommandRegistry registry(window, settings);
+        const CommandAction* command = addCommand(window, {.id = "znode.copyPath", .keys = "F2"});
+        registry.commands();
+        EXPECT_EQ(QKeySequence::listToString(command->shortcuts()).toStdString(), expected);
+        EXPECT_EQ(settings.problem().contains(QStringLiteral("line 3")),
+                  command->shortcuts() == command->defaultKeys);
+        registry.setShortcuts(*command, command->defaultKeys);
+        EXPECT_EQ(command->shortcuts(), command->defaultKeys);
+    }
+}
+
+TEST_F(Registry, AStoredShortcutOverridesADefaultOne) {
+    console->settings().file().setValue(QStringLiteral("shortcuts/theme.dark"), QStringLiteral("Ctrl+K"));
+    type("Ctrl+K");
+    EXPECT_EQ(console->settings().value(Choice::Theme).toString().toStdString(), "dark");
+    EXPECT_TRUE(notice().contains(QStringLiteral("does not run “Search commands…”")));
+}
+
+TEST_F(Registry, ZoomScalesEveryFontAndTheRows) {
+    std::vector<std::pair<QPointer<QWidget>, double>> sizes;
+    for (QWidget* each : window().findChildren<QWidget*>()) {
+        each->ensurePolished();
+        sizes.emplace_back(each, each->font().pointSizeF());
+    }
+    const auto rowHeight = [this] { return tree().view().visualRect(tree().view().currentIndex()).height(); };
+    const auto expectZoom = [&, row = rowHeight()](double factor) {
+        for (const auto& [widget, points] : sizes) {
+            if (!widget) continue;
+            EXPECT_NEAR(widget->font().pointSizeF(), points * factor, 0.01)
+                << widget->metaObject()->className() << " in " << widget->parent()->metaObject()->className();
+        }
+        EXPECT_EQ(rowHeight(), qRound(row * factor));
+    };
+    type("Ctrl+=");
+    type("Ctrl++");
+    expectZoom(1.2);
+    command("theme.dark").trigger();
+    expectZoom(1.2);
+    type("Ctrl+0");
+    expectZoom(1);
 }
 
 } // namespace

@@ -238,13 +238,58 @@ TEST_F(Access, ALockOutNeedsConfirmation) {
         press(button);
         auto* question = shownChild<QDialog>(acl(), "confirmation");
         ASSERT_NE(question, nullptr) << button;
-        question->reject();
+        QTest::keyClick(question->focusWidget(), Qt::Key_Return); // Cancel is the default.
+        EXPECT_FALSE(question->isVisible());
     }
     EXPECT_EQ(page().findChild<AclBelowDialog*>(), nullptr);
     EXPECT_EQ(at("/a"), zk::jute::openAcl());
     press("aclApply");
     press("confirmAction");
     EXPECT_TRUE(wait([this] { return aclText(at("/a")) == u"world:anyone cdrw"; }));
+}
+
+TEST_F(Access, APlainPasswordIsHashedBeforeItIsStored) {
+    make("/a");
+    ASSERT_TRUE(open("/a"));
+    for (const char* typed : {"bob:plainpw", "ann:password", "eve:with:colon"}) {
+        acl().model().add({zk::jute::kPermRead, {"digest", typed}});
+        EXPECT_FALSE(child<QPushButton>("aclApply")->isEnabled() ||
+                     child<QPushButton>("aclBelow")->isEnabled());
+        press("aclHash");
+        press("aclApply");
+        ASSERT_TRUE(wait([this] { return isShown("aclReadBack"); }));
+        EXPECT_EQ(at("/a").back().id.id, zk::tree::digestId(typed));
+    }
+    EXPECT_FALSE(hasPlainPassword({"digest", zk::tree::digestId("bob:pw", "SHA-256")}));
+}
+
+TEST_F(Access, AConfirmationShowsBothAclsAndStaysBoundToItsZnode) {
+    make("/a");
+    make("/b");
+    connectToProduction();
+    ASSERT_TRUE(open("/a"));
+    acl().model().add({zk::jute::kPermRead, {"ip", "10.0.0.1"}});
+    const std::vector<Acl> edited = acl().model().acl();
+    press("aclApply");
+    const auto tables = shown<QDialog>()->findChildren<AclModel*>();
+    ASSERT_EQ(tables.size(), 2);
+    EXPECT_EQ(tables[0]->acl(), zk::jute::openAcl());
+    EXPECT_EQ(tables[1]->acl(), edited);
+    ASSERT_TRUE(open("/b"));
+    press("confirmAction");
+    EXPECT_TRUE(wait([&] { return at("/a") == edited && acl().unsaved() == 0; }));
+    EXPECT_EQ(at("/b"), zk::jute::openAcl());
+}
+
+TEST_F(Access, InvalidQuotaDataIsRefusedWithItsReason) {
+    const std::string limits = "/zookeeper/quota/a/zookeeper_limits";
+    make("/zookeeper/quota/a");
+    make(limits, "count=1,bytes=-1");
+    ASSERT_TRUE(go(limits));
+    editor().takeText("count=2,bytes=-1 ");
+    page().save();
+    EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("not valid quota data")); }));
+    EXPECT_EQ(bytesOf(limits), "count=1,bytes=-1");
 }
 
 TEST_F(Access, AQuotaIsNotSetWithAnotherNumberThanTheTypedOne) {
