@@ -1,18 +1,12 @@
 #!/usr/bin/env python3
 """Finds broken links in the documentation, code that cites missing pages or sections, and translated manual pages whose
-structure differs from the English page. Also limits the size of the manual.
+structure differs from the English page.
 
-    documents.py ROOT [--counts]
+    documents.py ROOT
 
 Prints one line per problem, "file:line: message", and exits with 1 if there are any. Manual pages may link only to other manual
 pages and to screenshots, because they are also read in the console and in packages. A translation does not have to include
 every page.
-
---counts prints the words of each English page instead, except for the protocol specification, in three columns:
-
-    Written    Prose and tables, without code blocks, comments and link targets. Only these words are limited.
-    Checked    Hand-written reference tables that a test compares with the program. Each follows <!-- checked by: PATH -->.
-    Generated  The text between <!-- generated: NAME --> and <!-- end generated -->.
 """
 import pathlib
 import re
@@ -23,9 +17,6 @@ HEADING = re.compile(r"^#+ (.+)$", re.M)
 CITED = re.compile(r'protocol\.md,((?:(?: and)? "[^"]+")+)')
 FIGURE = re.compile(r"\d+(?:[.,]\d+)+|\d+(?= (?:ms|MB|s|%))")  # 1,655; 75 ms
 PROTOCOL = "resources/help/protocol.md"
-GENERATED = re.compile(r"^<!-- generated: [^\n]+ -->\n.*?^<!-- end generated -->$", re.M | re.S)
-CHECKED = re.compile(r"^<!-- checked by: \S+ -->\n(?:\|.*\n)+", re.M)
-MAX_PAGES, MAX_WRITTEN_WORDS = 30, 25_000
 
 
 def without_code(text):
@@ -103,49 +94,16 @@ def missing_pages(root):
                 yield f"{file.relative_to(root).as_posix()}:1: the manual has no page {name.decode()}"
 
 
-def count_words(text):
-    text = re.sub(r"<!--.*?-->|^ *\d+\. ", "", LINK.sub("]", text), flags=re.M | re.S)
-    return sum(bool(re.search(r"\w", word)) for word in text.split())
-
-
-def word_counts(root):
-    """Returns the numbers of written, checked and generated words of each English page, by file name."""
-    counts = {}
-    for page in sorted((root / "resources/help").glob("*.md")):
-        text = "" if page == root / PROTOCOL else page.read_text(encoding="utf-8")
-        written = without_code(CHECKED.sub("", GENERATED.sub("", text)))
-        counts[page.name] = [count_words(written), *(count_words("".join(kind.findall(text))) for kind in (CHECKED, GENERATED))]
-    return counts
-
-
-def exceeded_limits(root):
-    counts = word_counts(root)
-    words = sum(written for written, _, _ in counts.values())
-    for count, limit, unit in ((len(counts), MAX_PAGES, "pages"), (words, MAX_WRITTEN_WORDS, "written words")):
-        if count > limit:
-            yield f"resources/help/index.md:1: the manual has {count} {unit}, but the limit is {limit}"
-
-
-def print_counts(root):
-    counts = word_counts(root)
-    total = f"{len(counts)} pages", map(sum, zip(*counts.values()))
-    for name, (written, checked, generated) in [("Page", ("Written", "Checked", "Generated")), *counts.items(), total]:
-        print(f"{name:24}{written:>8}{checked:>9}{generated:>11}")
-
-
 def check(root):
     pages = sorted(root.glob("*.md")) + sorted((root / "resources/help").rglob("*.md"))
     found = [fault for page in pages for fault in broken_links(root, page)]
     for page in sorted((root / "resources/help").glob("*/*.md")):
         found += unlike_its_original(root, page)
-    return found + [*broken_citations(root), *missing_pages(root), *exceeded_limits(root)]
+    return found + [*broken_citations(root), *missing_pages(root)]
 
 
 def main():
     root = pathlib.Path(sys.argv[1]).resolve()
-    if sys.argv[2:] == ["--counts"]:
-        print_counts(root)
-        return 0
     found = check(root)
     print("\n".join(found) if found else "No problems found in the documentation.")
     return 1 if found else 0

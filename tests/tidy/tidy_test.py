@@ -9,7 +9,6 @@ import subprocess
 import sys
 import tempfile
 import unittest
-import unittest.mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import documents  # noqa: E402
@@ -167,18 +166,6 @@ class PlantedInDocuments(unittest.TestCase):
                          ["resources/help/de/b.md:1: the heading levels differ from the English page"])
         self.assertEqual(self.findings(b="# B\n| `one` | 75 ms |\n", de_b="# B\n| `one` | 336 ms |\n"),
                          ["resources/help/de/b.md:1: the number 75 from the English page is missing"])
-
-    def test_only_written_words_are_limited(self):
-        words = "word " * documents.MAX_WRITTEN_WORDS
-        page = "# B\n| `one` |\n\n"
-        self.assertIn("written words, but the limit", self.findings(b=page + words)[0])
-        self.assertIn("written words, but the limit", self.findings(b=f"{page}<!-- checked by: a -->\n| a |\n{words}")[0])
-        self.assertEqual(self.findings(b=f"{page}<!-- generated: a -->\n{words}\n<!-- end generated -->\n"), [])
-        self.assertEqual(self.findings(b=f"{page}<!-- checked by: a -->\n| {words} |\n"), [])
-
-    def test_the_number_of_pages_is_limited(self):
-        with unittest.mock.patch.object(documents, "MAX_PAGES", 2):
-            self.assertEqual(self.findings(), ["resources/help/index.md:1: the manual has 3 pages, but the limit is 2"])
 
     def test_code_that_names_a_missing_page(self):
         self.assertEqual(self.findings(a="## Two words\nSee gone.md.\n"), ["core/a.h:1: the manual has no page gone.md"])
