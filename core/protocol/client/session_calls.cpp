@@ -123,6 +123,14 @@ std::optional<Error> SessionMachine::refusalOf(OpCode op, std::string_view body)
     return std::nullopt;
 }
 
+// A write that is waiting for a connection must not be sent after the client has been locked.
+void SessionMachine::setReadOnly(bool locked) {
+    options_.readOnly = locked;
+    if (!locked || state_ != SessionState::Connecting || closing_) return;
+    for (Pending& pending : pending_)
+        if (!pending.refusal && !isRead(pending.op)) pending.refusal = refusalOf(pending.op);
+}
+
 std::string SessionMachine::frameOf(std::int32_t xid, OpCode op, std::string_view body) {
     std::string frame;
     jute::Writer out(frame);

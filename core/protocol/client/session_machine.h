@@ -77,7 +77,7 @@ class SessionMachine final : public SessionClient, public Schedulable {
     RequestNumber lastRequest() const override { return asked_; }
     bool cancel(RequestNumber request) override;
     void setMaxReplyBytes(std::size_t most) override { options_.maxReplyBytes = most; }
-    void setReadOnly(bool locked) override { options_.readOnly = locked; }
+    void setReadOnly(bool locked) override;
     Status status() const override;
     void onStatus(std::function<void(const Status&)> callback) override { onStatus_ = std::move(callback); }
     Subscription subscribe(std::function<void(const Status&)> callback) override;

@@ -91,7 +91,7 @@ std::string errorText(const Error& error, const std::string& path) {
     const bool own = code == ErrorCode::ConnectionLoss || code == ErrorCode::SessionExpired ||
                      code == ErrorCode::AuthFailed || code == ErrorCode::NotReadOnly ||
                      code == ErrorCode::MarshallingError || code == ErrorCode::ThrottledOp ||
-                     code == ErrorCode::SessionClosedRequireSaslAuth;
+                     code == ErrorCode::SessionClosedRequireSaslAuth || code == ErrorCode::OperationTimeout;
     return "KeeperErrorCode = " + std::string(jute::name(code)) + (path.empty() ? "" : " for " + path) +
            (own ? ": " + error.message() : "") + "\n";
 }

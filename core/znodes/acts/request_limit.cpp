@@ -1,4 +1,5 @@
 #include "acts/request_limit.h"
+#include "acts/lost_write.h"
 
 namespace zk::acts {
 
@@ -15,8 +16,9 @@ Sentence oversizedValueText(std::size_t valueBytes) {
 }
 
 Error explainOversizedWrite(Error error, std::string_view path, std::size_t valueBytes) {
-    if (client::is(error, jute::ErrorCode::ConnectionLoss) && exceedsDefaultLimit(path, valueBytes))
-        error.detail = oversizedValueText(valueBytes);
+    const bool wasLost =
+        client::is(error, jute::ErrorCode::ConnectionLoss) || error.code == notApplied().code;
+    if (wasLost && exceedsDefaultLimit(path, valueBytes)) error.detail = oversizedValueText(valueBytes);
     return error;
 }
 

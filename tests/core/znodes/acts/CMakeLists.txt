@@ -3,7 +3,7 @@ zk_test(acts
           space_test.cpp subtree_test.cpp walk_test.cpp
   DEPENDS acts)
 zk_test(bulk
-  SOURCES bulk_property_test.cpp interruption_test.cpp scheduler_test.cpp sequence_counter_test.cpp
+  SOURCES bulk_property_test.cpp interruption_test.cpp resolving_client_test.cpp scheduler_test.cpp sequence_counter_test.cpp
   DEPENDS acts sim)
 
 # The program that tests/bench/link.py runs.

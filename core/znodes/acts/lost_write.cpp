@@ -1,0 +1,200 @@
+#include "acts/lost_write.h"
+
+#include "acts/failure.h"
+#include "acts/image.h"
+#include "acts/overwrite.h"
+#include "tree/path.h"
+
+#include <algorithm>
+
+namespace zk::acts {
+namespace {
+
+// Examines the operations one after the other. A multi is atomic, so one operation can decide for all.
+class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
+  public:
+    LostWriteCheck(client::Client& client, LostWrite write, OnVerdict done)
+        : client_(client), write_(std::move(write)), done_(std::move(done)) {}
+
+    // The sync waits for a write that is still in progress, and for a server that lags behind the leader.
+    void start() {
+        client_.sync("/", [self = shared_from_this()](const Result<void>& synced) {
+            if (!synced) return self->fail(synced.error());
+            self->checkNext();
+        });
+    }
+
+  private:
+    // Returns a callback that passes the response to `then`, or null if the znode does not exist.
+    template <class Response>
+    client::Callback<Response> handle(std::function<void(const Response*)> then) {
+        return [self = shared_from_this(), then = std::move(then)](const Result<Response>& response) {
+            if (response) return then(&*response);
+            if (client::is(response.error(), jute::ErrorCode::NoNode)) return then(nullptr);
+            self->fail(response.error());
+        };
+    }
+    void readStat(const std::string& path,
+                  const std::function<void(const std::optional<jute::Stat>&)>& then) {
+        client_.exists(path, {}, handle<std::optional<jute::Stat>>([then](const auto* stat) {
+                           then(stat != nullptr ? *stat : std::nullopt);
+                       }));
+    }
+    void fail(const Error& error) {
+        const Sentence why = Core::tr("the connection was lost, and the check afterwards failed (%1). Check "
+                                      "the znode before you try again.",
+                                      error);
+        done_({refusal(jute::ErrorCode::ConnectionLoss, why),
+               isInDoubt(error) || client::is(error, jute::ErrorCode::SessionExpired)});
+    }
+
+    void reject() { done_(WriteVerdict{notApplied()}); }
+    void confirm(const std::string& path, const jute::Stat& stat) {
+        confirmed_ = true;
+        proceed(path, stat);
+    }
+    void doubt(const std::string& path, bool exists) {
+        doubt_ = exists ? Core::tr("the connection was lost, and the znode has changed since then. Check it "
+                                   "before you try again.")
+                        : Core::tr("the connection was lost. The znode does not exist now, but it may have "
+                                   "been deleted in the meantime.");
+        proceed(path, {});
+    }
+    void proceed(const std::string& path, const jute::Stat& stat) {
+        outcomes_.push_back({jute::ErrorCode::Ok, path, stat});
+        checkNext();
+    }
+    void checkNext() {
+        if (outcomes_.size() < write_.ops.size())
+            return std::visit([this](const auto& op) { this->check(op); }, write_.ops[outcomes_.size()]);
+        if (confirmed_ || doubt_.empty()) return done_(WriteVerdict{std::move(outcomes_)});
+        done_(WriteVerdict{refusal(jute::ErrorCode::ConnectionLoss, doubt_)});
+    }
+
+    // Decides for a value or an ACL, which the write would have changed from the version `expected`.
+    void judge(const std::string& path, const jute::Stat& stat, std::int32_t version, std::int32_t expected,
+               bool matches) {
+        if (stat.czxid > write_.seen) return doubt(path, true);
+        if (expected >= 0 && version <= expected) return reject();
+        if (matches && (expected < 0 || version == expected + 1)) return confirm(path, stat);
+        // The server expands "auth" entries, so an ACL that differs does not prove anything.
+        if (expected >= 0 && version == expected + 1 && !write_.acl) return reject();
+        doubt(path, true);
+    }
+    void check(const client::SetDataOp& op) {
+        client_.getData(op.path, {}, handle<client::Data>([this, &op](const client::Data* now) {
+                            if (now == nullptr) return doubt(op.path, false);
+                            if (now->stat.mzxid <= write_.seen) return reject();
+                            judge(op.path, now->stat, now->stat.version, op.version, now->bytes == op.data);
+                        }));
+    }
+    void check(const client::CheckOp& op) {
+        if (!write_.acl) return proceed(op.path, {});
+        client_.getAcl(op.path, handle<client::AclAndStat>([this, &op](const client::AclAndStat* now) {
+                           if (now == nullptr) return doubt(op.path, false);
+                           judge(op.path, now->stat, now->stat.aversion, op.version,
+                                 looksLikeAcl(now->acl, *write_.acl));
+                       }));
+    }
+    // A missing znode does not confirm the other operations of a multi, because anybody may have deleted it.
+    void check(const client::DeleteOp& op) {
+        readStat(op.path, [this, &op](const std::optional<jute::Stat>& now) {
+            if (now && now->czxid <= write_.seen) return reject();
+            if (now) return doubt(op.path, true);
+            checkParent(op.path, [this, &op](std::int32_t) { proceed(op.path, {}); });
+        });
+    }
+    void check(const client::CreateOp& op) {
+        if (jute::isSequential(op.mode))
+            return checkParent(op.path + "0",
+                               [this, &op](std::int32_t children) { listSiblings(op, children); });
+        client_.getData(op.path, {}, handle<client::Data>([this, &op](const client::Data* now) {
+                            if (now == nullptr)
+                                return checkParent(op.path,
+                                                   [this, &op](std::int32_t) { doubt(op.path, false); });
+                            if (now->stat.czxid <= write_.seen) return reject();
+                            if (!isCreatedBy(op, *now)) return doubt(op.path, true);
+                            confirm(op.path, now->stat);
+                        }));
+    }
+    bool isCreatedBy(const client::CreateOp& op, const client::Data& znode) const {
+        return znode.bytes == op.data && znode.stat.version == 0 &&
+               (!jute::isEphemeral(op.mode) || znode.stat.ephemeralOwner == write_.session);
+    }
+    // Rejects the write if no child of the nearest existing ancestor has been created or deleted since it was
+    // sent. Otherwise calls `then` with that ancestor's number of children.
+    void checkParent(const std::string& path, const std::function<void(std::int32_t)>& then) {
+        if (path == "/") return then(0);
+        const std::string parent(tree::parentOf(path));
+        readStat(parent, [this, parent, then](const std::optional<jute::Stat>& now) {
+            if (!now) return checkParent(parent, then);
+            if (now->pzxid <= write_.seen) return reject();
+            then(now->numChildren);
+        });
+    }
+
+    void listSiblings(const client::CreateOp& op, std::int32_t children) {
+        constexpr std::size_t kDigits = 10;
+        if (children > kMaxListedSiblings) return doubtSequential(op);
+        const std::string parent(tree::parentOf(op.path + "0"));
+        client_.getChildren(parent, {}, handle<client::Children>([this, &op, parent](const auto* listed) {
+                                if (listed == nullptr) return doubt(op.path, false);
+                                siblings_.clear();
+                                matches_.clear();
+                                for (const std::string& name : listed->names) {
+                                    const std::string path = tree::join(parent, name);
+                                    if (path.starts_with(op.path) && path.size() == op.path.size() + kDigits)
+                                        siblings_.push_back(path);
+                                }
+                                std::ranges::sort(siblings_, std::ranges::greater());
+                                compareSibling(op, 0);
+                            }));
+    }
+    // Reads the siblings from the newest one back to the first that is older than the write.
+    void compareSibling(const client::CreateOp& op, std::size_t index) {
+        if (index == siblings_.size()) {
+            if (matches_.size() != 1) return doubtSequential(op);
+            return confirm(matches_.front().path, matches_.front().stat);
+        }
+        if (index == kMaxComparedSiblings) return doubtSequential(op);
+        client_.getData(siblings_[index], {},
+                        handle<client::Data>([this, &op, index](const client::Data* now) {
+                            if (now != nullptr && now->stat.czxid <= write_.seen)
+                                return compareSibling(op, siblings_.size());
+                            if (now != nullptr && isCreatedBy(op, *now))
+                                matches_.push_back({siblings_[index], now->stat});
+                            compareSibling(op, index + 1);
+                        }));
+    }
+    void doubtSequential(const client::CreateOp& op) {
+        doubt_ = Core::tr("the connection was lost, and the new znode could not be identified among its "
+                          "siblings. Check them before you try again.");
+        proceed(op.path, {});
+    }
+
+    client::Client& client_;
+    const LostWrite write_;
+    const OnVerdict done_;
+    std::vector<client::OpOutcome> outcomes_;
+    bool confirmed_ = false;
+    Sentence doubt_;
+    std::vector<std::string> siblings_;
+    std::vector<client::Created> matches_;
+};
+
+} // namespace
+
+void checkLostWrite(client::Client& client, LostWrite write, OnVerdict done) {
+    std::make_shared<LostWriteCheck>(client, std::move(write), std::move(done))->start();
+}
+
+Error notApplied() {
+    return refusal(jute::ErrorCode::OperationTimeout,
+                   Core::tr("the connection was lost, and the server did not apply the request. Try again."));
+}
+
+const std::string& pathOfOp(const client::Op& op) {
+    return std::visit([](const auto& each) -> const std::string& { return each.path; }, op);
+}
+
+} // namespace zk::acts

@@ -1,0 +1,39 @@
+// Determines whether the server applied a write whose response was lost, by reading the znodes again. The
+// write is never repeated. An identical write by another client is mistaken for the lost one, because
+// ZooKeeper does not record who changed a znode. Use these functions on the client's thread only.
+#pragma once
+
+#include "client/client.h"
+
+namespace zk::acts {
+
+struct LostWrite {
+    std::vector<client::Op> ops; // A single operation, or all operations of a multi.
+    // For a setAcl request, this is the new ACL, and `ops` is one CheckOp with the ACL's expected version.
+    std::optional<std::vector<jute::Acl>> acl = {};
+    Zxid seen = {};        // The client's last zxid when it sent the write. The write's own zxid is higher.
+    SessionId session = 0; // The session that sent the write.
+};
+
+// The result that the write's caller should receive: the outcome of each operation, notApplied(), or an error
+// for which isInDoubt() is true if later changes or an ACL hide the evidence.
+struct WriteVerdict {
+    Result<std::vector<client::OpOutcome>> result;
+    // True if the connection was lost again or the session has expired. Repeating the check may then help.
+    bool interrupted = false;
+};
+using OnVerdict = std::function<void(const WriteVerdict&)>;
+
+// The search for a sequential znode lists no parent with more children, and reads no more of them, than this.
+inline constexpr std::int32_t kMaxListedSiblings = 20'000, kMaxComparedSiblings = 100;
+
+// Checks the write. `client` may be another session than the one that sent it.
+void checkLostWrite(client::Client& client, LostWrite write, OnVerdict done);
+
+// Returns the error for a write that is known not to have been applied before the connection was lost.
+Error notApplied();
+
+// Returns the path of an operation.
+const std::string& pathOfOp(const client::Op& op);
+
+} // namespace zk::acts
