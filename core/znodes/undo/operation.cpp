@@ -41,14 +41,6 @@ std::optional<Operation> decodeOperation(std::string_view bytes) {
 }
 
 // Returns the paths of a folder's entries whose names end with the suffix, oldest first.
-std::vector<std::string> entriesOf(const std::string& folder, std::string_view suffix) {
-    std::vector<std::string> paths;
-    if (const auto names = storage::systemDisk()->list(folder))
-        for (const std::string& name : *names)
-            if (name.ends_with(suffix)) paths.push_back(folder + "/" + name);
-    return paths;
-}
-
 } // namespace
 
 Result<std::unique_ptr<OperationLog>> OperationLog::begin(const ChangeHistory& history, Operation operation) {

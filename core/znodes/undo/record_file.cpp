@@ -114,6 +114,14 @@ acts::Images readStoredImages(jute::Reader& in) {
     return images;
 }
 
+std::vector<std::string> entriesOf(const std::string& folder, std::string_view suffix) {
+    std::vector<std::string> paths;
+    if (const auto names = storage::systemDisk()->list(folder))
+        for (const std::string& name : *names)
+            if (name.ends_with(suffix)) paths.push_back(folder + "/" + name);
+    return paths;
+}
+
 std::string uniqueName(std::int64_t atMs) {
     static const unsigned kProcess = std::random_device()();
     static std::atomic<unsigned> count = 0;

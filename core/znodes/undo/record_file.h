@@ -46,6 +46,9 @@ acts::Image readStoredImage(jute::Reader& in);
 void writeImages(jute::Writer& out, const acts::Images& images);
 acts::Images readStoredImages(jute::Reader& in);
 
+// Returns the sorted paths of the entries in `folder` whose names have this suffix.
+std::vector<std::string> entriesOf(const std::string& folder, std::string_view suffix);
+
 // Returns a file name that is unique across processes, and that sorts by the time, which is in milliseconds
 // since 1970.
 std::string uniqueName(std::int64_t atMs);

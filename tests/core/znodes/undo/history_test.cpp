@@ -2,6 +2,7 @@
 #include "undo/history.h"
 
 #include "tests/core/znodes/undo/scratch_folder.h"
+#include "undo/draft_store.h"
 #include "undo/shared_log.h"
 
 #include <gtest/gtest.h>
@@ -32,6 +33,40 @@ class HistoryOnDisk : public testing::Test {
     ScratchFolder home;
     ChangeHistory history{home.path, "servers"};
 };
+
+TEST_F(HistoryOnDisk, DraftsAreRecoveredOnlyAfterTheirOwnerHasEnded) {
+    const Draft draft{Draft::Kind::PendingCreate,
+                      {"/a", "old", jute::openAcl(), {}},
+                      {"/a/b", std::nullopt, jute::openAcl(), jute::CreateMode::Ttl, std::chrono::seconds(5)},
+                      "typed"};
+    {
+        DraftStore owner(history, 1000);
+        ASSERT_TRUE(owner.save({draft}));
+        EXPECT_TRUE(DraftStore(history, 2000).recover().empty());
+    }
+    DraftStore next(history, 3000);
+    const std::vector<Draft> found = next.recover();
+    ASSERT_EQ(found.size(), 1U);
+    const auto fields = [](const Draft& of) {
+        return std::tie(of.kind, of.base.bytes, of.wanted.path, of.wanted.data, of.wanted.acl, of.wanted.mode,
+                        of.wanted.ttl, of.typed);
+    };
+    EXPECT_TRUE(fields(found.front()) == fields(draft));
+    ASSERT_TRUE(next.save({}));
+    EXPECT_TRUE(entriesOf(history.folder(), "").empty());
+}
+
+TEST_F(HistoryOnDisk, DamagedDraftsAreLeftUnchanged) {
+    ASSERT_TRUE(DraftStore(history, 1000).save({Draft()}));
+    const std::string file = entriesOf(history.folder(), ".drafts").at(0) + "/drafts", whole = read(file);
+    for (std::size_t size = 0; size < whole.size(); ++size) {
+        write(file, whole.substr(0, size));
+        DraftStore store(history, 2000);
+        EXPECT_TRUE(store.recover().empty());
+        EXPECT_TRUE(store.save({}));
+        EXPECT_EQ(read(file), whole.substr(0, size));
+    }
+}
 
 TEST_F(HistoryOnDisk, RestoresEveryField) {
     jute::Stat stat;

@@ -1,0 +1,39 @@
+// Stores the unsaved edits of one open connection, so that they survive a crash. They are in a private,
+// locked folder inside the connection's undo history, in the same file format (record_file.h).
+//
+// All calls block. Use each object on one thread at a time.
+#pragma once
+
+#include "storage/disk.h"
+#include "undo/history.h"
+
+namespace zk::undo {
+
+// A Draft is a change that the user has not written yet. The enumerators' values are part of the file format.
+struct Draft {
+    enum class Kind { Text, Bytes, Acl, PendingSet, PendingCreate, PendingDelete };
+
+    Kind kind = Kind::Text;
+    acts::Image base;             // The znode as it was read. Its version is -1 if it had not been read.
+    client::CreateOp wanted = {}; // The path, and the new value, ACL and mode as far as the kind has them.
+    Buffer typed = {};            // For Text and Bytes: the editor's contents, which replace `wanted.data`.
+};
+
+class DraftStore {
+  public:
+    // `nowMs` is in milliseconds since 1970. Nothing is written until there is a draft.
+    DraftStore(const ChangeHistory& history, std::int64_t nowMs);
+
+    // Takes over the newest drafts that no running console owns, and returns them. Call this before save().
+    // Files that cannot be read are left as they are.
+    std::vector<Draft> recover();
+    // Replaces the stored drafts atomically. If there are none, the folder is deleted.
+    Result<void> save(const std::vector<Draft>& drafts);
+
+  private:
+    const std::string history_;
+    std::string folder_;
+    std::unique_ptr<storage::DirectoryLock> lock_;
+};
+
+} // namespace zk::undo
