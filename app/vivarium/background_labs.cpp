@@ -115,7 +115,7 @@ void BackgroundLabs::remember() {
         const OpenLab* shownLab = console_.openLabs().ownerOf(browser->session());
         if (shownLab == nullptr || !shownLab->isKept()) continue;
         places += shownLab->place();
-        paths += fromUtf8(browser->tree().currentPath());
+        paths += fromUtf8(browser->tree().openPath());
         if (browser->session() == console_.session()) front = places.back();
     }
     if (places.isEmpty() && !file_.contains(kTabPlaces)) return;

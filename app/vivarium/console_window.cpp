@@ -73,6 +73,7 @@ void ConsoleWindow::addPanels() {
         zxids->follow(console_.lab(), console_.health());
         log->show(console_.openLabs().shown().log(), &console_.servers());
     });
+    connect(browse_, &BrowseWorkspace::draftsRequested, this, [this, changes] { showPanel(changes); });
     connect(&connections(), &ConnectionTabs::currentChanged, changes,
             [this, changes] { changes->setBrowser(&connections().current()); });
     const CommandSet set{.owner = *browse_, .section = MenuSection::EditFind, .enabled = [this] {
@@ -198,7 +199,7 @@ std::function<void(ConsoleWindow&)> ConsoleWindow::takeState() {
     };
     std::vector<Place> places;
     for (Browser* each : connections().browsers())
-        places.push_back({each->session(), each->connection(), each->tree().currentPath(),
+        places.push_back({each->session(), each->connection(), each->tree().openPath(),
                           each->page().tabs().currentIndex()});
     Session* const front = session();
     const bool isInClassroom = workspace() == classroom_;

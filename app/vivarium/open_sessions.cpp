@@ -1,6 +1,7 @@
 #include "vivarium/open_sessions.h"
 
 #include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
@@ -83,6 +84,7 @@ void OpenSessions::connectTo(const zk::client::Options& options, const Connectio
 }
 
 void OpenSessions::close(Session* session) {
+    Drafts::of(*session).flush();
     window_->connections().remove(session);
     if (console_.monitored()) console_.monitored()->remove(session);
     std::erase_if(all_, [session](const auto& each) { return each.get() == session; });

@@ -65,7 +65,7 @@ void PreviousTabs::remember() {
         if (lab != nullptr && !lab->isKept()) continue;
         file.setArrayIndex(count++);
         put("name", browser->connection().name);
-        put("path", fromUtf8(browser->tree().currentPath()));
+        put("path", fromUtf8(browser->tree().openPath()));
         put("front", browser->session() == console_.session());
         if (lab != nullptr) {
             put("lab", lab->place());

@@ -1,9 +1,11 @@
 #include "vivarium/shutdown.h"
 
 #include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
+#include "ui/tree/views/browser.h"
 #include "vivarium/console.h"
 
 #include <algorithm>
@@ -26,6 +28,7 @@ void Shutdown::join(ConsoleWindow& window) {
 void Shutdown::closeTab(Session* session) {
     const auto closeNow = [this, session] {
         OpenLab* const lab = console_.openLabs().ownerOf(session);
+        Drafts::of(*session).stopStoring();
         console_.closeSession(session);
         if (lab != nullptr) console_.labs().offerToClose(*lab);
     };
@@ -38,9 +41,14 @@ void Shutdown::closeTab(Session* session) {
 void Shutdown::quitUnlessEditsAreLost() {
     ConnectionTabs* const tabs = &window_->connections();
     if (tabs->unsaved() == 0) return quitUnlessHistoryIsLost();
+    QStringList places;
+    for (const Browser* browser : tabs->browsers())
+        if (browser->unsaved() > 0)
+            places += browser->session()->describe(pathsText(browser->unsavedPaths()));
     window_->notices()
-        .offer(tr("You have %Ln unsaved changes. Save or commit them, or close without saving.", nullptr,
-                  tabs->unsaved()),
+        .offer(tr("You have %Ln unsaved changes (%1). Save or commit them, or close without saving.", nullptr,
+                  tabs->unsaved())
+                   .arg(listed(places)),
                tr("Close without saving"), [this] { quitUnlessHistoryIsLost(); })
         ->until(tabs, &ConnectionTabs::unsavedChanged, [tabs] { return tabs->unsaved() == 0; });
 }
@@ -69,20 +77,28 @@ void Shutdown::askToClose() {
         if (lab->ensemble() != nullptr && !lab->ensemble()->attached() &&
             lab->standing().state() != Standing::State::Stopped)
             running.push_back(lab.get());
-    if (running.empty()) return close();
-    console_.background().ask(running, window_, [this](bool runsOn) { runsOn ? leaveRunning() : close(); });
+    if (running.empty()) return closeWithoutDrafts();
+    console_.background().ask(running, window_,
+                              [this](bool runsOn) { runsOn ? leaveRunning() : closeWithoutDrafts(); });
 }
 
 // Moves the selected labs to background processes. The window closes once all of them are running again.
 void Shutdown::leaveRunning() {
     window_->showBusy(tr("Moving labs to the background…"));
     console_.background().host([this](const QString& problem) {
-        if (problem.isEmpty()) return close();
+        if (problem.isEmpty()) return closeWithoutDrafts();
         window_->showBusy({});
         for (const auto& lab : console_.openLabs().all())
             if (lab->isClosed()) lab->open();
         window_->say(problem)->until(window_, &MainWindow::closeAsked);
     });
+}
+
+// The user has agreed to lose any unsaved changes. If the console closes for another reason, they are kept.
+void Shutdown::closeWithoutDrafts() {
+    for (const auto& session : console_.sessions().all())
+        Drafts::of(*session).stopStoring();
+    close();
 }
 
 void Shutdown::close() {

@@ -28,6 +28,7 @@ class Shutdown : public QObject {
     void quitUnlessEditsAreLost();
     void quitUnlessHistoryIsLost();
     void leaveRunning();
+    void closeWithoutDrafts();
 
     Console& console_;
     ConsoleWindow* window_ = nullptr;

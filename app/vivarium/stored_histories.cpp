@@ -2,6 +2,7 @@
 
 #include "client/target.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connection_tabs.h"
@@ -14,6 +15,11 @@
 namespace viv {
 
 static constexpr std::string_view kLabKeyPrefix = "lab:";
+
+static void storeChanges(Session& session, HistoryFolder& folder, const std::string& key) {
+    Drafts::of(session).storeIn(folder, key);
+    Journal::of(session).storeIn(folder, key);
+}
 
 // Returns an empty string if the connection's hosts are invalid.
 static std::string historyKeyOf(const Connection& connection) {
@@ -50,7 +56,8 @@ void StoredHistories::store(Session& session, const Connection& connection) {
     for (int row = 0; row < saved_.rowCount(); ++row)
         if (!saved_.at(row).keepHistory && historyKeyOf(saved_.at(row)) == key) keeps = false;
     if (monitored_) monitored_->put(session, dialer_, keeps ? key : std::string());
-    if (keeps) return Journal::of(session).storeIn(history_, key);
+    if (keeps) return storeChanges(session, history_, key);
+    Drafts::of(session).stopStoring();
     Journal::of(session).stopStoring();
     erase(key);
 }
@@ -59,7 +66,7 @@ void StoredHistories::store(OpenLab& lab) {
     if (lab.session() == nullptr) return;
     const std::string key = lab.isKept() ? std::string(kLabKeyPrefix) + lab.place().toStdString() : "";
     if (monitored_) monitored_->put(*lab.session(), lab.dialer(), key);
-    if (lab.isKept()) Journal::of(*lab.session()).storeIn(history_, key);
+    if (lab.isKept()) storeChanges(*lab.session(), history_, key);
 }
 
 void StoredHistories::findClients(const std::vector<zk::SessionId>& ids,
@@ -82,6 +89,8 @@ void StoredHistories::moveLab(const std::string& from, const std::string& to) {
             const zk::undo::ChangeHistory renamed(home, std::string(kLabKeyPrefix) + to);
             for (const zk::undo::Change& change : old.load())
                 if (!renamed.save(change)) return;
+            const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
+            if (!zk::undo::DraftStore(renamed, now).save(zk::undo::DraftStore(old, now).recover())) return;
         }
         old.erase();
     });

@@ -139,10 +139,10 @@
 <context>
     <name>viv::BrowseWorkspace</name>
     <message numerus="yes">
-        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
+        <source>This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection without saving.</source>
         <translation>
-            <numerusform>This connection has %Ln unsaved change. Save or commit it, or close the connection without saving.</numerusform>
-            <numerusform>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</numerusform>
+            <numerusform>This connection has %Ln unsaved change (%1). Save or commit it, or close the connection without saving.</numerusform>
+            <numerusform>This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection without saving.</numerusform>
         </translation>
     </message>
 </context>
@@ -153,6 +153,13 @@
         <translation>
             <numerusform>Committed %Ln change.</numerusform>
             <numerusform>Committed %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsaved changes were recovered.</source>
+        <translation>
+            <numerusform>%Ln unsaved change was recovered.</numerusform>
+            <numerusform>%Ln unsaved changes were recovered.</numerusform>
         </translation>
     </message>
 </context>
@@ -819,10 +826,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
+        <source>You have %Ln unsaved changes (%1). Save or commit them, or close without saving.</source>
         <translation>
-            <numerusform>You have %Ln unsaved change. Save or commit it, or close without saving.</numerusform>
-            <numerusform>You have %Ln unsaved changes. Save or commit them, or close without saving.</numerusform>
+            <numerusform>You have %Ln unsaved change (%1). Save or commit it, or close without saving.</numerusform>
+            <numerusform>You have %Ln unsaved changes (%1). Save or commit them, or close without saving.</numerusform>
         </translation>
     </message>
 </context>
@@ -867,6 +874,13 @@
         <translation>
             <numerusform>%Ln pending request</numerusform>
             <numerusform>%Ln pending requests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsaved edits</source>
+        <translation>
+            <numerusform>%Ln unsaved edit</numerusform>
+            <numerusform>%Ln unsaved edits</numerusform>
         </translation>
     </message>
 </context>

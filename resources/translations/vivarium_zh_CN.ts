@@ -9647,6 +9647,26 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>&quot;%1&quot; is not a valid shortcut; use a function key such as F7, or a key with Ctrl or Alt, such as Ctrl+Alt+Y</source>
         <translation>“%1”不是有效的快捷键；请使用 F7 等功能键，或带 Ctrl 或 Alt 的组合键，例如 Ctrl+Alt+Y</translation>
     </message>
+    <message>
+        <source>the connection was lost, and the check afterwards failed (%1). Check the znode before you try again.</source>
+        <translation>连接中断，随后的核对也失败了（%1）。请先检查该节点，再重试。</translation>
+    </message>
+    <message>
+        <source>the connection was lost, and the znode has changed since then. Check it before you try again.</source>
+        <translation>连接中断，此后节点又发生了变化。请先检查该节点，再重试。</translation>
+    </message>
+    <message>
+        <source>the connection was lost. The znode does not exist now, but it may have been deleted in the meantime.</source>
+        <translation>连接中断。该节点目前不存在，但也可能是在此期间被删除的。</translation>
+    </message>
+    <message>
+        <source>the connection was lost, and the new znode could not be identified among its siblings. Check them before you try again.</source>
+        <translation>连接中断，无法在同级节点中确认新节点。请先检查这些节点，再重试。</translation>
+    </message>
+    <message>
+        <source>the connection was lost, and the server did not apply the request. Try again.</source>
+        <translation>连接中断，服务器没有执行该请求。请重试。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -9801,10 +9821,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>服务器认为路径或创建模式无效。请检查这两项。</translation>
     </message>
     <message>
-        <source>%1: its size, %2, exceeds ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server.</source>
-        <translation>%1：其大小为 %2，超过了 ZooKeeper 默认的 1 MB 请求上限。请减小该值，或在每台服务器上调大 jute.maxbuffer。</translation>
-    </message>
-    <message>
         <source>another client changed the znode after you read it. Reload it and try again.</source>
         <translation>该节点在您读取后已被其他客户端修改。请重新加载后再试。</translation>
     </message>
@@ -9819,6 +9835,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>a check box on the TLS tab</source>
         <translation>TLS 标签页中的复选框</translation>
+    </message>
+    <message>
+        <source>The result of the change to %1 is unknown</source>
+        <translation>对 %1 的更改结果未知</translation>
     </message>
 </context>
 <context>
@@ -12497,12 +12517,6 @@ The rest of the value cannot be shown. %1</source>
         <source>%1 – Vivarium</source>
         <translation>%1 – Vivarium</translation>
     </message>
-    <message numerus="yes">
-        <source>This connection has %Ln unsaved changes. Save or commit them, or close the connection without saving.</source>
-        <translation>
-            <numerusform>此连接有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭连接。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Close without saving</source>
         <translation>不保存并关闭</translation>
@@ -12599,6 +12613,16 @@ The rest of the value cannot be shown. %1</source>
         <source>Add the value to the pending changes</source>
         <translation>把值加入待提交的更改</translation>
     </message>
+    <message numerus="yes">
+        <source>This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection without saving.</source>
+        <translation>
+            <numerusform>此连接有 %Ln 项未保存的更改（%1）。请保存或提交，或者不保存直接关闭连接。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because your last change is still being written. Try again when it has finished.</source>
+        <translation>上一项更改仍在写入，因此没有撤销任何内容。请在写入完成后重试。</translation>
+    </message>
 </context>
 <context>
     <name>viv::Browser</name>
@@ -12623,6 +12647,16 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>The chroot %1 does not exist on this ensemble. Connect without the chroot to see the whole tree or to create that znode.</source>
         <translation>此集群上不存在 chroot %1。请去掉 chroot 再连接，以查看整棵树或创建该节点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsaved changes were recovered.</source>
+        <translation>
+            <numerusform>已恢复 %Ln 项未保存的更改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show changes</source>
+        <translation>显示更改</translation>
     </message>
 </context>
 <context>
@@ -12834,6 +12868,30 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Discard the pending changes</source>
         <translation>放弃待提交的更改</translation>
+    </message>
+    <message>
+        <source>Unsaved edits</source>
+        <translation>未保存的编辑</translation>
+    </message>
+    <message>
+        <source>UNSAVED</source>
+        <translation>未保存</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>放弃…</translation>
+    </message>
+    <message>
+        <source>Discard your unsaved edit of this znode?</source>
+        <translation>要放弃对此节点未保存的编辑吗？</translation>
+    </message>
+    <message>
+        <source>Discard edit</source>
+        <translation>放弃编辑</translation>
     </message>
 </context>
 <context>
@@ -13149,6 +13207,33 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
+    <name>viv::ChildEditor</name>
+    <message>
+        <source>This connection is read-only. Unlock it to edit the value.</source>
+        <translation>此连接为只读。请先解锁再编辑值。</translation>
+    </message>
+    <message>
+        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
+        <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
+    </message>
+    <message>
+        <source>Value of %1</source>
+        <translation>%1 的值</translation>
+    </message>
+    <message>
+        <source>Enter saves the value. Esc discards the edit.</source>
+        <translation>按 Enter 保存值，按 Esc 放弃编辑。</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>This value contains a secret. Click “Reveal secrets” to edit it.</source>
+        <translation>此值含有敏感信息。请先单击“显示敏感信息”再编辑。</translation>
+    </message>
+</context>
+<context>
     <name>viv::ChildrenBar</name>
     <message>
         <source>Stop sorting</source>
@@ -13267,26 +13352,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Open znode</source>
         <translation>打开节点</translation>
-    </message>
-    <message>
-        <source>This connection is read-only. Unlock it to edit the value.</source>
-        <translation>此连接为只读。请先解锁再编辑值。</translation>
-    </message>
-    <message>
-        <source>Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.</source>
-        <translation>未保存：编辑后的内容不是有效的 %1。%2 再次保存将强制写入。</translation>
-    </message>
-    <message>
-        <source>This value contains a secret. Click “Reveal secrets” to edit it.</source>
-        <translation>此值含有敏感信息。请先单击“显示敏感信息”再编辑。</translation>
-    </message>
-    <message>
-        <source>Value of %1</source>
-        <translation>%1 的值</translation>
-    </message>
-    <message>
-        <source>Enter saves the value. Esc discards the edit.</source>
-        <translation>按 Enter 保存值，按 Esc 放弃编辑。</translation>
     </message>
     <message>
         <source>Filter the Children table</source>
@@ -13801,6 +13866,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>The same transaction also writes: %1.</source>
         <translation>同一事务还将写入：%1。</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>待提交的更改</translation>
     </message>
 </context>
 <context>
@@ -15534,6 +15603,29 @@ What to do: %2</source>
     </message>
 </context>
 <context>
+    <name>viv::Drafts</name>
+    <message>
+        <source>ACL</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Your unsaved edits could not be stored on disk, so they would not survive a crash. Cause: %1</source>
+        <translation>无法把未保存的编辑写入磁盘，程序崩溃时它们会丢失。原因：%1</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+</context>
+<context>
     <name>viv::EmptyLabBar</name>
     <message>
         <source>Add sample znodes</source>
@@ -16743,6 +16835,14 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>%1 was modified or recreated after this change, so the undo skipped it. Check the znode and edit it manually.</source>
         <translation>%1 在此次更改之后已被修改或重新创建，因此撤销时跳过了它。请检查该节点并手动编辑。</translation>
+    </message>
+    <message>
+        <source>The connection was lost, so the result of the change to %1 is unknown. It will be checked after reconnecting.</source>
+        <translation>连接中断，对 %1 的更改结果未知。重新连接后将进行核对。</translation>
+    </message>
+    <message>
+        <source>The change was not undone.</source>
+        <translation>更改未撤销。</translation>
     </message>
 </context>
 <context>
@@ -18683,10 +18783,6 @@ Uses Qt %1.</source>
         <translation>配额</translation>
     </message>
     <message>
-        <source>%1 has been deleted.</source>
-        <translation>%1 已被删除。</translation>
-    </message>
-    <message>
         <source>changed on the server</source>
         <translation>已在服务器上被修改</translation>
     </message>
@@ -18741,10 +18837,6 @@ Uses Qt %1.</source>
     <message>
         <source>Select a znode in the tree to see its value, stat and ACL.</source>
         <translation>在节点树中选择一个节点，即可查看它的值、Stat 和 ACL。</translation>
-    </message>
-    <message>
-        <source>%1 was deleted by another client. Your edits are still in the editor; recreate the znode to save them.</source>
-        <translation>%1 已被其他客户端删除。您编辑的内容仍在编辑器中；重新创建该节点即可保存。</translation>
     </message>
     <message>
         <source>%1 is protected: its ACL allows only certain users to read it.</source>
@@ -18807,6 +18899,50 @@ Uses Qt %1.</source>
     <message>
         <source>Children</source>
         <translation>子节点</translation>
+    </message>
+    <message>
+        <source>Your typing was ignored, because %1 was still loading.</source>
+        <translation>%1 当时仍在加载，您的输入已被忽略。</translation>
+    </message>
+    <message>
+        <source>Recreate znode</source>
+        <translation>重新创建节点</translation>
+    </message>
+    <message>
+        <source>Create the znode with the value in the editor and with its previous ACL</source>
+        <translation>用编辑器中的值和原来的 ACL 创建节点</translation>
+    </message>
+    <message>
+        <source>Recreate the deleted znode</source>
+        <translation>重新创建已删除的节点</translation>
+    </message>
+    <message>
+        <source>Loading %1…</source>
+        <translation>正在加载 %1…</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
+    <message>
+        <source>This ephemeral znode has been deleted. If you recreate it, it will belong to the console&apos;s session.</source>
+        <translation>此临时节点已被删除。如果重新创建，它将属于控制台的会话。</translation>
+    </message>
+    <message>
+        <source>This znode has been deleted. Its value is still in the editor.</source>
+        <translation>此节点已被删除。它的值仍保留在编辑器中。</translation>
+    </message>
+    <message>
+        <source>saving…</source>
+        <translation>正在保存…</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Recreate this znode?</source>
+        <translation>要重新创建此节点吗？</translation>
     </message>
 </context>
 <context>
@@ -19791,6 +19927,10 @@ You see a preview before anything is written.</source>
         <source>set value</source>
         <translation>设置值</translation>
     </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>未写入任何内容。</translation>
+    </message>
 </context>
 <context>
     <name>viv::PlaceDialog</name>
@@ -20258,10 +20398,6 @@ You see a preview before anything is written.</source>
         <translation>%1 有配额。</translation>
     </message>
     <message>
-        <source>The quota was not changed. %1</source>
-        <translation>未修改配额。%1</translation>
-    </message>
-    <message>
         <source>The number of znodes (%1) exceeds the hard limit of %2.</source>
         <translation>节点数 (%1) 超过了硬限制 %2。</translation>
     </message>
@@ -20320,6 +20456,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>Limits take effect only on servers with enforceQuota=true, which is off by default. Those servers log a warning when a soft limit is exceeded, and refuse writes that would exceed a hard limit.</source>
         <translation>限制只在设置了 enforceQuota=true 的服务器上生效（默认关闭）。超过软限制时，这些服务器会在日志中记录警告；会导致超过硬限制的写入将被拒绝。</translation>
+    </message>
+    <message>
+        <source>The quota was not changed.</source>
+        <translation>配额未更改。</translation>
     </message>
 </context>
 <context>
@@ -21903,6 +22043,10 @@ Double-click for details</source>
 … 还有 %Ln 行</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The result is unknown. It will be checked after reconnecting, and the change will appear in the Changes panel if it was applied.</source>
+        <translation>结果未知。重新连接后将进行核对；如果更改已生效，它会出现在“更改”面板中。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ShellPanel</name>
@@ -22042,12 +22186,6 @@ Double-click for details</source>
         <source>Close and discard the history</source>
         <translation>关闭并丢弃历史</translation>
     </message>
-    <message numerus="yes">
-        <source>You have %Ln unsaved changes. Save or commit them, or close without saving.</source>
-        <translation>
-            <numerusform>您有 %Ln 项未保存的更改。请保存或提交，也可以不保存直接关闭。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Close without saving</source>
         <translation>不保存并关闭</translation>
@@ -22063,6 +22201,12 @@ Double-click for details</source>
     <message>
         <source>Stopping the labs. Their data is kept.</source>
         <translation>正在停止实验集群。数据会保留。</translation>
+    </message>
+    <message numerus="yes">
+        <source>You have %Ln unsaved changes (%1). Save or commit them, or close without saving.</source>
+        <translation>
+            <numerusform>您有 %Ln 项未保存的更改（%1）。请保存或提交，或者不保存直接关闭。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22674,6 +22818,16 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Logged in with SASL as %1</source>
         <translation>已通过 SASL 以 %1 的身份登录</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unsaved edits</source>
+        <translation>
+            <numerusform>%Ln 项未保存的编辑</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>waiting for the server %1…</source>
+        <translation>正在等待服务器 %1…</translation>
     </message>
 </context>
 <context>
@@ -23316,6 +23470,10 @@ An address appears if Operate has recorded the session.</source>
         <source>protected: its ACL does not grant this connection access. To authenticate, click the padlock or press Enter</source>
         <translation>受保护：其 ACL 不允许此连接访问。单击锁形图标或按 Enter 进行认证</translation>
     </message>
+    <message>
+        <source>has an unsaved edit</source>
+        <translation>有未保存的编辑</translation>
+    </message>
 </context>
 <context>
     <name>viv::TreeView</name>
@@ -23464,6 +23622,17 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>The znodes will be recreated, so their versions and timestamps are reset. Container and TTL znodes become persistent, because servers do not report these types to clients.</source>
         <translation>这些节点将被重新创建，因此其版本和时间戳会重置。容器节点和 TTL 节点会变成持久节点，因为服务器不向客户端报告这两种类型。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::UnknownWritesBar</name>
+    <message>
+        <source>Dismiss warning</source>
+        <translation>关闭警告</translation>
+    </message>
+    <message>
+        <source>The result of the change to %1 is still unknown after reconnecting. Check it before you repeat the change.</source>
+        <translation>重新连接后，对 %1 的更改结果仍然未知。请先检查，再决定是否重做。</translation>
     </message>
 </context>
 <context>
@@ -24109,6 +24278,14 @@ Click to see the tree just before.</source>
     <message>
         <source>%1 was not saved after %2 attempts, because another client keeps changing it.</source>
         <translation>尝试 %2 次后仍未能保存 %1，因为其他客户端在不断修改它。</translation>
+    </message>
+    <message>
+        <source>%1 was not saved, because it has been deleted. To keep your edit, open the znode and click “Recreate znode”.</source>
+        <translation>%1 已被删除，因此未保存。要保留您的编辑，请打开该节点并单击“重新创建节点”。</translation>
+    </message>
+    <message>
+        <source>%1 was not recreated, because its complete ACL is not known. Create the znode in the tree, and then save your edit.</source>
+        <translation>无法得知 %1 的完整 ACL，因此未重新创建。请先在节点树中创建该节点，再保存您的编辑。</translation>
     </message>
 </context>
 <context>

@@ -9,23 +9,16 @@ namespace viv {
 
 using zk::client::Client;
 
-void createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
-                       Session::Done<zk::client::CreatedWithParents> done) {
-    session.use([op = std::move(op), back = guarded(receiver, std::move(done))](Client& client) {
-        zk::client::createWithParents(client, op, back);
-    });
-}
-
 void setValueOf(Session& session, const std::string& path, zk::Buffer bytes, const zk::jute::Stat& read,
                 QObject* receiver, Session::Done<zk::jute::Stat> done) {
-    session.use([path, bytes = std::move(bytes), read, back = guarded(receiver, std::move(done))](
-                    Client& client) { zk::acts::setValueOf(client, path, bytes, read, back); });
+    session.write([path, bytes = std::move(bytes), read, back = guarded(receiver, std::move(done))](
+                      Client& client) { zk::acts::setValueOf(client, path, bytes, read, back); });
 }
 
 void setAclOf(Session& session, const std::string& path, std::vector<zk::jute::Acl> acl,
               const zk::jute::Stat& read, QObject* receiver, Session::Done<zk::jute::Stat> done) {
-    session.use([path, acl = std::move(acl), read, back = guarded(receiver, std::move(done))](
-                    Client& client) { zk::acts::setAclOf(client, path, acl, read, back); });
+    session.write([path, acl = std::move(acl), read, back = guarded(receiver, std::move(done))](
+                      Client& client) { zk::acts::setAclOf(client, path, acl, read, back); });
 }
 
 void readQuota(Session& session, const std::string& path, QObject* receiver, Session::Done<Quota> done) {
@@ -50,7 +43,7 @@ static zk::Result<void> writtenBeside(const std::string& path, const zk::Result<
 
 void writeQuota(Session& session, const std::string& path, const QuotaLimits& limits, const Quota& known,
                 QObject* receiver, Session::Done<void> done) {
-    session.use([path, limits, known, back = guarded(receiver, std::move(done))](Client& client) {
+    session.write([path, limits, known, back = guarded(receiver, std::move(done))](Client& client) {
         zk::acts::writeQuota(client, path, limits, known, [path, back](const zk::Result<std::string>& other) {
             back(writtenBeside(path, other));
         });
@@ -59,7 +52,7 @@ void writeQuota(Session& session, const std::string& path, const QuotaLimits& li
 
 void removeQuota(Session& session, const std::string& path, const Quota& known, QObject* receiver,
                  Session::Done<void> done) {
-    session.use([path, known, back = guarded(receiver, std::move(done))](Client& client) {
+    session.write([path, known, back = guarded(receiver, std::move(done))](Client& client) {
         zk::acts::removeQuota(client, path, known, back);
     });
 }

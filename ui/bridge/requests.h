@@ -8,10 +8,6 @@
 
 namespace viv {
 
-// See client/create.h.
-void createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
-                       Session::Done<zk::client::CreatedWithParents> done);
-
 // See acts/overwrite.h.
 void setValueOf(Session& session, const std::string& path, zk::Buffer bytes, const zk::jute::Stat& read,
                 QObject* receiver, Session::Done<zk::jute::Stat> done);

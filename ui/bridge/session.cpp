@@ -1,5 +1,6 @@
 #include "ui/bridge/session.h"
 
+#include "acts/resolving_client.h"
 #include "tree/quota.h"
 
 #include <algorithm>
@@ -32,11 +33,13 @@ struct Session::Asking {
 
 Session::Session(zk::ensemble::Dialer& dialer, zk::client::Options options, Begins begins, QObject* parent)
     : QObject(parent), dialer_(dialer), options_(std::move(options)) {
-    connect(&poll_, &QTimer::timeout, this, [this] {
-        use([tell = guarded(this, [this, mine = generation_](const Status& status) {
-                 if (mine == generation_) take(status);
-             })](Client& client) { tell(client.status()); });
-    });
+    writer_ = std::make_shared<zk::acts::ResolvingClient>(
+        guarded(this, [this](std::vector<std::string> waiting, const std::vector<std::string>& unresolved) {
+            unknownWrites_ = std::move(waiting);
+            unresolvedWrites_.insert(unresolvedWrites_.begin(), unresolved.begin(), unresolved.end());
+            Q_EMIT unknownWritesChanged();
+        }));
+    connect(&poll_, &QTimer::timeout, this, &Session::poll);
     tell_.setSingleShot(true);
     tell_.setInterval(kStatusEveryMs);
     connect(&tell_, &QTimer::timeout, this, &Session::tellFollowed);
@@ -46,13 +49,34 @@ Session::Session(zk::ensemble::Dialer& dialer, zk::client::Options options, Begi
     if (begins == Begins::Now) dial();
 }
 
-Session::~Session() = default;
+Session::~Session() {
+    if (connection_) connection_->use([writer = writer_](Client&) { writer->attach(nullptr); });
+}
+
+void Session::poll() {
+    const auto polled = [this, mine = generation_](const Status& status, zk::client::RequestNumber requests) {
+        if (mine != generation_) return;
+        const bool wasWaiting = isWaiting();
+        const zk::client::RequestNumber completed = requests - status.pending;
+        if (std::exchange(completed_, completed) != completed || status.pending == 0) stalledPolls_ = 0;
+        if (status.pending > 0) ++stalledPolls_;
+        take(status);
+        if (isWaiting() != wasWaiting) Q_EMIT statusChanged();
+    };
+    use([back = guarded(this, polled)](Client& client) { back(client.status(), client.lastRequest()); });
+}
+
+bool Session::isWaiting() const {
+    return connected() && stalledPolls_ > 1000 / kPollEveryMs;
+}
 
 void Session::dial() {
     const int mine = generation_;
+    const auto previous = connection_; // It must exist until the writer has switched to the new one.
     connection_ = dialer_.dial(options_, guarded(this, [this, mine](const Status& status) {
                                    if (mine == generation_) take(status);
                                }));
+    connection_->use([writer = writer_](Client& client) { writer->attach(&client); });
     for (Work& work : std::exchange(early_, {}))
         use(std::move(work));
     poll_.start(kPollEveryMs);
@@ -113,7 +137,22 @@ void Session::take(const Status& status) {
     Q_EMIT statusChanged();
 }
 
+void Session::forgetUnresolvedWrites() {
+    unresolvedWrites_.clear();
+    Q_EMIT unknownWritesChanged();
+}
+
+void Session::write(Work work) {
+    use([writer = writer_, work = std::move(work)](Client&) { work(*writer); });
+}
+
+std::shared_ptr<Client> Session::writer() const {
+    return writer_;
+}
+
 void Session::use(Work work) {
+    // Timers stop while the computer is suspended, so every request also checks the wall clock.
+    if (unlockedUntil_ && QDateTime::currentDateTimeUtc() >= *unlockedUntil_) setReadOnly(true);
     connection_ ? connection_->use(std::move(work)) : early_.push_back(std::move(work));
 }
 
@@ -195,7 +234,7 @@ Session::Asked Session::details(const std::string& path, QObject* receiver, Done
 }
 
 void Session::setReadOnly(bool locked) {
-    const bool ofTime = relock_.isActive();
+    const bool ofTime = std::exchange(unlockedUntil_, std::nullopt).has_value();
     relock_.stop();
     if (locked == options_.readOnly && !ofTime) return;
     options_.readOnly = locked;
@@ -204,15 +243,12 @@ void Session::setReadOnly(bool locked) {
 }
 
 void Session::unlockFor(std::chrono::milliseconds time) {
+    unlockedUntil_.reset();
     options_.readOnly = false;
     use([](Client& client) { client.setReadOnly(false); });
+    unlockedUntil_ = QDateTime::currentDateTime().addMSecs(time.count());
     relock_.start(time);
     Q_EMIT lockChanged();
-}
-
-std::optional<QDateTime> Session::unlockedUntil() const {
-    if (!relock_.isActive()) return {};
-    return QDateTime::currentDateTime().addMSecs(relock_.remainingTime());
 }
 
 void Session::authenticate(const zk::client::Identity& identity, QObject* receiver, Done<void> done) {

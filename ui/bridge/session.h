@@ -16,6 +16,10 @@
 #include <string>
 #include <vector>
 
+namespace zk::acts {
+class ResolvingClient;
+}
+
 namespace viv {
 
 class Session : public QObject {
@@ -36,6 +40,8 @@ class Session : public QObject {
     // As last told; round trip, watches and pending requests are at most half a second old.
     const zk::client::Status& status() const { return status_; }
     bool connected() const { return status_.state == zk::client::SessionState::Connected; }
+    // Returns true if the connection is open, but no request has had a response for about a second.
+    bool isWaiting() const;
     bool readOnly() const { return options_.readOnly; }
     // Sets the name by which the user knows the connection, and whether it is marked as production.
     void setLabel(const QString& name, bool production) { name_ = name, production_ = production; }
@@ -61,10 +67,10 @@ class Session : public QObject {
     void setAbsence(const Absence& absence);
     // Locks it, or lifts the lock, for what is asked for from now on.
     void setReadOnly(bool locked);
-    // Lifts the lock, which comes back by itself after this time.
+    // Unlocks the connection for this long. Time during which the computer is suspended counts too.
     void unlockFor(std::chrono::milliseconds time);
     // When it comes back; null where it was not lifted for a time.
-    std::optional<QDateTime> unlockedUntil() const;
+    std::optional<QDateTime> unlockedUntil() const { return unlockedUntil_; }
 
     // Something that can be given up. Its answer is then the error operation_canceled, or the true one where
     // that was quicker.
@@ -97,6 +103,16 @@ class Session : public QObject {
              Done<zk::jute::Stat> done);
     // For work of many requests: runs on the dialer's thread.
     void use(Work work);
+    // Like use(), but for work that writes. If a response is lost, the write's callback receives the true
+    // result after reconnecting. See acts/resolving_client.h.
+    void write(Work work);
+    // Returns the client that write() passes to its work. Call it only from work on the dialer's thread.
+    std::shared_ptr<zk::client::Client> writer() const;
+    // Returns the paths of the writes whose result has not been checked yet.
+    const std::vector<std::string>& unknownWrites() const { return unknownWrites_; }
+    // Returns the paths of the writes whose check has not determined the result.
+    const std::vector<std::string>& unresolvedWrites() const { return unresolvedWrites_; }
+    void forgetUnresolvedWrites();
     // Once the server has taken it, the session has it to its end, and so has the one that comes after it.
     void authenticate(const zk::client::Identity& identity, QObject* receiver, Done<void> done);
     // It was given to the server by other ways.
@@ -114,6 +130,7 @@ class Session : public QObject {
   Q_SIGNALS:
     void statusChanged();
     void lockChanged();
+    void unknownWritesChanged();
     void identified(); // as one more: what was refused may be allowed now
     void watchFired(zk::jute::EventType type, const std::string& path);
     // Of the znodes that are followed, ten times a second at most: those that something may have happened to.
@@ -125,6 +142,7 @@ class Session : public QObject {
   private:
     void dial();
     void renew();
+    void poll();
     void take(const zk::client::Status& status);
     // A watcher to leave on the znode, and what to call if it was not left after all. Both null where one
     // stands.
@@ -142,6 +160,11 @@ class Session : public QObject {
     zk::ensemble::Dialer& dialer_;
     zk::client::Options options_;
     std::shared_ptr<zk::ensemble::Dialer::Connection> connection_;
+    std::shared_ptr<zk::acts::ResolvingClient> writer_;
+    std::vector<std::string> unknownWrites_, unresolvedWrites_;
+    std::optional<QDateTime> unlockedUntil_;
+    zk::client::RequestNumber completed_ = 0; // The number of completed requests at the last poll.
+    int stalledPolls_ = 0;    // The number of polls in a row that found the same request at the front.
     std::vector<Work> early_; // before there is a connection
     zk::client::Status status_;
     Absence absence_;

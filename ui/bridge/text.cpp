@@ -1,5 +1,8 @@
 #include "ui/bridge/text.h"
 
+#include "acts/overwrite.h"
+#include "acts/request_limit.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
@@ -34,6 +37,11 @@ QString whatHappened(Deed deed, const QString& path) {
     case Deed::ReadAcl: return FailureText::tr("The ACL of %1 could not be read").arg(path);
     }
     return {};
+}
+
+bool isUnknownResult(Deed deed, const zk::Error& error) {
+    return zk::acts::isInDoubt(error) &&
+           (deed == Deed::Create || deed == Deed::Write || deed == Deed::Delete);
 }
 
 // Why, and what to do. Empty: nothing better than the error's own words.
@@ -118,7 +126,10 @@ QString zxidText(zk::Zxid zxid) {
 }
 
 QString failureSentence(Deed deed, const std::string& path, const zk::Error& error) {
-    const QString what = whatHappened(deed, fromUtf8(path));
+    const QString what =
+        isUnknownResult(deed, error)
+            ? FailureText::tr("The result of the change to %1 is unknown").arg(fromUtf8(path))
+            : whatHappened(deed, fromUtf8(path));
     // If the error only repeats the path and the server's error code, advice is more useful.
     const zk::jute::ErrorCode code = zk::client::toErrorCode(error);
     const zk::Sentence generic = zk::jute::describe(code);
@@ -128,19 +139,17 @@ QString failureSentence(Deed deed, const std::string& path, const zk::Error& err
     return FailureText::tr("%1: %2").arg(what, why);
 }
 
+QString failureSentence(const QString& rejection, const zk::acts::Failure& failure) {
+    if (isUnknownResult(failure.deed, failure.error)) return failureSentence(failure);
+    return oneAfterTheOther({rejection, failureSentence(failure)});
+}
+
 QString failureSentence(const zk::acts::Failure& failure) {
     return failureSentence(failure.deed, failure.path, failure.error);
 }
 
 QString failureSentence(Deed deed, const std::string& path, const zk::Error& error, std::size_t bytes) {
-    constexpr std::size_t kUsuallyTaken =
-        0xfffff - 1024; // jute.maxbuffer, without what a request has beside the value
-    if (bytes <= kUsuallyTaken || zk::client::toErrorCode(error) != zk::jute::ErrorCode::ConnectionLoss)
-        return failureSentence(deed, path, error);
-    return FailureText::tr("%1: its size, %2, exceeds ZooKeeper's default request limit of 1 MB. Use a "
-                           "smaller value, or raise jute.maxbuffer on every server.")
-        .arg(whatHappened(deed, fromUtf8(path)),
-             QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeTraditionalFormat));
+    return failureSentence(deed, path, zk::acts::explainOversizedWrite(error, path, bytes));
 }
 
 } // namespace viv

@@ -198,7 +198,7 @@ TEST(Failures, SayWhatHappenedWhyAndWhatToDo) {
         sentence(ErrorCode::NoAuth),
         "/app was not saved: the ACL does not allow this. Authenticate as a user who has the permission.");
     EXPECT_EQ(sentence(ErrorCode::ConnectionLoss, "127.0.0.1:2181 hung up."),
-              "/app was not saved: 127.0.0.1:2181 hung up.");
+              "The result of the change to /app is unknown: 127.0.0.1:2181 hung up.");
     for (const ErrorCode code : {ErrorCode::NoNode, ErrorCode::SystemError, ErrorCode::QuotaExceeded})
         EXPECT_GT(sentence(code).size(), std::string("/app was not saved: ").size());
 }

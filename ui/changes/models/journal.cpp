@@ -176,6 +176,12 @@ QString pathsText(const std::vector<std::string>& paths) {
                : Journal::tr("%1 and %2 more").arg(listed(first), countText(paths.size() - kListed));
 }
 
+QString unknownWritesText(const Session& session) {
+    return Journal::tr("The connection was lost, so the result of the change to %1 is unknown. It will be "
+                       "checked after reconnecting.")
+        .arg(pathsText(session.unknownWrites()));
+}
+
 QString briefAclText(const std::vector<zk::jute::Acl>& acl) {
     if (acl.empty()) return {};
     zk::jute::Acl first = acl.front();

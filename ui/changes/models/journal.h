@@ -163,6 +163,7 @@ class Journal : public TableModel {
     void undoSet(const Entry& entry);
     void undoQuota(const Entry& entry);
     void finish(int id, const QString& problem);
+    void fail(int id, const Failure& failure);
     void unwrote(Entry& undone, Images changed);
     // What an undone change had replaced is there again, under another version or as another znode.
     void carryOver(const Moves& values, const Moves& acls);
@@ -188,6 +189,8 @@ class Journal : public TableModel {
 QString rootsText(const std::vector<std::string>& roots);
 // Returns the first few paths, and the number of the others. The list must not be empty.
 QString pathsText(const std::vector<std::string>& paths);
+// Returns the message for Session::unknownWrites(), which must not be empty.
+QString unknownWritesText(const Session& session);
 // Returns the first entry of an ACL without its digest, and the number of the other entries. If a table
 // shortens this text, it cannot join one entry's identity to another's permissions.
 QString briefAclText(const std::vector<zk::jute::Acl>& acl);

@@ -20,6 +20,14 @@ static QString goneAlready(const std::string& path) {
     return Journal::tr("%1 has already been deleted.").arg(fromUtf8(path));
 }
 
+// After a partial deletion, the restored znodes need not include the roots that the user selected.
+static std::vector<std::string> topmostPaths(const Images& znodes) {
+    std::vector<std::string> paths;
+    for (const Image& znode : znodes)
+        paths.push_back(znode.path);
+    return withoutThoseBelowOthers(std::move(paths));
+}
+
 int Journal::newest() const {
     const auto found = std::find_if(entries_.begin(), entries_.end(), [](const Entry& entry) {
         return entry.stage == Stage::Done && !entry.reverts;
@@ -90,24 +98,32 @@ void Journal::finish(int id, const QString& problem) {
                   entry->roots);
 }
 
+void Journal::fail(int id, const Failure& failure) {
+    if (Entry* entry = find(id)) {
+        entry->stage = Stage::Done;
+        show(*entry);
+    }
+    Q_EMIT refused(failureSentence(tr("The change was not undone."), failure));
+}
+
 void Journal::undoAlone(const Entry& entry) {
     const auto kept = std::make_shared<Kept>(budget_);
     const Subtree::Act act = entry.kind == Kind::Create ? deletion(kept)
                              : entry.kind == Kind::Acl
                                  ? returningAcls(entry.before, kept)
                                  : puttingBack(entry.before, session_.status().session, kept);
-    const Subtree::Found one{
-        .path = entry.roots.front(), .version = entry.left.version, .czxid = entry.left.czxid};
+    const Subtree::Found one{.path = entry.before ? entry.before->front().path : entry.roots.front(),
+                             .version = entry.left.version,
+                             .czxid = entry.left.czxid};
     const auto back = guarded(this, [this, id = entry.id, kept, one, deed = act.deed,
                                      kind = entry.kind](const zk::Result<void>& result) {
-        if (!result)
-            return finish(id, zk::client::toErrorCode(result.error()) == ErrorCode::BadVersion
-                                  ? changedSince(one.path)
-                                  : failureSentence(deed, one.path, result.error()));
+        if (!result && zk::client::is(result.error(), ErrorCode::BadVersion))
+            return finish(id, changedSince(one.path));
+        if (!result) return fail(id, {deed, one.path, result.error()});
         if (kind == Kind::Create && kept->images.empty()) return finish(id, goneAlready(one.path));
         undid(id, std::move(kept->images));
     });
-    session_.use([act, one, back](zk::client::Client& client) { act.run(client, one, 0, back); });
+    session_.write([act, one, back](zk::client::Client& client) { act.run(client, one, 0, back); });
 }
 
 // The preview shows whatever stands there now, with all that is below it. It is asked for only where that is
@@ -137,18 +153,17 @@ void Journal::undoSet(const Entry& entry) {
                       if (!now) return finish(id, failureSentence(Deed::Read, path, now.error()));
                       if (Mark{now->stat.czxid, now->stat.version} != left)
                           return finish(id, changedSince(path));
-                      session_.set(
-                          path, before, left.version, this,
-                          [this, id, path, was = now->bytes](const zk::Result<Stat>& result) {
-                              if (!result)
-                                  return finish(id, failureSentence(Deed::Write, path, result.error()));
-                              const Entry* undone = find(id);
-                              if (undone == nullptr) return;
-                              nextReverts_ = !undone->reverts;
-                              carryOver({{path, {undone->stoodOn, {result->czxid, result->version}}}}, {});
-                              wrote(path, was, *result);
-                              finish(id, {});
-                          });
+                      setValueOf(session_, path, before, now->stat, this,
+                                 [this, id, path, was = now->bytes](const zk::Result<Stat>& result) {
+                                     if (!result) return fail(id, {Deed::Write, path, result.error()});
+                                     const Entry* undone = find(id);
+                                     if (undone == nullptr) return;
+                                     nextReverts_ = !undone->reverts;
+                                     carryOver({{path, {undone->stoodOn, {result->czxid, result->version}}}},
+                                               {});
+                                     wrote(path, was, *result);
+                                     finish(id, {});
+                                 });
                   });
 }
 
@@ -163,7 +178,7 @@ void Journal::undoQuota(const Entry& entry) {
                     id, tr("The quota of %1 has been changed again in the meantime, so it was not restored.")
                             .arg(fromUtf8(path)));
             const auto answered = [this, id, path, before, after](const zk::Result<void>& result) {
-                if (!result) return finish(id, failureSentence(Deed::Write, path, result.error()));
+                if (!result) return fail(id, {Deed::Write, path, result.error()});
                 const Entry* undone = find(id);
                 if (undone == nullptr) return;
                 nextReverts_ = !undone->reverts;
@@ -212,9 +227,9 @@ void Journal::undid(int id, Images changed) {
     else if (undone->kind != Kind::Delete)
         deleted(roots, count, std::move(changed));
     else if (undone->count == 1)
-        created(roots.front(), changed.front().stat);
+        created(changed.front().path, changed.front().stat);
     else
-        add({.kind = Kind::PutBack, .roots = roots, .count = count});
+        add({.kind = Kind::PutBack, .roots = topmostPaths(changed), .count = count});
     finish(id, {});
     // Queued, so that the preview of this change closes first.
     QMetaObject::invokeMethod(this, [this, copy] { offerToUndoCopy(copy); }, Qt::QueuedConnection);

@@ -1,5 +1,6 @@
 #include "ui/changes/models/pending_changes.h"
 
+#include "acts/lost_write.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/znode/models/stat_model.h"
@@ -18,9 +19,6 @@ using zk::jute::ErrorCode;
 
 namespace {
 
-const std::string& pathOf(const Op& op) {
-    return std::visit([](const auto& each) -> const std::string& { return each.path; }, op);
-}
 std::size_t sizeOf(const Op& op) {
     if (const auto* set = std::get_if<SetDataOp>(&op)) return set->data ? set->data->size() : 0;
     if (const auto* create = std::get_if<CreateOp>(&op)) return create->data ? create->data->size() : 0;
@@ -43,7 +41,7 @@ PendingChanges& PendingChanges::of(Session& session) {
 QString PendingChanges::add(Op op, Image before) {
     if (session_.readOnly()) return tr("Pending changes cannot be added on a read-only connection.");
     if (underWay_) return tr("The pending changes are being committed. Try again in a moment.");
-    const int same = std::holds_alternative<SetDataOp>(op) ? rowOf(pathOf(op)) : -1;
+    const int same = std::holds_alternative<SetDataOp>(op) ? rowOf(pathOfOp(op)) : -1;
     std::size_t bytes = sizeOf(op);
     for (const Pending& each : all_)
         bytes += sizeOf(each.op);
@@ -59,16 +57,43 @@ QString PendingChanges::add(Op op, Image before) {
         Q_EMIT dataChanged(index(same, 0), index(same, ColumnCount - 1));
         return {};
     }
+    append({std::move(op), std::move(before), {}});
+    return {};
+}
+
+void PendingChanges::append(Pending pending) {
     const int row = int(all_.size());
     beginInsertRows({}, row, row);
-    all_.push_back({std::move(op), std::move(before), {}});
+    all_.push_back(std::move(pending));
     endInsertRows();
-    return {};
+}
+
+std::vector<zk::undo::Draft> PendingChanges::drafts() const {
+    using Kind = zk::undo::Draft::Kind;
+    std::vector<zk::undo::Draft> drafts;
+    for (const Pending& each : all_) {
+        if (const auto* create = std::get_if<CreateOp>(&each.op))
+            drafts.push_back({Kind::PendingCreate, {}, *create});
+        else if (const auto* set = std::get_if<SetDataOp>(&each.op))
+            drafts.push_back({Kind::PendingSet, each.before, {set->path, set->data, {}}});
+        else
+            drafts.push_back({Kind::PendingDelete, each.before, {pathOfOp(each.op), {}, {}}});
+    }
+    return drafts;
+}
+
+void PendingChanges::restore(const zk::undo::Draft& draft) {
+    using Kind = zk::undo::Draft::Kind;
+    const CreateOp& wanted = draft.wanted;
+    Op op = wanted;
+    if (draft.kind == Kind::PendingSet) op = SetDataOp{wanted.path, wanted.data, draft.base.stat.version};
+    if (draft.kind == Kind::PendingDelete) op = DeleteOp{wanted.path, draft.base.stat.version};
+    append({std::move(op), draft.base, {}});
 }
 
 int PendingChanges::rowOf(const std::string& path) const {
     const auto found = std::find_if(all_.begin(), all_.end(), [&](const Pending& each) {
-        return std::holds_alternative<SetDataOp>(each.op) && pathOf(each.op) == path;
+        return std::holds_alternative<SetDataOp>(each.op) && pathOfOp(each.op) == path;
     });
     return found == all_.end() ? -1 : int(found - all_.begin());
 }
@@ -98,11 +123,11 @@ void PendingChanges::commit() {
     }
     const auto before = std::make_shared<std::map<std::size_t, Image>>();
     const auto back = guarded(this, [this, before](const auto& result) { answered(result, *before); });
-    session_.use([=](zk::client::Client& client) {
+    session_.write([=](zk::client::Client& client) {
         const auto seen = std::make_shared<std::vector<OpOutcome>>(ops.size());
         for (std::size_t at = 0; at < ops.size(); ++at) {
             if (std::holds_alternative<CreateOp>(ops[at])) continue;
-            checkSame(client, pathOf(ops[at]), czxids[at], [seen, at](const zk::Result<void>& same) {
+            checkSame(client, pathOfOp(ops[at]), czxids[at], [seen, at](const zk::Result<void>& same) {
                 if (!same) (*seen)[at].err = zk::client::toErrorCode(same.error());
             });
             // What is about to go is read once more: its ACL may have been changed since.
@@ -113,7 +138,8 @@ void PendingChanges::commit() {
                            });
         }
         // Answers come in the order of the requests: with this one, all of those have come.
-        client.sync("/", [=, &client](const auto&) {
+        client.sync("/", [=, &client](const zk::Result<void>& synced) {
+            if (!synced) return back(zk::Result<std::vector<OpOutcome>>(synced.error()));
             if (std::any_of(seen->begin(), seen->end(), hasFailed))
                 return back(zk::Result<std::vector<OpOutcome>>(*seen));
             client.multi(ops, back);
@@ -124,7 +150,9 @@ void PendingChanges::commit() {
 void PendingChanges::answered(const zk::Result<std::vector<OpOutcome>>& result,
                               const std::map<std::size_t, Image>& before) {
     underWay_ = false;
-    if (!result) return Q_EMIT refused(failureSentence(Deed::Write, pathOf(all_.front().op), result.error()));
+    if (!result)
+        return Q_EMIT refused(failureSentence(tr("Nothing was written."),
+                                              {Deed::Write, pathOfOp(all_.front().op), result.error()}));
     const auto failed = std::find_if(result->begin(), result->end(), hasFailed);
     if (failed == result->end()) {
         for (std::size_t i = 0; i < all_.size(); ++i)
@@ -140,7 +168,8 @@ void PendingChanges::answered(const zk::Result<std::vector<OpOutcome>>& result,
     const Deed deed = std::holds_alternative<CreateOp>(op)   ? Deed::Create
                       : std::holds_alternative<DeleteOp>(op) ? Deed::Delete
                                                              : Deed::Write;
-    all_[at].problem = failureSentence(deed, pathOf(op), zk::Error{zk::client::toErrorCode(failed->err), {}});
+    all_[at].problem =
+        failureSentence(deed, pathOfOp(op), zk::Error{zk::client::toErrorCode(failed->err), {}});
     Q_EMIT dataChanged(index(0, 0), index(int(all_.size()) - 1, ColumnCount - 1));
     Q_EMIT refused(tr("Nothing was written. %1").arg(all_[at].problem));
 }
@@ -149,11 +178,11 @@ void PendingChanges::enter(const Pending& pending, const OpOutcome& outcome, Ima
     Journal& journal = Journal::of(session_);
     if (std::holds_alternative<SetDataOp>(pending.op)) {
         zk::jute::Stat after = outcome.stat;
-        journal.wrote(pathOf(pending.op), pending.before.bytes, after);
+        journal.wrote(pathOfOp(pending.op), pending.before.bytes, after);
     } else if (std::holds_alternative<CreateOp>(pending.op))
         journal.created(outcome.path, outcome.stat);
     else
-        journal.deleted({pathOf(pending.op)}, 1, std::move(before));
+        journal.deleted({pathOfOp(pending.op)}, 1, std::move(before));
 }
 
 std::pair<zk::Buffer, zk::Buffer> PendingChanges::values(int row) const {
@@ -164,7 +193,7 @@ std::pair<zk::Buffer, zk::Buffer> PendingChanges::values(int row) const {
 }
 
 std::string PendingChanges::pathAt(int row) const {
-    return pathOf(all_[std::size_t(row)].op);
+    return pathOfOp(all_[std::size_t(row)].op);
 }
 
 std::vector<Op> PendingChanges::ops() const {
@@ -188,7 +217,7 @@ QVariant PendingChanges::data(const QModelIndex& index, int role) const {
     const auto* create = std::get_if<CreateOp>(&pending.op);
     switch (index.column()) {
     case What: return set ? tr("set value") : create ? tr("create") : tr("delete");
-    case Path: return fromUtf8(pathOf(pending.op));
+    case Path: return fromUtf8(pathOfOp(pending.op));
     case Detail:
         if (set)
             return tr("version %1, %2 \u2192 %3")

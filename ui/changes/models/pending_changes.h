@@ -8,6 +8,7 @@
 
 #include "ui/changes/models/journal.h"
 #include "ui/common/models/table_model.h"
+#include "undo/draft_store.h"
 
 #include <map>
 #include <vector>
@@ -43,6 +44,9 @@ class PendingChanges : public TableModel {
     // All of them, as they would be written; and the znodes that would go, as they were read.
     std::vector<zk::client::Op> ops() const;
     Images going() const;
+    // These convert the changes to and from their stored form. restore() also works on a locked connection.
+    std::vector<zk::undo::Draft> drafts() const;
+    void restore(const zk::undo::Draft& draft);
 
     QVariant data(const QModelIndex& index, int role) const override;
 
@@ -59,6 +63,7 @@ class PendingChanges : public TableModel {
         Image before;
         QString problem;
     };
+    void append(Pending pending);
     void answered(const zk::Result<std::vector<zk::client::OpOutcome>>& result,
                   const std::map<std::size_t, Image>& before);
     // Into the journal. `before`: what has gone.

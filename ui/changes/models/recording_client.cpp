@@ -1,5 +1,6 @@
 #include "ui/changes/models/recording_client.h"
 
+#include "acts/lost_write.h"
 #include "tree/path.h"
 
 namespace viv {
@@ -8,22 +9,25 @@ using zk::client::AclAndStat;
 using zk::client::Created;
 using zk::client::Data;
 
-void enter(Journal& journal, RecordedChange change) {
-    const std::string path = change.before.path;
-    switch (change.kind) {
-    case RecordedChange::Kind::Set: return journal.wrote(path, std::move(change.before.bytes), change.after);
-    case RecordedChange::Kind::Create: return journal.created(path, change.after);
-    case RecordedChange::Kind::Acl:
-        return journal.changedAcl(path, std::move(change.before.acl), change.after);
-    case RecordedChange::Kind::Delete:
-        return journal.deleted({path}, 1, change.kept ? Images{std::move(change.before)} : Images());
-    }
+// If the read of the previous state was lost or cancelled, the write is not sent. It could not be undone.
+template <class T>
+static bool wasInterrupted(const zk::Result<T>& read) {
+    return !read && (read.error().code == notApplied().code ||
+                     read.error().code == boost::system::errc::operation_canceled);
+}
+
+RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {
+    return guarded(&session, [&session](const std::function<void(Session&)>& record) { record(session); });
 }
 
 RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const {
-    return [changes = changes_, done = std::move(done)](zk::Result<Created> created) {
+    return [record = record_, done = std::move(done)](zk::Result<Created> created) {
         if (created && !zk::tree::isReserved(created->path))
-            changes->push_back({RecordedChange::Kind::Create, {created->path, {}, {}, {}}, created->stat});
+            record([znode = *created](Session& session) {
+                Seen::of(session).saw(Seen::Part::Value, znode.path, znode.stat);
+                Seen::of(session).saw(Seen::Part::Acl, znode.path, znode.stat);
+                Journal::of(session).created(znode.path, znode.stat);
+            });
         done(std::move(created));
     };
 }
@@ -41,52 +45,58 @@ void RecordingClient::createTtl(std::string path, zk::Buffer data, Acls acl, zk:
 void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t version, Done<Stat> done) {
     if (zk::tree::isReserved(path))
         return client_.setData(std::move(path), std::move(data), version, std::move(done));
-    const auto before = std::make_shared<std::optional<Data>>();
-    client_.getData(path, {}, [before](zk::Result<Data> read) {
-        if (read) *before = std::move(*read);
-    });
-    client_.setData(
-        path, std::move(data), version,
-        [before, path, changes = changes_, done = std::move(done)](const zk::Result<Stat>& after) {
-            if (after && *before && (*before)->stat.czxid == after->czxid &&
-                (*before)->stat.version + 1 == after->version)
-                changes->push_back(
-                    {RecordedChange::Kind::Set, {path, std::move((*before)->bytes), {}, {}}, *after});
+    client_.getData(path, {}, [=, &client = client_, record = record_](const zk::Result<Data>& before) {
+        if (wasInterrupted(before)) return done(before.error());
+        client.setData(path, data, version, [=](const zk::Result<Stat>& after) {
+            if (after && before && before->stat.czxid == after->czxid &&
+                before->stat.version + 1 == after->version)
+                record([=](Session& session) {
+                    Seen::of(session).saw(Seen::Part::Value, path, *after);
+                    Journal::of(session).wrote(path, before->bytes, *after);
+                });
             done(after);
         });
+    });
 }
 
 void RecordingClient::setAcl(std::string path, Acls acl, std::int32_t version, Done<Stat> done) {
-    const auto before = std::make_shared<std::optional<AclAndStat>>();
-    client_.getAcl(path, [before](zk::Result<AclAndStat> read) {
-        if (read) *before = std::move(*read);
+    client_.getAcl(path, [=, &client = client_, record = record_](const zk::Result<AclAndStat>& before) {
+        if (wasInterrupted(before)) return done(before.error());
+        client.setAcl(path, acl, version, [=](const zk::Result<Stat>& after) {
+            if (after && before && before->stat.czxid == after->czxid &&
+                before->stat.aversion + 1 == after->aversion)
+                record([=](Session& session) {
+                    Seen::of(session).saw(Seen::Part::Acl, path, *after);
+                    Journal::of(session).changedAcl(path, before->acl, *after);
+                });
+            done(after);
+        });
     });
-    client_.setAcl(path, std::move(acl), version,
-                   [before, path, changes = changes_, done = std::move(done)](const zk::Result<Stat>& after) {
-                       if (after && *before && (*before)->stat.czxid == after->czxid &&
-                           (*before)->stat.aversion + 1 == after->aversion)
-                           changes->push_back({RecordedChange::Kind::Acl,
-                                               {path, {}, std::move((*before)->acl), {}},
-                                               *after});
-                       done(after);
-                   });
 }
 
 void RecordingClient::remove(std::string path, std::int32_t version, Done<void> done) {
     if (zk::tree::isReserved(path)) return client_.remove(std::move(path), version, std::move(done));
-    const auto before = std::make_shared<std::optional<Image>>();
-    readBefore(client_, {.path = path}, [before](zk::Result<Image> read) {
-        if (read) *before = std::move(*read);
-    });
-    client_.remove(path, version,
-                   [before, path, changes = changes_, done = std::move(done)](const zk::Result<void>& gone) {
-                       if (gone)
-                           changes->push_back({RecordedChange::Kind::Delete,
-                                               before->value_or(Image{path, {}, {}, {}}),
-                                               {},
-                                               before->has_value()});
-                       done(gone);
+    readBefore(client_, {.path = path},
+               [=, &client = client_, record = record_](const zk::Result<Image>& before) {
+                   if (wasInterrupted(before)) return done(before.error());
+                   client.remove(path, version, [=](const zk::Result<void>& deleted) {
+                       if (deleted)
+                           record([=](Session& session) {
+                               Journal::of(session).deleted({path}, 1, before ? Images{*before} : Images());
+                           });
+                       done(deleted);
                    });
+               });
+}
+
+void createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
+                       Session::Done<zk::client::CreatedWithParents> done) {
+    session.write([op = std::move(op), recorder = RecordingClient::recorderOf(session),
+                   back = guarded(receiver, std::move(done))](zk::client::Client& client) {
+        const auto recording = std::make_shared<RecordingClient>(client, recorder);
+        zk::client::createWithParents(*recording, op,
+                                      [recording, back](const auto& result) { back(result); });
+    });
 }
 
 } // namespace viv

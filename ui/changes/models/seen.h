@@ -23,11 +23,6 @@ class Seen : public QObject {
     static Seen& of(Session& session);
 
     void saw(Part part, const std::string& path, const zk::jute::Stat& stat);
-    struct Sight {
-        Part part;
-        std::string path;
-        zk::jute::Stat stat;
-    };
     // Returns true if `now` is the version that the user saw last, and the znode has not been recreated.
     bool has(Part part, const std::string& path, const zk::jute::Stat& now) const;
 

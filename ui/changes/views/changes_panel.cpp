@@ -1,6 +1,7 @@
 #include "ui/changes/views/changes_panel.h"
 
 #include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/commit_dialog.h"
@@ -12,6 +13,8 @@
 #include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/models/acl_model.h"
+#include "ui/znode/views/node_page.h"
+#include "ui/znode/views/write_confirmation.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -19,6 +22,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
+#include <QTabWidget>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -26,29 +30,86 @@
 namespace viv {
 
 ChangesPanel::ChangesPanel(QWidget* parent)
-    : QWidget(parent), pendingRows_(new QIdentityProxyModel(this)),
+    : QWidget(parent), draftRows_(new QIdentityProxyModel(this)), pendingRows_(new QIdentityProxyModel(this)),
       journalRows_(new QIdentityProxyModel(this)) {
     auto* across = new QSplitter(Qt::Horizontal, this);
     across->setHandleWidth(1);
     across->setChildrenCollapsible(false);
+    across->addWidget(makeDrafts());
     across->addWidget(makePending());
     across->addWidget(makeJournal());
     across->setStretchFactor(0, 2);
-    across->setStretchFactor(1, 3);
+    across->setStretchFactor(1, 2);
+    across->setStretchFactor(2, 3);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(across);
     enable();
 }
 
-QWidget* ChangesPanel::makePending() {
-    auto* place = new QWidget(this);
-    auto* title = new QLabel(tr("PENDING"), place);
+// Puts a row of buttons above its table.
+static QWidget* stackSection(QHBoxLayout* row, Table* table) {
+    auto* column = new QVBoxLayout(table->parentWidget());
+    column->setContentsMargins(12, 4, 12, 4);
+    column->setSpacing(4);
+    column->addLayout(row);
+    column->addWidget(table, 1);
+    return table->parentWidget();
+}
+
+// Returns a row that starts with the section's title.
+static QHBoxLayout* sectionRow(const QString& text) {
+    auto* title = new QLabel(text);
     makeCaption(*title);
-    pending_ = makeTable(tr("Pending changes"), 1, *pendingRows_, place);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(title, 1);
+    return row;
+}
+
+QWidget* ChangesPanel::makeDrafts() {
+    drafts_ = makeTable(tr("Unsaved edits"), Drafts::Path, *draftRows_, new QWidget(this));
+    drafts_->setObjectName(QStringLiteral("drafts"));
+    drafts_->header()->setDefaultSectionSize(80);
+    drafts_->header()->setStretchLastSection(false);
+    connect(draftRows_, &QAbstractItemModel::modelReset, this, [this] {
+        if (draftRows_->rowCount() == 0) return;
+        drafts_->header()->setSectionResizeMode(Drafts::Path, QHeaderView::Stretch);
+        drafts_->setCurrentIndex(draftRows_->index(0, 0));
+    });
+    connect(drafts_, &Table::activated, this, &ChangesPanel::openDraft);
+    QHBoxLayout* const row = sectionRow(tr("UNSAVED"));
+    connect(appendButton(*row, tr("Open"), "openDraft"), &QPushButton::clicked, this,
+            &ChangesPanel::openDraft);
+    connect(appendButton(*row, tr("Discard…"), "discardDraft"), &QPushButton::clicked, this,
+            &ChangesPanel::discardDraft);
+    return stackSection(row, drafts_);
+}
+
+void ChangesPanel::openDraft() {
+    if (!drafts_->currentIndex().isValid()) return;
+    const Drafts::Row draft = Drafts::of(*session_).at(drafts_->currentIndex().row());
+    NodePage& page = browser_->page();
+    if (!draft.isAcl) return page.openInEditor(draft.path);
+    page.tabs().setCurrentWidget(&page.aclPage());
+    browser_->tree().goExactly(draft.path);
+}
+
+void ChangesPanel::discardDraft() {
+    if (!drafts_->currentIndex().isValid()) return;
+    const QPointer<Drafts> drafts = &Drafts::of(*session_);
+    const Drafts::Row draft = drafts->at(drafts_->currentIndex().row());
+    QDialog* const dialog = openConfirmation(*this, tr("Discard your unsaved edit of this znode?"),
+                                             tr("Discard edit"), [drafts, draft] {
+                                                 if (drafts) drafts->discard(draft);
+                                             });
+    addWriteTarget(*dialog, *session_, draft.path);
+}
+
+QWidget* ChangesPanel::makePending() {
+    auto* place = new QWidget(this);
+    pending_ = makeTable(tr("Pending changes"), 1, *pendingRows_, place);
+    QHBoxLayout* const row = sectionRow(tr("PENDING"));
     look_ = appendButton(*row, tr("Sho&w\u2026"), "lookPending");
     remove_ = appendButton(*row, tr("Remo&ve"), "removePending");
     clear_ = appendButton(*row, tr("Discard a&ll"), "discardPending");
@@ -65,37 +126,23 @@ QWidget* ChangesPanel::makePending() {
     addButtonCommand(*clear_, {.id = "changes.discard",
                                .text = tr("Discard the pending changes"),
                                .section = MenuSection::EditChanges});
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(12, 4, 12, 4);
-    column->setSpacing(4);
-    column->addLayout(row);
-    column->addWidget(pending_, 1);
-    return place;
+    return stackSection(row, pending_);
 }
 
 QWidget* ChangesPanel::makeJournal() {
     auto* place = new QWidget(this);
-    auto* title = new QLabel(tr("HISTORY"), place);
-    makeCaption(*title);
     journal_ = makeTable(tr("Change history"), 2, *journalRows_, place);
     journal_->header()->setResizeContentsPrecision(50); // Rows, in addition to the visible ones.
     connect(journalRows_, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::fitJournalColumns);
     connect(journalRows_, &QAbstractItemModel::dataChanged, this, &ChangesPanel::fitJournalColumns);
     connect(journalRows_, &QAbstractItemModel::modelReset, this, &ChangesPanel::fitJournalColumns);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(title, 1);
+    QHBoxLayout* const row = sectionRow(tr("HISTORY"));
     lookBack_ = appendButton(*row, tr("Com&pare\u2026"), "lookBack");
     undo_ = appendButton(*row, tr("U&ndo"), "undoChange");
     connect(lookBack_, &QPushButton::clicked, this, &ChangesPanel::lookBack);
     connect(undo_, &QPushButton::clicked, this,
             [this] { Journal::of(*session_).undo(journal_->currentIndex().row()); });
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(12, 4, 12, 4);
-    column->setSpacing(4);
-    column->addLayout(row);
-    column->addWidget(journal_, 1);
-    return place;
+    return stackSection(row, journal_);
 }
 
 void ChangesPanel::setBrowser(Browser* browser) {
@@ -106,6 +153,7 @@ void ChangesPanel::setBrowser(Browser* browser) {
     session_ = session;
     if (session != nullptr) connect(session, &Session::lockChanged, this, &ChangesPanel::enable);
     PendingChanges* const pending = session != nullptr ? &PendingChanges::of(*session) : nullptr;
+    draftRows_->setSourceModel(session != nullptr ? &Drafts::of(*session) : nullptr);
     pendingRows_->setSourceModel(pending);
     journalRows_->setSourceModel(session != nullptr ? &Journal::of(*session) : nullptr);
     const std::vector widths{110, 200, 180};
@@ -140,6 +188,9 @@ Table* ChangesPanel::makeTable(const QString& name, int pathColumn, QIdentityPro
 
 void ChangesPanel::enable() {
     const int pending = session_ ? pending_->model()->rowCount() : 0;
+    const bool hasDrafts = session_ && draftRows_->rowCount() > 0;
+    drafts_->parentWidget()->setVisible(hasDrafts);
+    pending_->parentWidget()->setVisible(pending > 0 || !hasDrafts);
     const bool busy = session_ && PendingChanges::of(*session_).underWay();
     const bool chosen = pending > 0 && pending_->currentIndex().isValid();
     look_->setEnabled(chosen);
@@ -147,7 +198,9 @@ void ChangesPanel::enable() {
     clear_->setEnabled(pending > 0 && !busy);
     commit_->setEnabled(pending > 0 && !busy);
     commit_->setText(pending == 0 ? tr("C&ommit") : tr("C&ommit (%1)").arg(pending));
-    const int made = session_ ? journal_->currentIndex().row() : -1;
+    const int made = session_ && journalRows_->sourceModel() == &Journal::of(*session_)
+                         ? journal_->currentIndex().row()
+                         : -1;
     const QString why = made < 0 ? QString() : Journal::of(*session_).whyNot(made);
     undo_->setEnabled(made >= 0 && why.isEmpty());
     undo_->setToolTip(why.isEmpty() ? tr("Restore the previous state, unless the znode has changed again")

@@ -27,6 +27,9 @@ class ChangesPanel : public QWidget {
     Table& pending() { return *pending_; }
 
   private:
+    QWidget* makeDrafts();
+    void openDraft();
+    void discardDraft();
     QWidget* makePending();
     QWidget* makeJournal();
     Table* makeTable(const QString& name, int pathColumn, QIdentityProxyModel& rows, QWidget* place);
@@ -38,8 +41,8 @@ class ChangesPanel : public QWidget {
 
     QPointer<Browser> browser_;
     QPointer<Session> session_;
-    QIdentityProxyModel *pendingRows_, *journalRows_;
-    Table *pending_ = nullptr, *journal_ = nullptr;
+    QIdentityProxyModel *draftRows_, *pendingRows_, *journalRows_;
+    Table *drafts_ = nullptr, *pending_ = nullptr, *journal_ = nullptr;
     QPushButton *commit_ = nullptr, *look_ = nullptr, *remove_ = nullptr, *clear_ = nullptr, *undo_ = nullptr,
                 *lookBack_ = nullptr;
 };

@@ -2,6 +2,12 @@
 
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/views/undo_confirmation.h"
+#include "ui/common/views/style.h"
+#include "ui/znode/views/write_confirmation.h"
+
+#include <QComboBox>
+#include <QVBoxLayout>
 
 namespace viv {
 namespace {
@@ -65,10 +71,37 @@ BulkAct actFor(const PendingChanges& pending, bool careful) {
     return act;
 }
 
+// Returns a list of the changed znodes, with the old and new value of the selected one.
+QWidget* makeValueReview(Session& session, const PendingChanges& pending, QWidget* parent) {
+    auto* review = new QWidget(parent);
+    auto* paths = new QComboBox(review);
+    paths->setAccessibleName(CommitDialog::tr("Pending changes"));
+    paths->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    auto* column = makeInnerColumn(review, 4);
+    column->addWidget(paths);
+    QObject::connect(paths, &QComboBox::currentIndexChanged, &pending, [=, &session, &pending](int row) {
+        if (row < 0 || row >= pending.rowCount()) return;
+        const auto [before, after] = pending.values(row);
+        decodeChange(session, pending.pathAt(row), before, after, review,
+                     [=](const auto& old, const auto& now) {
+                         if (row != paths->currentIndex()) return;
+                         if (column->count() > 1) delete column->itemAt(1)->widget();
+                         QWidget* const view = makeChangeView({old, now}, review);
+                         view->setMaximumHeight(8 * view->fontMetrics().height());
+                         column->addWidget(view);
+                     });
+    });
+    for (int row = 0; row < pending.rowCount(); ++row)
+        paths->addItem(fromUtf8(pending.pathAt(row)));
+    return review;
+}
+
 } // namespace
 
 CommitDialog::CommitDialog(Session& session, const PendingChanges& pending, bool careful, QWidget* parent)
     : PreviewDialog(session, pathsOf(listedFor(pending)), asRead(listedFor(pending)),
-                    actFor(pending, careful), parent) {}
+                    actFor(pending, careful), parent) {
+    if (session.isProduction()) addOption(makeValueReview(session, pending, this));
+}
 
 } // namespace viv

@@ -157,7 +157,9 @@ void Table::keyPressEvent(QKeyEvent* event) {
 }
 
 void Table::focusInEvent(QFocusEvent* event) {
-    if (!currentIndex().isValid() && model() != nullptr) setCurrentIndex(model()->index(0, 0));
+    // Selecting the first row scrolls the table, so a click would then hit another row.
+    if (event->reason() != Qt::MouseFocusReason && !currentIndex().isValid() && model() != nullptr)
+        setCurrentIndex(model()->index(0, 0));
     QTreeView::focusInEvent(event);
 }
 

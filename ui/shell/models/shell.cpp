@@ -53,13 +53,9 @@ QString shownText(std::string_view text) {
     return shown;
 }
 
-// Who has written it knows it.
-void noteAsSeen(Seen& seen, const RecordedChange& change) {
-    using Kind = RecordedChange::Kind;
-    if (change.kind == Kind::Set || change.kind == Kind::Create)
-        seen.saw(Seen::Part::Value, change.before.path, change.after);
-    if (change.kind == Kind::Acl || change.kind == Kind::Create)
-        seen.saw(Seen::Part::Acl, change.before.path, change.after);
+bool writesZnodes(Verb verb) {
+    return verb == Verb::Create || verb == Verb::Set || verb == Verb::SetAcl || verb == Verb::Delete ||
+           verb == Verb::SetQuota || verb == Verb::DelQuota;
 }
 
 std::string errorOf(ErrorCode code, const std::string& path) {
@@ -73,6 +69,9 @@ Shell::Shell(std::chrono::milliseconds patience, QObject* parent)
     patience_.setSingleShot(true);
     patience_.setInterval(patience);
     connect(&patience_, &QTimer::timeout, this, [this] {
+        if (spoken_ && !spoken_->unknownWrites().empty())
+            return decided(tr("The result is unknown. It will be checked after reconnecting, and the change "
+                              "will appear in the Changes panel if it was applied."));
         // Otherwise it would be done once there is a server, when nobody expects it any more.
         Session::giveUp(asked_);
         if (spoken_)
@@ -122,7 +121,8 @@ void Shell::watchServer() {
 void Shell::onRenewed() {
     Q_EMIT printed(Kind::Note, tr("The session expired and a new one was opened. The watches and ephemeral "
                                   "znodes that you created in this shell no longer exist."));
-    if (spoken_ && spoken_ == sender() && !serverCommandEnded_) loseCommand();
+    if (spoken_ && spoken_ == sender() && !serverCommandEnded_ && spoken_->unknownWrites().empty())
+        loseCommand();
 }
 
 void Shell::onClosed() {
@@ -229,16 +229,7 @@ zk::shell::Environment Shell::makeEnvironment() {
 }
 
 void Shell::run(const zk::shell::Command& command, const std::function<void()>& changed) {
-    const auto ended = guarded(this, whileUnderWay([=, this](const QString& out, const QString& err,
-                                                             std::vector<RecordedChange> changes,
-                                                             const std::vector<Seen::Sight>& sights) {
-                                   Seen& seen = Seen::of(*spoken_);
-                                   for (const auto& [part, path, stat] : sights)
-                                       seen.saw(part, path, stat);
-                                   for (RecordedChange& change : changes) {
-                                       noteAsSeen(seen, change);
-                                       enter(Journal::of(*spoken_), std::move(change));
-                                   }
+    const auto ended = guarded(this, whileUnderWay([=, this](const QString& out, const QString& err) {
                                    if (changed) changed();
                                    if (command.spec->verb == Verb::AddAuth && err.isNull())
                                        spoken_->noteIdentity({command.arguments[0], command.arguments[1]});
@@ -253,19 +244,17 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
         if (box->put({name, text})) post();
     });
     asked_ = spoken_->ask(
-        [command, watched, ended, environment = makeEnvironment()](zk::client::Client& client,
-                                                                   const Session::GivenUp& givenUp) {
-            const auto recording = std::make_shared<RecordingClient>(client);
+        [command, watched, ended, environment = makeEnvironment(), writer = spoken_->writer(),
+         recorder = RecordingClient::recorderOf(*spoken_)](zk::client::Client& client,
+                                                           const Session::GivenUp& givenUp) {
+            const auto recording = std::make_shared<RecordingClient>(
+                writesZnodes(command.spec->verb) ? *writer : client, recorder);
             const zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
             runner.run(command, [ended, recording](const Outcome& outcome) {
-                ended(shownText(outcome.out), shownText(outcome.err), recording->take(),
-                      recording->takeSights());
+                ended(shownText(outcome.out), shownText(outcome.err));
             });
         },
-        [ended] {
-            ended(QString(), tr("The command was cancelled before it started."),
-                  std::vector<RecordedChange>(), std::vector<Seen::Sight>());
-        });
+        [ended] { ended(QString(), tr("The command was cancelled before it started.")); });
 }
 
 // These commands do not use a RecordingClient. The values that they read are not shown, so they must not

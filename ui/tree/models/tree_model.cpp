@@ -62,7 +62,7 @@ void TreeModel::setSession(Session* session) {
     connect(session, &Session::statusChanged, this, [this] {
         if (lost_.empty() || !session_->connected()) return;
         for (const std::string& path : std::exchange(lost_, {}))
-            if (TreeNode* node = find(path); node != nullptr && !node->level) fetchMore(indexOf(node));
+            if (TreeNode* node = find(path); node != nullptr) load(node);
     });
     connect(session, &Session::renewed, this, [this] {
         for (const auto& [path, request] : listing_)
@@ -71,6 +71,7 @@ void TreeModel::setSession(Session* session) {
         details_.clear();
         asking_.clear();
         refresh(indexOf(root_.get()));
+        continueReveal();
         follow();
     });
 }
@@ -161,6 +162,7 @@ QVariant TreeModel::data(const QModelIndex& index, int role) const {
     case QuotaRole: return bool(node->quota);
     case ProtectedRole: return bool(node->isProtected);
     case MarkedRole: return bool(node->marked);
+    case DraftRole: return !drafts_.empty() && drafts_.contains(node->path());
     case PinnedRole: return bool(node->pinned);
     case LoadingRole: return node->level && node->level->state != TreeLevel::State::Loaded;
     case ProblemRole: return node->level ? fromUtf8(node->level->problem) : QString();
@@ -208,6 +210,7 @@ QVariant TreeModel::detail(const TreeNode& node, int column) const {
 
 QString TreeModel::toolTip(const TreeNode& node) const {
     QStringList lines{fromUtf8(node.path())};
+    if (drafts_.contains(node.path())) lines += tr("has an unsaved edit");
     if (node.marked) lines += tr("marked");
     if (node.pinned) lines += tr("pinned for live updates");
     if (node.ephemeral) lines += tr("ephemeral: deleted when its session ends");
@@ -225,6 +228,13 @@ QString TreeModel::toolTip(const TreeNode& node) const {
 void TreeModel::changed(const TreeNode* node) {
     const QModelIndex index = indexOf(node);
     if (index.isValid()) Q_EMIT dataChanged(index, index.siblingAtColumn(ColumnCount - 1));
+}
+
+void TreeModel::setDrafts(std::set<std::string> paths) {
+    drafts_.swap(paths);
+    paths.insert(drafts_.begin(), drafts_.end());
+    for (const std::string& path : paths)
+        if (const QModelIndex index = indexOf(path); index.isValid()) Q_EMIT dataChanged(index, index);
 }
 
 void TreeModel::setDecoded(bool decoded) {

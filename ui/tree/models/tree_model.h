@@ -46,6 +46,7 @@ class TreeModel : public QAbstractItemModel {
         // A subclass can provide a QString that replaces the number of children, and its QColor.
         NoteRole,
         NoteColourRole,
+        DraftRole, // bool: the znode has an unsaved edit.
     };
     enum class Live { Off, Visible, Pinned };
 
@@ -73,6 +74,9 @@ class TreeModel : public QAbstractItemModel {
     void takeStat(const std::string& path, const zk::jute::Stat& stat);
     // Loads level by level down to the path; revealed() or unreachable() follows.
     void reveal(const std::string& path);
+    void cancelReveal() { revealing_.clear(); }
+    // Sets the znodes that have unsaved edits.
+    void setDrafts(std::set<std::string> paths);
 
     // A very large branch: fetch it after all, or leave it, also while it comes.
     void setAnnounceAbove(std::int32_t names) { announceAbove_ = names; }
@@ -113,6 +117,7 @@ class TreeModel : public QAbstractItemModel {
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   Q_SIGNALS:
+    void revealStarted(const std::string& path);
     void revealed(const QModelIndex& index);
     void unreachable(const QString& sentence);
     // A znode has its first child, or has lost its last: how it is drawn changes.
@@ -197,7 +202,7 @@ class TreeModel : public QAbstractItemModel {
     std::map<std::string, Session::Asked> asking_;
     std::unordered_map<std::string, zk::jute::Stat> details_;
     Live live_ = Live::Visible;
-    std::set<std::string> pinned_, followed_;
+    std::set<std::string> pinned_, followed_, drafts_;
 };
 
 } // namespace viv

@@ -1,5 +1,6 @@
 // How a level comes: how many names is asked first, then they are listed, arranged, here or on a thread of
 // the pool, and published. Of a large first listing the first rows are shown while the rest is sorted.
+#include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/connections/models/login_text.h"
@@ -93,7 +94,10 @@ void TreeModel::list(TreeNode* node) {
         path, false, this,
         [this, path, ticket = level.ticket, mine = generation_, since = clock_.elapsed()](auto result) {
             if (mine != generation_) return;
-            notBefore_[path] = clock_.elapsed() + kRestFactor * (clock_.elapsed() - since);
+            // The time that a short list took is due to the link or an outage, so the pause is at most 1 ms
+            // per name.
+            const qint64 names = result ? qint64(result->names.size()) : 0;
+            notBefore_[path] = clock_.elapsed() + std::min(names, kRestFactor * (clock_.elapsed() - since));
             listed(path, ticket, std::move(result));
         });
 }
@@ -123,12 +127,15 @@ void TreeModel::loadFailed(TreeNode* node, const zk::Error& error) {
     else
         node->level->problem = sentence.toStdString();
     if (code == zk::jute::ErrorCode::NoAuth) node->isProtected = true;
-    if (code == zk::jute::ErrorCode::ConnectionLoss) lost_.insert(path);
+    const bool isLost =
+        code == zk::jute::ErrorCode::ConnectionLoss || code == zk::jute::ErrorCode::SessionExpired;
+    if (isLost) lost_.insert(path);
     changed(node);
     Q_EMIT loading(path, {});
     // A znode that has gone disappears with its parent's next reading.
-    if (code != zk::jute::ErrorCode::NoNode && !isAuthFailure(error)) Q_EMIT failed(sentence, path);
-    const bool wasOnTheWay = !revealing_.empty() && revealing_.starts_with(path);
+    if (code != zk::jute::ErrorCode::NoNode && !isAuthFailure(error) && !isLost)
+        Q_EMIT failed(sentence, path);
+    const bool wasOnTheWay = !isLost && !revealing_.empty() && zk::tree::isAtOrBelow(revealing_, path);
     if (wasOnTheWay) revealing_.clear();
     if (code == zk::jute::ErrorCode::NoAuth)
         Q_EMIT denied(path);
@@ -388,6 +395,7 @@ void TreeModel::readAgain() {
 void TreeModel::reveal(const std::string& path) {
     revealing_ = path;
     revealRead_.clear();
+    Q_EMIT revealStarted(path);
     continueReveal();
 }
 

@@ -81,7 +81,7 @@ void AddressBar::setTree(NodeTree* tree, const QString& connection) {
     connection_ = connection;
     completed_.clear();
     offered_->setStringList({});
-    showPath(tree != nullptr ? tree->currentPath() : std::string());
+    showPath(tree != nullptr ? tree->openPath() : std::string());
     Q_EMIT bookmarksChanged();
 }
 

@@ -3,9 +3,11 @@
 #include "tree/path.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/interruption_bar.h"
 #include "ui/changes/views/undo_confirmation.h"
+#include "ui/changes/views/unknown_writes_bar.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/notice_bar.h"
@@ -75,8 +77,7 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
     page_->childrenPage().model().setLiveCondition(isLive);
     page_->childrenPage().attach(*tree_, *page_);
     connect(tree_, &NodeTree::opened, summary, &SummaryTab::select);
-    connect(page_, &NodePage::openAsked, this,
-            [this](const std::string& path) { tree_->go(fromUtf8(path)); });
+    connect(page_, &NodePage::openAsked, this, [this](const std::string& path) { tree_->goExactly(path); });
     connect(tree_, &NodeTree::opened, this, [this](const std::string& path) {
         page_->open(path);
         Q_EMIT opened(path);
@@ -93,6 +94,8 @@ void Browser::setSession(Session* session) {
     chrootKnown_ = session->options().connect.chroot.empty();
     connect(session, &Session::statusChanged, this, &Browser::lookForChroot);
     connect(session, &Session::lockChanged, this, &Browser::showBand);
+    static_cast<QVBoxLayout*>(layout())->insertWidget(1, new UnknownWritesBar(*session, this));
+    followDrafts();
     Journal& journal = Journal::of(*session);
     connect(&journal, &Journal::entered, this, [this](const QString& what) { Q_EMIT done(what, true); });
     connect(&journal, &Journal::undone, this,
@@ -119,6 +122,25 @@ void Browser::setSession(Session* session) {
     connect(&pending, &PendingChanges::committed, this, [this](int count) {
         page_->reload();
         Q_EMIT done(tr("Committed %Ln changes.", nullptr, int(count)), false);
+    });
+}
+
+void Browser::followDrafts() {
+    const Drafts* const drafts = &Drafts::of(*session_);
+    const auto mark = [this, drafts] {
+        tree_->model().setDrafts(drafts->paths());
+        page_->childrenPage().model().setDrafts(drafts->paths());
+        Q_EMIT unsavedChanged();
+    };
+    connect(drafts, &Drafts::modelReset, this, mark);
+    if (drafts->rowCount() > 0) mark();
+    connect(drafts, &Drafts::storageFailed, this, &Browser::say);
+    connect(drafts, &Drafts::recovered, this, [this](int count) {
+        notices_
+            .offer(
+                tr("%Ln unsaved changes were recovered.", nullptr, count), tr("Show changes"),
+                [this] { Q_EMIT draftsRequested(); }, session_)
+            ->until(this, &Browser::unsavedChanged, [this] { return unsaved() == 0; });
     });
 }
 
@@ -195,7 +217,18 @@ void Browser::follow(Settings& settings) {
 
 Notice* Browser::say(const QString& sentence) {
     Notice* notice = notices_.say(sentence, session_)->until(this, &Browser::done);
-    return session_ ? notice->until(session_.data(), &Session::identified) : notice;
+    if (!session_) return notice;
+    if (session_->readOnly()) notice->until(session_.data(), &Session::lockChanged);
+    return notice->until(session_.data(), &Session::identified);
+}
+
+std::vector<std::string> Browser::unsavedPaths() const {
+    if (!session_) return {};
+    std::set<std::string> paths = Drafts::of(*session_).paths();
+    const PendingChanges& pending = PendingChanges::of(*session_);
+    for (int row = 0; row < pending.rowCount(); ++row)
+        paths.insert(pending.pathAt(row));
+    return {paths.begin(), paths.end()};
 }
 
 int Browser::unsaved() const {

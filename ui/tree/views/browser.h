@@ -45,16 +45,20 @@ class Browser : public QWidget {
     NodePage& page() { return *page_; }
     // Values and ACLs that were edited here and not saved, and pending changes.
     int unsaved() const;
+    // Returns the znodes of those changes.
+    std::vector<std::string> unsavedPaths() const;
     // Until something succeeds here, or it can do more than it could.
     Notice* say(const QString& sentence);
 
   Q_SIGNALS:
     void opened(const std::string& path);
     void unsavedChanged();
+    void draftsRequested();
     void done(const QString& sentence, bool undoable);
 
   private:
     void judgeCare();
+    void followDrafts();
     void labelSession();
     void showBand();
     void showInterruption();

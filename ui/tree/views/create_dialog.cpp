@@ -3,6 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/recording_client.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/znode/models/acl_model.h"
@@ -83,6 +84,11 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     column->addWidget(makeButtons());
     connect(name_, &QLineEdit::textChanged, this, &CreateDialog::judge);
     connect(modes_, &QButtonGroup::idToggled, this, &CreateDialog::judge);
+    connect(&session, &Session::unknownWritesChanged, this, [this] {
+        if (!submitted_ || session_->unknownWrites().empty()) return;
+        problem_->setText(unknownWritesText(*session_));
+        problem_->show();
+    });
     name_->setFocus();
     judge();
     resize(640, 460);
@@ -166,6 +172,7 @@ void CreateDialog::showInheritedAcl() {
 
 void CreateDialog::submit(void (CreateDialog::*then)(const zk::client::CreateOp&)) {
     if (!session_) return reject();
+    submitted_ = true;
     create_->setEnabled(false);
     keep_->setEnabled(false);
     if (!op().acl.empty()) return (this->*then)(op());
@@ -176,7 +183,7 @@ void CreateDialog::submit(void (CreateDialog::*then)(const zk::client::CreateOp&
                 tr("%1 was not created. Copying the parent's ACL requires the admin permission on the "
                    "parent. Choose another ACL, or authenticate as a user who has that permission.")
                     .arg(fromUtf8(wanted.path)));
-        if (!acl) return refuse(failureSentence(Deed::Create, wanted.path, acl.error()));
+        if (!acl) return refuse(failureSentence(Deed::ReadAcl, directParent(), acl.error()));
         zk::client::CreateOp complete = wanted;
         complete.acl = *acl;
         (this->*then)(complete);
@@ -215,33 +222,31 @@ void CreateDialog::judge() {
     problem_->setText(fault);
     problem_->setVisible(!fault.isEmpty());
     ttl_->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
-    const bool whole = fault.isEmpty() && (sequential || !name.isEmpty());
+    const bool whole = !submitted_ && fault.isEmpty() && (sequential || !name.isEmpty());
     create_->setEnabled(whole);
     keep_->setEnabled(whole && !below);
 }
 
 void CreateDialog::refuse(const QString& sentence) {
+    submitted_ = false;
     judge();
     problem_->setText(sentence);
     problem_->show();
 }
 
 void CreateDialog::create(const zk::client::CreateOp& op) {
-    createWithParents(*session_, op, this, [this, path = op.path](const auto& result) {
-        if (!session_) return reject(); // its tab has been closed
-        if (!result && ttl_->isEnabled() &&
-            zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::Unimplemented)
-            return refuse(tr("%1 was not created: TTL znodes are disabled on these servers. Start the "
-                             "servers with extendedTypesEnabled=true, or choose another mode.")
-                              .arg(fromUtf8(path)));
-        if (!result) return refuse(failureSentence(Deed::Create, path, result.error()));
-        Journal& journal = Journal::of(*session_);
-        for (const auto& parent : result->made)
-            journal.created(parent.path, parent.stat);
-        journal.created(result->znode.path, result->znode.stat);
-        Q_EMIT created(result->znode.path);
-        accept();
-    });
+    createWithParents(
+        *session_, op, this, [this, path = op.path, size = op.data->size()](const auto& result) {
+            if (!session_) return reject(); // its tab has been closed
+            if (!result && ttl_->isEnabled() &&
+                zk::client::toErrorCode(result.error()) == zk::jute::ErrorCode::Unimplemented)
+                return refuse(tr("%1 was not created: TTL znodes are disabled on these servers. Start the "
+                                 "servers with extendedTypesEnabled=true, or choose another mode.")
+                                  .arg(fromUtf8(path)));
+            if (!result) return refuse(failureSentence(Deed::Create, path, result.error(), size));
+            Q_EMIT created(result->znode.path);
+            accept();
+        });
 }
 
 void CreateDialog::keep(const zk::client::CreateOp& op) {

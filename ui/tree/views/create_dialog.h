@@ -53,6 +53,7 @@ class CreateDialog : public QDialog {
     const std::string parentPath_;
     std::string aclParent_;                   // The path whose ACL was requested last.
     std::vector<zk::jute::Acl> inheritedAcl_; // Its ACL, or empty if that is not known.
+    bool submitted_ = false;                  // True while the dialog waits for the server.
     QLineEdit* name_;
     QButtonGroup* modes_;
     QSpinBox* ttl_;

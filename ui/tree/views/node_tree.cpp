@@ -16,6 +16,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
+#include <QScopedValueRollback>
 #include <QStackedLayout>
 #include <QTimer>
 #include <QToolButton>
@@ -32,7 +33,13 @@ NodeTree::NodeTree(QWidget* parent)
     setObjectName(QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
     view_->setAccessibleName(tr("Znodes"));
+    // If the current row is removed, the view moves to a neighbour. This connection must precede the view's.
+    connect(model_, &TreeModel::rowsAboutToBeRemoved, this, [this] { movingCursor_ = true; });
     view_->setModel(model_);
+    connect(model_, &TreeModel::rowsRemoved, this, [this](const QModelIndex& branch) {
+        movingCursor_ = false;
+        if (!view_->currentIndex().isValid() && !openPath_.empty()) moveCursor(branch);
+    });
     empty_ = new QLabel(this);
     empty_->setWordWrap(true);
     empty_->setAlignment(Qt::AlignCenter);
@@ -76,19 +83,25 @@ void NodeTree::connectModel() {
         enable();
         view_->viewport()->update();
     });
-    connect(model_, &TreeModel::unreachable, this, [this](const QString& sentence) {
-        if (revealNext_.empty()) Q_EMIT missing(sentence);
+    connect(model_, &TreeModel::unreachable, this, &NodeTree::missing);
+    connect(model_, &TreeModel::revealStarted, this, [this](const std::string& path) {
+        // Without a current row, the view would open the root when it gets the focus.
+        if (!view_->currentIndex().isValid()) moveCursor(model_->index(0, 0));
+        open(path);
     });
     connect(model_, &TreeModel::revealed, this, [this](const QModelIndex& index) {
-        revealNext_.clear();
         for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
             view_->expand(above);
-        view_->setCurrentIndex(index);
+        moveCursor(index);
         view_->scrollTo(index);
     });
     connect(model_, &QAbstractItemModel::rowsInserted, this, [this] {
-        if (!revealNext_.empty() && model_->indexOf(revealNext_).isValid()) model_->reveal(revealNext_);
+        if (currentPath().empty()) moveCursor(model_->indexOf(openPath_));
     });
+    for (const auto signal : {&QTreeView::pressed, &QTreeView::activated})
+        connect(view_, signal, this, [this] {
+            if (currentPath().empty()) onCurrent();
+        });
 }
 
 QWidget* NodeTree::makeHead() {
@@ -148,7 +161,7 @@ QWidget* NodeTree::makeFilter() {
 void NodeTree::setSession(Session* session) {
     if (session_) session_->disconnect(this);
     session_ = session;
-    revealNext_.clear();
+    openPath_.clear();
     visited_.clear();
     bar_->end();
     filterRow_->hide();
@@ -196,21 +209,33 @@ void NodeTree::setEmptyText(const QString& sentence) {
 }
 
 std::string NodeTree::currentPath() const {
-    return model_->pathOf(view_->currentIndex());
+    return model_->pathOf(view_->currentIndex()) == openPath_ ? openPath_ : std::string();
 }
 
 void NodeTree::enable() {
     const bool current = session_ && view_->currentIndex().isValid();
     const bool writable = current && !session_->readOnly();
-    create_->setEnabled(writable);
+    view_->setCurrentIsOpen(!currentPath().empty());
+    create_->setEnabled(writable && !currentPath().empty());
     remove_->setEnabled(writable && (model_->marked() > 0 || mayGo(currentPath())));
     refresh_->setEnabled(current);
 }
 
+// Makes a row current without opening its znode. An invalid row is ignored.
+void NodeTree::moveCursor(const QModelIndex& row) {
+    const QScopedValueRollback moving(movingCursor_, true);
+    if (row.isValid()) view_->setCurrentIndex(row);
+}
+
 void NodeTree::onCurrent() {
+    if (movingCursor_ || !view_->currentIndex().isValid()) return enable();
+    model_->cancelReveal();
+    open(model_->pathOf(view_->currentIndex()));
+}
+
+void NodeTree::open(const std::string& path) {
+    openPath_ = path;
     enable();
-    if (!view_->currentIndex().isValid()) return;
-    const std::string path = currentPath();
     if (visited_.empty() || visited_[at_] != path) {
         if (!visited_.empty()) visited_.resize(at_ + 1); // from here one goes another way
         if (visited_.size() >= kVisitedAtMost) visited_.erase(visited_.begin());
@@ -225,7 +250,7 @@ void NodeTree::onCurrent() {
 void NodeTree::onRearranged(const QModelIndex& branch) {
     for (const QModelIndex& index : model_->expandedBelow(branch))
         view_->expand(index);
-    const QModelIndex open = visited_.empty() ? QModelIndex() : model_->indexOf(visited_[at_]);
+    const QModelIndex open = model_->indexOf(openPath_);
     const QModelIndex now = open.isValid() ? open : branch;
     if (view_->currentIndex() != now && (open.isValid() || !view_->currentIndex().isValid())) {
         // What is open beside the tree stays open: nothing else was chosen.
@@ -233,6 +258,7 @@ void NodeTree::onRearranged(const QModelIndex& branch) {
         view_->selectionModel()->setCurrentIndex(now, QItemSelectionModel::ClearAndSelect);
         view_->viewport()->update();
     }
+    enable();
     if (branch != filtered_) return;
     showMatches();
     // What is open stays in sight where the filter shows it; otherwise the first match is.
@@ -316,7 +342,7 @@ bool NodeTree::eventFilter(QObject* watched, QEvent* event) {
     case Qt::Key_Return:
     case Qt::Key_Enter:
         if (const QModelIndex first = model_->index(0, 0, filtered_); first.isValid())
-            view_->setCurrentIndex(first);
+            model_->reveal(model_->pathOf(first));
         view_->setFocus();
         return true;
     default: return false;
@@ -354,7 +380,7 @@ void NodeTree::onDenied(const std::string& path) {
                   .arg(fromUtf8(path)),
               tr("&Authenticate\u2026"),
               [this, path] {
-                  view_->setCurrentIndex(model_->indexOf(path));
+                  model_->reveal(path);
                   authenticate();
               },
               tr("Not now"), {});

@@ -36,6 +36,10 @@ class NodeTree : public QWidget {
     // Loads and opens the branch down to the path and makes it current.
     void go(const QString& path);
     void goExactly(const std::string& path); // as it is, with every blank
+    // Returns the znode that the user has opened last. Nothing that happens on the server changes it.
+    const std::string& openPath() const { return openPath_; }
+    // Returns the target of commands. This is openPath(), or empty while that znode has no row, because it is
+    // still loading, has been deleted or is hidden by a filter.
     std::string currentPath() const;
     std::vector<std::string> chosen() const;
     // As every other connection to these servers names it: with the chroot.
@@ -90,7 +94,7 @@ class NodeTree : public QWidget {
 
   Q_SIGNALS:
     void sought();                        // somebody goes to a znode, and wants to see the tree
-    void opened(const std::string& path); // made current
+    void opened(const std::string& path); // Emitted when openPath() is set, possibly before its row exists.
     void said(const QString& sentence);
     // What was to be done needs something that is not there: a znode of that path, marked ones, some on the
     // clipboard.
@@ -110,6 +114,8 @@ class NodeTree : public QWidget {
     void connectModel();
     void enable();
     void onCurrent();
+    void open(const std::string& path);
+    void moveCursor(const QModelIndex& row);
     void onStatus();
     void onRearranged(const QModelIndex& branch);
     void onAnnounced(const std::string& path, int names, qint64 bytes);
@@ -147,7 +153,8 @@ class NodeTree : public QWidget {
     QStackedLayout* stack_;
     QLabel *empty_, *title_, *marks_;
     QToolButton *create_, *remove_, *refresh_;
-    std::string revealNext_; // just created: made current once its parent's level has it
+    std::string openPath_;
+    bool movingCursor_ = false; // True while the view's current row changes without the user's action.
     std::vector<std::string> visited_;
     std::size_t at_ = 0; // in visited_, where one is
 };

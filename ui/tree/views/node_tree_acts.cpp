@@ -31,7 +31,7 @@ bool NodeTree::mayGo(const std::string& path) const {
 
 std::vector<std::string> NodeTree::chosen() const {
     std::vector<std::string> paths = model_->markedPaths();
-    if (paths.empty() && view_->currentIndex().isValid()) paths.push_back(currentPath());
+    if (paths.empty() && !currentPath().empty()) paths.push_back(currentPath());
     std::sort(paths.begin(), paths.end());
     return paths;
 }
@@ -67,13 +67,7 @@ void NodeTree::connectChoosing() {
 void NodeTree::create() {
     if (!create_->isEnabled()) return;
     auto* dialog = new CreateDialog(*session_, currentPath(), this);
-    connect(dialog, &CreateDialog::created, this, [this](const std::string& path) {
-        // Its parent's watch brings it in; a parent that was not open yet is opened.
-        revealNext_ = path;
-        const QModelIndex parent = model_->indexOf(std::string(zk::tree::parentOf(path)));
-        if (parent.isValid()) view_->expand(parent);
-        model_->refresh(parent);
-    });
+    connect(dialog, &CreateDialog::created, model_, &TreeModel::reveal);
     dialog->open();
 }
 
@@ -94,12 +88,11 @@ void NodeTree::confirmUndo(int id) {
 // Afterwards the branches above are read again; where the znodes go, their parent becomes current.
 PreviewDialog* NodeTree::preview(PreviewDialog* dialog, bool goes) {
     connect(dialog, &PreviewDialog::worked, this, [this, goes, paths = dialog->roots()] {
-        const std::string current = currentPath();
         std::set<std::string> parents;
         for (const std::string& path : paths) {
             parents.emplace(zk::tree::parentOf(path));
-            if (goes && current == path)
-                view_->setCurrentIndex(model_->indexOf(std::string(zk::tree::parentOf(path))));
+            if (goes && zk::tree::isAtOrBelow(openPath_, path))
+                model_->reveal(std::string(zk::tree::parentOf(path)));
         }
         for (const std::string& parent : parents)
             model_->refresh(model_->indexOf(parent));
@@ -126,7 +119,7 @@ void NodeTree::refresh() {
 
 void NodeTree::toggleMark() {
     const QModelIndex current = view_->currentIndex();
-    if (!current.isValid()) return;
+    if (currentPath().empty()) return;
     model_->setMarked(current, !current.data(TreeModel::MarkedRole).toBool());
     if (const QModelIndex next = view_->indexBelow(current); next.isValid()) view_->setCurrentIndex(next);
 }
@@ -134,17 +127,17 @@ void NodeTree::toggleMark() {
 // Of the branch that one is in: its own children where it is open, otherwise those of its parent.
 void NodeTree::markChildren() {
     const QModelIndex current = view_->currentIndex();
-    model_->markChildren(view_->isExpanded(current) ? current : current.parent());
+    if (!currentPath().empty() || current == filtered_)
+        model_->markChildren(view_->isExpanded(current) ? current : current.parent());
 }
 
 void NodeTree::togglePin() {
     const QModelIndex current = view_->currentIndex();
-    if (current.isValid()) model_->setPinned(current, !current.data(TreeModel::PinnedRole).toBool());
+    if (!currentPath().empty()) model_->setPinned(current, !current.data(TreeModel::PinnedRole).toBool());
 }
 
 void NodeTree::copyPath() {
-    if (view_->currentIndex().isValid())
-        QGuiApplication::clipboard()->setText(fromUtf8(wholePath(currentPath())));
+    if (!openPath_.empty()) QGuiApplication::clipboard()->setText(fromUtf8(wholePath(openPath_)));
 }
 
 std::string NodeTree::wholePath(const std::string& path) const {
@@ -153,8 +146,8 @@ std::string NodeTree::wholePath(const std::string& path) const {
 }
 
 void NodeTree::authenticate() {
-    if (!session_ || !view_->currentIndex().isValid()) return;
-    const std::string path = currentPath();
+    if (!session_ || openPath_.empty()) return;
+    const std::string path = openPath_;
     auto* dialog = new AuthenticateDialog(*session_, fromUtf8(path), this);
     connect(dialog, &QDialog::accepted, this, [this, path] {
         const QModelIndex index = model_->indexOf(path);
@@ -218,10 +211,13 @@ void NodeTree::addCommands() {
     set.enabled = [this] { return view_->currentIndex().isValid(); };
     const auto writable = [this] { return mayWrite(); };
     const auto movable = [this] { return mayWrite() && mayGo(currentPath()); };
+    const auto hasTarget = [this] { return model_->marked() > 0 || !currentPath().empty(); };
     const auto removable = [this] { return remove_->isEnabled(); };
     set.add("znode.cut", tr("Cut znodes"), nullptr, "Ctrl+X", [this] { cut(); }, removable);
-    set.add("znode.copy", tr("Copy znodes"), "copy", "Ctrl+C", [this] { copy(); });
-    set.add("znode.paste", tr("Paste znodes as children…"), nullptr, "Ctrl+V", [this] { paste(); }, writable);
+    set.add("znode.copy", tr("Copy znodes"), "copy", "Ctrl+C", [this] { copy(); }, hasTarget);
+    set.add(
+        "znode.paste", tr("Paste znodes as children…"), nullptr, "Ctrl+V", [this] { paste(); },
+        [this] { return create_->isEnabled(); });
     set.add("tree.selectAll", tr("Select all"), nullptr, "Ctrl+A", [this] { markChildren(); });
     set.section = MenuSection::ZnodeSubtree;
     set.add("znode.rename", tr("Rename or move the znode…"), nullptr, "F2", [this] { rename(); }, movable);
@@ -233,7 +229,7 @@ void NodeTree::addCommands() {
         const int marked = int(model_->marked());
         erase->setText(marked < 2 ? single : tr("Delete %Ln marked znodes…", nullptr, marked));
     });
-    set.add("znode.export", tr("Export znodes…"), "save", {}, [this] { askToExport(); });
+    set.add("znode.export", tr("Export znodes…"), "save", {}, [this] { askToExport(); }, hasTarget);
     set.add("znode.import", tr("Import znodes…"), nullptr, {}, [this] { askToImport(); }, writable);
     set.add("znode.download", tr("Download to a folder…"), nullptr, {}, [this] { askToDownload(); });
     set.add("znode.upload", tr("Upload a folder…"), nullptr, {}, [this] { askToUpload(); }, writable);

@@ -74,7 +74,7 @@ void NodeTree::cut() {
 }
 
 void NodeTree::paste() {
-    if (!mayWrite()) return;
+    if (!mayWrite() || currentPath().empty()) return;
     const auto znodes = znodesOf(QGuiApplication::clipboard()->mimeData());
     if (!znodes) return Q_EMIT missing(tr("There are no znodes on the clipboard. Copy a znode first."));
     bring(*znodes, currentPath());

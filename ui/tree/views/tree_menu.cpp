@@ -78,7 +78,8 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
     set.section = MenuSection::EditFind;
     add("tree.filter", QObject::tr("Filter children by name"), "filter", "Ctrl+J", filterChildren);
     set.section = MenuSection::ZnodeEdit;
-    add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create, writable);
+    add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create,
+        [tree] { return tree().mayWrite() && !tree().currentPath().empty(); });
     add("znode.copyPath", QObject::tr("Copy path"), "copy", "Ctrl+Shift+C", &NodeTree::copyPath, selected);
     add(
         "znode.bookmark", QObject::tr("Bookmark the znode"), "bookmark", "Ctrl+D",

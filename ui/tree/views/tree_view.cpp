@@ -102,7 +102,8 @@ class NodeDelegate : public QStyledItemDelegate {
     }
 
     static std::vector<Badge> badgesOf(const QModelIndex& index, const Theme& theme) {
-        std::vector<Badge> badges{{TreeModel::PinnedRole, "pin", theme.accent, {}},
+        std::vector<Badge> badges{{TreeModel::DraftRole, "unsaved", theme.accent, {}},
+                                  {TreeModel::PinnedRole, "pin", theme.accent, {}},
                                   {TreeModel::ProtectedRole, "padlock", theme.crashed, {}},
                                   {TreeModel::EphemeralRole, "clock", theme.looking, {}},
                                   {TreeModel::ContainerRole, "box", theme.quiet, {}},
@@ -223,6 +224,10 @@ int TreeView::missingWidth(const std::vector<QModelIndex>& rows) const {
 
 // Typing looks through the rows from the current one on, as far as that is quick; a large level has its
 // filter.
+void TreeView::setCurrentIsOpen(bool open) {
+    if (std::exchange(currentIsOpen_, open) != open) viewport()->update();
+}
+
 void TreeView::keyboardSearch(const QString& search) {
     if (model()->rowCount(currentIndex().parent()) <= kSearchedAtMost) QTreeView::keyboardSearch(search);
 }
@@ -232,7 +237,7 @@ void TreeView::paintGround(QPainter& painter, const QRect& rect, const QModelInd
     const Theme& theme = themeOf(palette());
     const QModelIndex row = index.siblingAtColumn(TreeModel::Name);
     const bool several = static_cast<const TreeModel*>(model())->marked() > 0,
-               isOpen = row == currentIndex().siblingAtColumn(TreeModel::Name),
+               isOpen = currentIsOpen_ && row == currentIndex().siblingAtColumn(TreeModel::Name),
                isAimedAt = aimed_.isValid() && row == aimed_;
     const bool isChosen = several ? row.data(TreeModel::MarkedRole).toBool() : isOpen;
     painter.fillRect(rect, isChosen               ? theme.selection

@@ -26,6 +26,9 @@ class TreeView : public QTreeView {
 
     void setModel(QAbstractItemModel* model) override;
     void keyboardSearch(const QString& search) override;
+    // If `open` is false, the current row is only the starting point for the arrow keys, and is not
+    // highlighted.
+    void setCurrentIsOpen(bool open);
     // The columns of details beside the name, by TreeModel::Column.
     void setColumns(const std::vector<int>& columns);
     std::vector<int> columns() const;
@@ -69,6 +72,7 @@ class TreeView : public QTreeView {
     void aim(const QModelIndex& row);
 
     QTimer sight_;
+    bool currentIsOpen_ = true;
     std::optional<QPoint> pressed_; // where a drag would begin
     bool chosenLater_ = false;      // one of several was pressed: it is chosen alone unless all are dragged
     std::function<bool(const QDropEvent& event)> takes_;

@@ -5,6 +5,7 @@
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/recording_client.h"
 #include "ui/changes/models/seen.h"
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/view_choices.h"
@@ -63,6 +64,11 @@ void ZnodeEdit::reload() {
         if (result) return take(std::move(*result));
         if (std::exchange(comparing_, false)) stopMerging();
         lost_ = zk::client::toErrorCode(result.error()) == ErrorCode::ConnectionLoss;
+        if (zk::client::is(result.error(), ErrorCode::NoNode)) {
+            deleted_ = true;
+            leaveWatch();
+            Q_EMIT changed();
+        }
         Q_EMIT unreadable(result.error());
     });
 }
@@ -70,6 +76,7 @@ void ZnodeEdit::reload() {
 void ZnodeEdit::readAcl() {
     session_.acl(path_, this, [this](const zk::Result<zk::client::AclAndStat>& result) {
         if (result && isSameValue(result->stat, base_.stat)) base_.stat = result->stat;
+        if (result) acl_ = result->acl;
         Q_EMIT aclRead({result});
     });
 }
@@ -81,7 +88,10 @@ void ZnodeEdit::noticeChange() {
 void ZnodeEdit::take(zk::client::Data read) {
     const zk::jute::Stat now = read.stat;
     const bool comparing = std::exchange(comparing_, false);
-    if (modified() && !isSameValue(now, base_.stat)) {
+    deleted_ = false;
+    if (writing_) {
+        noticed_ = true; // This may be our own write, whose result has not arrived yet.
+    } else if (isRead_ && modified() && !isSameValue(now, base_.stat)) {
         // Never replace text that the user is editing. Saving will show both versions.
         outdated_ = true;
         if (comparing) lookAt(read);
@@ -92,9 +102,40 @@ void ZnodeEdit::take(zk::client::Data read) {
         base_ = std::move(read);
         outdated_ = false;
         Seen::of(session_).saw(Seen::Part::Value, path_, now);
+        if (isNew) replacesUnseen_ = isTyped();
+        if (isNew) keepsTyped_ = true; // The Children tab accepts text before the value has been decoded.
         if (isNew) decodeBase();
     }
     Q_EMIT came(now);
+}
+
+void ZnodeEdit::startFrom(const zk::client::Data& seen) {
+    if (!modified() && (!isRead_ || seen.stat.mzxid > base_.stat.mzxid)) take(seen);
+}
+
+zk::undo::Draft ZnodeEdit::draft() const {
+    using Kind = zk::undo::Draft::Kind;
+    zk::undo::Draft draft{reading().face == Face::Hex ? Kind::Bytes : Kind::Text,
+                          {path_, base_.bytes, acl_, base_.stat},
+                          {path_, document_->raw(), {}}};
+    if (!isRead_) draft.base.stat.version = -1;
+    if (typed_) draft.typed = *typed_;
+    return draft;
+}
+
+// The value is decoded at once, even if it is large, so that draft() never returns a partly restored edit.
+void ZnodeEdit::restore(const zk::undo::Draft& draft) {
+    if (draft.base.stat.version >= 0) {
+        isRead_ = true;
+        base_ = {draft.base.bytes, draft.base.stat};
+        acl_ = draft.base.acl;
+        Reading reading = decoderFor(choices_)(draft.wanted.data, path_).reading();
+        if (draft.typed) reading.face = draft.kind == zk::undo::Draft::Kind::Bytes ? Face::Hex : Face::Text;
+        document_ = std::make_shared<ValueDocument>(draft.wanted.data, reading);
+    }
+    if (draft.typed) typed_ = std::make_shared<const std::string>(*draft.typed);
+    keepsTyped_ = true;
+    setDocument(document_);
 }
 
 void ZnodeEdit::decodeBase() {
@@ -118,7 +159,8 @@ void ZnodeEdit::decode(std::size_t bytes, std::function<Decoded()> work) {
 
 void ZnodeEdit::setDocument(Document document) {
     document_ = std::move(document);
-    typed_ = nullptr;
+    const Text typed = std::exchange(typed_, nullptr);
+    if (std::exchange(keepsTyped_, false) && typed && *typed != *shown()) typed_ = typed;
     isOfBase_ = document_->raw() == base_.bytes;
     ++count_.documents;
     Q_EMIT documentChanged();
@@ -131,6 +173,7 @@ void ZnodeEdit::type(std::string now) {
     typed_ = nullptr;
     if (now != *shown()) typed_ = std::make_shared<const std::string>(std::move(now));
     if (modified() != before) Q_EMIT changed();
+    Q_EMIT textEdited();
 }
 
 void ZnodeEdit::readAs(const std::optional<Reading>& wanted) {
@@ -168,12 +211,12 @@ void ZnodeEdit::giveUp() {
     next_ = nullptr;
     typed_ = accepted_ = nullptr;
     isOfBase_ = true;
-    outdated_ = false;
+    outdated_ = replacesUnseen_ = false;
 }
 
 void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults) {
-    if (!modified()) return;
-    if (underWay_)
+    if (!modified() && !deleted_) return;
+    if (underWay_ || (!isRead_ && !deleted_))
         return Q_EMIT refused(
             tr("%1 was not saved, because its value is still being processed. Try again in a moment.")
                 .arg(fromUtf8(path_)));
@@ -218,13 +261,36 @@ void ZnodeEdit::save() {
 void ZnodeEdit::write(const Ready& ready) {
     if (!isCurrent(ready->count)) return;
     if (writing_) {
-        next_ = ready;
+        next_ = ready->bytes == writing_->ready->bytes ? nullptr : ready;
         return;
     }
-    writing_ = std::make_shared<Writing>(Writing{ready, nullptr});
-    Q_EMIT changed();
+    if (deleted_)
+        return Q_EMIT refused(tr("%1 was not saved, because it has been deleted. To keep your edit, open the "
+                                 "znode and click “Recreate znode”.")
+                                  .arg(fromUtf8(path_)));
+    beginWrite(ready, false);
     setValueOf(session_, path_, ready->bytes, base_.stat, this,
                [this](const zk::Result<zk::jute::Stat>& result) { answered(result); });
+}
+
+void ZnodeEdit::recreate(const Ready& ready) {
+    if (writing_ || !isCurrent(ready->count)) return;
+    const Image znode{path_, ready->bytes, acl_, base_.stat};
+    if (acl_.empty() || hidesAcl(znode))
+        return Q_EMIT refused(tr("%1 was not recreated, because its complete ACL is not known. Create the "
+                                 "znode in the tree, and then save your edit.")
+                                  .arg(fromUtf8(path_)));
+    beginWrite(ready, true);
+    createWithParents(session_, creationOf(znode), this, [this](const auto& result) {
+        if (!result) return answered(result.error());
+        answered(result->znode.stat);
+        readAcl();
+    });
+}
+
+void ZnodeEdit::beginWrite(const Ready& ready, bool recreates) {
+    writing_ = std::make_shared<Writing>(Writing{ready, nullptr, recreates});
+    Q_EMIT changed();
     // While the write is in flight, decode the written value, which becomes the new base.
     BackgroundTask::run(
         ready->bytes->size(), this,
@@ -259,15 +325,15 @@ void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
                                .arg(fromUtf8(path_), QString::number(kMergeAttempts)));
         if (conflict) return Q_EMIT overtaken();
         if (noticed) reload();
-        return Q_EMIT refused(
-            failureSentence(Deed::Write, path_, result.error(), writing->ready->bytes->size()));
+        return Q_EMIT refused(failureSentence(writing->recreates ? Deed::Create : Deed::Write, path_,
+                                              result.error(), writing->ready->bytes->size()));
     }
     zk::Buffer before = std::exchange(base_.bytes, writing->ready->bytes);
     base_.stat = *result;
-    outdated_ = false;
+    outdated_ = deleted_ = replacesUnseen_ = false;
     Seen::of(session_).saw(Seen::Part::Value, path_, *result);
     leaveWatch();
-    Journal::of(session_).wrote(path_, std::move(before), *result);
+    if (!writing->recreates) Journal::of(session_).wrote(path_, std::move(before), *result);
     if (writing->ready->count.edits == count_.edits)
         written_ = writing;
     else if (modified())
@@ -306,7 +372,7 @@ void ZnodeEdit::settle() {
 void ZnodeEdit::leaveWatch() {
     session_.watch(path_, this, [this](const zk::Result<std::optional<zk::jute::Stat>>& now) {
         lost_ = lost_ || !now;
-        if (now && !(*now && isSameValue(**now, base_.stat))) reload();
+        if (now && (*now ? !isSameValue(**now, base_.stat) : !deleted_)) reload();
     });
 }
 

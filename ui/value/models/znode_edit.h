@@ -12,6 +12,7 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
 #include "ui/value/models/value_document.h"
+#include "undo/draft_store.h"
 
 namespace viv {
 
@@ -31,6 +32,14 @@ class ZnodeEdit : public QObject {
     const std::string& path() const { return path_; }
     // Returns the version that the edit is based on.
     const zk::client::Data& base() const { return base_; }
+    // Returns the ACL that was read last, or an empty list if it is unknown.
+    const std::vector<zk::jute::Acl>& acl() const { return acl_; }
+    // Returns true once there is a base. Text that is typed before that replaces the whole value.
+    bool isRead() const { return isRead_; }
+    // Returns true if the edit was typed before the value had been read, so that saving needs a review.
+    bool replacesUnseen() const { return replacesUnseen_; }
+    // Returns true if the last read found that the znode does not exist. The contents are kept.
+    bool isDeleted() const { return deleted_; }
     // Returns the decoded value. It is empty until the first decoding has finished.
     const ValueDocument& document() const { return *document_; }
     const Reading& reading() const { return document_->reading(); }
@@ -49,6 +58,11 @@ class ZnodeEdit : public QObject {
     // Reads the ACL and the value, and watches the value. Emits aclRead(), and then came() or unreadable().
     // An edit in progress keeps its base.
     void reload();
+    // Uses a value that the user has seen elsewhere as the base, unless the edit is modified or more recent.
+    void startFrom(const zk::client::Data& seen);
+    // These convert an unsaved edit to and from its stored form.
+    zk::undo::Draft draft() const;
+    void restore(const zk::undo::Draft& draft);
     void readAcl();
     struct AclRead {
         zk::Result<zk::client::AclAndStat> acl;
@@ -87,6 +101,8 @@ class ZnodeEdit : public QObject {
     // Writes run one at a time. Each emits saved(), overtaken() or refused().
     void write(const Ready& ready);
     void save();
+    // Creates the deleted znode again, with its previous ACL and type, and with any missing parents.
+    void recreate(const Ready& ready);
 
     struct Conflict {
         zk::client::Data theirs;
@@ -132,6 +148,7 @@ class ZnodeEdit : public QObject {
     void documentChanged(); // Emitted when the editor must display new contents.
     // Emitted when modified(), outdated(), underWay(), isWriting(), isMerging() or base() may have changed.
     void changed();
+    void textEdited(); // Emitted by type().
     void notReadSo(const QString& why);
     void faulty(const viv::Fault& fault);
     void refused(const QString& sentence);
@@ -147,9 +164,11 @@ class ZnodeEdit : public QObject {
     struct Writing {
         Ready ready;
         Document document; // The written value. Null until it has been decoded.
+        bool recreates = false;
     };
     void take(zk::client::Data read);
     void decodeBase();
+    void beginWrite(const Ready& ready, bool recreates);
     void decode(std::size_t bytes, std::function<Decoded()> work);
     void setDocument(Document document);
     void giveUp();
@@ -168,13 +187,15 @@ class ZnodeEdit : public QObject {
     const std::string path_;
     ViewChoices* const choices_;
     zk::client::Data base_;
+    std::vector<zk::jute::Acl> acl_;
     Document document_ = std::make_shared<ValueDocument>(); // It is decoded from base_ or from the edit.
     Text typed_;                                            // Null if nothing has been typed.
     Text accepted_;                                         // The text whose syntax error was last reported.
     bool isRead_ = false, isOfBase_ = true, outdated_ = false, underWay_ = false, lost_ = false;
-    bool comparing_ = false, noticed_ = false;
-    int decoding_ = 0;   // The number of the latest decoding job.
-    int mergesLeft_ = 0; // The remaining attempts of mergeAndSave(), including the one in progress.
+    bool comparing_ = false, noticed_ = false, deleted_ = false, replacesUnseen_ = false;
+    bool keepsTyped_ = false; // True if typed_ is older than the document that is being decoded.
+    int decoding_ = 0;        // The number of the latest decoding job.
+    int mergesLeft_ = 0;      // The remaining attempts of mergeAndSave(), including the one in progress.
     Count count_;
     std::shared_ptr<Writing> writing_, written_; // written_ holds a completed write until settle() has run.
     Ready next_;                                 // A save that waits for the write in flight.

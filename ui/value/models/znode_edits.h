@@ -31,15 +31,24 @@ class ZnodeEdits : public QObject {
     // Like open() and close(), but for the child znode that is edited in the Children tab.
     ZnodeEdit& openChild(const std::string& path);
     void closeChild();
-    int unsaved() const;
+    // Returns the znode's edit, which is created if necessary. Nothing is read.
+    ZnodeEdit& editOf(const std::string& path);
+    // Returns the edits that have unsaved changes, sorted by path.
+    std::vector<const ZnodeEdit*> modified() const;
+    int unsaved() const { return int(modified().size()); }
     // Returns the unapplied ACL edits, by path.
-    std::map<std::string, AclDraft>& aclDrafts() { return aclDrafts_; }
+    const std::map<std::string, AclDraft>& aclDrafts() const { return aclDrafts_; }
+    std::optional<AclDraft> aclDraft(const std::string& path) const;
+    // Stores an ACL edit. A draft that equals the ACL that was read is removed instead.
+    void setAclDraft(const std::string& path, const AclDraft& draft);
+    void discardAclDraft(const std::string& path);
 
   Q_SIGNALS:
     void refused(const QString& sentence); // Emitted when a write of any edit fails.
+    void edited();                         // Emitted when an unsaved value or ACL may have changed.
+    void aclDraftDiscarded(const std::string& path);
 
   private:
-    ZnodeEdit& add(const std::string& path);
     void dropIfDone(ZnodeEdit* edit);
 
     Session& session_;

@@ -321,6 +321,10 @@ void CodeEditor::goTo(int line, int column) {
     });
 }
 
+void CodeEditor::goToEnd() {
+    onceWhole([this] { sci_->SendScintilla(QsciScintillaBase::SCI_DOCUMENTEND); });
+}
+
 void CodeEditor::markFault(const std::optional<Fault>& fault) {
     const int last = sci_->lines() - 1;
     sci_->clearIndicatorRange(0, 0, last, sci_->lineLength(last), kFaultIndicator);

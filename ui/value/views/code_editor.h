@@ -49,6 +49,7 @@ class CodeEditor : public QWidget {
     void setLetters(const QFont& font);
     // Both from 1; the cursor goes there.
     void goTo(int line, int column);
+    void goToEnd();
     void markFault(const std::optional<Fault>& fault);
     // Whole lines in a ground of their own, for changes. From 0.
     enum class Mark { Added, Removed, Conflict };

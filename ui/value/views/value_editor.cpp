@@ -214,6 +214,7 @@ void ValueEditor::showDocument() {
         if (edit_ && edit_->isTyped())
             reading().face == Face::Hex ? hex_->setBytes(*edit_->shown())
                                         : text_->replaceText(*edit_->shown());
+        if (edit_ && edit_->replacesUnseen()) text_->goToEnd(); // The user may still be typing.
     }
     arrange();
 }

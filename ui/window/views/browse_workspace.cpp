@@ -1,6 +1,7 @@
 #include "ui/window/views/browse_workspace.h"
 
 #include "ui/changes/models/journal.h"
+#include "ui/changes/models/pending_changes.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
@@ -82,6 +83,7 @@ void BrowseWorkspace::makeWork() {
     across_ = new WorkSplitter(servers, savedPanel_, work_, this);
     addWidget(across_);
     connect(members_, &MemberCards::operateRequested, this, &BrowseWorkspace::healthRequested);
+    connect(status_, &StatusLine::draftsRequested, this, &BrowseWorkspace::draftsRequested);
     connect(status_, &StatusLine::operateRequested, this, &BrowseWorkspace::healthRequested);
 }
 
@@ -211,6 +213,7 @@ void BrowseWorkspace::addSession(Session* session, const Connection& connection)
     window_.perform(Request::ShowConnection);
     connections_->add(session, connection);
     tree().setLook(settings_->file().value(QStringLiteral("tree")).toMap());
+    connect(&connections_->current(), &Browser::draftsRequested, this, &BrowseWorkspace::draftsRequested);
     connect(&tree(), &NodeTree::lookChanged, this, &BrowseWorkspace::keepLook);
     connect(&tree(), &NodeTree::sought, this, [this] { window_.showWorkspace(nullptr); });
     connect(&page(), &NodePage::sessionRequested, this, &BrowseWorkspace::sessionRequested);
@@ -252,9 +255,10 @@ void BrowseWorkspace::askToClose(Session* session) {
     if (unsaved == 0) return Q_EMIT closeSessionRequested(session);
     window_.notices()
         .offer(
-            tr("This connection has %Ln unsaved changes. Save or commit them, or close the connection "
+            tr("This connection has %Ln unsaved changes (%1). Save or commit them, or close the connection "
                "without saving.",
-               nullptr, unsaved),
+               nullptr, unsaved)
+                .arg(pathsText(connections_->current().unsavedPaths())),
             tr("Close without saving"), [this, session] { Q_EMIT closeSessionRequested(session); }, session)
         ->until(connections_, &ConnectionTabs::unsavedChanged,
                 [this, session] { return connections_->unsaved(session) == 0; });
@@ -319,7 +323,7 @@ void BrowseWorkspace::showSearch() {
         });
     }
     showPanel(search_);
-    search_->prepare(session(), tree().currentPath());
+    search_->prepare(session(), tree().openPath());
 }
 
 void BrowseWorkspace::findHere() {
@@ -340,6 +344,13 @@ void BrowseWorkspace::keepLook() {
 
 void BrowseWorkspace::undoChange() {
     if (session() == nullptr) return;
+    // A write that is in flight has no entry yet, so the change before it would be undone instead.
+    if (std::ranges::any_of(ZnodeEdits::of(*session()).modified(), &ZnodeEdit::isWriting) ||
+        PendingChanges::of(*session()).underWay() || !session()->unknownWrites().empty()) {
+        connections_->current().say(tr("Nothing was undone, because your last change is still being written. "
+                                       "Try again when it has finished."));
+        return;
+    }
     Journal& journal = Journal::of(*session());
     journal.undo(journal.newest());
 }

@@ -3,6 +3,7 @@
 #include "base/time_format.h"
 #include "health/chart.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/quiet_message.h"
@@ -40,6 +41,11 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     problems_->setObjectName(QStringLiteral("problems"));
     makeLink(*problems_);
     connect(problems_, &QPushButton::clicked, this, &StatusLine::operateRequested);
+    drafts_ = new QPushButton(this);
+    drafts_->setObjectName(QStringLiteral("showDrafts"));
+    makeLink(*drafts_);
+    drafts_->hide();
+    connect(drafts_, &QPushButton::clicked, this, &StatusLine::draftsRequested);
     message_ = new QuietMessage(*this, QuietMessage::Placement::InLayout);
     message_->installEventFilter(this);
     metrics_ = new QWidget(this);
@@ -52,6 +58,7 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     for (QLabel* label : {production_, dot_, state_})
         row->addWidget(label);
     row->addWidget(problems_);
+    row->addWidget(drafts_);
     row->addStretch(1);
     row->addWidget(message_, 0, Qt::AlignVCenter);
     row->addWidget(metrics_);
@@ -71,10 +78,20 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
 
 void StatusLine::setSession(Session* session) {
     if (session_) session_->disconnect(this);
+    if (session_) Drafts::of(*session_).disconnect(this);
     session_ = session;
     lock_->setSession(session);
     if (session != nullptr) connect(session, &Session::statusChanged, this, &StatusLine::refresh);
+    if (session != nullptr)
+        connect(&Drafts::of(*session), &Drafts::modelReset, this, &StatusLine::showDrafts);
+    showDrafts();
     refresh();
+}
+
+void StatusLine::showDrafts() {
+    const int count = session_ ? Drafts::of(*session_).rowCount() : 0;
+    drafts_->setText(tr("%Ln unsaved edits", nullptr, count));
+    drafts_->setVisible(count > 0);
 }
 
 void StatusLine::setHealth(EnsembleHealth* health) {
@@ -94,7 +111,7 @@ void StatusLine::refresh() {
     const Theme& theme = themeOf(*this);
     const bool any = !session_.isNull();
     for (QLabel* label : {timeout_, roundTrip_, zxid_, watches_, pending_})
-        label->setVisible(any && session_->connected());
+        label->setVisible(any && session_->connected() && (label == pending_ || !session_->isWaiting()));
     const HealthSummary health = health_ ? summarizeHealth(*health_->report()) : HealthSummary();
     problems_->setVisible(health.problems > 0);
     if (health.problems > 0) {
@@ -112,7 +129,9 @@ void StatusLine::refresh() {
         switch (status.state) {
         case SessionState::Connected:
             colour = health.level >= HealthLevel::Warning ? healthColour(health.level, theme) : theme.leading;
-            state_->setText(tr("connected to %1").arg(server));
+            if (session_->isWaiting()) colour = theme.looking;
+            state_->setText((session_->isWaiting() ? tr("waiting for the server %1…") : tr("connected to %1"))
+                                .arg(server));
             break;
         case SessionState::Connecting:
             colour = theme.looking;
@@ -146,7 +165,8 @@ void StatusLine::refresh() {
                        .arg(status.timeout.count()));
     }
     dot_->setText(QStringLiteral("\u25cf"));
-    dot_->setStyleSheet(QStringLiteral("color: %1").arg(colour.name()));
+    if (const QString sheet = QStringLiteral("color: %1").arg(colour.name()); sheet != dot_->styleSheet())
+        dot_->setStyleSheet(sheet);
     setAccessibleDescription(state_->text());
 }
 

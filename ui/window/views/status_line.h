@@ -28,6 +28,7 @@ class StatusLine : public QWidget {
     QuietMessage& message() { return *message_; }
 
   Q_SIGNALS:
+    void draftsRequested();
     void operateRequested();
 
   protected:
@@ -36,8 +37,10 @@ class StatusLine : public QWidget {
 
   private:
     void refresh();
+    void showDrafts();
 
     QPointer<Session> session_;
+    QPushButton* drafts_;
     QPointer<EnsembleHealth> health_;
     QPushButton* problems_;
     QLabel *production_, *dot_, *state_, *timeout_, *roundTrip_, *zxid_, *watches_, *pending_;

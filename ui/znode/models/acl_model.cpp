@@ -127,6 +127,12 @@ bool hasPlainPassword(const zk::jute::Id& id) {
     return !hash || std::ranges::count(kHashBytes, hash->size()) == 0;
 }
 
+std::vector<zk::jute::Acl> withHashedPasswords(std::vector<zk::jute::Acl> acl) {
+    for (zk::jute::Acl& entry : acl)
+        if (hasPlainPassword(entry.id)) entry.id.id = zk::tree::digestId(entry.id.id);
+    return acl;
+}
+
 QString aclFault(const zk::jute::Acl& entry) {
     const std::string& id = entry.id.id;
     if (entry.id.scheme.empty())

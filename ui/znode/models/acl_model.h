@@ -62,6 +62,8 @@ std::vector<AclScheme> aclSchemes();
 // Returns true for a digest id of the form "user:text" whose text cannot be a hash, and so is probably a
 // password.
 bool hasPlainPassword(const zk::jute::Id& id);
+// Returns the ACL with each such password replaced by its digest.
+std::vector<zk::jute::Acl> withHashedPasswords(std::vector<zk::jute::Acl> acl);
 // Why an entry cannot be right; empty where it can. The server has the last word.
 QString aclFault(const zk::jute::Acl& entry);
 // Returns why `acl` cannot be written as it is shown, or an empty string. The ids in `stored`, which is the

@@ -142,6 +142,10 @@ void AclPage::setSession(Session* session) {
     connect(session, &Session::identified, this, &AclPage::askWho);
     connect(session, &Session::renewed, this, &AclPage::askWho);
     connect(session, &Session::lockChanged, this, &AclPage::enable);
+    connect(&ZnodeEdits::of(*session), &ZnodeEdits::aclDraftDiscarded, this,
+            [this, session](const std::string& path) {
+                if (session == session_ && path == path_) model_->setAcl(read_.acl);
+            });
 }
 
 void AclPage::askWho() {
@@ -154,9 +158,9 @@ void AclPage::askWho() {
 void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndStat>& read) {
     if (path != path_) {
         freeze();
-        const auto draft = ZnodeEdits::of(*session_).aclDrafts().extract(path);
-        read_ = draft ? draft.mapped().read : zk::client::AclAndStat();
-        model_->setAcl(draft ? draft.mapped().acl : read_.acl);
+        const AclDraft draft = ZnodeEdits::of(*session_).aclDraft(path).value_or(AclDraft());
+        read_ = draft.read;
+        model_->setAcl(draft.acl);
         path_ = path;
     }
     // What somebody has begun to change stays in sight, and on what it stood on, while it is read again.
@@ -164,8 +168,8 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
     const bool begun = modified() && model_->acl() != now.acl;
     const bool isExpected = read && isSameAcl(now.stat, read_.stat);
     const bool outdated = begun && !isExpected;
-    if (!begun) model_->setAcl(now.acl);
     if (!outdated) read_ = now;
+    if (!begun) model_->setAcl(now.acl);
     readProblem_ = !read ? failureSentence(Deed::ReadAcl, path, read.error())
                    : outdated
                        ? tr("Another client has changed this ACL. Click “Apply” to compare both versions.")
@@ -176,12 +180,10 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
 }
 
 int AclPage::unsaved() const {
-    return (session_ ? int(ZnodeEdits::of(*session_).aclDrafts().size()) : 0) + int(modified());
+    return session_ ? int(ZnodeEdits::of(*session_).aclDrafts().size()) : 0;
 }
 
 void AclPage::freeze() {
-    if (session_ && !path_.empty() && modified())
-        ZnodeEdits::of(*session_).aclDrafts()[path_] = {model_->acl(), read_};
     read_.acl = model_->acl();
     path_.clear();
     written_ = false;
@@ -190,6 +192,7 @@ void AclPage::freeze() {
 }
 
 void AclPage::enable() {
+    if (session_ && !path_.empty()) ZnodeEdits::of(*session_).setAclDraft(path_, {model_->acl(), read_});
     const bool locked = !session_ || session_->readOnly();
     const bool editable = !locked && !path_.empty();
     model_->setEditable(editable);
@@ -239,10 +242,7 @@ void AclPage::showPermissions() {
 
 void AclPage::hashPasswords() {
     table_->setFocus(); // This closes the editor of a cell, and the button is about to be hidden.
-    std::vector<Acl> acl = model_->acl();
-    for (Acl& entry : acl)
-        if (hasPlainPassword(entry.id)) entry.id.id = zk::tree::digestId(entry.id.id);
-    model_->setAcl(std::move(acl));
+    model_->setAcl(withHashedPasswords(model_->acl()));
 }
 
 AclChange AclPage::currentChange() const {
@@ -279,11 +279,9 @@ void AclPage::write(const AclChange& change) {
                  Journal::of(*change.session).changedAcl(change.path, change.before.acl, *result);
                  written_ = shows(change);
                  if (written_) read_ = {change.after, *result}; // The server's version is read back later.
-                 auto& drafts = ZnodeEdits::of(*change.session).aclDrafts();
-                 if (const auto draft = drafts.find(change.path); draft != drafts.end()) {
-                     draft->second.read = {change.after, *result};
-                     if (draft->second.acl == change.after) drafts.erase(draft);
-                 }
+                 ZnodeEdits& edits = ZnodeEdits::of(*change.session);
+                 if (const auto draft = edits.aclDraft(change.path))
+                     edits.setAclDraft(change.path, {draft->acl, {change.after, *result}});
                  Q_EMIT changed(change.path);
                  enable();
              });
@@ -324,10 +322,8 @@ void AclPage::applyBelow() {
     const auto preview = [this, change] {
         auto* dialog = new AclBelowDialog(*change.session, change.path, change.after, this);
         connect(dialog, &QDialog::finished, this, [this, change, dialog] {
-            if (change.session && dialog->performed() > 0) {
-                ZnodeEdits::of(*change.session).aclDrafts().erase(change.path);
-                if (shows(change)) model_->setAcl(read_.acl); // The applied ACL is read again now.
-            }
+            if (change.session && dialog->performed() > 0)
+                ZnodeEdits::of(*change.session).discardAclDraft(change.path);
             Q_EMIT changed(change.path);
         });
         dialog->open();

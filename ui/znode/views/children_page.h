@@ -2,10 +2,9 @@
 // edited in place is an ordinary ZnodeEdit, which NodePage saves like the editor's. GUI thread only.
 #pragma once
 
-#include "ui/value/models/znode_edit.h"
+#include "ui/znode/views/child_editor.h"
 #include "ui/znode/views/children_table.h"
 
-class QLineEdit;
 class QPushButton;
 
 namespace viv {
@@ -26,17 +25,11 @@ class ChildrenPage : public QWidget {
     void open(Session* session, const std::string& path);
     ChildrenModel& model() { return *model_; }
     // Returns the edit that is open in the table, or null.
-    ZnodeEdit* edit() const;
-    // Returns the ACL of that edit's znode.
-    const std::vector<zk::jute::Acl>& editedAcl() const { return acl_; }
-    // Closes the inline editor. Any unsaved text is kept as an unsaved edit of the child.
-    void closeField();
+    ZnodeEdit* edit() const { return editor_->edit(); }
+    ChildEditor& editor() { return *editor_; }
 
   Q_SIGNALS:
     void openRequested(const std::string& path);
-    void editorRequested(const std::string& path); // Emitted if the value cannot be edited on one line.
-    void editStarted(viv::ZnodeEdit* edit);
-    void saveRequested();
     void failed(const QString& message);
 
   protected:
@@ -46,17 +39,13 @@ class ChildrenPage : public QWidget {
 
   private:
     void startEdit();
-    void showField();
 
     QPointer<Session> session_;
     ChildrenModel* model_;
     ChildrenTable* table_;
     ChildrenBar* bar_;
     QPushButton* reveal_;
-    QPointer<ZnodeEdit> edit_;
-    std::vector<zk::jute::Acl> acl_;
-    QPersistentModelIndex cell_;
-    QPointer<QLineEdit> field_; // The table deletes this editor if the child is deleted.
+    ChildEditor* editor_;
 };
 
 } // namespace viv

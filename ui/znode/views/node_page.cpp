@@ -1,7 +1,9 @@
 #include "ui/znode/views/node_page.h"
 
+#include "acts/znode_kind.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
@@ -12,6 +14,7 @@
 #include "ui/value/views/code_editor.h"
 #include "ui/znode/models/stat_model.h"
 #include "ui/znode/views/children_page.h"
+#include "ui/znode/views/loading_cover.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -41,9 +44,14 @@ NodePage::NodePage(QWidget* parent)
     makeTabs();
     addChildrenTab();
     makeSaving();
+    loading_ = new LoadingCover(*editor_->parentWidget());
+    connect(loading_, &LoadingCover::typingIgnored, this, [this] {
+        Q_EMIT said(tr("Your typing was ignored, because %1 was still loading.").arg(fromUtf8(path())));
+    });
 
     auto* column = makeInnerColumn(page, 0);
     column->addWidget(makeHead());
+    column->addWidget(makeDeletedBar());
     column->addWidget(tabs_, 1);
     stack_ = new QStackedLayout(this);
     authenticate_ = new QPushButton(icon(QStringLiteral("padlock")), tr("&Authenticate\u2026"), this);
@@ -147,6 +155,24 @@ QWidget* NodePage::makeHead() {
     return head;
 }
 
+QWidget* NodePage::makeDeletedBar() {
+    deletedBar_ = new QFrame(this);
+    deletedBar_->setObjectName(QStringLiteral("notice")); // For the style sheet.
+    deletedBar_->hide();
+    deleted_ = new QLabel(deletedBar_);
+    deleted_->setObjectName(QStringLiteral("deleted"));
+    deleted_->setWordWrap(true);
+    auto* row = new QHBoxLayout(deletedBar_);
+    row->setContentsMargins(12, 6, 12, 6);
+    row->addWidget(deleted_, 1);
+    recreate_ = appendButton(*row, tr("Recreate znode"), "recreate");
+    recreate_->setToolTip(tr("Create the znode with the value in the editor and with its previous ACL"));
+    connect(recreate_, &QPushButton::clicked, this, &NodePage::recreate);
+    CommandSet{*this, MenuSection::None, CommandContext::Visible}.addButton(*recreate_, "value.recreate",
+                                                                            tr("Recreate the deleted znode"));
+    return deletedBar_;
+}
+
 void NodePage::makeTabs() {
     tabs_->setDocumentMode(true);
     tabs_->tabBar()->setDrawBase(false);
@@ -173,19 +199,13 @@ void NodePage::addChildrenTab() {
     children_ = new ChildrenPage(this);
     tabs_->insertTab(1, children_, tr("Children"));
     connect(children_, &ChildrenPage::openRequested, this, &NodePage::openAsked);
-    connect(children_, &ChildrenPage::saveRequested, this, &NodePage::save);
     connect(children_, &ChildrenPage::failed, this, &NodePage::said);
-    connect(children_, &ChildrenPage::editorRequested, this, [this](const std::string& child) {
-        tabs_->setCurrentWidget(editor_);
-        Q_EMIT openAsked(child);
-    });
-    // ChildrenPage ends these connections when it closes the field.
-    connect(children_, &ChildrenPage::editStarted, this, [this](ZnodeEdit* child) {
-        connect(child, &ZnodeEdit::changed, children_, [this] { Q_EMIT unsavedChanged(); });
-        connect(child, &ZnodeEdit::overtaken, children_, [child] { child->compare(); });
-        connect(child, &ZnodeEdit::conflicted, children_,
-                [this, child](const ZnodeEdit::Conflict& conflict) { compare(*child, conflict); });
-    });
+    const ChildEditor* const field = &children_->editor();
+    connect(field, &ChildEditor::saveRequested, this, &NodePage::saveEdit);
+    connect(field, &ChildEditor::failed, this, &NodePage::said);
+    connect(field, &ChildEditor::editorRequested, this, &NodePage::openInEditor);
+    connect(field, &ChildEditor::conflicted, this,
+            [this](ZnodeEdit* child, const ZnodeEdit::Conflict& conflict) { compare(*child, conflict); });
 }
 
 ZnodeEdit* NodePage::activeEdit() const {
@@ -217,6 +237,9 @@ void NodePage::setSession(Session* session) {
 }
 
 void NodePage::showNothing(const QString& sentence, bool isProtected) {
+    loading_->end();
+    // Hiding the editor would pass the focus, and anything that the user types next, to another control.
+    if (tabs_->isAncestorOf(window()->focusWidget())) setFocus();
     shownPath_.clear();
     empty_->setText(sentence);
     authenticate_->setVisible(isProtected);
@@ -233,6 +256,7 @@ void NodePage::leave() {
     if (edit_) edit_->disconnect(this);
     edit_ = nullptr;
     shownPath_.clear();
+    deletedBar_->hide();
     editor_->freeze();
     acl_->freeze();
     children_->open(nullptr, {});
@@ -240,10 +264,28 @@ void NodePage::leave() {
 
 void NodePage::open(const std::string& path) {
     if (!session_ || path == this->path()) return;
+    ZnodeEdit& next = ZnodeEdits::of(*session_).open(path); // This takes over an edit from the Children tab.
     leave();
-    edit_ = &ZnodeEdits::of(*session_).open(path);
+    edit_ = &next;
     connectEdit();
+    title_->setText(fromUtf8(path));
+    title_->setToolTip(title_->text());
+    summary_->clear();
+    stack_->setCurrentIndex(1);
+    loading_->begin(tr("Loading %1…").arg(fromUtf8(path)));
     if (tabs_->currentWidget() == quota_) quota_->open(path);
+    // A draft must be reachable even if the server does not respond.
+    if (tabs_->currentWidget() == editor_ && (edit_->isRead() || edit_->modified()))
+        display(edit_->base().stat);
+}
+
+void NodePage::openInEditor(const std::string& path) {
+    tabs_->setCurrentWidget(editor_);
+    editor_->focusValue();
+    Q_EMIT openAsked(path);
+    if (shownPath_ != path) return;
+    editor_->focusValue();
+    editor_->edit().goToEnd();
 }
 
 void NodePage::connectEdit() {
@@ -274,10 +316,9 @@ void NodePage::reload() {
 void NodePage::display(const zk::jute::Stat& now) {
     showStat(now);
     if (std::exchange(shownPath_, path()) != path()) {
-        title_->setText(fromUtf8(path()));
-        title_->setToolTip(title_->text());
         editor_->display(*edit_, lock());
         stack_->setCurrentIndex(1);
+        loading_->end();
     }
     refreshHead();
 }
@@ -294,22 +335,16 @@ void NodePage::showWhyNot(const zk::Error& error) {
     const QString why = isAuthFailure(error)
                             ? tr("%1 cannot be read because authentication failed.").arg(fromUtf8(path))
                             : failureSentence(Deed::Read, path, error);
-    const bool gone = code == ErrorCode::NoNode && (shownPath_ == path || edit_->modified());
-    if (edit_->modified()) {
+    // The znode is read again after reconnecting, and the status line reports the outage.
+    if (code == ErrorCode::ConnectionLoss || code == ErrorCode::SessionExpired) return;
+    if (edit_->modified() || (edit_->isDeleted() && edit_->isRead())) {
         display(edit_->base().stat);
-        return Q_EMIT said(gone ? tr("%1 was deleted by another client. Your edits are still in the editor; "
-                                     "recreate the znode to save them.")
-                                      .arg(fromUtf8(path))
-                                : why);
+        if (!edit_->isDeleted()) Q_EMIT said(why);
+    } else if (code == ErrorCode::NoAuth) {
+        showNothing(protectedSentence(path), true);
+    } else {
+        showNothing(edit_->isDeleted() ? tr("%1 does not exist.").arg(fromUtf8(path)) : why);
     }
-    const bool isProtected = code == ErrorCode::NoAuth;
-    showNothing(gone          ? tr("%1 has been deleted.").arg(fromUtf8(path))
-                : isProtected ? protectedSentence(path)
-                              : why,
-                isProtected);
-    if (!gone) return;
-    leave();
-    ZnodeEdits::of(*session_).close();
 }
 
 // Who has tried an identity learns that it was the wrong one.
@@ -334,11 +369,12 @@ void NodePage::refreshHead() {
     const bool modified = edit_->modified();
     const QString lockedBecause = lock();
     const bool merging = edit_->isMerging();
-    const bool maySave = modified && !edit_->isWriting() && !merging && lockedBecause.isEmpty();
+    const bool mayWrite = !edit_->isWriting() && !merging && lockedBecause.isEmpty();
+    const bool maySave = mayWrite && modified && !edit_->isDeleted();
     // A button that is disabled or hidden would pass the focus to the next button.
     const QWidget* focus = window()->focusWidget();
     if ((focus == save_ && !maySave) || (focus == discard_ && !modified) ||
-        (focus == stopMerging_ && !merging))
+        (focus == stopMerging_ && !merging) || (focus == recreate_ && !(mayWrite && edit_->isDeleted())))
         editor_->focusValue();
     save_->setEnabled(maySave);
     save_->setVisible(!merging);
@@ -348,9 +384,19 @@ void NodePage::refreshHead() {
                           ? tr("Save the value, unless another client has changed it (Ctrl+S)")
                           : lockedBecause);
     const zk::jute::Stat& stat = edit_->base().stat;
+    recreate_->setEnabled(mayWrite);
+    deletedBar_->setVisible(edit_->isDeleted());
+    deleted_->setText(zk::acts::isEphemeral(stat)
+                          ? tr("This ephemeral znode has been deleted. If you recreate it, it will belong to "
+                               "the console's session.")
+                          : tr("This znode has been deleted. Its value is still in the editor."));
     QStringList words{QStringLiteral("v%1").arg(stat.version)};
     if (merging) {
         words += tr("merging\u2026");
+    } else if (edit_->isWriting()) {
+        words += tr("saving…");
+    } else if (edit_->isDeleted()) {
+        words += tr("deleted");
     } else if (edit_->outdated()) { // there is room for what matters now
         words += tr("changed on the server");
     } else {

@@ -22,6 +22,7 @@ class QToolButton;
 namespace viv {
 
 class ChildrenPage;
+class LoadingCover;
 class LockButton;
 class Settings;
 class ViewChoices;
@@ -34,6 +35,8 @@ class NodePage : public QWidget {
 
     void setSession(Session* session);
     void open(const std::string& path);
+    // Navigates to the znode, and puts the focus at the end of its value.
+    void openInEditor(const std::string& path);
     void reload();
     void save(); // after a look at the changes where the settings want it
     // Shows what saving would change, and saves when that is said.
@@ -82,6 +85,11 @@ class NodePage : public QWidget {
 
   private:
     QWidget* makeHead();
+    QWidget* makeDeletedBar();
+    void recreate();
+    void saveEdit(ZnodeEdit* edit);
+    void review(ZnodeEdit& edit);
+    void confirmAndWrite(ZnodeEdit& edit, bool recreates);
     void makeTabs();
     void makeSaving();
     void showNothing(const QString& sentence, bool isProtected = false);
@@ -92,8 +100,8 @@ class NodePage : public QWidget {
     void showStat(const zk::jute::Stat& stat);
     void showWhyNot(const zk::Error& error);
     void compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict);
-    void showChanges(const QString& title, const zk::Buffer& before, const zk::Buffer& after,
-                     const QString& act, std::function<void()> accepted);
+    void showChanges(const ZnodeEdit& edit, const QString& title, const zk::Buffer& before,
+                     const zk::Buffer& after, const QString& act, std::function<void()> accepted);
     // Keeps it among the pending changes; false, and said why, where it could not be.
     bool keep(const ZnodeEdit& edit, zk::client::Op op);
     QString protectedSentence(const std::string& path) const;
@@ -111,6 +119,10 @@ class NodePage : public QWidget {
     QPushButton *save_, *discard_, *stopMerging_;
     QToolButton* saveOtherwise_;
     LockButton* lock_;
+    LoadingCover* loading_;
+    QWidget* deletedBar_;
+    QLabel* deleted_;
+    QPushButton* recreate_;
     QTabWidget* tabs_;
     ValueEditor* editor_;
     StatPage* stats_;

@@ -6,6 +6,7 @@
 #include "ui/bridge/text.h"
 #include "ui/bridge/written_file.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/undo_confirmation.h"
 #include "ui/common/models/settings.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
@@ -61,27 +62,51 @@ void NodePage::readFile(const QString& file) {
 }
 
 void NodePage::save() {
-    if (settings_ != nullptr && settings_->value(Choice::Review).toBool()) return reviewAndSave();
-    const QPointer<ZnodeEdit> edit = activeEdit();
-    if (!edit || edit->isMerging()) return;
-    // A locked connection refuses the write, so there is nothing to confirm.
-    if (!session_->isProduction() || session_->readOnly()) return edit->save();
-    edit->prepare(this, [this, edit](const ZnodeEdit::Ready& ready) {
+    saveEdit(activeEdit());
+}
+
+void NodePage::saveEdit(ZnodeEdit* edit) {
+    if (edit == nullptr || edit->isMerging()) return;
+    if (edit->replacesUnseen() || (settings_ != nullptr && settings_->value(Choice::Review).toBool()))
+        return review(*edit);
+    confirmAndWrite(*edit, false);
+}
+
+void NodePage::recreate() {
+    if (edit_ && edit_->isDeleted()) confirmAndWrite(*edit_, true);
+}
+
+void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
+    target.prepare(this, [this, recreates, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
         if (!edit || !session_) return;
-        confirmZnodeWrite(*this, *session_, edit->path(), tr("Save your changes to this value?"),
-                          tr("Save value"), [edit, ready] {
-                              if (edit) edit->write(ready);
-                          });
+        const auto write = [edit, ready, recreates] {
+            if (edit && recreates) edit->recreate(ready);
+            if (edit && !recreates) edit->write(ready);
+        };
+        // If the write is going to be refused, there is nothing to confirm.
+        if (!session_->isProduction() || session_->readOnly() || edit->isDeleted() != recreates)
+            return write();
+        decodeChange(*session_, edit->path(), recreates ? zk::Buffer("") : edit->base().bytes, ready->bytes,
+                     this,
+                     [=, this, path = edit->path()](const DisplayText& before, const DisplayText& after) {
+                         confirmZnodeWrite(*this, *session_, path,
+                                           recreates ? tr("Recreate this znode?")
+                                                     : tr("Save your changes to this value?"),
+                                           recreates ? tr("Recreate znode") : tr("Save value"), write,
+                                           TextChange{before, after});
+                     });
     });
 }
 
 void NodePage::reviewAndSave() {
-    const QPointer<ZnodeEdit> edit = activeEdit();
-    if (!edit) return;
-    edit->prepare(this, [this, edit](const ZnodeEdit::Ready& ready) {
-        if (!edit || edit != activeEdit()) return; // Another znode has been opened.
+    if (ZnodeEdit* edit = activeEdit()) review(*edit);
+}
+
+void NodePage::review(ZnodeEdit& target) {
+    target.prepare(this, [this, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
+        if (!edit || (edit != edit_ && edit != children_->edit())) return; // Another znode has been opened.
         showChanges(
-            tr("Changes to %1, version %2").arg(fromUtf8(edit->path())).arg(edit->base().stat.version),
+            *edit, tr("Changes to %1, version %2").arg(fromUtf8(edit->path())).arg(edit->base().stat.version),
             edit->base().bytes, ready->bytes, tr("&Save these changes"), [edit, ready] {
                 if (edit) edit->write(ready);
             });
@@ -89,15 +114,15 @@ void NodePage::reviewAndSave() {
 }
 
 // Shows the difference between two values as text, and calls `accepted` if the user confirms.
-void NodePage::showChanges(const QString& title, const zk::Buffer& before, const zk::Buffer& after,
-                           const QString& act, std::function<void()> accepted) {
+void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk::Buffer& before,
+                           const zk::Buffer& after, const QString& act, std::function<void()> accepted) {
     BackgroundTask::run(
         (before ? before->size() : 0) + (after ? after->size() : 0), this,
-        [before, after, wording = activeEdit()->wording(), reading = activeEdit()->reading()] {
+        [before, after, wording = edit.wording(), reading = edit.reading()] {
             return std::pair(displayText({before, reading}, wording(before)),
                              displayText({after, reading}, wording(after)));
         },
-        [this, title, act, path = activeEdit()->path(), accepted = std::move(accepted)](const auto& texts) {
+        [this, title, act, path = edit.path(), accepted = std::move(accepted)](const auto& texts) {
             auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);
             dialog->setAttribute(Qt::WA_DeleteOnClose);
             if (session_) addWriteTarget(*dialog, *session_, path);
@@ -115,15 +140,15 @@ void NodePage::collect() {
             if (!edit || edit != activeEdit()) return;
             if (!keep(*edit, zk::client::SetDataOp{edit->path(), bytes, edit->base().stat.version})) return;
             edit->discard();
-            children_->closeField();
+            children_->editor().close();
         };
         const PendingChanges& pending = PendingChanges::of(*session_);
         const int row = pending.rowOf(edit->path());
         const zk::Buffer first = row < 0 ? ready->bytes : pending.values(row).second;
         if (first == ready->bytes) return take();
         // This edit is based on the server's value, so it does not include the pending one.
-        showChanges(tr("Replace the pending value of %1?").arg(fromUtf8(edit->path())), first, ready->bytes,
-                    tr("&Replace pending value"), take);
+        showChanges(*edit, tr("Replace the pending value of %1?").arg(fromUtf8(edit->path())), first,
+                    ready->bytes, tr("&Replace pending value"), take);
     });
 }
 
@@ -135,8 +160,7 @@ void NodePage::collectDeletion() {
 bool NodePage::keep(const ZnodeEdit& edit, zk::client::Op op) {
     PendingChanges& pending = PendingChanges::of(*session_);
     const zk::client::Data& base = edit.base();
-    const auto acl = &edit == edit_ ? acl_->readAcl() : children_->editedAcl();
-    const QString why = pending.add(std::move(op), {edit.path(), base.bytes, acl, base.stat});
+    const QString why = pending.add(std::move(op), {edit.path(), base.bytes, edit.acl(), base.stat});
     if (!why.isEmpty()) {
         Q_EMIT said(why);
         return false;

@@ -223,7 +223,8 @@ void QuotaPage::apply() {
                        written(path, result);
                    });
     };
-    confirmZnodeWrite(*this, *session_, path_, tr("Set the quota of this subtree?"), tr("Set quota"), write);
+    confirmZnodeWrite(*this, *session_, path_, tr("Set the quota of this subtree?"), tr("Set quota"), write,
+                      TextChange{quota_.limitsText, toText(limits)});
 }
 
 void QuotaPage::remove() {
@@ -239,13 +240,12 @@ void QuotaPage::remove() {
                     });
     };
     confirmZnodeWrite(*this, *session_, path_, tr("Remove the quota of this subtree?"), tr("Remove quota"),
-                      write);
+                      write, TextChange{quota_.limitsText, {}});
 }
 
 void QuotaPage::written(const std::string& path, const zk::Result<void>& result) {
     if (!result)
-        Q_EMIT said(
-            tr("The quota was not changed. %1").arg(failureSentence(Deed::Write, path, result.error())));
+        Q_EMIT said(failureSentence(tr("The quota was not changed."), {Deed::Write, path, result.error()}));
     if (path == path_) readAnew();
 }
 

@@ -1,9 +1,11 @@
 #include "ui/znode/views/write_confirmation.h"
 
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
+#include "ui/value/views/diff_dialog.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -55,10 +57,25 @@ void addWriteTarget(QDialog& dialog, const Session& session, const std::string& 
     static_cast<QVBoxLayout*>(dialog.layout())->insertWidget(0, target);
 }
 
+QWidget* makeChangeView(const TextChange& change, QWidget* parent) {
+    auto* lines = new CodeEditor(DiffDialog::tr("Changes, line by line"), parent);
+    lines->setReadOnly(true);
+    BackgroundTask::run(
+        change.before.revealed.size() + change.after.revealed.size(), lines,
+        [change] { return differencesOf(change.before, change.after); },
+        [lines](const Differences& found) { showDifferences(*lines, found); });
+    return lines;
+}
+
 void confirmZnodeWrite(QWidget& parent, const Session& session, const std::string& path,
-                       const QString& question, const QString& action, std::function<void()> write) {
+                       const QString& question, const QString& action, std::function<void()> write,
+                       const std::optional<TextChange>& change) {
     if (!session.isProduction()) return write();
     QDialog* dialog = makeConfirmation(parent, question, action, std::move(write));
+    if (change) {
+        static_cast<QVBoxLayout*>(dialog->layout())->insertWidget(1, makeChangeView(*change, dialog), 1);
+        dialog->resize(600, 300);
+    }
     addWriteTarget(*dialog, session, path);
     dialog->open();
 }

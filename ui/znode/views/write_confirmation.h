@@ -2,6 +2,8 @@
 // production connection. GUI thread only.
 #pragma once
 
+#include "ui/value/models/value_display.h"
+
 #include <QString>
 
 #include <functional>
@@ -23,8 +25,18 @@ QDialog* openConfirmation(QWidget& parent, const QString& question, const QStrin
 // Does nothing if the connection has no name.
 void addWriteTarget(QDialog& dialog, const Session& session, const std::string& path);
 
+// The old and the new state of what a write changes, as text.
+struct TextChange {
+    DisplayText before, after;
+};
+
+// Returns a read-only view of the lines that differ, with secrets masked.
+QWidget* makeChangeView(const TextChange& change, QWidget* parent);
+
 // Calls `write` at once, or after a confirmation that names the target if this is a production connection.
+// The confirmation shows `change`.
 void confirmZnodeWrite(QWidget& parent, const Session& session, const std::string& path,
-                       const QString& question, const QString& action, std::function<void()> write);
+                       const QString& question, const QString& action, std::function<void()> write,
+                       const std::optional<TextChange>& change = {});
 
 } // namespace viv

@@ -5,6 +5,7 @@
 #include "tree/acl.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/recording_client.h"
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/tree/views/create_dialog.h"
 #include "ui/znode/views/owned_dialog.h"

@@ -40,6 +40,7 @@ class ChildrenTab : public TreeWindow {
         QTest::keyClick(&table(), Qt::Key_F2);
     }
     void type(int row, const char* text) {
+        ASSERT_TRUE(wait([&] { return row < rows().rowCount() && rows().dataAt(row); }));
         pressF2(row);
         ASSERT_TRUE(wait([this] { return page().childrenPage().edit() != nullptr; }));
         QTest::keyClicks(QApplication::focusWidget(), QString::fromLatin1(text));
