@@ -32,6 +32,12 @@ zk_test(window
 target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")
 add_dependencies(window_test vivarium viv)
 
+# These tests replace the monotonic clock, so they have a program of their own.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  zk_glob(seeded seeded/*.cpp)
+  zk_test(seeded SOURCES ${seeded} DEPENDS sim views EXTERNAL vivarium_console ui_test_support ${CMAKE_DL_LIBS})
+endif()
+
 zk_glob(screens screens/*.cpp)
 zk_test(screens SOURCES ${screens} DEPENDS examine local monitor sim views EXTERNAL vivarium_console ui_test_support)
 # Pictures of every screen in every theme, with a page that shows them side by side.

@@ -1,0 +1,212 @@
+#include "tests/ui/seeded/audit.h"
+
+#include "base/join.h"
+#include "tree/path.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/znode/views/children_page.h"
+#include "ui/znode/views/node_page.h"
+
+#include <algorithm>
+
+namespace viv::test {
+
+using zk::tree::isAtOrBelow;
+
+static std::string describeWrite(const LoggedWrite& write) {
+    if (!write.after) return "deleted " + write.path;
+    const QString value = fromUtf8(*write.after).replace(u'\n', QStringLiteral("\\n"));
+    return (write.before ? "set " : "created ") + write.path + " = \"" + value.toStdString() + "\"";
+}
+
+static bool isInAnySubtree(const std::string& path, const std::set<std::string>& roots) {
+    return std::ranges::any_of(roots, [&](const std::string& root) { return isAtOrBelow(path, root); });
+}
+
+Audit::Audit(Desktop& desktop, int tab)
+    : desktop_(desktop), server_(desktop.server(tab)), tab_(tab), original_(server_.tree()),
+      firstWrite_(server_.log.size()), checked_(firstWrite_), locked_(tab == Desktop::kProduction) {}
+
+void Audit::typed(const std::string& path, char letter, char previous) {
+    unsaved_[letter] = {path, previous};
+}
+
+void Audit::discarded(const std::string& path) {
+    for (auto& [character, letter] : unsaved_)
+        if (letter.path == path) letter.discarded = true;
+}
+
+void Audit::check() {
+    if (std::exchange(writeRequests_, server_.writeRequests) != server_.writeRequests && locked_)
+        throw Violation("Write while locked", "the console sent a write to production");
+    for (; checked_ < server_.log.size(); ++checked_) {
+        const LoggedWrite& write = server_.log[checked_];
+        desktop_.note(std::string("    [") + desktop_.session(tab_).name().toStdString() + "] " +
+                      (write.byConsole ? "the console " : "another client ") + describeWrite(write));
+        if (!write.byConsole) continue;
+        checkNewLetters(write);
+        if (!wasRequested(write)) throw Violation("Unrequested write", describeWrite(write));
+    }
+    while (const auto* change = Journal::of(desktop_.session(tab_)).change(lastChange_ + 1)) {
+        ++lastChange_;
+        checkReport(*change);
+    }
+    if (desktop_.tab() == tab_) readMessages();
+}
+
+// A letter must first reach the server in the znode for which it was typed. Later it may be copied.
+void Audit::checkNewLetters(const LoggedWrite& write) {
+    char previous = 0;
+    for (const char character : write.after.value_or("")) {
+        if (const auto letter = unsaved_.extract(character)) {
+            if (letter.mapped().path != write.path)
+                throw Violation("Wrong znode", describeWrite(write) + ", typed for " + letter.mapped().path);
+            if (letter.mapped().previous != 0 && letter.mapped().previous != previous)
+                throw Violation("Dropped key", describeWrite(write) + " lacks " + letter.mapped().previous);
+        }
+        previous = character;
+    }
+}
+
+bool Audit::wasRequested(const LoggedWrite& write) const {
+    const auto isUndone = [&](const LoggedWrite& earlier) {
+        return (earlier.byConsole || earlier.reported) && earlier.path == write.path &&
+               earlier.before == write.after;
+    };
+    if (undoes_ && std::ranges::any_of(server_.log, isUndone)) return true;
+    if (!write.after) return isInAnySubtree(write.path, deletions_);
+    const auto composed = values_.find(write.path);
+    if (saves_.contains(write.path) && composed != values_.end() && composed->second.contains(*write.after))
+        return true;
+    const auto isBelow = [&](const std::string& path) { return isAtOrBelow(path, write.path); };
+    const bool isNewParent = !write.before && write.after->empty();
+    if (isNewParent && (std::ranges::any_of(saves_, isBelow) || std::ranges::any_of(copies_, isBelow)))
+        return true;
+    const auto isSource = [&](const LoggedWrite& other) {
+        return &other != &write && other.after == write.after;
+    };
+    return isInAnySubtree(write.path, copies_) && (std::ranges::any_of(desktop_.server(0).log, isSource) ||
+                                                   std::ranges::any_of(desktop_.server(1).log, isSource));
+}
+
+// The status line and the history show each change with its number of znodes.
+void Audit::checkReport(const zk::undo::Change& change) {
+    using Kind = zk::undo::Change::Kind;
+    const std::string what = std::to_string(change.count) + " changed at " + change.roots.front();
+    desktop_.note("    The history reports " + what);
+    const auto belongs = [&](const LoggedWrite& write) {
+        if (change.kind != Kind::Write && write.after.has_value() == (change.kind == Kind::Delete))
+            return false;
+        if (change.before) return std::ranges::count(*change.before, write.path, &Image::path) > 0;
+        if (change.kind == Kind::Create) return write.path == change.roots.front();
+        return isInAnySubtree(write.path, {change.roots.begin(), change.roots.end()});
+    };
+    std::set<std::string> found;
+    // After a lost response, a deletion by another client cannot be distinguished from the console's own.
+    for (const bool own : {true, false})
+        for (auto write = server_.log.rbegin(); write != server_.log.rend(); ++write) {
+            const bool counts =
+                own ? write->byConsole && !write->reported : !write->after && server_.outages > 0;
+            if (counts && found.size() < change.count && belongs(*write) && found.insert(write->path).second)
+                write->reported = true;
+        }
+    if (found.size() != change.count)
+        throw Violation("False success", what + ", but the log has " + std::to_string(found.size()));
+}
+
+void Audit::readMessages() {
+    QString message = desktop_.window().notices().sentence();
+    if (desktop_.dialog() != nullptr)
+        message += u' ' + fromUtf8(desktop_.textOf("detail") + desktop_.textOf("createProblem"));
+    if (std::exchange(message_, message) == message || message.trimmed().isEmpty()) return;
+    desktop_.note("    Message: " + message.toStdString());
+    if (message.contains(QLatin1String("unknown"), Qt::CaseInsensitive)) reportedUnknown_ = true;
+}
+
+// A result may remain unknown only if a later write has destroyed the evidence.
+void Audit::checkAllWritesWereReported() {
+    for (auto write = server_.log.begin(); write != server_.log.end(); ++write) {
+        if (!write->byConsole || write->reported) continue;
+        const bool overwritten =
+            std::ranges::count(write + 1, server_.log.end(), write->path, &LoggedWrite::path) > 0;
+        if (!overwritten || !(reportedUnknown_ || desktop_.find("unknownWrites") != nullptr))
+            throw Violation("Unreported write", describeWrite(*write));
+    }
+}
+
+std::set<std::string> Audit::childrenOf(const std::string& path) const {
+    std::set<std::string> children;
+    if (path == "/") children.insert("/zookeeper");
+    for (const auto& [child, value] : server_.tree())
+        if (child != "/" && zk::tree::parentOf(child) == path) children.insert(child);
+    return children;
+}
+
+void Audit::checkScreen() {
+    const auto compare = [this](const char* rule, const std::string& path,
+                                const std::set<std::string>& shown) {
+        if (!zk::tree::isReserved(path) && shown != childrenOf(path))
+            throw Violation(rule, path + " shows [" + zk::joinWith(shown, " ") + "]");
+    };
+    const TreeModel& tree = desktop_.window().tree().model();
+    const QTreeView& view = desktop_.window().tree().view();
+    for (QModelIndex row = view.indexAt({1, 1}); row.isValid(); row = view.indexBelow(row)) {
+        if (view.visualRect(row).top() > view.height()) break;
+        if (!view.isExpanded(row) || !tree.filterOf(row).empty()) continue;
+        std::set<std::string> shown;
+        for (int child = 0; child < tree.rowCount(row); ++child)
+            shown.insert(tree.pathOf(tree.index(child, 0, row)));
+        compare("Stale tree", tree.pathOf(row), shown);
+    }
+    NodePage& page = desktop_.window().page();
+    const std::string path = desktop_.textOf("address");
+    if (!server_.tree().contains(path)) return;
+    if (page.shownPath() != path) throw Violation("Stale editor", path + " is not displayed");
+    if (!page.editor().modified() && page.editor().edit().text() != server_.tree().at(path))
+        throw Violation("Stale editor", path + " shows " + page.editor().edit().text());
+    if (!page.childrenPage().isVisible()) return;
+    const ChildrenModel& children = page.childrenPage().model();
+    std::set<std::string> shown;
+    for (int row = 0; row < children.rowCount(); ++row)
+        shown.insert(children.pathAt(row));
+    compare("Stale Children tab", path, shown);
+}
+
+void Audit::checkTypedTextIsReachable() {
+    const PendingChanges& pending = PendingChanges::of(desktop_.session(tab_));
+    std::string reachable;
+    for (int row = 0; row < pending.rowCount(); ++row)
+        reachable += pending.values(row).second.value_or("");
+    NodePage& page = desktop_.window().page();
+    for (const auto& entry : std::map(unsaved_)) {
+        const std::string& path = entry.second.path;
+        if (entry.second.discarded || reachable.find(entry.first) != std::string::npos) continue;
+        desktop_.goTo(path);
+        if (desktop_.runUntil([&] { return page.shownPath() == path; }))
+            reachable += page.editor().edit().text();
+        if (reachable.find(entry.first) == std::string::npos)
+            throw Violation("Lost text", std::string(1, entry.first) + " was typed for " + path);
+    }
+}
+
+// A znode also depends on the existence of its ancestors, and cannot be deleted while it has children.
+bool Audit::isAffectedByOthers(const std::string& path) const {
+    return std::any_of(server_.log.begin() + std::ptrdiff_t(firstWrite_), server_.log.end(),
+                       [&](const auto& write) {
+                           if (write.byConsole && write.reported) return false;
+                           return write.path == path || (isAtOrBelow(path, write.path) && !write.after) ||
+                                  (isAtOrBelow(write.path, path) && !original_.contains(path));
+                       });
+}
+
+void Audit::checkTreeIsRestored() {
+    RemoteServer::Tree different;
+    std::ranges::set_symmetric_difference(original_, server_.tree(),
+                                          std::inserter(different, different.end()));
+    for (const auto& [path, value] : different)
+        if (!isAffectedByOthers(path)) throw Violation("Not restored by undo", path);
+}
+
+} // namespace viv::test
