@@ -32,6 +32,7 @@ Nor in those for an Apache server before 3.9, where ours answers as 3.9:
 Recursive watches are removed before the watches are counted: 3.8.0 counts them twice. Before 3.9.2 an exists of what
 may not be read is asked without a watch, and must fail with NoAuth at ours only. A notification's header says the
 event's zxid since 3.9 and -1 before; both are right.
+Before 3.9.6, no watch is restored on an unreadable znode, because Apache would report its changes (CVE-2026-59739).
 The ephemerals of a closed session go in no promised order, nor do a session's identities.
 """
 import argparse
@@ -43,8 +44,8 @@ import zlib
 
 import peers
 from history import (ADD_WATCH, ANY, AUTH, CLOSE, CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, ERROR, EXISTS, GET_ACL,
-                     GET_ALL_CHILDREN_NUMBER, GET_CHILDREN, GET_CHILDREN2, GET_DATA, GET_EPHEMERALS, MULTI,
-                     MULTI_READ, NAMES, PING, REMOVE_WATCHES, SASL, SET_ACL, SET_DATA, SYNC, WHO_AM_I,
+                     GET_ALL_CHILDREN_NUMBER, GET_CHILDREN, GET_CHILDREN2, GET_DATA, GET_EPHEMERALS, MULTI, MULTI_READ,
+                     NAMES, PING, REMOVE_WATCHES, SASL, SET_ACL, SET_DATA, SET_WATCHES, SET_WATCHES2, SYNC, WHO_AM_I,
                      History, buffer, encode, xid_of)
 from raw import Stream
 
@@ -308,10 +309,23 @@ class Duel:
         self.compare(index, f"session {index} looks whether it may read {path}", answers)
         return isinstance(answers[0][-1][1], dict) and answers[0][-1][1]["error"] == NO_AUTH
 
+    def without_hidden_watches(self, index, found):
+        """Removes the unreadable paths from restored one-shot watches. Those requests are sent first, before an ACL can change."""
+        restored, others = [], []
+        for op, arguments in found:
+            if op not in (SET_WATCHES, SET_WATCHES2) or isinstance(arguments, bytes):
+                others.append((op, arguments))
+                continue
+            readable = [paths and [path for path in paths if not self.hidden(index, path)] for paths in arguments[1:4]]
+            restored.append((op, (arguments[0], *readable, *arguments[4:])))
+        return restored + others
+
     def send(self, index, found):
         hides = found[0][0] == EXISTS and peers.APACHE < (3, 9, 2) and self.hidden(index, found[0][1][0])
         if hides:
             found = [(EXISTS, (found[0][1][0], False))]
+        if peers.APACHE < (3, 9, 6):
+            found = self.without_hidden_watches(index, found)
         requests = []
         for op, arguments in found:
             self.xid += 1
