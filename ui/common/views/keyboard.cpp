@@ -1,8 +1,11 @@
 #include "ui/common/views/keyboard.h"
 
 #include <QApplication>
+#include <QFileDialog>
 #include <QFrame>
 #include <QKeyEvent>
+#include <QLineEdit>
+#include <QListView>
 #include <QPointer>
 #include <QPushButton>
 
@@ -24,6 +27,8 @@ class KeyboardRules : public QObject {
             widget.setFocusProxy(nullptr);
             widget.setFocusPolicy(Qt::NoFocus);
         }
+        if (type == QEvent::Polish && qobject_cast<QFileDialog*>(watched) != nullptr)
+            deselectOnTyping(widget);
         if (ring_ && (type == QEvent::FocusIn || type == QEvent::FocusOut)) {
             ring_->hide();
             std::exchange(ring_, nullptr)->deleteLater();
@@ -42,6 +47,15 @@ class KeyboardRules : public QObject {
     }
 
   private:
+    // While a path is typed, Qt 6.4 can leave one of its parent folders selected. The dialog then closes with
+    // two files, and does not emit fileSelected().
+    static void deselectOnTyping(QWidget& dialog) {
+        const auto* name = dialog.findChild<QLineEdit*>(QStringLiteral("fileNameEdit"));
+        const auto* list = dialog.findChild<QListView*>(QStringLiteral("listView"));
+        if (name != nullptr && list != nullptr)
+            connect(name, &QLineEdit::textEdited, list, &QListView::clearSelection);
+    }
+
     static bool handleEnter(QWidget& widget, const QKeyEvent& key) {
         if (key.key() != Qt::Key_Return && key.key() != Qt::Key_Enter) return false;
         auto* button = qobject_cast<QPushButton*>(&widget);

@@ -12,6 +12,7 @@ namespace viv {
 // - Enter presses the button that has the focus, even if another one is the dialog's default.
 // - Holding Enter down does not press the next button or confirm the next dialog.
 // - A table, list or chart that is reached with the keyboard gets a focus ring.
+// - In Qt's own file dialog, a typed path replaces the selection.
 void installKeyboardRules(QApplication& application);
 
 // Makes Enter do nothing in a dialog until the user moves the focus to a button. Call it after adding them.

@@ -14,6 +14,7 @@
 #include <QDir>
 #include <QDropEvent>
 #include <QFile>
+#include <QFileDialog>
 #include <QLabel>
 #include <QMimeData>
 #include <QSignalSpy>
@@ -217,6 +218,25 @@ TEST_F(Moves, ABranchGoesToAFileAndFromItAnywhere) {
     tree().importFrom(broken.fileName());
     EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("Line 4")); }))
         << notice().toStdString();
+}
+
+TEST_F(Moves, AFolderCanBeChosenByTypingItsPath) {
+    const QString conf = folder.filePath(QStringLiteral("conf"));
+    ASSERT_TRUE(QDir().mkpath(conf + QStringLiteral("/lang")));
+    ASSERT_TRUE(go("/other"));
+    tree().askToUpload();
+    auto* dialog = shown<QFileDialog>();
+    dialog->setDirectory(folder.path());
+    auto* name = dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"));
+    name->setCompleter(nullptr); // Without a window manager, its list would take the focus.
+    name->clear();
+    ASSERT_TRUE(wait([&] { return name->hasFocus(); }));
+    QTest::keyClicks(name, conf);
+    ASSERT_EQ(dialog->selectedFiles(), QStringList(conf));
+    QTest::keyClick(name, Qt::Key_Return);
+    ASSERT_TRUE(place("/other/conf"));
+    ASSERT_TRUE(agree());
+    EXPECT_TRUE(exists("/other/conf/lang"));
 }
 
 TEST_F(Moves, AFolderIsDownloadedAndDroppedOnTheTreeAndUndone) {
