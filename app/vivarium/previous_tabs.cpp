@@ -48,6 +48,12 @@ void PreviousTabs::join(ConsoleWindow& window) {
         "window.reopenTabs", tr("Reopen previous tabs"), nullptr, {}, [this] { reopen(); },
         [this] { return isOffered_; });
     connect(&window.browse().welcome(), &Welcome::previousTabsRequested, this, &PreviousTabs::reopen);
+    // After a crash, the offer leads back to the connections whose unsaved changes can be recovered.
+    const ConnectionTabs* const open = &window.connections();
+    connect(open, &ConnectionTabs::unsavedChanged, this, [this, open, known = 0]() mutable {
+        const int unsaved = open->unsaved();
+        if (unsaved > std::exchange(known, unsaved) && !console_.isClosing()) remember();
+    });
     showOffer();
 }
 

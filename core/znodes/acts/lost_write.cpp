@@ -74,9 +74,9 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
     // Decides for a value or an ACL, which the write would have changed from the version `expected`.
     void judge(const std::string& path, const jute::Stat& stat, std::int32_t version, std::int32_t expected,
                bool matches) {
+        if (matches && (expected < 0 ? version > 0 : version == expected + 1)) return confirm(path, stat);
         if (stat.czxid > write_.seen) return doubt(path, true);
         if (expected >= 0 && version <= expected) return reject();
-        if (matches && (expected < 0 || version == expected + 1)) return confirm(path, stat);
         // The server expands "auth" entries, so an ACL that differs does not prove anything.
         if (expected >= 0 && version == expected + 1 && !write_.acl) return reject();
         doubt(path, true);

@@ -40,6 +40,7 @@
 #include "ui/window/views/settings_dialog.h"
 #include "ui/window/views/shortcuts_dialog.h"
 #include "ui/znode/views/owned_dialog.h"
+#include "ui/znode/views/write_confirmation.h"
 
 #include <QTabWidget>
 
@@ -242,6 +243,20 @@ void committing(Tour& tour) {
     auto* commit = tour.dialog<CommitDialog>();
     ASSERT_TRUE(tour.wait([&] { return tour.child<QLineEdit>("name", commit)->isVisible(); }));
     tour.look("commit", *commit);
+    tour.closeDialogs();
+    const QString name = tour.session().name();
+    tour.session().setLabel(name, true);
+    (new CommitDialog(tour.session(), pending, true, &tour.window()))->open();
+    commit = tour.dialog<CommitDialog>();
+    ASSERT_TRUE(tour.wait([&] { return tour.child<QLineEdit>("name", commit)->isVisible(); }));
+    tour.look("commit-production", *commit);
+    tour.closeDialogs();
+    confirmZnodeWrite(
+        tour.window(), tour.session(), tour.word("/old/config"),
+        NodePage::tr("Save your changes to this value?"), NodePage::tr("Save value"), [] {},
+        TextChange{"3000", "15000"});
+    tour.look("save-production", *tour.dialog<QDialog>("confirmation"));
+    tour.session().setLabel(name, false);
     pending.clear();
 }
 

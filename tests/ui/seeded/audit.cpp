@@ -172,6 +172,15 @@ void Audit::checkScreen() {
     for (int row = 0; row < children.rowCount(); ++row)
         shown.insert(children.pathAt(row));
     compare("Stale Children tab", path, shown);
+    const Table& table = *page.childrenPage().findChild<Table*>();
+    for (int row = 0; row < children.rowCount(); ++row) {
+        const auto stored = server_.tree().find(children.pathAt(row));
+        const bool isVisible =
+            table.viewport()->visibleRegion().intersects(table.visualRect(children.index(row, 0)));
+        if (isVisible && stored != server_.tree().end() &&
+            children.dataAt(row).value_or(zk::client::Data()).bytes.value_or("") != stored->second)
+            throw Violation("Stale Children tab", stored->first + " has an old value");
+    }
 }
 
 void Audit::checkTypedTextIsReachable() {

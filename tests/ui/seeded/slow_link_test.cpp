@@ -1,9 +1,12 @@
 // Checks what the window shows in particular situations on a slow link, in virtual time.
 #include "tests/ui/seeded/desktop.h"
+#include "tree/acl.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/tree/views/node_tree.h"
+#include "ui/znode/models/acl_model.h"
 #include "ui/znode/views/children_page.h"
 #include "ui/znode/views/loading_cover.h"
 #include "ui/znode/views/node_page.h"
@@ -161,6 +164,25 @@ TEST_F(SlowLink, AChildContinuesInTheEditorIfItIsDeletedOrHasSeveralLines) {
     EXPECT_NE(desktop.find("deleted"), nullptr);
 }
 
+TEST_F(SlowLink, ChildrenKeepTheirValuesDuringAnOutage) {
+    open("/app");
+    desktop.server().cutLink(9s);
+    page().childrenPage().model().poll();
+    desktop.runFor(6000);
+    EXPECT_EQ(page().childrenPage().model().index(0, ChildrenModel::Value).data().toString(), u"102");
+}
+
+TEST_F(SlowLink, AnAclDraftIsRecoveredWithoutItsPlainPassword) {
+    open("/app/a");
+    page().aclPage().model().add({31, {"digest", "bob:plain"}});
+    desktop.restart();
+    open("/app/a");
+    EXPECT_EQ(page().aclPage().model().acl().back().id.id, zk::tree::digestId("bob:plain"));
+    ASSERT_EQ(Drafts::of(session()).rowCount(), 1);
+    Drafts::of(session()).discard(Drafts::of(session()).at(0));
+    EXPECT_FALSE(page().aclPage().modified());
+}
+
 TEST_F(SlowLink, ProductionShowsBothValuesAfterItIsUnlocked) {
     desktop.runCommand("connection.next");
     open("/app");
@@ -197,6 +219,7 @@ TEST_F(SlowLink, DraftsAreRecoveredMarkedListedAndStillDetectConflicts) {
     desktop.server().changeLater(0ms, "/app/b", "other");
     desktop.restart();
     EXPECT_TRUE(noticeHas("2 unsaved changes were recovered"));
+    EXPECT_TRUE(findCommand(desktop.window(), "window.reopenTabs")->isEnabled());
     ASSERT_EQ(PendingChanges::of(session()).rowCount(), 1);
     EXPECT_EQ(PendingChanges::of(session()).values(0).second, "pending");
     ASSERT_TRUE(desktop.click(desktop.find("showDrafts")));

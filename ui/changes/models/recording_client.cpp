@@ -2,6 +2,7 @@
 
 #include "acts/lost_write.h"
 #include "tree/path.h"
+#include "tree/quota.h"
 
 namespace viv {
 
@@ -22,7 +23,7 @@ RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {
 
 RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const {
     return [record = record_, done = std::move(done)](zk::Result<Created> created) {
-        if (created && !zk::tree::isReserved(created->path))
+        if (created && !zk::tree::isAtOrBelow(created->path, zk::tree::kQuotaRoot))
             record([znode = *created](Session& session) {
                 Seen::of(session).saw(Seen::Part::Value, znode.path, znode.stat);
                 Seen::of(session).saw(Seen::Part::Acl, znode.path, znode.stat);

@@ -1,7 +1,7 @@
 // RecordingClient adds each write that passes through it to the session's undo history, as soon as the write
 // is known to have been applied. It reads the previous state just before the write. If another client changes
 // a value or an ACL in between, the previous state is unknown and the write is not recorded. The values and
-// ACLs that are read or written through it count as seen. Changes below /zookeeper are not recorded.
+// ACLs that are read or written through it count as seen. ZooKeeper's own znodes are not recorded.
 #pragma once
 
 #include "client/forwarding_client.h"

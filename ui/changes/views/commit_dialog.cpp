@@ -89,6 +89,7 @@ QWidget* makeValueReview(Session& session, const PendingChanges& pending, QWidge
                          QWidget* const view = makeChangeView({old, now}, review);
                          view->setMaximumHeight(8 * view->fontMetrics().height());
                          column->addWidget(view);
+                         QWidget::setTabOrder(paths, view);
                      });
     });
     for (int row = 0; row < pending.rowCount(); ++row)

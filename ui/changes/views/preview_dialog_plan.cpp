@@ -52,7 +52,7 @@ static QString specialOf(const Subtree::Found& one) {
 }
 
 void PreviewDialog::showSurvey() {
-    progress_->hide();
+    progress_->setVisible(busy_);
     const Subtree::Survey survey = subtree_->survey();
     const std::size_t count = touched(survey);
     perform_->setText(act_.buttonText(int(count)));

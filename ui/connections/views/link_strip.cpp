@@ -112,7 +112,7 @@ void LinkStrip::refresh() {
     default: return;
     }
     wasConnected_ = wasConnected_ || status.session != 0; // The banner can be younger than the session.
-    if (!expiry_.isEmpty() && status.failedAttempts == 0) return;
+    if (!expiry_.isEmpty() && status.failedAttempts == 0 && status.session == 0) return;
     if (const auto& known = session_->absence(); !known.sentence.isEmpty()) {
         if (known.remedy.isEmpty()) return hide(); // it passes by itself
         say(known.sentence, false, false);

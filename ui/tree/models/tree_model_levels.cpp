@@ -417,8 +417,8 @@ void TreeModel::continueReveal() {
             const QString sentence =
                 tr("%1 does not exist: %2 has no child named “%3”. Check the spelling, or create the znode.")
                     .arg(fromUtf8(revealing_), fromUtf8(node->path()), fromUtf8(name));
-            revealing_.clear();
-            Q_EMIT unreachable(sentence);
+            // If a deleted znode has a draft, its path is not mistyped, and the editor reports the deletion.
+            if (!drafts_.contains(std::exchange(revealing_, {}))) Q_EMIT unreachable(sentence);
             return;
         }
         if (level.rowOf(*child) < 0) { // what one asks for by its name is more than a filter

@@ -118,6 +118,7 @@ void Browser::setSession(Session* session) {
     showInterruption();
     PendingChanges& pending = PendingChanges::of(*session);
     connect(&pending, &PendingChanges::refused, this, &Browser::say);
+    connect(&pending, &PendingChanges::rowsInserted, this, &Browser::unsavedChanged);
     connect(&pending, &PendingChanges::rowsRemoved, this, &Browser::unsavedChanged);
     connect(&pending, &PendingChanges::committed, this, [this](int count) {
         page_->reload();

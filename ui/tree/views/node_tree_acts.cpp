@@ -231,7 +231,9 @@ void NodeTree::addCommands() {
     });
     set.add("znode.export", tr("Export znodes…"), "save", {}, [this] { askToExport(); }, hasTarget);
     set.add("znode.import", tr("Import znodes…"), nullptr, {}, [this] { askToImport(); }, writable);
-    set.add("znode.download", tr("Download to a folder…"), nullptr, {}, [this] { askToDownload(); });
+    set.add(
+        "znode.download", tr("Download to a folder…"), nullptr, {}, [this] { askToDownload(); },
+        [this] { return !currentPath().empty(); });
     set.add("znode.upload", tr("Upload a folder…"), nullptr, {}, [this] { askToUpload(); }, writable);
     set.section = MenuSection::ZnodeMarks;
     set.add("marks.toggle", tr("Mark or unmark the znode"), "marked", "Space", [this] { toggleMark(); });

@@ -241,7 +241,7 @@ void NodeTree::askToImport() {
 void NodeTree::askToUpload() {
     if (!mayWrite()) return;
     connect(openFolderDialog(*this, tr("Upload a folder")), &QFileDialog::fileSelected, this,
-            [this, path = currentPath()](const QString& folder) { importFrom(folder, path); });
+            [this, path = openPath()](const QString& folder) { importFrom(folder, path); });
 }
 
 void NodeTree::importFrom(const QString& file, const std::string& parent) {

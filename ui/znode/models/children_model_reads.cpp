@@ -12,6 +12,11 @@
 
 namespace viv {
 
+static bool isLostRead(const zk::Error& error) {
+    return zk::client::is(error, zk::jute::ErrorCode::ConnectionLoss) ||
+           zk::client::is(error, zk::jute::ErrorCode::SessionExpired);
+}
+
 void ChildrenModel::stop() {
     receiver_.reset();
     sortRows_.reset();
@@ -117,8 +122,7 @@ void ChildrenModel::list() {
 void ChildrenModel::endListing(const std::optional<zk::Error>& error) {
     isListing_ = false;
     if (error) {
-        const bool isLost = zk::client::is(*error, zk::jute::ErrorCode::ConnectionLoss) ||
-                            zk::client::is(*error, zk::jute::ErrorCode::SessionExpired);
+        const bool isLost = isLostRead(*error);
         if (!isLost || !listed_) clear(failureSentence(Deed::List, path_, *error));
         outdated_ = outdated_ || isLost;
     }
@@ -235,6 +239,10 @@ void ChildrenModel::takeError(ChildRow& child, const zk::Error& error) {
 
 void ChildrenModel::takeStat(ChildRow& child, const zk::Result<std::optional<zk::jute::Stat>>& found) {
     const bool isNew = std::exchange(child.needsStat, false);
+    if (!found && isLostRead(found.error()) && child.data && !child.needsValue) {
+        child.hasFailed = outdated_ = true; // Like the editor, the row keeps its value during an outage.
+        return;
+    }
     const zk::jute::Stat old = child.stat.value_or(zk::jute::Stat());
     child.stat = found ? *found : std::nullopt;
     const zk::jute::Stat now = child.stat.value_or(zk::jute::Stat());
