@@ -13365,6 +13365,10 @@ The rest of the value cannot be shown. %1</source>
         <source>Delete the selected children…</source>
         <translation>删除选中的子节点…</translation>
     </message>
+    <message>
+        <source>No child is selected. If you selected one, it may have been deleted.</source>
+        <translation>未选中任何子节点。如果您刚才选中了一个，它可能已被删除。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ChildrenTable</name>
@@ -24286,6 +24290,10 @@ Click to see the tree just before.</source>
     <message>
         <source>%1 was not recreated, because its complete ACL is not known. Create the znode in the tree, and then save your edit.</source>
         <translation>无法得知 %1 的完整 ACL，因此未重新创建。请先在节点树中创建该节点，再保存您的编辑。</translation>
+    </message>
+    <message>
+        <source>%1 was saved, but another client had just recreated it. That client&apos;s value was overwritten, and undo cannot restore it.</source>
+        <translation>%1 已保存，但其他客户端刚刚重新创建了该节点。对方的值已被覆盖，且无法通过撤销恢复。</translation>
     </message>
 </context>
 <context>

@@ -35,7 +35,8 @@ add_dependencies(window_test vivarium viv)
 # These tests replace the monotonic clock, so they have a program of their own.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   zk_glob(seeded seeded/*.cpp)
-  zk_test(seeded SOURCES ${seeded} DEPENDS sim views EXTERNAL vivarium_console ui_test_support ${CMAKE_DL_LIBS})
+  zk_test(seeded SOURCES ${seeded} DEPENDS sim views EXTERNAL vivarium_console ui_test_support ${CMAKE_DL_LIBS}
+    PROPERTIES TIMEOUT 900)
 endif()
 
 zk_glob(screens screens/*.cpp)

@@ -72,7 +72,10 @@ void Audit::checkNewLetters(const LoggedWrite& write) {
 
 bool Audit::wasRequested(const LoggedWrite& write) const {
     const auto isUndone = [&](const LoggedWrite& earlier) {
-        return (earlier.byConsole || earlier.reported) && earlier.path == write.path &&
+        // ZooKeeper cannot reject a save if the znode is recreated just before it, with the same version.
+        // Undoing that save restores the value that the user had seen, which is that of the deleted znode.
+        const bool wasRecreated = write.before && !earlier.after;
+        return (earlier.byConsole || earlier.reported || wasRecreated) && earlier.path == write.path &&
                earlier.before == write.after;
     };
     if (undoes_ && std::ranges::any_of(server_.log, isUndone)) return true;

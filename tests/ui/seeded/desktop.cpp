@@ -116,9 +116,11 @@ void Desktop::runFor(int ms) {
 }
 
 bool Desktop::runUntil(const std::function<bool()>& condition) {
-    for (int ms = 0; ms < 30'000 && !condition(); ms += kTickMs)
+    for (int ms = 0; ms < 30'000; ms += kTickMs) {
+        if (condition()) return true;
         runFor(kTickMs);
-    return condition();
+    }
+    return false;
 }
 
 void Desktop::press(const QKeySequence& keys) {
@@ -146,6 +148,9 @@ void Desktop::enter(const std::string& text) {
 
 bool Desktop::clickAt(QWidget& widget, const QPoint& position) {
     if (!widget.isEnabled() || !widget.visibleRegion().contains(position)) return false;
+    // A late list of completions would consume the click.
+    if (QWidget* completions = QApplication::activePopupWidget()) completions->hide();
+    activate();
     QWidget* const top = widget.window();
     QTest::mouseClick(top->windowHandle(), Qt::LeftButton, {}, widget.mapTo(top, position));
     processEvents();

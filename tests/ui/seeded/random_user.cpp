@@ -278,9 +278,11 @@ void RandomUser::answerDialog() {
     if (qobject_cast<CreateDialog*>(dialog) != nullptr) return fillCreateDialog();
     if (desktop_.find("place") != nullptr) {
         const std::string name = "r" + std::to_string(++serial_);
-        audit().requestedCopy(zk::tree::join(zk::tree::parentOf(commandPath_), name));
-        desktop_.note("Enter the name " + name);
-        desktop_.enter(name);
+        const std::string path = zk::tree::join(zk::tree::parentOf(commandPath_), name);
+        audit().requestedCopy(path);
+        desktop_.note("Enter the path " + path);
+        desktop_.press("Ctrl+A");
+        desktop_.enter(path);
         return desktop_.press("Return");
     }
     if (dialog->objectName() == QLatin1String("conflict") && random_.chance(0.3)) {

@@ -164,6 +164,38 @@ TEST_F(SlowLink, AChildContinuesInTheEditorIfItIsDeletedOrHasSeveralLines) {
     EXPECT_NE(desktop.find("deleted"), nullptr);
 }
 
+TEST_F(SlowLink, ACopyCanBeUndoneAfterUndoingItsEditAndDeletion) {
+    const auto confirm = [this](const char* button, int changes) {
+        return desktop.runUntil([&] { return desktop.click(desktop.find(button)); }) && historyHas(changes);
+    };
+    open("/app/a");
+    desktop.runCommand("znode.copy");
+    open("/x");
+    desktop.runCommand("znode.paste");
+    ASSERT_TRUE(confirm("write", 1));
+    replaceValue("/x/a", "edited");
+    desktop.press("Ctrl+S");
+    ASSERT_TRUE(historyHas(2));
+    desktop.runCommand("znode.delete");
+    ASSERT_TRUE(confirm("delete", 3));
+    for (const int changes : {4, 5}) {
+        desktop.window().undoChange();
+        ASSERT_TRUE(historyHas(changes));
+    }
+    desktop.window().undoChange();
+    ASSERT_TRUE(confirm("undo", 6));
+    EXPECT_FALSE(stored().contains("/x/a"));
+}
+
+TEST_F(SlowLink, AnotherClientsChangeDoesNotMoveTheCursor) {
+    replaceValue("/app/c", "");
+    desktop.press("Ctrl+End");
+    desktop.server().changeLater(0ms, "/app/c", "12345\n67");
+    desktop.runFor(1000);
+    desktop.type("x");
+    EXPECT_EQ(page().editor().edit().text(), "12345\n6x7");
+}
+
 TEST_F(SlowLink, ChildrenKeepTheirValuesDuringAnOutage) {
     open("/app");
     desktop.server().cutLink(9s);

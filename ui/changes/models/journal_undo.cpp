@@ -281,10 +281,15 @@ void Journal::carryOver(const Moves& values, const Moves& acls) {
     };
     const auto carried = [&](const Image& image, Kind kind) {
         Stat stat = image.stat;
-        if (kind == Kind::Write) stat.version = carry(values, image.path, {stat.czxid, stat.version}).version;
-        const Mark mark = carry(acls, image.path, {stat.czxid, stat.aversion});
-        stat.czxid = mark.czxid;
-        stat.aversion = mark.version;
+        const Mark value = carry(values, image.path, {stat.czxid, stat.version});
+        const Mark acl = carry(acls, image.path, {stat.czxid, stat.aversion});
+        // A restored znode continues a write only if both its value and its ACL are those that were written.
+        if (kind == Kind::Acl)
+            stat.czxid = acl.czxid;
+        else if (!acls.contains(image.path) || acl.czxid == value.czxid)
+            stat.czxid = value.czxid;
+        if (kind == Kind::Write) stat.version = value.version;
+        stat.aversion = acl.version;
         return stat;
     };
     for (Entry& each : entries_) {

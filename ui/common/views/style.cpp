@@ -179,6 +179,7 @@ void applyTheme(QApplication& application, const Theme& theme, bool motion) {
     alignFormLabels(application);
     guardNumberFields(application);
     installKeyboardRules(application);
+    application.setStyleSheet({}); // Replacing a style sheet would restyle each widget once per ancestor.
     application.setStyle(new Fusion(motion));
     application.setPalette(paletteOf(theme));
     QString sheet = QString::fromLatin1(kSheet).replace(

@@ -328,12 +328,18 @@ void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
         return Q_EMIT refused(failureSentence(writing->recreates ? Deed::Create : Deed::Write, path_,
                                               result.error(), writing->ready->bytes->size()));
     }
+    // Servers compare only versions, so they cannot reject a write to a znode that was recreated just now.
+    const bool hitNewZnode = !writing->recreates && result->czxid != base_.stat.czxid;
     zk::Buffer before = std::exchange(base_.bytes, writing->ready->bytes);
     base_.stat = *result;
     outdated_ = deleted_ = replacesUnseen_ = false;
     Seen::of(session_).saw(Seen::Part::Value, path_, *result);
     leaveWatch();
     if (!writing->recreates) Journal::of(session_).wrote(path_, std::move(before), *result);
+    if (hitNewZnode)
+        Q_EMIT refused(tr("%1 was saved, but another client had just recreated it. That client's value was "
+                          "overwritten, and undo cannot restore it.")
+                           .arg(fromUtf8(path_)));
     if (writing->ready->count.edits == count_.edits)
         written_ = writing;
     else if (modified())

@@ -148,6 +148,12 @@ void CodeEditor::freeKeys() {
 }
 
 void CodeEditor::setText(std::string_view utf8) {
+    // If another client changes the value just before the user types, the cursor must not jump to the start.
+    int line = 0, column = 0, topLine = 0;
+    if (sci_->hasFocus()) {
+        sci_->getCursorPosition(&line, &column);
+        topLine = sci_->firstVisibleLine();
+    }
     onceWhole_.clear();
     fillOn_.stop();
     {
@@ -157,7 +163,10 @@ void CodeEditor::setText(std::string_view utf8) {
         sci_->SendScintilla(QsciScintilla::SCI_SETUNDOCOLLECTION, 0UL);
         sci_->SendScintilla(QsciScintilla::SCI_CLEARALL);
         append(utf8.substr(0, kStretch));
-        sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, 0UL);
+        line = std::min(line, sci_->lines() - 1);
+        const long position = sci_->SendScintilla(QsciScintilla::SCI_FINDCOLUMN, ulong(line), long(column));
+        sci_->SendScintilla(QsciScintilla::SCI_GOTOPOS, ulong(position));
+        sci_->setFirstVisibleLine(topLine);
         sci_->SendScintilla(QsciScintilla::SCI_SETXOFFSET, 0UL);
         sci_->SendScintilla(QsciScintilla::SCI_SETSCROLLWIDTH, 1UL); // it only grows by itself
         sci_->setReadOnly(true);

@@ -90,7 +90,10 @@ void ChildrenPage::open(Session* session, const std::string& path) {
 }
 
 void ChildrenPage::startEdit() {
-    if (session_ && table_->currentIndex().isValid()) editor_->open(*session_, table_->currentIndex().row());
+    if (!session_) return;
+    if (!table_->currentIndex().isValid())
+        return Q_EMIT failed(tr("No child is selected. If you selected one, it may have been deleted."));
+    editor_->open(*session_, table_->currentIndex().row());
 }
 
 bool ChildrenPage::eventFilter(QObject* watched, QEvent* event) {
