@@ -132,7 +132,9 @@ void pages(Tour& tour) {
             if (button->menu() != nullptr) tour.look("menu-page", *button->menu());
     }
     tabs.setCurrentWidget(&tour.page().statPage());
-    tour.lookAtContextMenu("menu-table", *tabs.currentWidget()->findChild<QTreeView*>());
+    QTreeView& stat = *tabs.currentWidget()->findChild<QTreeView*>();
+    stat.setCurrentIndex(stat.model()->index(0, 0));
+    tour.lookAtContextMenu("menu-table", stat);
     tabs.setCurrentIndex(0);
     // The contender's name must stay Latin, so that the election is recognised.
     tour.create("/election");

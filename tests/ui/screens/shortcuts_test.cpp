@@ -319,6 +319,17 @@ void readAsShortcut(Typist& user) {
     user.expectMenu("Alt+R");
 }
 
+void settingShortcuts(Typist& user) {
+    Settings& settings = *user.window().connections().settings();
+    user.focus(user.window());
+    user.expect("Ctrl+=", [&] { return settings.value(Choice::Zoom).toInt() > 100; });
+    user.expect("Ctrl+0", [&] { return settings.value(Choice::Zoom).toInt() == 100; });
+    // This is the manual's example of a custom shortcut.
+    settings.file().setValue(QStringLiteral("shortcuts/connection.open"), QStringLiteral("Ctrl+Alt+Y, F7"));
+    user.expectWindow<ConnectDialog>("Ctrl+Alt+Y");
+    user.expectWindow<ConnectDialog>("F7");
+}
+
 void createDialogShortcut(Typist& user) {
     user.startLab();
     user.open("/app");
@@ -465,6 +476,7 @@ const ShortcutGroup kShortcutGroups[] = {
      "Ctrl+F F3 Shift+F3 Ctrl+Shift+S Ctrl+S Ctrl+Z Ctrl+Shift+P Alt+F Alt+1 Alt+2 Shift+Esc"},
     {"Views", viewShortcuts, "Alt+3 Alt+4"},
     {"Tabs", tabShortcuts, "Alt+0 Alt+5 Alt+6 Alt+7 Alt+8 Alt+9 Ctrl+PgDown Ctrl+PgUp"},
+    {"Settings", settingShortcuts, "Ctrl+0 Ctrl+Alt+Y F7"},
     {"ReadAs", readAsShortcut, "Alt+R"},
     {"CreateDialog", createDialogShortcut, "Ctrl+Enter"},
     {"Timeline", timelineShortcuts, "Shift+Left Shift+Right"},

@@ -71,21 +71,18 @@ BulkAct actFor(const PendingChanges& pending, bool careful) {
     return act;
 }
 
-// Returns a list of the changed znodes, with the old and new value of the selected one.
-QWidget* makeValueReview(Session& session, const PendingChanges& pending, QWidget* parent) {
-    auto* review = new QWidget(parent);
-    auto* paths = new QComboBox(review);
+// Lists the changed znodes in `paths`, and shows the old and new value of the selected one in `review`.
+void fillValueReview(Session& session, const PendingChanges& pending, QComboBox* paths, QWidget* review) {
     paths->setAccessibleName(CommitDialog::tr("Pending changes"));
     paths->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     auto* column = makeInnerColumn(review, 4);
-    column->addWidget(paths);
     QObject::connect(paths, &QComboBox::currentIndexChanged, &pending, [=, &session, &pending](int row) {
         if (row < 0 || row >= pending.rowCount()) return;
         const auto [before, after] = pending.values(row);
         decodeChange(session, pending.pathAt(row), before, after, review,
                      [=](const auto& old, const auto& now) {
                          if (row != paths->currentIndex()) return;
-                         if (column->count() > 1) delete column->itemAt(1)->widget();
+                         if (column->count() > 0) delete column->itemAt(0)->widget();
                          QWidget* const view = makeChangeView({old, now}, review);
                          view->setMaximumHeight(8 * view->fontMetrics().height());
                          column->addWidget(view);
@@ -94,7 +91,6 @@ QWidget* makeValueReview(Session& session, const PendingChanges& pending, QWidge
     });
     for (int row = 0; row < pending.rowCount(); ++row)
         paths->addItem(fromUtf8(pending.pathAt(row)));
-    return review;
 }
 
 } // namespace
@@ -102,7 +98,12 @@ QWidget* makeValueReview(Session& session, const PendingChanges& pending, QWidge
 CommitDialog::CommitDialog(Session& session, const PendingChanges& pending, bool careful, QWidget* parent)
     : PreviewDialog(session, pathsOf(listedFor(pending)), asRead(listedFor(pending)),
                     actFor(pending, careful), parent) {
-    if (session.isProduction()) addOption(makeValueReview(session, pending, this));
+    if (!session.isProduction()) return;
+    auto* paths = new QComboBox(this);
+    auto* review = new QWidget(this);
+    addOption(paths);
+    addOption(review);
+    fillValueReview(session, pending, paths, review);
 }
 
 } // namespace viv

@@ -28,7 +28,10 @@ ChildRows mergedChildRows(const ChildRows& known, std::vector<std::string> names
         while (old != known.end() && isChildNameBefore((*old)->name, name))
             ++old;
         const bool isKnown = old != known.end() && (*old)->name == name;
-        rows.push_back(isKnown ? *old : std::make_shared<ChildRow>(std::move(name)));
+        if (isKnown)
+            rows.push_back(*old);
+        else
+            rows.push_back(std::make_shared<ChildRow>(std::move(name)));
     }
     return rows;
 }

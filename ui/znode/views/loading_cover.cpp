@@ -6,6 +6,16 @@
 
 namespace viv {
 
+// Returns `previous` if it is still visible, and otherwise the first control that Tab reaches in `contents`.
+static QWidget* focusTargetIn(QWidget& contents, QWidget* previous) {
+    if (previous != nullptr && previous->isVisible()) return previous;
+    for (QWidget* next = contents.nextInFocusChain(); next != &contents; next = next->nextInFocusChain())
+        if (contents.isAncestorOf(next) && next->isVisible() && next->isEnabled() &&
+            (next->focusPolicy() & Qt::TabFocus) != 0)
+            return next;
+    return &contents;
+}
+
 LoadingCover::LoadingCover(QWidget& contents) : QLabel(contents.parentWidget()), contents_(contents) {
     constexpr int kUnnoticedMs = 80;
     setObjectName(QStringLiteral("page")); // The style sheet gives it the page's background.
@@ -39,7 +49,7 @@ void LoadingCover::end() {
     if (isHidden()) return;
     contents_.setEnabled(true);
     if (window()->focusWidget() == this) {
-        QWidget* const next = !typed_ && focus_ && focus_->isVisible() ? focus_.data() : &contents_;
+        QWidget* const next = typed_ ? &contents_ : focusTargetIn(contents_, focus_);
         next->setFocus();
     }
     hide();
