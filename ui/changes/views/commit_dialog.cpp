@@ -86,7 +86,7 @@ void fillValueReview(Session& session, const PendingChanges& pending, QComboBox*
                          QWidget* const view = makeChangeView({old, now}, review);
                          view->setMaximumHeight(8 * view->fontMetrics().height());
                          column->addWidget(view);
-                         QWidget::setTabOrder(paths, view);
+                         QWidget::setTabOrder(paths, view->focusProxy());
                      });
     });
     for (int row = 0; row < pending.rowCount(); ++row)
