@@ -86,7 +86,9 @@ void fillValueReview(Session& session, const PendingChanges& pending, QComboBox*
                          QWidget* const view = makeChangeView({old, now}, review);
                          view->setMaximumHeight(8 * view->fontMetrics().height());
                          column->addWidget(view);
-                         QWidget::setTabOrder(paths, view->focusProxy());
+                         view->setAccessibleName(view->focusProxy()->accessibleName());
+                         view->setFocusPolicy(Qt::StrongFocus); // setTabOrder() would ignore it otherwise.
+                         QWidget::setTabOrder(paths, view);
                      });
     });
     for (int row = 0; row < pending.rowCount(); ++row)
