@@ -132,6 +132,13 @@ void Audit::readMessages() {
 void Audit::checkAllWritesWereReported() {
     for (auto write = server_.log.begin(); write != server_.log.end(); ++write) {
         if (!write->byConsole || write->reported) continue;
+        // If another client deletes a copy whose response was lost, the copy is made again and reported once.
+        const auto repeats = [&](const LoggedWrite& later) {
+            return later.reported && later.path == write->path && !later.before &&
+                   later.after == write->after;
+        };
+        if (!write->before && server_.outages > 0 && std::any_of(write + 1, server_.log.end(), repeats))
+            continue;
         const bool overwritten =
             std::ranges::count(write + 1, server_.log.end(), write->path, &LoggedWrite::path) > 0;
         if (!overwritten || !(reportedUnknown_ || desktop_.find("unknownWrites") != nullptr))
