@@ -9859,6 +9859,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Link cut</source>
         <translation>链路已切断</translation>
     </message>
+    <message>
+        <source>Partition: servers %1</source>
+        <translation>网络分区：服务器 %1</translation>
+    </message>
+    <message>
+        <source>Partitioned</source>
+        <translation>已分区</translation>
+    </message>
 </context>
 <context>
     <name>HealthSummary</name>
@@ -15967,6 +15975,10 @@ This lab runs in another process.</source>
         <source>Lab faults</source>
         <translation>实验集群故障</translation>
     </message>
+    <message>
+        <source>Partition…</source>
+        <translation>网络分区…</translation>
+    </message>
 </context>
 <context>
     <name>viv::FileField</name>
@@ -19683,6 +19695,65 @@ Uses Qt %1.</source>
     <message>
         <source>Znodes searched: %1. Protected znodes whose children could not be searched: %2.</source>
         <translation>已搜索 %1 个节点。有 %2 个节点受保护，无法搜索其子节点。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::PartitionDialog</name>
+    <message>
+        <source>Server %1 (not running)</source>
+        <translation>服务器 %1（未运行）</translation>
+    </message>
+    <message>
+        <source>Server %1 (paused)</source>
+        <translation>服务器 %1（已暂停）</translation>
+    </message>
+    <message>
+        <source>Server %1 (leader)</source>
+        <translation>服务器 %1（Leader）</translation>
+    </message>
+    <message>
+        <source>Server %1 (observer)</source>
+        <translation>服务器 %1（观察者）</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Partition the network</source>
+        <translation>制造网络分区</translation>
+    </message>
+    <message>
+        <source>Select the servers to separate from the others:</source>
+        <translation>选择要与其余服务器隔开的服务器：</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Only servers %1 have enough running voters for a quorum. Some links between them are already cut, so they may not form one.</source>
+        <translation>只有服务器 %1 这一侧有足够多运行中的投票者。但它们之间已有链路被切断，因此不一定能达到法定人数。</translation>
+    </message>
+    <message>
+        <source>Server %1 will have a quorum. The other servers cannot serve clients.</source>
+        <translation>服务器 %1 将达到法定人数，其余服务器无法为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>Servers %1 will have a quorum. The other servers cannot serve clients.</source>
+        <translation>服务器 %1 将达到法定人数，其余服务器无法为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>No side will have enough running voters for a quorum, so no server can serve clients.</source>
+        <translation>任何一侧运行中的投票者都达不到法定人数，因此没有服务器能为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>No messages will pass between the selected servers and the others.</source>
+        <translation>所选服务器与其余服务器之间的消息将全部被阻断。</translation>
+    </message>
+    <message>
+        <source>Select at least one server, but not all of them.</source>
+        <translation>请至少选择一台服务器，但不能全选。</translation>
     </message>
 </context>
 <context>

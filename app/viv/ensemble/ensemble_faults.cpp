@@ -4,10 +4,12 @@
 #include "viv/ensemble/fault_text.h"
 
 #include "control/request_reports.h"
+#include "ensemble/partition.h"
 #include "host/quit.h"
 #include "local/lab.h"
 
 #include <boost/json/serialize.hpp>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <limits>
@@ -23,6 +25,7 @@ struct FaultArguments {
     const std::string& directory;
     std::string session;
     Sid sid = 0, receiver = 0;
+    std::vector<Sid> side;
     std::int64_t delayMs = 0, jitterMs = 0;
     std::int64_t count = std::numeric_limits<std::int64_t>::max();
     bool off = false, json = false;
@@ -45,9 +48,8 @@ int printSessions(const FaultArguments& arguments, ensemble::Ensemble& lab) {
 
 int printActiveFaults(const FaultArguments& arguments, ensemble::Ensemble& lab) {
     const ensemble::EnsembleView view = lab.view();
-    const std::string text = arguments.json
-                                 ? boost::json::serialize(activeFaultsJson(view.faults, view.cuts)) + "\n"
-                                 : faultsText(view.faults, view.cuts);
+    const std::string text =
+        arguments.json ? boost::json::serialize(activeFaultsJson(view)) + "\n" : faultsText(view, true);
     std::cout << (text.empty() ? "No faults are active.\n" : text);
     return 0;
 }
@@ -120,6 +122,30 @@ int changeLink(ensemble::LinkVerb verb, const FaultArguments& arguments, ensembl
     return waitFor([&](const auto& done) { lab.actOnLink(verb, arguments.sid, arguments.receiver, done); });
 }
 
+int changeLinks(ensemble::LinkVerb verb, const ensemble::Links& links, ensemble::Ensemble& lab) {
+    for (const ensemble::Link& link : links)
+        if (const int status =
+                waitFor([&](const auto& done) { lab.actOnLink(verb, link.from, link.to, done); }))
+            return status;
+    return 0;
+}
+
+int splitServers(const FaultArguments& arguments, ensemble::Ensemble& lab) {
+    const ensemble::EnsembleView view = lab.view();
+    if (arguments.off)
+        return changeLinks(ensemble::LinkVerb::Heal, ensemble::findPartition(view.servers, view.cuts).cuts,
+                           lab);
+    const std::set<Sid> side(arguments.side.begin(), arguments.side.end());
+    const std::set<Sid> all = ensemble::serverIds(view.servers);
+    for (const Sid sid : side)
+        if (!all.contains(sid))
+            return fail(fmt::format("Server {} does not exist. This lab's servers are: {}.", sid,
+                                    fmt::join(all, ", ")));
+    if (side == all)
+        return fail("Cannot separate all servers from the others. Specify only the servers on one side.");
+    return changeLinks(ensemble::LinkVerb::Cut, ensemble::linksAcross(side, all), lab);
+}
+
 int clearFaults(const FaultArguments&, ensemble::Ensemble& lab) {
     return waitFor([&](const auto& done) { lab.faultInjector()->clear(done); });
 }
@@ -164,6 +190,17 @@ void addSetting(CLI::App& command, const ensemble::FaultType& type, FaultArgumen
         command.add_flag("--off", arguments.off, type.offHelp);
 }
 
+void addSplitOptions(CLI::App& command, FaultArguments& arguments) {
+    CLI::Option* const side =
+        command.add_option("SID", arguments.side, "IDs of the servers on one side of the partition");
+    CLI::Option* const off =
+        command.add_flag("--off", arguments.off, "End the partition and keep all other faults")
+            ->excludes(side);
+    command.parse_complete_callback([side, off] {
+        if (side->empty() && off->empty()) throw CLI::RequiredError("SID");
+    });
+}
+
 } // namespace
 
 void addFaultCommands(const AddLabCommand& add, const std::string& directory) {
@@ -181,6 +218,10 @@ void addFaultCommands(const AddLabCommand& add, const std::string& directory) {
           command("heal", "Restore a link that was blocked with viv ensemble cut",
                   std::bind_front(changeLink, ensemble::LinkVerb::Heal))})
         addTarget(change, FaultTarget::Link, *arguments);
+    addSplitOptions(*command("split",
+                             "Partition the network: cut all links between these servers and the others",
+                             splitServers),
+                    *arguments);
     for (CLI::App* const report :
          {command("sessions", "List the client sessions and their faults", printSessions),
           command("faults", "List the active faults and cut links", printActiveFaults)})

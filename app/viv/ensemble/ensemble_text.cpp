@@ -29,11 +29,11 @@ std::string viewText(const ensemble::EnsembleView& view) {
                             : server.observer ? "  observer"
                                               : "");
         if (!server.problem.empty()) text += "          " + server.problem.english() + "\n";
-        for (const auto [from, to] : view.cuts)
+        for (const auto [from, to] : singleCuts(view))
             if (to == server.sid)
                 text += fmt::format("          messages from server {} are blocked (link cut)\n", from);
     }
-    return text + faultsText(view.faults);
+    return text + faultsText(view, false);
 }
 
 boost::json::object viewJson(const ensemble::EnsembleView& view) {
@@ -55,7 +55,7 @@ boost::json::object viewJson(const ensemble::EnsembleView& view) {
             {"connectString", view.connectString},
             {"servers", std::move(servers)},
             {"client", clientJson(view)},
-            {"faults", activeFaultsJson(view.faults, view.cuts)}};
+            {"faults", activeFaultsJson(view)}};
 }
 
 std::string securityLine(const ensemble::EnsembleView& view) {

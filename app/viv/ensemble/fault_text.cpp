@@ -1,6 +1,7 @@
 #include "viv/ensemble/fault_text.h"
 
 #include "base/characters.h"
+#include "ensemble/partition.h"
 #include "shell/local_time.h"
 
 #include <boost/json/array.hpp>
@@ -59,7 +60,9 @@ boost::json::object serverFaultJson(const ensemble::Fault& fault) {
 
 // A client can send any bytes as a path, but JSON must be valid UTF-8.
 std::string validUtf8Path(std::string path) {
-    if (!isUtf8(path)) std::ranges::replace_if(path, [](char byte) { return (byte & 0x80) != 0; }, '?');
+    if (!isUtf8(path))
+        std::ranges::replace_if(
+            path, [](char byte) { return (byte & 0x80) != 0; }, '?');
     return path;
 }
 
@@ -95,7 +98,15 @@ boost::json::object sessionsJson(const std::vector<ensemble::LabSession>& sessio
     return result;
 }
 
-std::string faultsText(const ensemble::Faults& faults, const ensemble::Links& cuts) {
+ensemble::Links singleCuts(const ensemble::EnsembleView& view) {
+    ensemble::Links cuts = view.cuts;
+    for (const ensemble::Link& link : ensemble::findPartition(view.servers, view.cuts).cuts)
+        cuts.erase(link);
+    return cuts;
+}
+
+std::string faultsText(const ensemble::EnsembleView& view, bool withLinks) {
+    const ensemble::Faults& faults = view.faults;
     std::string text;
     for (const auto& [session, active] : faults.bySession())
         text += fmt::format("  session {}: {}\n", hex(session), statusText(active));
@@ -108,12 +119,20 @@ std::string faultsText(const ensemble::Faults& faults, const ensemble::Links& cu
                 : fmt::format("link from server {} to server {}", fault.subject, fault.receiver);
         text += "  " + statusText({fault}, subject) + "\n";
     }
-    for (const ensemble::Link& link : cuts)
+    if (const auto partition = ensemble::findPartition(view.servers, view.cuts); partition.isActive()) {
+        std::vector<std::string> sides;
+        sides.reserve(partition.sides.size());
+        for (const std::set<Sid>& side : partition.sides)
+            sides.push_back(fmt::format("{}", fmt::join(side, ", ")));
+        text += fmt::format("  partition: servers {}\n", fmt::join(sides, " | "));
+    }
+    for (const ensemble::Link& link : withLinks ? singleCuts(view) : ensemble::Links())
         text += fmt::format("  link from server {} to server {}: cut\n", link.from, link.to);
     return text.empty() ? text : "Active faults (to end them, run viv ensemble clear-faults):\n" + text;
 }
 
-boost::json::object activeFaultsJson(const ensemble::Faults& faults, const ensemble::Links& cuts) {
+boost::json::object activeFaultsJson(const ensemble::EnsembleView& view) {
+    const ensemble::Faults& faults = view.faults;
     boost::json::object lists;
     boost::json::array sessions, cut;
     for (const auto& [session, active] : faults.bySession())
@@ -126,9 +145,13 @@ boost::json::object activeFaultsJson(const ensemble::Faults& faults, const ensem
         for (const ensemble::Fault& fault : faults)
             if (fault.kind == type.kind) affected.push_back(serverFaultJson(fault));
     }
-    for (const ensemble::Link& link : cuts)
+    for (const ensemble::Link& link : view.cuts)
         cut.push_back(boost::json::object{{"from", link.from}, {"to", link.to}});
     lists["cutLinks"] = std::move(cut);
+    boost::json::array& sides = lists["partition"].emplace_array();
+    if (const auto partition = ensemble::findPartition(view.servers, view.cuts); partition.isActive())
+        for (const std::set<Sid>& side : partition.sides)
+            sides.emplace_back(boost::json::array(side.begin(), side.end()));
     return lists;
 }
 

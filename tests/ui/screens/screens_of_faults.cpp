@@ -3,6 +3,7 @@
 #include "tests/ui/support/shown_child.h"
 
 #include "ui/faults/views/link_fault_dialog.h"
+#include "ui/faults/views/partition_dialog.h"
 #include "ui/faults/views/request_trace_dialog.h"
 #include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
@@ -30,6 +31,7 @@ void faultScreens(Tour& tour) {
     lookAt("fault-disk",
            new ServerFaultDialog(faults, *findFaultType(FaultKind::SlowDisk), 0, &tour.window()));
     lookAt("fault-links", new LinkFaultDialog(faults, 0, &tour.window()));
+    lookAt("fault-partition", new PartitionDialog(faults.view().servers, {1}, &tour.window()));
 
     auto* trace = new RequestTraceDialog(faults, own, &tour.window());
     ASSERT_TRUE(tour.wait([&] { return trace->trace().state() == RequestTrace::State::Tracing; }));

@@ -1,5 +1,6 @@
 #include "ui/faults/models/active_fault.h"
 
+#include "ensemble/partition.h"
 #include "ui/bridge/text.h"
 
 #include <QCoreApplication>
@@ -22,6 +23,7 @@ class FaultList {
     std::vector<ActiveFault> all;
 
   private:
+    void addPartition(const zk::ensemble::EnsembleView& view, const zk::ensemble::Partition& partition);
     void addCuts(const zk::ensemble::EnsembleView& view);
 };
 
@@ -61,18 +63,32 @@ void FaultList::addServers(const zk::ensemble::EnsembleView& view) {
     add(view.faults, FaultTarget::Link);
 }
 
+// If only single servers are separated from the others, each of them is listed as isolated.
+void FaultList::addPartition(const zk::ensemble::EnsembleView& view,
+                             const zk::ensemble::Partition& partition) {
+    if (std::ranges::count_if(partition.sides, [](const auto& side) { return side.size() > 1; }) > 1) {
+        QStringList sides;
+        for (const std::set<zk::Sid>& side : partition.sides)
+            sides += serverListText(side);
+        all.push_back({tr("Partition: servers %1").arg(sides.join(QStringLiteral(" | "))),
+                       tr("Partitioned"),
+                       zk::ensemble::serverIds(view.servers),
+                       {},
+                       partition.cuts});
+        return;
+    }
+    for (const std::set<zk::Sid>& side : partition.sides)
+        if (const zk::Sid sid = *side.begin(); side.size() == 1)
+            all.push_back(
+                {tr("Server %1: isolated").arg(sid), tr("Isolated"), side, {}, linksOfServer(view, sid)});
+}
+
 void FaultList::addCuts(const zk::ensemble::EnsembleView& view) {
     zk::ensemble::Links cuts = view.cuts;
-    for (const zk::ensemble::ServerView& server : view.servers) {
-        // With two servers, one cut link would be listed twice.
-        if (view.servers.size() <= 2 || !isIsolated(view, server.sid)) continue;
-        all.push_back({tr("Server %1: isolated").arg(server.sid),
-                       tr("Isolated"),
-                       {server.sid},
-                       {},
-                       linksOfServer(view, server.sid)});
-        for (const zk::ensemble::Link& link : all.back().cuts)
-            cuts.erase(link);
+    if (view.servers.size() > 2) { // A partition of two servers is listed as one cut link.
+        const zk::ensemble::Partition partition = zk::ensemble::findPartition(view.servers, cuts);
+        addPartition(view, partition);
+        std::erase_if(cuts, [&partition](const auto& link) { return partition.cuts.contains(link); });
     }
     for (const auto [from, to] : cuts) {
         const bool bothWays = cuts.contains({to, from});
@@ -119,14 +135,15 @@ QString serverFaultLabels(const zk::ensemble::EnsembleView& view, zk::Sid server
     return list.labels();
 }
 
+QString serverListText(const std::set<zk::Sid>& servers) {
+    QStringList ids;
+    for (const zk::Sid sid : servers)
+        ids += QString::number(sid);
+    return listed(ids);
+}
+
 zk::ensemble::Links linksOfServer(const zk::ensemble::EnsembleView& view, zk::Sid server) {
-    zk::ensemble::Links links;
-    for (const zk::ensemble::ServerView& other : view.servers) {
-        if (other.sid == server) continue;
-        links.insert({server, other.sid});
-        links.insert({other.sid, server});
-    }
-    return links;
+    return zk::ensemble::linksAcross({server}, zk::ensemble::serverIds(view.servers));
 }
 
 bool isIsolated(const zk::ensemble::EnsembleView& view, zk::Sid server) {

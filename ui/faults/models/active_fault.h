@@ -20,12 +20,15 @@ struct ActiveFault {
 QString faultText(const zk::ensemble::Fault& fault);
 
 // Returns the active faults of sessions, then of servers, then of links. Equal faults in both directions of a
-// link are merged into one entry, and so are the cut links of an isolated server.
+// link are merged into one entry, and so are the cut links of a partition or of an isolated server.
 std::vector<ActiveFault> listFaults(const zk::ensemble::EnsembleView& view);
 
 // These return the labels of the faults that affect a session or a server, or an empty string.
 QString sessionFaultLabels(const zk::ensemble::Faults& faults);
 QString serverFaultLabels(const zk::ensemble::EnsembleView& view, zk::Sid server);
+
+// Returns the IDs as a list, such as "1, 2, 5".
+QString serverListText(const std::set<zk::Sid>& servers);
 
 // Returns the links between `server` and all other servers, in both directions.
 zk::ensemble::Links linksOfServer(const zk::ensemble::EnsembleView& view, zk::Sid server);

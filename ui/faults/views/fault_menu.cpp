@@ -1,9 +1,11 @@
 #include "ui/faults/views/fault_menu.h"
 
+#include "ensemble/partition.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/faults/views/link_fault_dialog.h"
+#include "ui/faults/views/partition_dialog.h"
 #include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
 
@@ -22,6 +24,23 @@ static Command faultCommand(LabFaults& faults, const char* name, const char* ico
             },
             true,
             QStringLiteral("fault.") + QLatin1String(name)};
+}
+
+static void openPartitionDialog(LabFaults& faults, QWidget* parent) {
+    auto* dialog = new PartitionDialog(faults.view().servers, {}, parent);
+    const auto update = [dialog, lab = QPointer(&faults)] {
+        if (!lab || !lab->isAvailable()) return dialog->reject();
+        dialog->setEnsemble(lab->view().servers, lab->view().cuts);
+    };
+    update();
+    QObject::connect(&faults, &LabFaults::changed, dialog, update);
+    QObject::connect(faults.ensemble(), &LiveEnsemble::viewChanged, dialog, update);
+    QObject::connect(&faults, &QObject::destroyed, dialog, &QObject::deleteLater);
+    QObject::connect(dialog, &PartitionDialog::chosen, &faults, [&faults](const std::set<zk::Sid>& side) {
+        faults.cutLinks(zk::ensemble::linksAcross(side, zk::ensemble::serverIds(faults.view().servers)),
+                        true);
+    });
+    dialog->open();
 }
 
 std::vector<Command> sessionFaultCommands(LabFaults& faults, zk::SessionId session, QWidget& anchor) {
@@ -68,6 +87,8 @@ std::vector<Command> serverFaultCommands(LabFaults& faults, QWidget& anchor) {
         });
     }
     if (faults.view().servers.size() > 1) {
+        add("partition", "isolate", FaultMenu::tr("Partition\u2026"),
+            [&anchor](LabFaults& lab) { openPartitionDialog(lab, anchor.window()); });
         add("links", "connect", FaultMenu::tr("Cut, delay or restore network links\u2026"),
             [&anchor](LabFaults& lab) { (new LinkFaultDialog(lab, 0, anchor.window()))->open(); });
     }
@@ -94,7 +115,8 @@ void registerFaultCommands(QWidget& owner, LabFaults* faults, zk::SessionId sess
             update(command, FaultMenu::tr("Session faults"))
                 ->setWhatsThis(session != 0 ? fromUtf8(zk::hex(session)) : QString());
         for (const Command& command : serverFaultCommands(*faults, owner))
-            update(command, FaultMenu::tr("Lab faults"));
+            update(command,
+                   command.id == QLatin1String("fault.partition") ? QString() : FaultMenu::tr("Lab faults"));
     }
     for (QAction* action : std::as_const(unused))
         action->setVisible(false);

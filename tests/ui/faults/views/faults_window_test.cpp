@@ -7,6 +7,7 @@
 #include "ui/faults/models/lab_session_list.h"
 #include "ui/faults/views/fault_bar.h"
 #include "ui/faults/views/link_fault_dialog.h"
+#include "ui/faults/views/partition_dialog.h"
 #include "ui/faults/views/request_trace_dialog.h"
 #include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
@@ -18,6 +19,7 @@
 #include "ui/window/views/command_palette.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QContextMenuEvent>
@@ -346,6 +348,37 @@ TEST_F(FaultsBetweenServers, LinksAreDelayedCutAndRestored) {
     press("clearFaults");
     EXPECT_TRUE(wait([&] { return zxidOf(follower) >= written; }));
     EXPECT_TRUE(barShows(""));
+}
+
+class FaultsOfFiveServers : public FaultsWindow {
+  protected:
+    FaultsOfFiveServers() { ours.servers = 5; }
+    // Opens the dialog and selects these servers. Returns its explanation.
+    std::string select(const std::set<zk::Sid>& side) {
+        runCommand("partition");
+        auto* dialog = shown<PartitionDialog>();
+        EXPECT_FALSE(child<QPushButton>("applyFault", dialog)->isEnabled());
+        for (const zk::Sid sid : side)
+            child<QCheckBox>(("server" + std::to_string(sid)).c_str(), dialog)->click();
+        return child<QLabel>("faultExplanation", dialog)->text().toStdString();
+    }
+};
+
+TEST_F(FaultsOfFiveServers, APartitionIsMadeListedAndEndedAsOneFault) {
+    EXPECT_NE(select({2, 4}).find("Servers 1, 3, 5 will have a quorum."), std::string::npos);
+    press("applyFault");
+    ASSERT_TRUE(barShows("Partition: servers 1, 3, 5 | 2, 4")) << bar();
+    EXPECT_EQ(shownChild<QLabel>(window(), "faultCount")->text().toStdString(), "1 active fault");
+
+    EXPECT_NE(select({1}).find("No side will have enough"), std::string::npos) << "2 and 4 are cut off too";
+    shown<PartitionDialog>()->reject();
+
+    console->lab()->faults().cutLinks({{1, 3}}, true);
+    ASSERT_TRUE(wait([this] { return bar().ends_with("Link 1 → 3: cut"); })) << bar();
+    EXPECT_NE(select({2, 4}).find("they may not form one"), std::string::npos);
+    shown<PartitionDialog>()->reject();
+    choose(*shownChild<QPushButton>(window(), "endFault")->menu(), "Partition");
+    EXPECT_TRUE(barShows("Link 1 → 3: cut")) << bar();
 }
 
 class FaultsUnavailable : public FakeWindow {};
