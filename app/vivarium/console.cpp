@@ -108,7 +108,7 @@ void Console::showFront() {
     for (const auto& each : openLabs_.all())
         if (each->ensemble() != nullptr) all.push_back(each.get());
     Q_EMIT window_->frontChanged(all);
-    if (!movingTabs_) classroom_.setLabs(all, sessions_.remotes());
+    if (!movingTabs_) classroom_.setLabs(all, sessions_.remotes(), openLabs_.of(window_->session()));
 }
 
 } // namespace viv

@@ -35,7 +35,9 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewCh
       browse_(new BrowseWorkspace(*this, console.settings(), console.saved())) {
     connections().setViewChoices(&choices);
     connect(this, &ConsoleWindow::frontChanged, browse_, [this](const std::vector<OpenLab*>& labs) {
+        labs_ = labs;
         browse_->showLab(console_.lab(), labs, console_.health());
+        targetVisibleLab();
     });
     addPanels();
     addShell();
@@ -55,6 +57,11 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewCh
     browse_->docks().restore(console.settings().file().value(QStringLiteral("docks")).toByteArray());
 }
 
+// The classroom is hidden while the base class is being destroyed, when this class cannot react any more.
+ConsoleWindow::~ConsoleWindow() {
+    classroom_->disconnect(this);
+}
+
 void ConsoleWindow::saveLayout() {
     console_.settings().file().setValue(QStringLiteral("geometry"), saveGeometry());
     if (const QByteArray docks = browse().docks().save(); !docks.isEmpty())
@@ -71,8 +78,11 @@ void ConsoleWindow::addPanels() {
     browse_->addPanel(changes, QStringLiteral("changes"), tr("Changes"));
     connect(this, &ConsoleWindow::frontChanged, this, [=, this] {
         zxids->follow(console_.lab(), console_.health());
+        zxids->setElectionsActivatable(console_.lab() != nullptr);
         log->show(console_.openLabs().shown().log(), &console_.servers());
     });
+    connect(zxids, &ZxidChart::electionActivated, this,
+            [this](zk::Instant during) { replayElection(console_.lab(), during); });
     connect(browse_, &BrowseWorkspace::draftsRequested, this, [this, changes] { showPanel(changes); });
     connect(&connections(), &ConnectionTabs::currentChanged, changes,
             [this, changes] { changes->setBrowser(&connections().current()); });
@@ -139,6 +149,17 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
     addWorkspace(*classroom_, "workspace.classroom", tr("Classroom"), "Ctrl+2");
     classroom_->showProblemsOf(connections());
     connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
+    connect(classroom_, &ClassroomPage::shownChanged, this, [this, &model] {
+        // Browse and Operate continue with the lab that was chosen here.
+        if (const OpenLab* lab = classroom_->isOnScreen() ? model.lab() : nullptr;
+            lab != nullptr && lab != console_.lab() && lab->session() != nullptr)
+            connections().bringToFront(lab->session());
+        targetVisibleLab();
+    });
+    CommandSet{*this, MenuSection::LabTools}.add(
+        "lab.replayElection", tr("Replay the last election"), nullptr, {},
+        [this] { replayElection(ensemblePanel().lab(), std::nullopt); },
+        [this] { return ensemblePanel().lab() != nullptr; });
     connect(classroom_, &ClassroomPage::said, this, [this, &model](const QString& sentence) {
         say(sentence)->until(&model, &ClassroomModel::currentChanged);
     });
@@ -149,6 +170,19 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
     });
     connect(&browse_->welcome(), &Welcome::openRecordingAsked, &classroom_->records(),
             &RecordMenu::askToOpen);
+}
+
+// The commands on labs, servers and faults belong to the sidebar's panel. While the classroom covers it, they
+// act on the lab that the classroom shows, and are disabled if it shows anything else.
+void ConsoleWindow::targetVisibleLab() {
+    const bool isInClassroom = classroom_ != nullptr && classroom_->isOnScreen();
+    ensemblePanel().show(isInClassroom ? classroom_->model().lab() : console_.lab(), labs_);
+}
+
+void ConsoleWindow::replayElection(const OpenLab* lab, std::optional<zk::Instant> during) {
+    if (lab == nullptr) return;
+    showWorkspace(classroom_);
+    classroom_->replayElection(*lab, during);
 }
 
 void ConsoleWindow::playRecording(const QString& file, const QString& screenshot) {

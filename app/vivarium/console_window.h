@@ -18,6 +18,7 @@ class ConsoleWindow : public MainWindow {
 
   public:
     ConsoleWindow(Console& console, ClassroomModel& classroom, ViewChoices& choices);
+    ~ConsoleWindow() override;
 
     // Removes all tabs. The result restores them and the current workspace in another window, and must be
     // called while this one exists.
@@ -67,11 +68,14 @@ class ConsoleWindow : public MainWindow {
     void addShell();
     void addFaults();
     void addClassroom(ClassroomModel& model);
+    void targetVisibleLab();
+    void replayElection(const OpenLab* lab, std::optional<zk::Instant> during);
 
     Console& console_;
     BrowseWorkspace* browse_;
     OperateWorkspace* operate_ = nullptr;
     ClassroomPage* classroom_ = nullptr;
+    std::vector<OpenLab*> labs_; // The labs that frontChanged() reported last.
 };
 
 } // namespace viv

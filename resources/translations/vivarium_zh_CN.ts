@@ -2,6 +2,217 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name></name>
+    <message>
+        <source>Server %1 crashes</source>
+        <translation>服务器 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Servers %1 crash</source>
+        <translation>服务器 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Server %1 stops</source>
+        <translation>服务器 %1 停止</translation>
+    </message>
+    <message>
+        <source>Servers %1 stop</source>
+        <translation>服务器 %1 停止</translation>
+    </message>
+    <message>
+        <source>Server %1 is paused</source>
+        <translation>服务器 %1 被暂停</translation>
+    </message>
+    <message>
+        <source>Servers %1 are paused</source>
+        <translation>服务器 %1 被暂停</translation>
+    </message>
+    <message>
+        <source>Server %1 resumes</source>
+        <translation>服务器 %1 恢复运行</translation>
+    </message>
+    <message>
+        <source>Servers %1 resume</source>
+        <translation>服务器 %1 恢复运行</translation>
+    </message>
+    <message>
+        <source>Network links are cut</source>
+        <translation>网络链路被切断</translation>
+    </message>
+    <message>
+        <source>Network links are restored</source>
+        <translation>网络链路已恢复</translation>
+    </message>
+    <message>
+        <source>Server %1 starts and looks for a leader</source>
+        <translation>服务器 %1 启动并寻找 Leader</translation>
+    </message>
+    <message>
+        <source>Servers %1 start and look for a leader</source>
+        <translation>服务器 %1 启动并寻找 Leader</translation>
+    </message>
+    <message>
+        <source>Every server starts in the state LOOKING.</source>
+        <translation>每台服务器启动时都处于 LOOKING 状态。</translation>
+    </message>
+    <message>
+        <source>Server %1 stops leading</source>
+        <translation>服务器 %1 不再担任 Leader</translation>
+    </message>
+    <message>
+        <source>It becomes LOOKING, and joins the next election.</source>
+        <translation>它进入 LOOKING 状态，参加下一次选举。</translation>
+    </message>
+    <message>
+        <source>Server %1 looks for a new leader</source>
+        <translation>服务器 %1 寻找新的 Leader</translation>
+    </message>
+    <message>
+        <source>Servers %1 look for a new leader</source>
+        <translation>服务器 %1 寻找新的 Leader</translation>
+    </message>
+    <message>
+        <source>A LOOKING server accepts no writes.</source>
+        <translation>处于 LOOKING 状态的服务器不接受写入。</translation>
+    </message>
+    <message>
+        <source>A server adopts any better vote. It compares the epoch, then the zxid, then the ID.</source>
+        <translation>服务器收到更优的选票就会改投：先比较纪元，再比较 zxid，最后比较 ID。</translation>
+    </message>
+    <message>
+        <source>Servers %1 change their votes</source>
+        <translation>服务器 %1 改投</translation>
+    </message>
+    <message>
+        <source>Server %1 changes its vote to server %2</source>
+        <translation>服务器 %1 改投服务器 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 change their votes to server %2</source>
+        <translation>服务器 %1 改投服务器 %2</translation>
+    </message>
+    <message>
+        <source>Server %1 learns that server %2 is the leader</source>
+        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 learn that server %2 is the leader</source>
+        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
+    </message>
+    <message>
+        <source>A quorum already follows it, so no votes are compared.</source>
+        <translation>跟随它的服务器已达到法定人数，所以不再比较选票。</translation>
+    </message>
+    <message>
+        <source>Server %1 becomes the leader</source>
+        <translation>服务器 %1 成为 Leader</translation>
+    </message>
+    <message>
+        <source>No votes are exchanged.</source>
+        <translation>这次没有交换选票。</translation>
+    </message>
+    <message>
+        <source>A quorum elects server %1</source>
+        <translation>服务器 %1 得票达到法定人数，当选</translation>
+    </message>
+    <message>
+        <source>The winner needs %1 of %2 votes.</source>
+        <translation>共 %2 票，当选需要 %1 票。</translation>
+    </message>
+    <message>
+        <source>SNAP: the leader sends a snapshot of the whole tree.</source>
+        <translation>SNAP：Leader 发送整棵树的快照。</translation>
+    </message>
+    <message>
+        <source>TRUNC: the transactions after %1 were never committed, and are removed.</source>
+        <translation>TRUNC：%1 之后的事务从未提交，将被删除。</translation>
+    </message>
+    <message>
+        <source>DIFF: no committed transaction is missing.</source>
+        <translation>DIFF：没有缺少任何已提交的事务。</translation>
+    </message>
+    <message>
+        <source>DIFF: the leader sends the transactions after %1, up to %2.</source>
+        <translation>DIFF：Leader 发送 %1 之后直到 %2 的事务。</translation>
+    </message>
+    <message>
+        <source>The leader synchronises server %1</source>
+        <translation>Leader 同步服务器 %1 的数据</translation>
+    </message>
+    <message>
+        <source>The leader synchronises servers %1</source>
+        <translation>Leader 同步服务器 %1 的数据</translation>
+    </message>
+    <message>
+        <source>Each log is made equal to the leader&apos;s.</source>
+        <translation>每台服务器的日志都会与 Leader 的保持一致。</translation>
+    </message>
+    <message>
+        <source>Server %1 connects to the leader</source>
+        <translation>服务器 %1 连接 Leader</translation>
+    </message>
+    <message>
+        <source>Servers %1 connect to the leader</source>
+        <translation>服务器 %1 连接 Leader</translation>
+    </message>
+    <message>
+        <source>The first message reports the last epoch that the sender accepted.</source>
+        <translation>第一条消息报告发送方最近接受的纪元。</translation>
+    </message>
+    <message>
+        <source>Server %1 reports its epoch, %2</source>
+        <translation>服务器 %1 告知当前纪元为 %2</translation>
+    </message>
+    <message>
+        <source>The leader has not changed, so the epoch stays the same.</source>
+        <translation>Leader 没有变，所以纪元也不变。</translation>
+    </message>
+    <message>
+        <source>Server %1 proposes epoch %2</source>
+        <translation>服务器 %1 提议纪元 %2</translation>
+    </message>
+    <message>
+        <source>Every new leader starts a new epoch.</source>
+        <translation>每个新的 Leader 都会开始一个新的纪元。</translation>
+    </message>
+    <message>
+        <source>Server %1 accepts the epoch</source>
+        <translation>服务器 %1 接受该纪元</translation>
+    </message>
+    <message>
+        <source>Servers %1 accept the epoch</source>
+        <translation>服务器 %1 接受该纪元</translation>
+    </message>
+    <message>
+        <source>The response has the sender&apos;s last zxid, so the leader knows what it lacks.</source>
+        <translation>响应中带有发送方最新的 zxid，Leader 由此得知它缺少哪些事务。</translation>
+    </message>
+    <message>
+        <source>Server %1 confirms that it is synchronised</source>
+        <translation>服务器 %1 确认已完成同步</translation>
+    </message>
+    <message>
+        <source>Servers %1 confirm that they are synchronised</source>
+        <translation>服务器 %1 确认已完成同步</translation>
+    </message>
+    <message>
+        <source>A leader commits new writes only while a quorum is synchronised.</source>
+        <translation>只有完成同步的服务器达到法定人数，Leader 才会提交新的写入。</translation>
+    </message>
+    <message>
+        <source>Server %1 serves clients</source>
+        <translation>服务器 %1 开始为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>Servers %1 serve clients</source>
+        <translation>服务器 %1 开始为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>Server %1 leads epoch %2.</source>
+        <translation>服务器 %1 是纪元 %2 的 Leader。</translation>
+    </message>
+</context>
+<context>
     <name>ClientArrowTexts</name>
     <message>
         <source>data watch</source>
@@ -9728,6 +9939,165 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
 </context>
 <context>
+    <name>ElectionText</name>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步，共 %2 步</translation>
+    </message>
+    <message>
+        <source>%1 · real time: %2</source>
+        <translation>%1 · 实际用时：%2</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Running voters: %1 of %2. The quorum is %3.</source>
+        <translation>%2 个投票成员中有 %1 个在运行，法定人数为 %3。</translation>
+    </message>
+    <message>
+        <source>Server %1 was the leader.</source>
+        <translation>服务器 %1 原来是 Leader。</translation>
+    </message>
+    <message>
+        <source>Server %1 waits %2 for its followers</source>
+        <translation>服务器 %1 等待 Follower，用时 %2</translation>
+    </message>
+    <message>
+        <source>Server %1 waits %2 for its leader</source>
+        <translation>服务器 %1 等待 Leader，用时 %2</translation>
+    </message>
+    <message>
+        <source>Silence counts as a failure only after a timeout. The replay shortens this wait.</source>
+        <translation>没有响应要等到超时才算故障。回放缩短了这段等待。</translation>
+    </message>
+    <message>
+        <source>Server %1 votes for itself</source>
+        <translation>服务器 %1 投票给自己</translation>
+    </message>
+    <message>
+        <source>Servers %1 each vote for themselves</source>
+        <translation>服务器 %1 各自投票给自己</translation>
+    </message>
+    <message>
+        <source>A vote has the candidate&apos;s epoch, zxid and ID, and is sent to every other voter.</source>
+        <translation>选票包含候选者的纪元、zxid 和 ID，会发给其他所有投票成员。</translation>
+    </message>
+    <message>
+        <source>Server %1 waits %2 for a better vote</source>
+        <translation>服务器 %1 等待更优的选票，用时 %2</translation>
+    </message>
+    <message>
+        <source>A quorum agrees, but a better candidate could still appear.</source>
+        <translation>一致的选票已达到法定人数，但仍可能出现更优的候选者。</translation>
+    </message>
+    <message>
+        <source>Server %1 is still LOOKING</source>
+        <translation>服务器 %1 仍处于 LOOKING 状态</translation>
+    </message>
+    <message>
+        <source>Servers %1 are still LOOKING</source>
+        <translation>服务器 %1 仍处于 LOOKING 状态</translation>
+    </message>
+    <message>
+        <source>An election ends only when a quorum agrees.</source>
+        <translation>只有一致的选票达到法定人数，选举才会结束。</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>起因</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Leader lost</source>
+        <translation>失去 Leader</translation>
+    </message>
+    <message>
+        <source>First votes</source>
+        <translation>首次投票</translation>
+    </message>
+    <message>
+        <source>Vote changes</source>
+        <translation>改投</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>法定人数</translation>
+    </message>
+    <message>
+        <source>Leader found</source>
+        <translation>找到 Leader</translation>
+    </message>
+    <message>
+        <source>Epoch</source>
+        <translation>纪元</translation>
+    </message>
+    <message>
+        <source>Synchronised</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>Serving</source>
+        <translation>提供服务</translation>
+    </message>
+    <message>
+        <source>Replaying an election.</source>
+        <translation>正在回放一次选举。</translation>
+    </message>
+    <message>
+        <source>Replaying the start of server %1.</source>
+        <translation>正在回放服务器 %1 的启动过程。</translation>
+    </message>
+    <message>
+        <source>Replaying the start of servers %1.</source>
+        <translation>正在回放服务器 %1 的启动过程。</translation>
+    </message>
+    <message>
+        <source>Replaying the election after links were cut.</source>
+        <translation>正在回放链路切断后的选举。</translation>
+    </message>
+    <message>
+        <source>Replaying the election after links were restored.</source>
+        <translation>正在回放链路恢复后的选举。</translation>
+    </message>
+    <message>
+        <source>Replaying the election after server %1 crashed.</source>
+        <translation>正在回放服务器 %1 崩溃后的选举。</translation>
+    </message>
+    <message>
+        <source>Replaying the election after server %1 stopped.</source>
+        <translation>正在回放服务器 %1 停止后的选举。</translation>
+    </message>
+    <message>
+        <source>Replaying the election after server %1 was paused.</source>
+        <translation>正在回放服务器 %1 暂停后的选举。</translation>
+    </message>
+    <message>
+        <source>These steps really took %1.</source>
+        <translation>这些步骤实际用时 %1。</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+</context>
+<context>
     <name>Encoding</name>
     <message>
         <source>The text is not valid UTF-8.</source>
@@ -13495,6 +13865,18 @@ The rest of the value cannot be shown. %1</source>
         <source>Play or pause</source>
         <translation>播放或暂停</translation>
     </message>
+    <message>
+        <source>This election is too old to be replayed.</source>
+        <translation>这次选举太早，已无法回放。</translation>
+    </message>
+    <message>
+        <source>This lab has no recent election. Crash its leader to start one.</source>
+        <translation>这个实验集群最近没有发生选举。让它的 Leader 崩溃即可触发一次。</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>演示</translation>
+    </message>
 </context>
 <context>
     <name>viv::ClientSettingsDialog</name>
@@ -14848,6 +15230,10 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>Classroom</source>
         <translation>课堂</translation>
     </message>
+    <message>
+        <source>Replay the last election</source>
+        <translation>回放上一次选举</translation>
+    </message>
 </context>
 <context>
     <name>viv::ContainersPage</name>
@@ -15331,14 +15717,6 @@ What to do: %2</source>
         <translation>模拟，速度 %1</translation>
     </message>
     <message>
-        <source>Live, delayed by %1</source>
-        <translation>实时，延迟 %1</translation>
-    </message>
-    <message>
-        <source>Live, speed %1</source>
-        <translation>实时，速度 %1</translation>
-    </message>
-    <message>
         <source>Skipping idle time</source>
         <translation>正在跳过空闲时间</translation>
     </message>
@@ -15353,6 +15731,26 @@ What to do: %2</source>
     <message>
         <source>Replay, speed %1</source>
         <translation>回放，速度 %1</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>Simulated</source>
+        <translation>模拟</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>回放</translation>
+    </message>
+    <message>
+        <source>Replaying earlier events.</source>
+        <translation>正在回放之前的事件。</translation>
+    </message>
+    <message>
+        <source>Playback is paused, but the servers are not.</source>
+        <translation>播放已暂停，但服务器仍在运行。</translation>
     </message>
 </context>
 <context>
@@ -20080,6 +20478,10 @@ You see a preview before anything is written.</source>
         <source>End of the lesson. Press Page down for the next one.</source>
         <translation>本课结束。按 Page down 开始下一课。</translation>
     </message>
+    <message>
+        <source>Replay (press L to go back to live)</source>
+        <translation>回放（按 L 回到实时）</translation>
+    </message>
 </context>
 <context>
     <name>viv::PreviewDialog</name>
@@ -20677,6 +21079,17 @@ You see a preview before anything is written.</source>
     <message>
         <source>Znodes remaining at %1: %2. Not copied: %3. Modified after copying: %4. Copied but not deleted: %5.</source>
         <translation>%1 中剩余的节点：%2 个。未复制：%3 个。复制后被修改：%4 个。已复制但未删除：%5 个。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ReplayBanner</name>
+    <message>
+        <source>Back to live</source>
+        <translation>回到实时</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
     </message>
 </context>
 <context>
@@ -22683,12 +23096,47 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>恢复与服务器 %1 的连接</translation>
     </message>
     <message>
-        <source>All actions on servers</source>
-        <translation>对服务器的所有操作</translation>
-    </message>
-    <message>
         <source>Classroom</source>
         <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Crash the leader</source>
+        <translation>让 Leader 崩溃</translation>
+    </message>
+    <message>
+        <source>Partition…</source>
+        <translation>网络分区…</translation>
+    </message>
+    <message>
+        <source>Start all</source>
+        <translation>全部启动</translation>
+    </message>
+    <message>
+        <source>Stop the load</source>
+        <translation>停止负载</translation>
+    </message>
+    <message>
+        <source>Generate load</source>
+        <translation>生成负载</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Select a se&amp;rver</source>
+        <translation>选择服务器(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>viv::StageList</name>
+    <message>
+        <source>Stages of the election</source>
+        <translation>选举的各个阶段</translation>
     </message>
 </context>
 <context>
@@ -23022,10 +23470,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>速度</translation>
     </message>
     <message>
-        <source>Live</source>
-        <translation>实时</translation>
-    </message>
-    <message>
         <source>Go to the start (Home)</source>
         <translation>回到开头 (Home)</translation>
     </message>
@@ -23060,10 +23504,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Playback speed: 1:100 is 100 times slower than real time</source>
         <translation>播放速度：1:100 表示比实际慢 100 倍</translation>
-    </message>
-    <message>
-        <source>Jump to the present and follow live events</source>
-        <translation>跳到当前时刻并跟随实时事件</translation>
     </message>
     <message>
         <source>Add a note at the playback position (Alt+N)</source>
@@ -23136,6 +23576,34 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Fork</source>
         <translation>分叉</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Step by caption</source>
+        <translation>按字幕步进</translation>
+    </message>
+    <message>
+        <source>Replay the last election</source>
+        <translation>回放上一次选举</translation>
+    </message>
+    <message>
+        <source>%1 s per step</source>
+        <translation>每步 %1 秒</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
     </message>
 </context>
 <context>

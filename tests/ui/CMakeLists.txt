@@ -17,7 +17,7 @@ zk_quick_build(zk_ui_test_pch)
 target_precompile_headers(ui_test_support REUSE_FROM zk_ui_test_pch)
 
 zk_test(bridge SOURCES ${bridge} DEPENDS bridge EXTERNAL ui_test_support)
-zk_test(models SOURCES ${models} DEPENDS models sim EXTERNAL ui_test_support)
+zk_test(models SOURCES ${models} DEPENDS local models sim EXTERNAL ui_test_support)
 zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support)
 # The layout of slides is checked in both languages.
 set(chinese ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)

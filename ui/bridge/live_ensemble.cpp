@@ -26,11 +26,15 @@ bool isUrgent(const Event& event) {
 class LiveEnsemble::Relay : public zk::ensemble::Observer {
   public:
     explicit Relay(LiveEnsemble* owner)
-        : drainNow_(guarded(owner, [owner] { owner->drain(); })), drainSoon_(guarded(owner, [owner] {
+        : limitsTransactions_(!owner->isSimulated()), drainNow_(guarded(owner, [owner] { owner->drain(); })),
+          drainSoon_(guarded(owner, [owner] {
               if (!owner->pace_.isActive()) owner->pace_.start();
           })) {}
 
     void event(const Event& event) override {
+        // A burst of writes must not crowd out the events of an election.
+        if (zk::trace::isOfTransaction(event) && limitsTransactions_ && ++transactions_ > kMailboxLimit / 4)
+            return;
         const bool first = box_.put(event);
         if (isUrgent(event))
             wake();
@@ -44,6 +48,7 @@ class LiveEnsemble::Relay : public zk::ensemble::Observer {
 
     zk::ensemble::Mailbox<Event>::Taken take() {
         woken_ = false;
+        transactions_ = 0;
         return box_.take();
     }
     bool takeViewChanged() { return viewChanged_.exchange(false); }
@@ -54,6 +59,8 @@ class LiveEnsemble::Relay : public zk::ensemble::Observer {
     }
 
     zk::ensemble::Mailbox<Event> box_{kMailboxLimit};
+    const bool limitsTransactions_;
+    std::atomic<std::size_t> transactions_ = 0; // Counts the events of transactions since the last drain.
     std::atomic<bool> woken_ = false, viewChanged_ = false;
     std::function<void()> drainNow_, drainSoon_;
 };
@@ -82,6 +89,8 @@ std::function<void(zk::Sentence)> LiveEnsemble::reporter(Done done) {
 }
 
 void LiveEnsemble::act(Verb verb, std::int64_t operand, Done done) {
+    look();
+    Q_EMIT aboutToAct();
     if (ensemble_) ensemble_->act(verb, operand, reporter(std::move(done)));
 }
 
@@ -138,6 +147,16 @@ void LiveEnsemble::statuses(std::function<void(const std::vector<zk::admin::Node
             ensemble_->status(server.sid, answered);
         }
     answered(std::optional<zk::admin::NodeStatus>());
+}
+
+void LiveEnsemble::recentElections(std::function<void(const zk::ensemble::RecentElections&)> done) {
+    auto* const memory = dynamic_cast<zk::ensemble::ElectionMemory*>(ensemble_.get());
+    if (memory == nullptr) return;
+    memory->recentElections(
+        guarded(this, [this, done = std::move(done)](const zk::ensemble::RecentElections& recent) {
+            drain();
+            done(recent);
+        }));
 }
 
 void LiveEnsemble::shutDown(std::function<void(QString)> done) {

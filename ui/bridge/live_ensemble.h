@@ -10,6 +10,7 @@
 
 #include "ensemble/ensemble.h"
 #include "ensemble/mailbox.h"
+#include "ensemble/recent_elections.h"
 
 #include <atomic>
 #include <functional>
@@ -54,6 +55,9 @@ class LiveEnsemble : public QObject {
     void status(zk::Sid sid, std::function<void(const std::optional<zk::admin::NodeStatus>&)> done);
     // What the servers that serve now tell of themselves.
     void statuses(std::function<void(const std::vector<zk::admin::NodeStatus>&)> done);
+    // Calls `done` with the elections that a lab in another process remembers, after told() has delivered the
+    // events so far. For any other ensemble, it does nothing.
+    void recentElections(std::function<void(const zk::ensemble::RecentElections&)> done);
     // Stops what is hosted, then lets go of it on a thread of its own; `done` follows on the GUI thread with
     // what went wrong, or nothing. Of an attached ensemble it only lets go.
     void shutDown(std::function<void(QString)> done);
@@ -63,6 +67,8 @@ class LiveEnsemble : public QObject {
 
   Q_SIGNALS:
     void viewChanged();
+    // Emitted before a command on a server is sent. The view has just been read.
+    void aboutToAct();
     // In the order in which they came; the view is already up to date.
     void told(const std::vector<zk::trace::Event>& events);
     // More happened than the mailbox holds: the view is right, some events are missing.

@@ -1,5 +1,6 @@
 #include "control/attached.h"
 
+#include "control/election_journal.h"
 #include "control/remote_faults.h"
 #include "ensemble/observers.h"
 #include "net/clock.h"
@@ -28,7 +29,7 @@ ControlRequest requestOf(ControlOp op, std::int64_t operand = 0, bool flag = fal
     return {0, static_cast<std::int32_t>(op), verb, operand, flag};
 }
 
-class Attached : public AttachedEnsemble, private net::StreamUser {
+class Attached : public AttachedEnsemble, public ensemble::ElectionMemory, private net::StreamUser {
   public:
     Attached() = default;
     ~Attached() override {
@@ -83,6 +84,12 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
                 done(std::move(*status));
             else
                 done(std::nullopt);
+        });
+    }
+
+    void recentElections(std::function<void(ensemble::RecentElections)> done) override {
+        send(requestOf(ControlOp::RecentElections), [done = std::move(done)](const ControlMessage& answer) {
+            done(answer.text.empty() ? decodeElectionJournal(answer.body) : ensemble::RecentElections());
         });
     }
 

@@ -88,6 +88,7 @@ Result<std::unique_ptr<ControlServer>> ControlServer::open(ensemble::Ensemble& e
                                                            ensemble::ServerFaults* faults) {
     std::unique_ptr<ControlServer> server(new ControlServer(ensemble, std::move(token)));
     server->serverFaults_ = faults;
+    if (faults == nullptr) server->journal_.emplace();
     std::promise<Result<void>> opened;
     server->thread_->post([&] {
         auto listener =
@@ -196,6 +197,9 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
             });
         });
     case ControlOp::Fault: return performFault(*connections_.at(connection), request.id, rest);
+    case ControlOp::RecentElections:
+        tellEvents();
+        return answer(connection, request.id, {}, journal_ ? journal_->encode() : std::string());
     case ControlOp::Transactions:
         connections_.at(connection)->transactions = request.flag;
         return followTransactions();
@@ -264,6 +268,9 @@ std::vector<ControlServer::Connection*> ControlServer::followers() {
 void ControlServer::tellEvents() {
     const auto taken = events_.take();
     if (ration_ <= 0) followTransactions();
+    if (journal_)
+        for (const trace::Event& event : taken.values)
+            journal_->take(event);
     const std::vector<Connection*> told = followers();
     if (taken.values.empty() || told.empty()) return;
     std::string frames;
@@ -277,8 +284,11 @@ void ControlServer::tellEvents() {
 }
 
 void ControlServer::tellView() {
+    if (connections_.empty() && !journal_) return;
+    const ensemble::EnsembleView current = ensemble_.view();
+    if (journal_) journal_->take(current, net::now());
     if (connections_.empty()) return;
-    std::string view = encodeView(ensemble_.view());
+    std::string view = encodeView(current);
     if (view == toldView_) return;
     toldView_ = std::move(view);
     for (Connection* const connection : followers())

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "control/control_records.h"
+#include "control/election_journal.h"
 #include "ensemble/mailbox.h"
 #include "ensemble/server_faults.h"
 #include "net/loop_thread.h"
@@ -59,6 +60,7 @@ class ControlServer : private ensemble::Observer {
     std::uint64_t lastId_ = 0;
     std::map<std::uint64_t, std::unique_ptr<Connection>> connections_;
     std::string toldView_;
+    std::optional<ElectionJournal> journal_; // A server's child process has none, because its lab has one.
     std::function<void()> shutDown_, left_;
     // Shared with the outcomes that are on their way: where those come after our end they find a loop that
     // does nothing.

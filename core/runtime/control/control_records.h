@@ -28,7 +28,8 @@ enum class ControlOp : std::int32_t {
     RemoveServer = 7,
     MoveClientPorts = 8,
     ActOnLink = 9,
-    Fault = 10 // See control/fault_records.h.
+    Fault = 10,          // See control/fault_records.h.
+    RecentElections = 12 // See control/election_journal.h.
 };
 
 struct ControlRequest {

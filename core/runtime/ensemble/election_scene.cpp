@@ -39,8 +39,12 @@ void ElectionScene::seat(Sid sid, const Seat& seat) {
     seatAll();
 }
 
-void ElectionScene::leave(Sid sid) {
-    servers.erase(sid);
+void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
+    std::erase_if(servers, [&](const auto& each) { return !seats.contains(each.first); });
+    std::erase_if(cuts,
+                  [&](const auto& cut) { return !seats.contains(cut.first) || !seats.contains(cut.second); });
+    for (const auto& [sid, seat] : seats)
+        static_cast<Seat&>(servers[sid]) = seat;
     seatAll();
 }
 
@@ -101,20 +105,20 @@ void ElectionScene::take(const Event& event) {
         server = std::move(restarted);
     } else if (const auto* const changed = event.as<StateChanged>()) {
         changeState(server, *changed);
+        // A server reports its messages at the end of a turn, so its last vote can follow its decision.
+        if (server.phase == Phase::Discovery && server.decision) adoptDecision(event.server);
         if (!isRunning(changed->state)) abandon(event.server, event.at);
     } else if (const auto* const sent = event.as<VoteSent>()) {
-        if (sent->state == ServerState::Looking && quorum_.isVoter(event.server)) {
+        // A reply to an observer can carry a vote that the server has changed later in the same turn.
+        if (sent->state == ServerState::Looking && quorum_.isVoter(event.server) &&
+            quorum_.isVoter(sent->to)) {
             if (sent->vote.leader == election::kNobody)
                 startPolling(event.server);
             else
-                recordVote(server, event.at, sent->vote);
+                sendVote(server, event.at, sent->vote);
         }
     } else if (const auto* const received = event.as<VoteReceived>()) {
-        // A vote from an earlier round gets a reply but does not count.
-        const bool counts = !server.vote || received->vote.round >= server.vote->round;
-        const bool asks = received->vote.leader == election::kNobody;
-        if (server.state == ServerState::Looking && counts && quorum_.isVoter(received->from) && !asks)
-            server.heard[received->from] = received->vote;
+        receiveVote(event.server, event.at, *received);
     } else if (const auto* const decided = event.as<ElectionDecided>()) {
         decide(event.server, *decided);
     } else {
@@ -145,6 +149,8 @@ void ElectionScene::changeState(SceneServer& server, const StateChanged& changed
     }
     server.vote.reset();
     server.before.reset();
+    server.sent.reset();
+    server.decision.reset();
     server.heard.clear();
 }
 
@@ -168,6 +174,30 @@ void ElectionScene::recordVote(SceneServer& server, Instant at, const Vote& vote
         const Duration longer = std::min(2 * (server.notice.until - server.notice.from), kLongestNotice);
         server.notice = {at, at + longer};
     }
+}
+
+// The vote that a server sends is the truth. If receiveVote() inferred another, the server never held that.
+void ElectionScene::sendVote(SceneServer& server, Instant at, const Vote& vote) {
+    if (server.vote != vote && server.sent) server.vote = server.sent;
+    recordVote(server, at, vote);
+    server.sent = vote;
+}
+
+// A server that receives several better votes in one turn sends only the best. Repeating its comparisons
+// reveals the one that decided.
+void ElectionScene::receiveVote(Sid sid, Instant at, const VoteReceived& received) {
+    SceneServer& server = servers.at(sid);
+    const Vote& vote = received.vote;
+    if (server.state != ServerState::Looking || !quorum_.isVoter(received.from)) return;
+    // A vote from an earlier round gets a reply but does not count.
+    if (vote.leader == election::kNobody || (server.vote && vote.round < server.vote->round)) return;
+    server.heard[received.from] = vote;
+    const bool compares = server.vote && server.vote != server.decision && !server.polls &&
+                          received.state == ServerState::Looking && quorum_.isVoter(vote.leader);
+    if (!compares) return;
+    // In a newer round, the server starts again from a vote for itself.
+    if (vote.round > server.vote->round) recordVote(server, at, {sid, server.zxid, vote.round, server.epoch});
+    if (election::beats(vote, *server.vote, quorum_)) recordVote(server, at, vote);
 }
 
 bool ElectionScene::waitsAt(Instant moment) const {
@@ -205,11 +235,17 @@ void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
         const Prediction expected = predict();
         outcome = {sid, expected, expected.leader == sid || server.heard.contains(expected.leader)};
     }
-    if (quorum_.isVoter(sid) && server.vote && *server.vote != decided.vote) {
-        if (server.vote->leader != decided.vote.leader) server.before = server.vote;
+    server.decision = decided.vote;
+    adoptDecision(sid);
+}
+
+void ElectionScene::adoptDecision(Sid sid) {
+    SceneServer& server = servers.at(sid);
+    if (quorum_.isVoter(sid) && server.vote && server.vote != server.decision) {
+        if (server.vote->leader != server.decision->leader) server.before = server.vote;
         server.joined = true;
     }
-    server.vote = decided.vote;
+    server.vote = server.decision;
     server.lastWait = server.notice = {};
 }
 

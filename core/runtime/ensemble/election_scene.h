@@ -40,6 +40,8 @@ struct SceneServer : Seat {
     std::int64_t epoch = 0;
     Zxid zxid;                        // The server's log ends with this zxid.
     std::optional<Vote> vote, before; // These are the server's current and previous votes.
+    std::optional<Vote> sent;         // The vote that the server last sent while LOOKING.
+    std::optional<Vote> decision;     // The vote with which the server last ended an election.
     bool joined = false;              // True if the server joined an elected leader, even with a better vote.
     std::map<Sid, Vote> heard;        // The latest vote received from each other server.
     Wait lastWait;                    // The server awaits a better vote after a quorum agrees.
@@ -112,7 +114,8 @@ class ElectionScene {
     std::optional<Outcome> outcome;
 
     void seat(Sid sid, const Seat& seat);
-    void leave(Sid sid);
+    // Replaces the list of servers. Those that remain keep their state.
+    void setSeats(const std::map<Sid, Seat>& seats);
     void take(const trace::Event& event);
     // Initialises the log of a server that was already there when the scene started. Set the server's `zxid`
     // and `phase` first. The log then lists its last entry, of which only the zxid is known.
@@ -145,8 +148,11 @@ class ElectionScene {
     void changeState(SceneServer& server, const trace::StateChanged& changed);
     void startPolling(Sid sid);
     void recordVote(SceneServer& server, Instant at, const Vote& vote);
+    void sendVote(SceneServer& server, Instant at, const Vote& vote);
+    void receiveVote(Sid sid, Instant at, const trace::VoteReceived& received);
     void updateLastWait(Sid sid, Instant at);
     void decide(Sid sid, const trace::ElectionDecided& decided);
+    void adoptDecision(Sid sid);
     void settle(SceneServer& server, const trace::Event& event);
     void trackLog(SceneServer& server, const trace::Event& event); // Defined in scene_log.cpp.
     void trackSessions(const trace::Event& event);

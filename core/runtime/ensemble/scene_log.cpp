@@ -276,8 +276,14 @@ void ElectionScene::trackLog(SceneServer& server, const trace::Event& event) {
     } else if (const auto* const changed = event.as<trace::StateChanged>()) {
         if (!isPauseOrResume(server, *changed)) tracker.stateChanged(*changed);
     } else if (const auto* const sent = event.as<trace::PacketSent>()) {
-        if (const auto learner = servers.find(sent->to); isSyncMethod(sent->type) && learner != servers.end())
+        if (const auto learner = servers.find(sent->to);
+            isSyncMethod(sent->type) && learner != servers.end()) {
+            if (isTransactionZxid(sent->zxid)) tracker.extendTo(sent->zxid);
             LogTracker(servers, learner->second).startSync(sent->type, event.server, sent->zxid, event.at);
+        } else if (const auto& sync = server.log.sync; sent->type == jute::PacketType::Ack && sync) {
+            // A learner acknowledges nothing before it has logged the transactions of a DIFF.
+            if (isTransactionZxid(sync->zxid)) tracker.extendTo(sync->zxid);
+        }
     } else if (const auto* const started = event.as<trace::SyncStarted>()) {
         if (started->learner != event.server) return;
         // The packet that arrives overrides one that was sent on an earlier connection.

@@ -34,6 +34,10 @@ struct Noted {
     std::string text;
     ZK_FIELDS(Noted, text);
 };
+// The line also has a list of "servers", as the first line has.
+struct MembersChanged {
+    ZK_FIELDS(MembersChanged);
+};
 // The last line. A file without it is truncated.
 struct End {
     ZK_FIELDS(End);
@@ -80,9 +84,8 @@ class Lines {
 };
 
 // Optional fields are written only if they differ from their defaults.
-json::object lineOf(const ServerView& view) {
-    json::object line;
-    addFields(line, Server{view.sid, view.observer, view.state, view.serving, view.epoch, view.zxid});
+json::object withSeat(json::object line, const ensemble::Seat& view) {
+    line["observer"] = view.observer;
     if (view.weight != 1) line["weight"] = toJson(view.weight);
     if (view.group) line["group"] = toJson(*view.group);
     if (view.silence != Duration(0))
@@ -91,13 +94,20 @@ json::object lineOf(const ServerView& view) {
     return line;
 }
 
+json::object lineOf(const ServerView& view) {
+    json::object line;
+    addFields(line, Server{view.sid, view.observer, view.state, view.serving, view.epoch, view.zxid});
+    return withSeat(std::move(line), view);
+}
+
 json::object head(const Recorded& recorded) {
     json::array servers;
     for (const ServerView& each : recorded.servers)
         servers.push_back(lineOf(each));
     const bool hasLogged = std::ranges::any_of(
         recorded.events, [](const trace::Event& event) { return event.is<trace::Logged>(); });
-    return {{kSign, kRecording}, {"version", hasLogged ? kVersion : 1}, {"servers", std::move(servers)}};
+    const int version = !recorded.members.empty() ? kVersion : hasLogged ? 2 : 1;
+    return {{kSign, kRecording}, {"version", version}, {"servers", std::move(servers)}};
 }
 
 // --- Reading ---
@@ -137,7 +147,7 @@ class Parser {
         const auto byTime = [](auto& all) {
             std::ranges::stable_sort(all, {}, [](const auto& each) { return each.at; });
         };
-        byTime(made_.events), byTime(made_.links), byTime(made_.notes);
+        byTime(made_.events), byTime(made_.links), byTime(made_.members), byTime(made_.notes);
         return std::move(made_);
     }
 
@@ -199,23 +209,38 @@ class Parser {
         const json::value* const found = line.if_contains(name);
         return found == nullptr || fromJson(*found, into);
     }
-    static bool takeServer(const json::object& line, ServerView& view) {
-        Server server;
+    static bool takeSeat(const json::object& line, ensemble::Seat& view) {
         std::int64_t group = 0, silenceMs = 0;
-        if (!takeFields(line, server).empty() || !takeIfThere(line, "weight", view.weight) ||
+        if (!takeIfThere(line, "observer", view.observer) || !takeIfThere(line, "weight", view.weight) ||
             !takeIfThere(line, "group", group) || !takeIfThere(line, "silenceMs", silenceMs) ||
             !takeIfThere(line, "inferred", view.inferred) || silenceMs < 0 ||
             silenceMs > std::chrono::duration_cast<std::chrono::milliseconds>(kLongest).count())
             return false;
+        if (line.contains("group")) view.group = group;
+        view.silence = std::chrono::milliseconds(silenceMs);
+        return true;
+    }
+    static bool takeServer(const json::object& line, ServerView& view) {
+        Server server;
+        if (!takeFields(line, server).empty() || !takeSeat(line, view)) return false;
         view.sid = server.sid;
-        view.observer = server.observer;
         view.state = server.state;
         view.serving = server.serving;
         view.epoch = server.epoch;
         view.zxid = server.zxid;
-        if (line.contains("group")) view.group = group;
-        view.silence = std::chrono::milliseconds(silenceMs);
         return true;
+    }
+    void takeMembers(Instant moment, const json::object& line) {
+        const json::value* const servers = line.if_contains("servers");
+        if (servers == nullptr || !servers->is_array()) return lacks("servers");
+        Members members{moment, {}};
+        for (const json::value& each : servers->get_array()) {
+            const json::value* const id = each.is_object() ? each.get_object().if_contains("sid") : nullptr;
+            Sid sid = 0;
+            if (id == nullptr || !fromJson(*id, sid) || !takeSeat(each.get_object(), members.seats[sid]))
+                return damaged(Core::tr("an entry in “servers” is incomplete or invalid"));
+        }
+        made_.members.push_back(std::move(members));
     }
 
     // Reads the fields of a record. If one is missing or invalid, sets the error and returns false.
@@ -248,6 +273,8 @@ class Parser {
             made_.links.push_back({moment, cut->from, cut->to, true});
         else if (const auto joined = readAs<LinkJoined>(what, line))
             made_.links.push_back({moment, joined->from, joined->to, false});
+        else if (readAs<MembersChanged>(what, line))
+            takeMembers(moment, line);
         else if (auto noted = readAs<Noted>(what, line))
             made_.notes.push_back({moment, std::move(noted->text)});
         else if (!wrong_)
@@ -305,6 +332,14 @@ std::string write(const Recorded& recorded) {
     for (const Link& link : recorded.links)
         link.cut ? lines.add(link.at, lines.at(link.at), LinkCut{link.from, link.to})
                  : lines.add(link.at, lines.at(link.at), LinkJoined{link.from, link.to});
+    for (const Members& members : recorded.members) {
+        json::array servers;
+        for (const auto& [sid, seat] : members.seats)
+            servers.push_back(withSeat({{"sid", toJson(sid)}}, seat));
+        json::object line = lines.at(members.at);
+        line["servers"] = std::move(servers);
+        lines.add(members.at, std::move(line), MembersChanged{});
+    }
     for (const Note& note : recorded.notes)
         lines.add(note.at, lines.at(note.at), Noted{note.text});
     lines.add(recorded.end, lines.at(recorded.end), End{});

@@ -11,6 +11,8 @@ void shift(Recorded& recorded, Duration by) {
         event.at += by;
     for (Link& link : recorded.links)
         link.at += by;
+    for (Members& members : recorded.members)
+        members.at += by;
     for (Note& note : recorded.notes)
         note.at += by;
 }

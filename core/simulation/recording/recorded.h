@@ -1,12 +1,13 @@
 // Recorded is the content of a recording: the initial state of the servers, the events that they reported,
-// the changes to links, and the user's notes. It is a plain value. ElectionScene computes the state at a
-// given time from it.
+// the changes to links and members, and the user's notes. It is a plain value. ElectionScene computes the
+// state at a given time from it.
 //
 // Timestamps can come from any clock. In a file, the recording starts at 0.
 #pragma once
 
 #include "ensemble/ensemble.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,13 @@ struct Link {
     Sid from = 0, to = 0;
     bool cut = false;
     bool operator==(const Link&) const = default;
+};
+
+// From this time on, the ensemble consists of these servers.
+struct Members {
+    Instant at{};
+    std::map<Sid, ensemble::Seat> seats;
+    bool operator==(const Members&) const = default;
 };
 
 // A user's note about a point in time.
@@ -32,8 +40,9 @@ struct Recorded {
 
     Instant start{}, end{};
     std::vector<ensemble::ServerView> servers;
-    std::vector<trace::Event> events; // Events, links and notes are each in chronological order.
+    std::vector<trace::Event> events; // This list and the following ones are in chronological order.
     std::vector<Link> links;
+    std::vector<Members> members;
     std::vector<Note> notes;
     bool hasNewNotes = false; // Some notes have not been saved.
 };

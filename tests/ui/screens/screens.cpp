@@ -217,10 +217,26 @@ void presentation(Tour& tour, ClassroomPage& classroom, const char* name) {
     ASSERT_TRUE(tour.wait([&] { return !classroom.isWindow(); }));
 }
 
+void electionReplay(Tour& tour, ClassroomPage& classroom) {
+    ASSERT_NE(classroom.model().lab(), nullptr);
+    tour.look("classroom-live", tour.window());
+    const std::vector<Election>& elections = classroom.staged()->recording().elections();
+    ASSERT_FALSE(elections.empty());
+    const std::vector<ElectionStep>& steps = elections.front().steps;
+    classroom.staged()->playback().pauseAt(steps[steps.size() / 3]);
+    tour.look("classroom-replay", tour.window());
+    QMenu& menu = *tour.child<QPushButton>("serverMenu", &classroom)->menu();
+    tour.look("menu-classroom-server", menu);
+    presentation(tour, classroom, "classroom-replay-presented");
+}
+
 void classroom(Tour& tour) {
     auto* classroom = tour.window().findChild<ClassroomPage*>();
     tour.window().showWorkspace(classroom);
-    ASSERT_TRUE(tour.wait([&] { return classroom->staged() != nullptr; }));
+    electionReplay(tour, *classroom);
+    classroom->model().choose(0);
+    ASSERT_TRUE(
+        tour.wait([&] { return classroom->staged() != nullptr && classroom->staged()->isSimulated(); }));
     Playback& playback = classroom->staged()->playback();
     playback.pause();
     const zk::Instant votes = classroom->staged()->recording().start() + std::chrono::milliseconds(3);

@@ -13,11 +13,13 @@ ClassroomModel::ClassroomModel(zk::ensemble::Stage& stage, zk::health::MonitorSe
 
 ClassroomModel::~ClassroomModel() = default;
 
-void ClassroomModel::setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes) {
+void ClassroomModel::setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes,
+                             OpenLab* front) {
+    front_ = front;
     const std::vector<Source> before = std::exchange(sources_, {Source{}});
     const Source& shown = before[std::size_t(current_)];
     for (OpenLab* lab : labs)
-        sources_.push_back({Source::Kind::Lab, lab->name(), lab});
+        sources_.push_back({Source::Kind::Lab, lab->name(), lab, {}, record(*lab, before)});
     for (const Remote& each : remotes)
         sources_.push_back({Source::Kind::Remote, each.name, {}, each.session});
     if (before.back().kind == Source::Kind::Recording) sources_.push_back(before.back());
@@ -26,14 +28,35 @@ void ClassroomModel::setLabs(const std::vector<OpenLab*>& labs, const std::vecto
     });
     current_ = found == sources_.end() ? 0 : int(found - sources_.begin());
     Q_EMIT sourcesChanged();
-    if (found == sources_.end()) clear(Problem::Closed);
+    if (found == sources_.end()) {
+        prefersLab_ = true;
+        clear(Problem::Closed);
+    }
     // A lab that was reopened has a new ensemble.
-    if (current_ > 0 && shown.lab && staged_ && !staged_->isOf(shown.lab->ensemble())) choose(current_);
+    if (const Source& source = sources_[std::size_t(current_)]; source.lab && source.staged != staged_)
+        choose(current_);
     if (refusal_ && !staged_ && viewers_ > 0) chooseFirstLab();
+}
+
+// Returns the lab's recording from `before`, or starts one.
+std::shared_ptr<StagedEnsemble> ClassroomModel::record(OpenLab& lab, const std::vector<Source>& before) {
+    if (lab.ensemble() == nullptr) return nullptr;
+    const auto known = std::ranges::find_if(
+        before, [&](const Source& each) { return each.staged && each.staged->isOf(lab.ensemble()); });
+    std::shared_ptr<StagedEnsemble> staged = known != before.end() ? known->staged : nullptr;
+    if (!staged) {
+        staged = std::make_shared<StagedEnsemble>(*lab.ensemble(), nullptr);
+        staged->setWatched(false);
+        staged->playback().pause();
+        connect(&lab, &OpenLab::sampled, staged.get(), &StagedEnsemble::sample);
+    }
+    staged->setClient(lab.session());
+    return staged;
 }
 
 void ClassroomModel::select(int index) {
     current_ = index;
+    prefersLab_ = sources_[std::size_t(index)].kind == Source::Kind::Lab;
     ++requests_;
     Q_EMIT currentChanged();
 }
@@ -44,8 +67,9 @@ void ClassroomModel::choose(int index) {
     switch (source.kind) {
     case Source::Kind::Simulated: return simulate();
     case Source::Kind::Lab:
-        if (source.lab) watch(*source.lab);
-        return;
+        if (!source.staged) return clear(Problem::LabNotOpen);
+        setEnsemble(source.staged);
+        return updateWatched();
     case Source::Kind::Remote:
         if (source.session) watch(source.session->options());
         return;
@@ -53,6 +77,11 @@ void ClassroomModel::choose(int index) {
         if (hiddenRecording_) setEnsemble(std::move(hiddenRecording_));
         return;
     }
+}
+
+void ClassroomModel::choose(const OpenLab& lab) {
+    const auto found = std::ranges::find_if(sources_, [&](const Source& each) { return each.lab == &lab; });
+    if (found != sources_.end()) choose(int(found - sources_.begin()));
 }
 
 void ClassroomModel::setSize(int voters, int observers) {
@@ -105,17 +134,9 @@ void ClassroomModel::chooseFirstLab() {
     if (lab != sources_.end()) choose(int(lab - sources_.begin()));
 }
 
-void ClassroomModel::watch(OpenLab& lab) {
-    if (lab.ensemble() == nullptr) return clear(Problem::LabNotOpen);
-    auto staged = std::make_unique<StagedEnsemble>(*lab.ensemble(), nullptr);
-    staged->setClient(lab.session());
-    setEnsemble(std::move(staged));
-    pauseIfUnseen();
-}
-
 void ClassroomModel::watch(const zk::client::Options& remote) {
     setEnsemble(std::make_unique<StagedEnsemble>(*monitors_, remote));
-    pauseIfUnseen();
+    updateWatched();
 }
 
 void ClassroomModel::replay(const zk::recording::Recorded& recorded, const QString& name) {
@@ -129,23 +150,33 @@ void ClassroomModel::replay(const zk::recording::Recorded& recorded, const QStri
 }
 
 void ClassroomModel::addViewer() {
-    ++viewers_;
-    if (requests_ == 0) return choose(current_);
-    if (!staged_) return;
-    staged_->setWatched(true);
-    if (staged_->isLive()) staged_->playback().setFollows(true);
+    if (++viewers_ > 1) return;
+    const bool holdsWork =
+        lab() == nullptr && staged_ && (staged_->hasNewNotes() || staged_->endings().all().size() > 1);
+    if (prefersLab_ && !holdsWork) {
+        if (front_)
+            choose(*front_);
+        else if (lab() == nullptr)
+            chooseFirstLab();
+    }
+    if (requests_ == 0) {
+        choose(0);
+        prefersLab_ = true; // The user did not choose this simulation.
+    }
+    updateWatched();
 }
 
 void ClassroomModel::removeViewer() {
-    --viewers_;
-    pauseIfUnseen();
+    if (--viewers_ == 0) updateWatched();
 }
 
-void ClassroomModel::pauseIfUnseen() {
-    if (viewers_ > 0 || !staged_) return;
-    staged_->setWatched(false);
-    staged_->playback().setFollows(false);
-    staged_->playback().pause();
+void ClassroomModel::updateWatched() {
+    if (!staged_) return;
+    staged_->setWatched(viewers_ > 0);
+    if (viewers_ == 0)
+        staged_->playback().pause();
+    else if (staged_->isLive())
+        staged_->playback().follow();
 }
 
 void ClassroomModel::setLesson(std::unique_ptr<LessonPlay> lesson, const QString& place) {
@@ -154,19 +185,24 @@ void ClassroomModel::setLesson(std::unique_ptr<LessonPlay> lesson, const QString
     Q_EMIT lessonChanged();
 }
 
-void ClassroomModel::setEnsemble(std::unique_ptr<StagedEnsemble> staged,
+void ClassroomModel::setEnsemble(std::shared_ptr<StagedEnsemble> staged,
                                  std::unique_ptr<LiveEnsemble> owned) {
+    if (staged && staged == staged_) return;
     setLesson(nullptr, {});
-    std::unique_ptr<StagedEnsemble> previous = std::exchange(staged_, std::move(staged));
+    std::shared_ptr<StagedEnsemble> previous = std::exchange(staged_, std::move(staged));
     if (staged_) {
         problem_ = Problem::None;
-        connect(staged_.get(), &StagedEnsemble::said, this, &ClassroomModel::actionRefused,
-                Qt::UniqueConnection);
+        // A lab also reports the failures of actions that were started elsewhere.
+        connect(staged_.get(), &StagedEnsemble::said, this, [this](const QString& message) {
+            if (viewers_ > 0 || lab() == nullptr) Q_EMIT actionRefused(message);
+        });
     }
     Q_EMIT ensembleChanged();
-    if (previous && previous->recording().isOver()) {
+    if (previous) {
+        previous->disconnect(this);
+        previous->setWatched(false);
         previous->playback().pause();
-        hiddenRecording_ = std::move(previous);
+        if (previous->recording().isOver()) hiddenRecording_ = previous;
     }
     previous = nullptr;
     // Stopping an ensemble takes a while, so it happens in the background.

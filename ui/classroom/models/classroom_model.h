@@ -1,5 +1,6 @@
 // ClassroomModel owns what the classroom shows: the ensemble, its recording and the lesson, if there is one.
-// The ensemble is simulated, or belongs to a lab or a connection, or comes from a file.
+// The ensemble is simulated, or belongs to a lab or a connection, or comes from a file. Every open lab is
+// recorded, even if it is not shown, so that its recent elections can be replayed.
 //
 // The model outlives the widgets, so the window can be recreated without interrupting a lesson. Use it on the
 // GUI thread only.
@@ -25,8 +26,9 @@ class ClassroomModel : public QObject {
     struct Source {
         enum class Kind { Simulated, Lab, Remote, Recording } kind = Kind::Simulated;
         QString name{};
-        QPointer<OpenLab> lab{};     // This is set only for a lab.
-        QPointer<Session> session{}; // This is set only for a remote ensemble.
+        QPointer<OpenLab> lab{};                  // This is set only for a lab.
+        QPointer<Session> session{};              // This is set only for a remote ensemble.
+        std::shared_ptr<StagedEnsemble> staged{}; // This is set only for a lab that has opened.
     };
     // An open connection to an ensemble that is not a lab.
     struct Remote {
@@ -47,10 +49,15 @@ class ClassroomModel : public QObject {
     // Returns the index of the selected source.
     int current() const { return current_; }
     // Sets the labs and connections that are open. If the selected one has closed, the classroom becomes
-    // empty.
-    void setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes = {});
+    // empty. `front` is the lab of the current tab, or null.
+    void setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes = {},
+                 OpenLab* front = nullptr);
     // Shows a source. Choosing the simulated ensemble starts a new simulation, which opens asynchronously.
     void choose(int index);
+    // Shows this lab, if it is one of the sources.
+    void choose(const OpenLab& lab);
+    // Returns the lab that is shown, or null if another source is.
+    OpenLab* lab() const { return staged_ ? sources_[std::size_t(current_)].lab.data() : nullptr; }
 
     // The size of a simulation without a lesson. Setting it starts a new simulation.
     int voters() const { return voters_; }
@@ -64,9 +71,9 @@ class ClassroomModel : public QObject {
     // Shows a recording. It replaces the previous recording in the list of sources.
     void replay(const zk::recording::Recorded& recorded, const QString& name);
 
-    // A view calls these when it appears and disappears. The first view starts a simulation if nothing has
-    // been chosen yet. While there is no view, playback is paused and a lab's individual transactions are not
-    // recorded.
+    // A view calls these when it appears and disappears. Unless the user has chosen something other than a
+    // lab, the first view shows the lab of the current tab, or any lab, or else a simulation. While there is
+    // no view, playback is paused.
     void addViewer();
     void removeViewer();
 
@@ -97,13 +104,13 @@ class ClassroomModel : public QObject {
     void simulate();
     void open(const zk::ensemble::SimulationOptions& options, StagedEnsemble::Time time,
               const std::function<void(const Opened& opened)>& begin);
-    void watch(OpenLab& lab);
+    std::shared_ptr<StagedEnsemble> record(OpenLab& lab, const std::vector<Source>& before);
     void watch(const zk::client::Options& remote);
     void chooseFirstLab();
     void setLesson(std::unique_ptr<LessonPlay> lesson, const QString& place);
-    void setEnsemble(std::unique_ptr<StagedEnsemble> staged, std::unique_ptr<LiveEnsemble> owned = nullptr);
+    void setEnsemble(std::shared_ptr<StagedEnsemble> staged, std::unique_ptr<LiveEnsemble> owned = nullptr);
     void clear(Problem problem);
-    void pauseIfUnseen();
+    void updateWatched();
 
     zk::ensemble::Stage& stage_;
     zk::health::MonitorService* const monitors_;
@@ -111,14 +118,16 @@ class ClassroomModel : public QObject {
     int current_ = 0;
     int voters_ = 5, observers_ = 0;
     std::unique_ptr<LiveEnsemble> owned_; // This is null unless the ensemble is simulated.
-    std::unique_ptr<StagedEnsemble> staged_;
-    std::unique_ptr<StagedEnsemble> hiddenRecording_;
+    std::shared_ptr<StagedEnsemble> staged_;
+    std::shared_ptr<StagedEnsemble> hiddenRecording_;
     std::unique_ptr<LessonPlay> lesson_; // Refers to staged_.
     QString lessonPlace_;
     Problem problem_ = Problem::None;
     zk::Sentence refusal_;
     int requests_ = 0; // Counts source changes, to drop a simulation that finishes opening after a later one.
     int viewers_ = 0;
+    QPointer<OpenLab> front_;
+    bool prefersLab_ = true; // False while the user's latest choice is not a lab.
 };
 
 } // namespace viv

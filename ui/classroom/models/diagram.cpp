@@ -31,9 +31,10 @@ double leastServersWidth(std::size_t servers) {
 
 // Returns the least area of the panel next to the servers.
 QSizeF leastPanelSize(const DiagramInput& input, std::size_t servers) {
-    if (input.view == View::Logs) return leastLogsSize(input);
-    if (input.view == View::Timeline) return leastTimelineSize(input);
-    return {440, leastVotesHeight(servers)};
+    const QSizeF caption(0, input.step != nullptr ? kStepCaptionHeight : 0);
+    if (input.view == View::Logs) return leastLogsSize(input) + caption;
+    if (input.view == View::Timeline) return leastTimelineSize(input) + caption;
+    return QSizeF(440, leastVotesHeight(servers)) + caption;
 }
 
 QString ensemblePhaseText(const ElectionScene& scene) {
@@ -83,6 +84,10 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
         servers.setWidth(
             std::max(std::min(wanted, area.width() - side - least.width()), leastServersWidth(count)));
         panel.setLeft(servers.right() + side);
+    }
+    if (input.step != nullptr) {
+        panel.setHeight(panel.height() - kStepCaptionHeight);
+        drawStepCaption(canvas, input, {panel.bottomLeft(), QSizeF(panel.width(), kStepCaptionHeight)});
     }
     drawServers(canvas, input, servers);
     if (input.view == View::Votes)

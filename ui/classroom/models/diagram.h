@@ -29,6 +29,10 @@ struct DiagramInput {
     std::optional<Sid> selected{};
     zk::lesson::ClientScene clients{};
     QString caption{}; // If space is short, paths and zxids that occur in it are dropped last.
+    // During the replay of an election, the diagram has this step's messages and caption.
+    const Election* election = nullptr;
+    const ElectionStep* step = nullptr;
+    std::optional<double> stepProgress{}; // The messages travel from 0 to 1. They stand still if it is empty.
 };
 
 // Returns the diagram for an area of this size. An area that is taller than it is wide gets a stacked layout.
@@ -51,6 +55,9 @@ void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 void drawLogs(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 void drawTimeline(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+// Draws the caption of `input.step`.
+void drawStepCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area);
+inline constexpr double kStepCaptionHeight = 124;
 // These return the heights below which drawServers() and drawVotes() cannot show this many servers.
 double leastServersHeight(std::size_t servers);
 double leastVotesHeight(std::size_t servers);

@@ -71,6 +71,24 @@ std::vector<ShownMessage> messagesKeptByStep(const DiagramInput& input) {
     return kept;
 }
 
+// Returns the messages of the election's step that is being replayed.
+std::vector<ShownMessage> messagesOfElectionStep(const DiagramInput& input) {
+    std::vector<ShownMessage> found;
+    const auto& all = input.recording.messages();
+    const auto first = std::ranges::lower_bound(all, input.election->from() - Recording::kLostAfter, {},
+                                                &Recording::Message::sent);
+    for (auto message = first; message != all.end() && message->sent <= input.step->until; ++message) {
+        const auto matches = [&](const ElectionStep::Message& wanted) {
+            return wanted.number == message->number &&
+                   (wanted.at == message->sent || wanted.at == message->received);
+        };
+        if (std::ranges::any_of(input.step->messages, matches))
+            found.push_back({std::size_t(message - all.begin()),
+                             input.reducedMotion ? std::nullopt : input.stepProgress});
+    }
+    return found;
+}
+
 std::vector<RoutedMessage> routeMessages(const Recording& recording,
                                          const std::vector<ShownMessage>& messages, const Ring& ring) {
     std::map<std::pair<Sid, Sid>, int> used, earlier;
@@ -305,7 +323,9 @@ Hue messageHue(const zk::trace::Event& sending) {
 std::vector<ShownMessage> shownMessages(const DiagramInput& input, const ElectionScene& scene) {
     const auto& all = input.recording.messages();
     std::vector<ShownMessage> shown;
-    if (input.clean) {
+    if (input.step != nullptr) {
+        shown = messagesOfElectionStep(input);
+    } else if (input.clean) {
         shown = messagesKeptByStep(input);
     } else {
         for (const Recording::Flight& flight : input.recording.inFlight(input.moment, input.shortest))

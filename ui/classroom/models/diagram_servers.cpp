@@ -62,11 +62,13 @@ std::optional<RunningCountdown> countdownOf(const SceneServer& server, Instant m
 }
 
 // Returns, for each server that has lost clients, the timeout of the session that expires first. Only a
-// leader expires sessions, so no timeout runs without one. The Logs view leaves clients out.
+// leader expires sessions, so no timeout runs without one. The Logs view and the steps of an election
+// leave clients out.
 std::map<Sid, Wait> expiringSessions(const DiagramInput& input, const ElectionScene& scene) {
     const Instant moment = input.moment;
     std::map<Sid, Wait> first;
-    if (input.view == View::Logs || scene.sessions.empty() || scene.predict().kind != Prediction::Kind::Leads)
+    if (input.view == View::Logs || input.step != nullptr || scene.sessions.empty() ||
+        scene.predict().kind != Prediction::Kind::Leads)
         return first;
     for (const auto& [id, session] : scene.sessions) {
         if (!session.left.runsAt(moment) || !scene.servers.contains(session.server)) continue;

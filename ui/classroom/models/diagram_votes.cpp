@@ -30,7 +30,7 @@ struct VoteHeights {
     double heading = 0, row = kVoteLineHeight, tally = 0;
 };
 
-VoteHeights voteHeights(const ElectionScene& scene, double height) {
+VoteHeights voteHeights(const ElectionScene& scene, double height, bool hasPrediction) {
     const double rows = std::max(double(scene.servers.size()), 1.0);
     VoteHeights heights;
     double rest = height - kVoteHeaderHeight - rows * heights.row;
@@ -46,10 +46,10 @@ VoteHeights voteHeights(const ElectionScene& scene, double height) {
     };
     // The parts get their room in the order of their importance.
     if (scene.voters() > 1) heights.tally = take(scene.votesInGroups() ? 70 : 44);
-    take(kPredictionTitleHeight);
+    if (hasPrediction) take(kPredictionTitleHeight);
     growRows(25);
     heights.heading = take(kPanelHeadingHeight);
-    take(3 * kVoteLineHeight + kPredictionPadding); // The reason for the prediction.
+    if (hasPrediction) take(3 * kVoteLineHeight + kPredictionPadding); // The reason for the prediction.
     growRows(kLargestVoteRow);
     return heights;
 }
@@ -132,6 +132,7 @@ VoteTable::VoteTable(Canvas& canvas, const ElectionScene& scene, const QRectF& a
         scene.servers, [](const auto& each) { return each.second.polls || each.second.inferred; });
     if (area.width() < 600) gap_ = 12;
     if (area.width() >= 600 && rowHeight >= 32) textSize_ = 20;
+    if (area.width() >= 900 && rowHeight >= 56) textSize_ = 24;
     placeColumns();
     const double reasonWidth = area_.right() - left_[Reason];
     if (reasonWidth >= 140) {
@@ -227,7 +228,8 @@ void VoteTable::drawReason(Sid sid, double middle) const {
     const SceneServer& server = scene_.servers.at(sid);
     const Words::Reason reason = Words::reasonOf(server);
     const QString warning = voteWarning(scene_, sid, server);
-    const TextStyle mainStyle{.tint = {isElecting(server) ? Hue::Looking : Hue::Text}};
+    const TextStyle mainStyle{.size = std::max(kSmallestText, textSize_ - 2),
+                              .tint = {isElecting(server) ? Hue::Looking : Hue::Text}};
     std::vector<std::pair<QString, TextStyle>> lines;
     if (!reason.brief.isEmpty())
         lines.emplace_back(fitsReason(reason.compared, mainStyle) ? reason.compared : reason.brief,
@@ -238,10 +240,11 @@ void VoteTable::drawReason(Sid sid, double middle) const {
         return line.first.isEmpty() || !fitsReason(line.first, line.second);
     });
     lines.resize(std::min<std::size_t>(lines.size(), rowHeight_ >= kTwoLineVoteRow ? 2 : 1));
-    double y = middle - kVoteLineHeight * (double(lines.size()) - 1) / 2;
+    const double pitch = kVoteLineHeight + (mainStyle.size - kSmallestText);
+    double y = middle - pitch * (double(lines.size()) - 1) / 2;
     for (const auto& [text, lineStyle] : lines) {
         canvas_.text(text, lineStyle, {left_[Reason], y});
-        y += kVoteLineHeight;
+        y += pitch;
     }
 }
 
@@ -368,7 +371,7 @@ double leastVotesHeight(std::size_t servers) {
 
 void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
-    const VoteHeights heights = voteHeights(scene, area.height());
+    const VoteHeights heights = voteHeights(scene, area.height(), input.step == nullptr);
     if (heights.heading > 0) {
         const bool over =
             !scene.running().empty() &&
@@ -380,12 +383,14 @@ void drawVotes(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     table.drawHeader();
     double top = area.top() + heights.heading + kVoteHeaderHeight;
     for (const auto& [sid, server] : scene.servers) {
-        table.drawRow(sid, top, input.selected == sid);
+        // A replay highlights the servers that its caption is about.
+        table.drawRow(sid, top,
+                      input.step != nullptr ? input.step->servers.contains(sid) : input.selected == sid);
         top += heights.row;
     }
     if (heights.tally > 0) drawTally(canvas, scene, {area.left(), top, area.width(), heights.tally});
     top += heights.tally;
-    if (input.predicts && !scene.servers.empty())
+    if (input.predicts && input.step == nullptr && !scene.servers.empty())
         drawPrediction(canvas, scene, {area.left(), top, area.width(), area.bottom() - top});
 }
 

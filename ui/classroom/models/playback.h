@@ -1,8 +1,10 @@
 // Playback holds the playback position in a recording, and moves it continuously at a chosen speed or in
-// single steps. Idle periods are fast-forwarded.
+// single steps. Idle periods are fast-forwarded. Elections can also be paced by their steps, each of which
+// then takes the same time on screen.
 //
-// For a live ensemble, playback lags behind real time so that events can be shown slowly. A simulated
-// ensemble advances only on request, so Playback emits needed() when it requires more events.
+// Playback of a live ensemble stays at the present. When an election happens, it replays that election and
+// returns to the present. A simulated ensemble advances only on request, so Playback emits needed() when it
+// requires more events.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -22,6 +24,7 @@ class Playback : public QObject {
         Message, // A message arrives.
         State,   // A server changes its state.
         Round,   // An election starts or is decided.
+        Caption, // A step of an election ends. Each has a caption.
     };
     // Returns the available slowdown factors. A factor below 1 is faster than real time.
     static std::span<const double> speeds();
@@ -41,10 +44,16 @@ class Playback : public QObject {
     Instant seen() const { return recording_.isOver() ? recording_.end() : seen_; }
     bool plays() const { return plays_; }
     double slowness() const { return slowness_; }
-    // Returns how far playback is behind the end of the recording. This is not measured against the clock,
-    // so it does not grow while the ensemble is idle.
-    Duration behind() const { return std::max(Duration(0), recording_.end() - moment_); }
+    // Returns the screen time of each step of an election, or 0 if elections play at the selected speed.
+    Duration stepTime() const { return stepTime_; }
+    // Returns true while playback shows the present of a live ensemble.
     bool follows() const { return follows_; }
+    // These return the election at the playback position and its step, or null. There is a step only while
+    // playback moves by such steps. The pointers are valid until the recording changes.
+    const Election* election() const;
+    const ElectionStep* electionStep() const;
+    // Returns the share of that step's screen time that has passed, from 0 to 1.
+    double stepProgress() const;
     // Returns true while playback fast-forwards through an idle period, ignoring the selected speed.
     bool isSkipping() const { return skipping_; }
     // Converts screen time to recording time at the current speed.
@@ -52,9 +61,14 @@ class Playback : public QObject {
 
     void play();
     void pause();
+    // These choose the pace of elections. Each replaces the other's choice.
     void setSlowness(double times);
-    // Sets whether playback keeps up with new events of a live ensemble. Enabling this jumps to the present.
-    void setFollows(bool follows);
+    void setStepTime(Duration time);
+    // Jumps to the present of a live ensemble. The elections that have begun so far are not replayed.
+    void follow();
+    // These go to a step of one of the recording's elections.
+    void playFrom(const ElectionStep& first);
+    void pauseAt(const ElectionStep& step);
     void seek(Instant moment);
     // Pauses at the end of the recording, all of which then counts as seen.
     void pauseAtEnd();
@@ -67,13 +81,21 @@ class Playback : public QObject {
 
   Q_SIGNALS:
     void moved();
-    void changed(); // Playback started, paused or changed its speed.
+    // Playback started, paused, changed its speed or its step, or left the present or returned to it.
+    void changed();
     void skippingChanged();
     // Requests that the simulation run up to this time.
     void needed(zk::Instant until);
 
   private:
     bool isStep(std::size_t event, Step what) const;
+    const ElectionStep* stepAfter(Instant moment) const;
+    void stepByCaption(bool forwards);
+    void enter(const ElectionStep& step);
+    void advanceStep(Duration passed);
+    void leaveSteps();
+    void showPresent();
+    bool replayNews();
     void show(Instant moment);
     Instant last() const;
     void run();
@@ -87,6 +109,13 @@ class Playback : public QObject {
     QElapsedTimer clock_;
     Instant moment_{}, seen_{};
     double slowness_ = 100;
+    Duration stepTime_{}, stepShownFor_{};
+    std::optional<Instant> step_;     // The start of the step that is shown.
+    std::optional<Instant> replayed_; // A time in the election after which a live ensemble is followed again.
+    // A live ensemble's elections have been replayed up to the first time, or were dismissed up to the
+    // second.
+    Instant replayedUntil_ = Instant::min(), dismissedUntil_ = Instant::min();
+    bool isLive_ = false;
     bool plays_ = false, follows_ = false, seeks_ = false, skipping_ = false;
     std::optional<Step> awaited_; // A step that is waiting for the simulation to advance.
 };

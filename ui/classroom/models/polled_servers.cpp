@@ -92,7 +92,7 @@ void PolledServers::take(const zk::health::Report& report) {
         add(server, zk::trace::ElectionDecided{server.state, {leader->sid, leader->zxid, 0, leader->epoch}});
         add(server, zk::trace::Serving{leader->epoch});
     }
-    recording_.setServers(servers_);
+    recording_.setServers(servers_, recording_.start());
     recording_.take(events);
 }
 

@@ -36,8 +36,9 @@ std::optional<Mail> mailOf(const Event& event) {
     return {};
 }
 
-const Seat& seatOf(const Seat& server) {
-    return server;
+// Servers report every event with the time of day. A sample has none.
+bool isSample(const Event& event) {
+    return event.wall.ms == 0 && event.is<zk::trace::Committed>();
 }
 
 bool isEarlier(const Event& one, const Event& other) {
@@ -46,16 +47,30 @@ bool isEarlier(const Event& one, const Event& other) {
 
 } // namespace
 
+std::vector<ServerView> serversOf(const ElectionScene& scene) {
+    std::vector<ServerView> servers;
+    for (const auto& [sid, server] : scene.servers) {
+        ServerView& view = servers.emplace_back();
+        static_cast<Seat&>(view) = server;
+        view.sid = sid;
+        view.state = server.state;
+        view.serving = server.phase == Phase::Broadcast;
+        view.epoch = server.epoch;
+        view.zxid = server.zxid;
+    }
+    return servers;
+}
+
 // --- Input ---
 
 void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
     events_.clear();
     links_.clear();
+    members_.clear();
     notes_.clear();
     written_.clear();
     isOver_ = false;
     kept_.assign(1, {});
-    shown_ = {};
     start_ = end_ = at;
     ElectionScene& first = kept_.front().scene;
     for (const ServerView& view : servers) {
@@ -71,12 +86,12 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
         first.startLog(view.sid);
     }
     // The current leader was elected before the recording started, so the votes are reconstructed.
-    const auto leader = std::ranges::find(servers, zk::trace::ServerState::Leading, &ServerView::state);
-    for (auto& [sid, server] : first.servers)
-        if (leader != servers.end() && server.isUp() && server.state != zk::trace::ServerState::Looking)
-            server.vote = {leader->sid, leader->zxid, 0, leader->epoch};
-    shown_ = kept_.front();
-    shownAt_ = at;
+    for (const ServerView& leader : servers)
+        for (auto& [sid, server] : first.servers)
+            if (leader.state == zk::trace::ServerState::Leading && server.phase > Phase::Election &&
+                (!server.vote || server.epoch == leader.epoch))
+                server.vote = {leader.sid, leader.zxid, 0, leader.epoch};
+    forgetFrom(Instant::min());
     indexAll();
     Q_EMIT changed();
 }
@@ -85,6 +100,7 @@ void Recording::begin(const Recorded& recorded) {
     begin(recorded.servers, recorded.start);
     for (const Link& link : recorded.links)
         setLink(link);
+    members_ = recorded.members;
     take(recorded.events);
     notes_ = recorded.notes;
     if (!recorded.hasNewNotes) written_ = notes_;
@@ -97,20 +113,12 @@ Recorded Recording::kept(Instant until) const {
     made.start = start_;
     made.end = std::clamp(until, start_, end_);
     const ElectionScene& first = kept_.front().scene;
-    for (const auto& [sid, server] : first.servers) {
-        ServerView view;
-        static_cast<Seat&>(view) = server;
-        view.sid = sid;
-        view.state = server.state;
-        view.serving = server.phase == Phase::Broadcast;
-        view.epoch = server.epoch;
-        view.zxid = server.zxid;
-        made.servers.push_back(std::move(view));
-    }
+    made.servers = serversOf(first);
     const auto isIn = [&made](const auto& each) { return each.at <= made.end; };
     for (const auto& [from, to] : first.cuts)
         made.links.push_back({start_, from, to, true});
     std::ranges::copy_if(links_, std::back_inserter(made.links), isIn);
+    std::ranges::copy_if(members_, std::back_inserter(made.members), isIn);
     std::ranges::copy_if(notes_, std::back_inserter(made.notes), isIn);
     made.hasNewNotes = hasNewNotes();
     made.events.assign(events_.begin(), events_.begin() + std::ptrdiff_t(countAt(made.end)));
@@ -126,10 +134,11 @@ void Recording::restore(Contents contents) {
     end_ = contents.recorded.end;
     events_ = std::move(contents.recorded.events);
     links_ = std::move(contents.recorded.links);
+    members_ = std::move(contents.recorded.members);
     notes_ = std::move(contents.recorded.notes);
     written_ = std::move(contents.savedNotes);
-    kept_.assign(1, {std::move(contents.first), 0, 0});
-    forgetFrom(0);
+    kept_.assign(1, {std::move(contents.first)});
+    forgetFrom(Instant::min());
     indexAll();
     Q_EMIT changed();
 }
@@ -140,27 +149,21 @@ bool Recording::hasAnythingBetween(Instant from, Instant until) const {
            std::ranges::any_of(notes_, isBetween);
 }
 
-void Recording::setServers(const std::vector<ServerView>& servers) {
-    ElectionScene& first = kept_.front().scene;
-    const bool same =
-        first.servers.size() == servers.size() && std::ranges::all_of(servers, [&](const ServerView& view) {
-            const auto found = first.servers.find(view.sid);
-            return found != first.servers.end() && seatOf(found->second) == seatOf(view);
-        });
-    if (same) return;
-    std::set<Sid> there;
-    for (const ServerView& view : servers) {
-        first.seat(view.sid, view);
-        there.insert(view.sid);
-    }
-    std::vector<Sid> gone;
-    for (const auto& [sid, server] : first.servers)
-        if (!there.contains(sid)) gone.push_back(sid);
-    for (const Sid sid : gone)
-        first.leave(sid);
-    kept_.resize(1);
-    shown_ = kept_.front();
-    shownAt_ = start_;
+void Recording::setServers(const std::vector<ServerView>& servers, Instant at) {
+    const auto seatsOf = [](const std::vector<ServerView>& views) {
+        std::map<Sid, Seat> seats;
+        for (const ServerView& view : views)
+            seats[view.sid] = view;
+        return seats;
+    };
+    std::map<Sid, Seat> seats = seatsOf(servers);
+    if (seats == (members_.empty() ? seatsOf(serversOf(kept_.front().scene)) : members_.back().seats)) return;
+    if (at <= start_ && members_.empty())
+        kept_.front().scene.setSeats(seats);
+    else
+        members_.push_back({at, std::move(seats)});
+    forgetFrom(at);
+    end_ = std::max(end_, at);
     Q_EMIT changed();
 }
 
@@ -173,24 +176,49 @@ void Recording::take(const std::vector<Event>& told) {
     if (sorted.empty()) return;
     const std::size_t from = countAt(sorted.front().at);
     const std::size_t before = events_.size();
+    elections_.invalidate(sorted.front().at);
     unindexFrom(from);
     events_.insert(events_.end(), std::make_move_iterator(sorted.begin()),
                    std::make_move_iterator(sorted.end()));
     if (from < before) { // Some events arrived out of order.
         const auto begin = events_.begin() + std::ptrdiff_t(from);
         std::inplace_merge(begin, events_.begin() + std::ptrdiff_t(before), events_.end(), isEarlier);
-        forgetFrom(from);
+        forgetFrom(events_[from].at);
     }
     for (std::size_t each = from; each < events_.size(); ++each)
         index(each);
     end_ = std::max(end_, events_.back().at);
+    if (keepsElections_ && events_.size() > kMostLabEvents) forgetRoutine();
     if (events_.size() > kMostEvents) forgetOldest();
     Q_EMIT changed();
 }
 
+// The sample before the latest stays, because an event that precedes the latest may still arrive.
+void Recording::sample(const std::vector<ServerView>& servers, Instant at) {
+    const auto first = std::find_if_not(events_.rbegin(), events_.rend(), isSample).base();
+    if (first != events_.end() && first->at != events_.back().at) {
+        const Instant oldest = first->at;
+        const auto from = std::size_t(first - events_.begin());
+        unindexFrom(from);
+        events_.erase(first, events_.begin() + std::ptrdiff_t(countAt(oldest)));
+        forgetFrom(oldest);
+        for (std::size_t each = from; each < events_.size(); ++each)
+            index(each);
+    }
+    take(samplesOf(servers, at));
+    reach(at);
+}
+
+std::vector<Event> Recording::samplesOf(const std::vector<ServerView>& servers, Instant at) {
+    std::vector<Event> commits;
+    for (const ServerView& server : servers)
+        if (server.serving) commits.push_back({at, {}, server.sid, zk::trace::Committed{server.zxid}});
+    return commits;
+}
+
 void Recording::setLink(const Link& link) {
     links_.insert(std::ranges::upper_bound(links_, link.at, {}, &Link::at), link);
-    forgetFrom(countAt(link.at - Duration(1)));
+    forgetFrom(link.at);
     end_ = std::max(end_, link.at); // The next event may be much later.
     Q_EMIT changed();
 }
@@ -198,6 +226,7 @@ void Recording::setLink(const Link& link) {
 void Recording::reach(Instant moment) {
     if (moment <= end_) return;
     end_ = moment;
+    elections_.invalidate(moment);
     Q_EMIT changed();
 }
 
@@ -208,7 +237,8 @@ void Recording::cutAfter(Instant moment) {
     const auto isLater = [moment](const auto& each) { return each.at > moment; };
     std::erase_if(links_, isLater);
     std::erase_if(notes_, isLater);
-    forgetFrom(left);
+    std::erase_if(members_, isLater);
+    forgetFrom(moment);
     end_ = std::max(moment, start_);
     Q_EMIT changed();
 }
@@ -251,12 +281,43 @@ std::size_t Recording::countAt(Instant moment) const {
     return std::size_t(std::ranges::upper_bound(events_, moment, {}, &Event::at) - events_.begin());
 }
 
-// Discards the cached scenes that may include this event.
-void Recording::forgetFrom(std::size_t event) {
-    const std::size_t good = event / kKeepEvery + 1;
-    if (kept_.size() > good) kept_.resize(good);
+Instant Recording::lastActivity() const {
+    const auto event = std::find_if_not(events_.rbegin(), events_.rend(), isSample);
+    return std::max(event == events_.rend() ? start_ : event->at, links_.empty() ? start_ : links_.back().at);
+}
+
+const std::vector<Election>& Recording::elections() const {
+    return elections_.elections({kept_.front().scene, events_, links_, members_, end_});
+}
+
+const Election* Recording::electionAt(Instant moment, Duration tolerance) const {
+    const Election* nearest = nullptr;
+    for (const Election& election : elections()) {
+        const Duration distance =
+            std::max({Duration(0), election.from() - moment, moment - election.until()});
+        if (distance > tolerance) continue;
+        nearest = &election;
+        tolerance = distance;
+    }
+    return nearest;
+}
+
+// Discards the cached scenes and elections that may include this time.
+void Recording::forgetFrom(Instant moment) {
+    const auto earlier =
+        std::size_t(std::ranges::lower_bound(events_, moment, {}, &Event::at) - events_.begin());
+    kept_.resize(std::min(kept_.size(), earlier / kKeepEvery + 1));
     shown_ = kept_.front();
     shownAt_ = start_;
+    elections_.invalidate(moment);
+}
+
+// Discards the older routine events, and the oldest elections too if that frees too little.
+void Recording::forgetRoutine() {
+    zk::recording::eraseRoutineEvents(events_, events_[events_.size() - kMostLabEvents / 8].at);
+    forgetFrom(Instant::min());
+    indexAll();
+    if (events_.size() > kMostLabEvents * 3 / 4) forgetOldest();
 }
 
 void Recording::forgetOldest() {
@@ -267,11 +328,11 @@ void Recording::forgetOldest() {
     const std::size_t gone = countAt(until);
     events_.erase(events_.begin(), events_.begin() + std::ptrdiff_t(gone));
     std::erase_if(links_, [until](const Link& link) { return link.at <= until; });
+    std::erase_if(members_, [until](const auto& members) { return members.at <= until; });
     std::erase_if(notes_, [until](const Note& note) { return note.at < until; });
     start_ = until;
     kept_.assign(1, first);
-    shown_ = kept_.front();
-    shownAt_ = start_;
+    forgetFrom(Instant::min());
     indexAll();
 }
 
@@ -355,18 +416,20 @@ void Recording::unindexFrom(std::size_t first) {
 
 // Advances a scene to the time `until`. `events` is the number of events up to that time.
 void Recording::play(Kept& kept, std::size_t events, Instant until) const {
-    const auto link = [&](Instant moment) {
+    const auto applyChanges = [&](Instant moment) {
+        for (; kept.members < members_.size() && members_[kept.members].at <= moment; ++kept.members)
+            kept.scene.setSeats(members_[kept.members].seats);
         for (; kept.links < links_.size() && links_[kept.links].at <= moment; ++kept.links) {
             const Link& next = links_[kept.links];
             kept.scene.setLink(next.from, next.to, next.cut, next.at);
         }
     };
     while (kept.events < events) {
-        link(events_[kept.events].at);
+        applyChanges(events_[kept.events].at);
         kept.scene.take(events_[kept.events]);
         if (++kept.events == kept_.size() * kKeepEvery) kept_.push_back(kept);
     }
-    link(until);
+    applyChanges(until);
 }
 
 const ElectionScene& Recording::sceneAt(Instant moment) const {

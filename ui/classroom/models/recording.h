@@ -9,6 +9,7 @@
 
 #include "ensemble/election_scene.h"
 #include "ensemble/ensemble.h"
+#include "recording/elections.h"
 #include "recording/recorded.h"
 #include "ui/classroom/models/event_axis.h"
 
@@ -28,6 +29,8 @@ using zk::ensemble::Phase;
 using zk::ensemble::Prediction;
 using zk::ensemble::SceneServer;
 using zk::ensemble::Wait;
+using zk::recording::Election;
+using zk::recording::ElectionStep;
 
 class Recording : public QObject {
     Q_OBJECT
@@ -35,6 +38,8 @@ class Recording : public QObject {
   public:
     // Beyond this limit, the older half of the events is discarded.
     static constexpr std::size_t kMostEvents = zk::recording::Recorded::kMostEvents;
+    // The limit for a lab, whose recording is never closed. See keepElections().
+    static constexpr std::size_t kMostLabEvents = 40'000;
     static constexpr std::size_t kNone = SIZE_MAX;
     // A message that has not been received after this time counts as lost. See isLost().
     static constexpr Duration kLostAfter = std::chrono::milliseconds(500);
@@ -78,9 +83,17 @@ class Recording : public QObject {
     void restore(Contents contents);
     // Returns true if there is an event, a change to a link or a note after `from`, up to `until`.
     bool hasAnythingBetween(Instant from, Instant until) const;
-    // Updates the set of servers. Changes of state arrive as events instead.
-    void setServers(const std::vector<zk::ensemble::ServerView>& servers);
+    // Sets the list of servers from this time on. Changes of state arrive as events instead.
+    void setServers(const std::vector<zk::ensemble::ServerView>& servers, Instant at);
     void take(const std::vector<zk::trace::Event>& events);
+    // Records how far the serving servers have committed. A series of samples without other events between
+    // them takes the space of two.
+    void sample(const std::vector<zk::ensemble::ServerView>& servers, Instant at);
+    // Returns the events that sample() records.
+    static std::vector<zk::trace::Event> samplesOf(const std::vector<zk::ensemble::ServerView>& servers,
+                                                   Instant at);
+    // Lowers the limit to kMostLabEvents. At the limit, routine events are discarded before elections.
+    void keepElections() { keepsElections_ = true; }
     void setLink(const Link& link);
     // Extends the recording to this time. All events up to it must have been delivered.
     void reach(Instant moment);
@@ -111,6 +124,13 @@ class Recording : public QObject {
     // Returns, for each server, the indexes into events() of its state changes.
     const std::map<Sid, std::vector<std::size_t>>& changes() const { return changes_; }
 
+    // Returns the time of the last event or change of a link, not counting samples.
+    Instant lastActivity() const;
+    // Returns the recent elections, oldest first. The reference is valid until the recording changes.
+    const std::vector<Election>& elections() const;
+    // Returns the election that is closest to this time, or null if there is none within `tolerance`.
+    const Election* electionAt(Instant moment, Duration tolerance = {}) const;
+
     // Returns the scene at this time. The reference is valid until the next call.
     const ElectionScene& sceneAt(Instant moment) const;
     // Returns the messages in flight. Each stays visible for at least `least`, even if it arrived sooner.
@@ -126,10 +146,11 @@ class Recording : public QObject {
   private:
     struct Kept {
         ElectionScene scene;
-        std::size_t events = 0, links = 0; // These count the items that have been applied to the scene.
+        std::size_t events = 0, links = 0, members = 0; // These count the items that the scene includes.
     };
 
-    void forgetFrom(std::size_t event);
+    void forgetFrom(Instant moment);
+    void forgetRoutine();
     void forgetOldest();
     std::size_t arriving(const zk::trace::Event& event) const;
     void receive(std::size_t event);
@@ -143,9 +164,11 @@ class Recording : public QObject {
     Instant start_{}, end_{};
     std::vector<zk::trace::Event> events_;
     std::vector<Link> links_;
+    std::vector<zk::recording::Members> members_;
     std::vector<Note> notes_;
     mutable std::vector<Note> written_; // The notes as last saved or loaded.
-    bool isOver_ = false;
+    bool isOver_ = false, keepsElections_ = false;
+    mutable zk::recording::ElectionIndex elections_;
     EventAxis axis_;
     std::optional<EventAxis> sharedAxis_;
     std::vector<Message> messages_;
@@ -157,5 +180,8 @@ class Recording : public QObject {
     mutable Kept shown_;                                    // The scene that was requested last.
     mutable Instant shownAt_{};
 };
+
+// Returns the servers of a scene with their seats, states, epochs and zxids.
+std::vector<zk::ensemble::ServerView> serversOf(const ElectionScene& scene);
 
 } // namespace viv

@@ -85,6 +85,11 @@ DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* less
                        .shortest = playback.span(kLeastMessageScreenTime)};
     if (lesson == nullptr) {
         input.caption = latestNoteOf(staged);
+        input.step = playback.electionStep();
+        if (input.step == nullptr) return input;
+        input.election = playback.election();
+        input.since = input.election->from();
+        if (playback.plays()) input.stepProgress = playback.stepProgress();
         return input;
     }
     // The last frame of the previous step remains until the current step has run.

@@ -56,7 +56,7 @@ Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson);
 // Returns the size in units at which to lay out the slide for a screen of this size in pixels. The result has
 // the proportions of the screen. It is larger than usual if the text or the diagram needs more space.
 QSizeF slideSizeFor(const Slide& slide, const DiagramInput& input, QSizeF screen);
-// Returns the whole slide with its diagram. The size is at least 900×585 units. If the text leaves no room
+// Returns the whole slide with its diagram. The size comes from slideSizeFor(). If the text leaves no room
 // for the diagram, the frame is taller than `size`.
 Frame layOutSlide(const Slide& slide, const DiagramInput& input, QSizeF size);
 

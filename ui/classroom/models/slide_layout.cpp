@@ -271,8 +271,11 @@ void describeSlide(Canvas& canvas, const Slide& slide) {
 
 QSizeF slideSizeFor(const Slide& slide, const DiagramInput& input, QSizeF screen) {
     constexpr int kMostAttempts = 24;
-    QSizeF size =
-        (screen.isEmpty() ? kSmallestSlide : screen).scaled(kSmallestSlide, Qt::KeepAspectRatioByExpanding);
+    QSizeF smallest = kSmallestSlide;
+    // Above a chart, a slide is so low that it cannot spare the room of a band that it does not have.
+    if (screen.width() > 2 * screen.height() && layOutBand(slide, input, smallest.width()).size.isEmpty())
+        smallest.rheight() -= kSlideBand;
+    QSizeF size = (screen.isEmpty() ? smallest : screen).scaled(smallest, Qt::KeepAspectRatioByExpanding);
     for (int attempt = 0; attempt < kMostAttempts; ++attempt, size *= 1.06) {
         const double height =
             size.height() - kSlideHeader - layOutBand(slide, input, size.width()).size.height();

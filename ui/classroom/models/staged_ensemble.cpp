@@ -13,6 +13,11 @@ using zk::ensemble::LinkVerb;
 namespace {
 
 constexpr int kPassMs = 33;
+// A message of a lab is animated for at most this long.
+constexpr Duration kMessageAnimation = std::chrono::milliseconds(600);
+// A lab is busy if it commits this many transactions between two samples, and for some time afterwards.
+constexpr std::int64_t kBusyCommits = 3;
+constexpr Duration kBusyFor = std::chrono::seconds(1);
 
 } // namespace
 
@@ -20,43 +25,109 @@ StagedEnsemble::StagedEnsemble(LiveEnsemble& ensemble, std::shared_ptr<zk::ensem
                                Time time)
     : ensemble_(&ensemble), transactions_(ensemble.listenToTransactions()), dialer_(std::move(dialer)),
       simulated_(ensemble.isSimulated()), playback_(recording_), led_(time == Time::Led) {
-    recording_.begin(ensemble.view().servers, simulated_ ? Instant() : LiveEnsemble::now());
-    for (const auto& [from, to] : ensemble.view().cuts)
-        recording_.setLink({recording_.start(), from, to, true});
+    begin(ensemble.view(), simulated_ ? Instant() : LiveEnsemble::now());
     connect(&ensemble, &LiveEnsemble::told, &recording_, &Recording::take);
-    connect(&ensemble, &LiveEnsemble::viewChanged, this,
-            [this] { recording_.setServers(ensemble_->view().servers); });
+    connect(&ensemble, &LiveEnsemble::viewChanged, this, &StagedEnsemble::followView);
     connect(&ensemble, &LiveEnsemble::missed, this, &StagedEnsemble::onMissed);
     connect(&ensemble, &LiveEnsemble::refused, this, &StagedEnsemble::said);
     connect(&playback_, &Playback::needed, this, &StagedEnsemble::runTo);
     playback_.seek(recording_.start());
     if (simulated_) return;
-    cuts_ = ensemble.view().cuts;
-    connect(&ensemble, &LiveEnsemble::viewChanged, this, &StagedEnsemble::followCuts);
+    recording_.keepElections();
+    viewed_ = recording_.start();
+    connect(&ensemble, &LiveEnsemble::told, this, &StagedEnsemble::showWrite);
+    // A replay then starts with the zxids that the servers had when the user acted.
+    connect(&ensemble, &LiveEnsemble::aboutToAct, this, &StagedEnsemble::sample);
+    ensemble.recentElections([alive = QPointer(this)](const zk::ensemble::RecentElections& recent) {
+        if (alive) alive->prepend(recent);
+    });
     pass_.setSingleShot(true);
     pass_.setInterval(kPassMs);
     connect(&pass_, &QTimer::timeout, this, [this] { recording_.reach(LiveEnsemble::now()); });
     connect(&playback_, &Playback::moved, this, &StagedEnsemble::passTime);
-    playback_.setFollows(true);
+    playback_.setStepTime(std::chrono::seconds(1));
+    playback_.follow();
 }
 
-// Records the changes to a lab's links, which the lab's menus and other programs can also make.
-void StagedEnsemble::followCuts() {
-    const zk::ensemble::Links before = std::exchange(cuts_, ensemble_->view().cuts);
+void StagedEnsemble::begin(const zk::ensemble::EnsembleView& view, Instant at) {
+    recording_.begin(view.servers, at);
+    cuts_ = view.cuts;
+    for (const auto& [from, to] : cuts_)
+        recording_.setLink({at, from, to, true});
+}
+
+void StagedEnsemble::followView() {
+    if (simulated_) return recording_.setServers(ensemble_->view().servers, recording_.start());
+    const Instant unchangedAt = std::exchange(viewed_, LiveEnsemble::now());
+    recordView(ensemble_->view(), unchangedAt, viewed_);
+}
+
+// Records the changes to a lab's members and links, which its menus and other programs can also make. They
+// happened between the two times, and must precede the events that they made possible.
+void StagedEnsemble::recordView(const zk::ensemble::EnsembleView& view, Instant unchangedAt, Instant at) {
+    const Instant earliest = unchangedAt + Duration(1);
+    recording_.setServers(view.servers, earliest);
     std::vector<zk::ensemble::Link> changed;
-    std::ranges::set_symmetric_difference(before, cuts_, std::back_inserter(changed));
-    const Instant at = LiveEnsemble::now();
-    for (const zk::ensemble::Link& link : changed)
-        recording_.setLink({at, link.from, link.to, cuts_.contains(link)});
+    std::ranges::set_symmetric_difference(cuts_, view.cuts, std::back_inserter(changed));
+    cuts_ = view.cuts;
+    for (const zk::ensemble::Link& link : changed) {
+        const bool cut = cuts_.contains(link);
+        recording_.setLink({cut ? at : earliest, link.from, link.to, cut});
+    }
+}
+
+// Puts what the lab remembers before the events that have been recorded since the console attached to it.
+void StagedEnsemble::prepend(const zk::ensemble::RecentElections& recent) {
+    const zk::recording::Recorded since = recording_.kept(recording_.end());
+    if (!ensemble_ || recent.views.empty() || recent.views.front().at >= since.start) return;
+    const bool followed = playback_.follows();
+    playback_.pause();
+    std::vector<zk::trace::Event> events;
+    std::ranges::copy_if(recent.events, std::back_inserter(events),
+                         [&](const auto& event) { return event.at < since.start; });
+    events.insert(events.end(), since.events.begin(), since.events.end());
+    begin(recent.views.front().view, recent.views.front().at);
+    for (const auto& [unchangedAt, at, view] : recent.views) {
+        recordView(view, unchangedAt, at);
+        std::ranges::copy(Recording::samplesOf(view.servers, at), std::back_inserter(events));
+    }
+    recording_.take(events);
+    followView();
+    if (followed) playback_.follow();
+}
+
+void StagedEnsemble::sample() {
+    if (!ensemble_ || simulated_) return;
+    viewed_ = LiveEnsemble::now();
+    std::map<Sid, zk::Zxid> zxids;
+    for (const zk::ensemble::ServerView& server : ensemble_->view().servers) {
+        if (!server.serving) continue;
+        zxids[server.sid] = server.zxid;
+        const auto before = sampled_.find(server.sid);
+        if (before != sampled_.end() && before->second.epoch() == server.zxid.epoch() &&
+            server.zxid.value - before->second.value >= kBusyCommits)
+            busyUntil_ = viewed_ + kBusyFor;
+    }
+    if (!watched_ || viewed_ < busyUntil_)
+        transactions_.reset();
+    else if (!transactions_)
+        transactions_ = ensemble_->listenToTransactions();
+    if (std::exchange(sampled_, zxids) != zxids) recording_.sample(ensemble_->view().servers, viewed_);
+    // An election without a result ends only when enough time has passed.
+    if (watched_ && !recording_.elections().empty() && recording_.elections().back().inProgress)
+        recording_.reach(viewed_);
 }
 
 // Servers report no events while they wait, so the recording is extended to let their timeouts count down.
 void StagedEnsemble::passTime() {
-    if (!pass_.isActive() && awaitsTimeout()) pass_.start();
+    if (!pass_.isActive() && isAnimated()) pass_.start();
 }
 
-bool StagedEnsemble::awaitsTimeout() const {
-    return transactions_ && playback_.follows() && scene().waitsAt(playback_.moment());
+bool StagedEnsemble::isAnimated() const {
+    if (!watched_ || !playback_.follows()) return false;
+    const auto& messages = recording_.messages();
+    return scene().waitsAt(playback_.moment()) ||
+           (!messages.empty() && playback_.moment() - messages.back().sent < kMessageAnimation);
 }
 
 StagedEnsemble::StagedEnsemble(const zk::recording::Recorded& recorded)
@@ -69,7 +140,7 @@ StagedEnsemble::StagedEnsemble(zk::health::MonitorService& monitors, const zk::c
     : simulated_(false), playback_(recording_),
       polled_(std::make_unique<PolledServers>(monitors, remote, recording_)) {
     playback_.seek(recording_.start());
-    playback_.setFollows(true);
+    playback_.follow();
 }
 
 StagedEnsemble::~StagedEnsemble() = default;
@@ -80,14 +151,11 @@ zk::recording::Recorded StagedEnsemble::kept() const {
 
 void StagedEnsemble::setWatched(bool watched) {
     if (polled_) return polled_->setPolling(watched);
-    if (simulated_ || !ensemble_ || watched == (transactions_ != nullptr)) return;
-    if (!watched) return transactions_.reset();
-    transactions_ = ensemble_->listenToTransactions();
+    if (simulated_ || !ensemble_) return;
+    watched_ = watched;
     ensemble_->look();
-    std::vector<zk::trace::Event> reached; // Catches up on commits made while the ensemble was hidden.
-    for (const auto& server : ensemble_->view().servers)
-        reached.push_back({LiveEnsemble::now(), {}, server.sid, zk::trace::Committed{server.zxid}});
-    recording_.take(reached);
+    sample();
+    recording_.reach(viewed_);
 }
 
 // --- Time ---
@@ -116,7 +184,8 @@ void StagedEnsemble::onMissed() {
     const Instant now = simulated_ ? recording_.end() : LiveEnsemble::now();
     std::vector<zk::trace::Event> states;
     for (const auto& server : ensemble_->view().servers)
-        if (recording_.sceneAt(now).servers.at(server.sid).state != server.state)
+        if (const auto& known = recording_.sceneAt(now).servers;
+            known.contains(server.sid) && known.at(server.sid).state != server.state)
             states.push_back(
                 {now, {}, server.sid, zk::trace::StateChanged{server.state, server.zxid, server.epoch, {}}});
     recording_.take(states);
@@ -127,7 +196,10 @@ void StagedEnsemble::onMissed() {
 // Performs an action. A simulation is first rewound to the playback position, and continues from there.
 void StagedEnsemble::now(std::function<void(Instant)> act, bool alwaysForks) {
     if (!ensemble_) return;
-    if (!simulated_) return act(LiveEnsemble::now());
+    if (!simulated_) {
+        if (watched_) playback_.follow();
+        return act(LiveEnsemble::now());
+    }
     if (switching_) return afterPendingCalls([this, act, alwaysForks] { now(act, alwaysForks); });
     const Instant moment = playback_.moment(), seen = playback_.seen();
     // While a rewind is pending, the later events have already been dealt with.
@@ -168,6 +240,18 @@ void StagedEnsemble::continueFrom(Instant moment) {
     runTo(moment + 2 * Playback::kAhead);
 }
 
+std::vector<zk::ensemble::ServerView> StagedEnsemble::servers() const {
+    return ensemble_ && !simulated_ ? ensemble_->view().servers : serversOf(scene());
+}
+
+zk::ensemble::Links StagedEnsemble::cuts() const {
+    if (ensemble_ && !simulated_) return ensemble_->view().cuts;
+    zk::ensemble::Links links;
+    for (const auto& [from, to] : scene().cuts)
+        links.insert({from, to});
+    return links;
+}
+
 void StagedEnsemble::act(Verb verb, Sid sid) {
     now([this, verb, sid](Instant) { ensemble_->act(verb, sid); });
 }
@@ -177,7 +261,7 @@ void StagedEnsemble::actOnAll(Verb verb) {
 }
 
 void StagedEnsemble::setOneWay(Sid from, Sid to, bool cut, Instant at) {
-    if (scene().cuts.contains({from, to}) == cut) return;
+    if (cuts().contains({from, to}) == cut) return;
     ensemble_->actOnLink(cut ? LinkVerb::Cut : LinkVerb::Heal, from, to,
                          [this, from, to, cut, at](bool worked) {
                              if (worked && simulated_) recording_.setLink({at, from, to, cut});
@@ -193,14 +277,16 @@ void StagedEnsemble::setLinks(const Links& links, bool cut) {
 
 void StagedEnsemble::isolate(Sid sid, bool cut) {
     Links links;
-    for (const auto& [other, server] : scene().servers)
-        if (other != sid) links.emplace_back(sid, other);
+    for (const zk::ensemble::ServerView& other : servers())
+        if (other.sid != sid) links.emplace_back(sid, other.sid);
     setLinks(links, cut);
 }
 
 void StagedEnsemble::healAll() {
-    const auto& cuts = scene().cuts;
-    setLinks({cuts.begin(), cuts.end()}, false);
+    Links links;
+    for (const auto& [from, to] : cuts())
+        links.emplace_back(from, to);
+    setLinks(links, false);
 }
 
 Session* StagedEnsemble::client() {
@@ -217,11 +303,19 @@ void StagedEnsemble::createZnode() {
     now([this](Instant) {
         Session* const creates = client();
         if (creates == nullptr) return;
+        awaitsWrite_ = !simulated_ && transactions_;
         creates->create("/znode-", {}, zk::jute::CreateMode::PersistentSequential, this,
                         [this](const zk::Result<zk::client::Created>& made) {
                             if (!made) Q_EMIT said(failureSentence(Deed::Create, "/znode-", made.error()));
                         });
     });
+}
+
+// Plays the user's own write to a lab in slow motion.
+void StagedEnsemble::showWrite(const std::vector<zk::trace::Event>& events) {
+    const auto first = std::ranges::find_if(events, [](const auto& event) { return isOfTransaction(event); });
+    if (first != events.end() && std::exchange(awaitsWrite_, false) && playback_.follows())
+        playback_.seek(first->at);
 }
 
 // --- Endings ---

@@ -1,9 +1,10 @@
 // StagedEnsemble is the ensemble that the classroom shows: its recording, its playback, and the actions on
 // it. An ensemble that was loaded from a file has no servers and supports no actions.
 //
-// On a live ensemble, actions take effect immediately. A simulated ensemble advances as playback requires. An
-// action on it takes effect at the playback position. If later events have been shown, they are kept as
-// another ending, which the user can switch to and continue. Use this class on the GUI thread only.
+// On a live ensemble, actions take effect immediately, and playback returns to the present. A simulated
+// ensemble advances as playback requires. An action on it takes effect at the playback position. If later
+// events have been shown, they are kept as another ending, which the user can switch to and continue. Use
+// this class on the GUI thread only.
 #pragma once
 
 #include "ui/bridge/live_ensemble.h"
@@ -15,6 +16,7 @@
 #include <QTimer>
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -70,11 +72,17 @@ class StagedEnsemble : public QObject {
     // The external driver calls this after it has run the simulation up to `until` and made these changes to
     // links. `done` is called when the events are ready to be shown.
     void catchUp(Instant until, const std::vector<Recording::Link>& links, std::function<void()> done);
-    // Sets whether the ensemble is on screen. A lab's individual transactions are recorded, and a remote
-    // ensemble is polled, only during that time.
+    // Sets whether the ensemble is on screen. A remote ensemble is polled only during that time. A lab's
+    // individual transactions are recorded only during that time, and only if they are few.
     void setWatched(bool watched);
-    // Returns true while the recording of a live ensemble grows without events, because a timeout is running.
-    bool isPassingTime() const { return pass_.isActive() || awaitsTimeout(); }
+    // Records the zxids of a lab's servers. Call it about ten times per second, after LiveEnsemble::look().
+    void sample();
+    // Returns true while the recording of a live ensemble grows without events, because something moves.
+    bool isPassingTime() const { return pass_.isActive() || isAnimated(); }
+
+    // These return what an action would find: the present of a lab, or else the playback position.
+    std::vector<zk::ensemble::ServerView> servers() const;
+    zk::ensemble::Links cuts() const;
 
     void act(Verb verb, Sid sid);
     void actOnAll(Verb verb);
@@ -122,9 +130,13 @@ class StagedEnsemble : public QObject {
     void setOneWay(Sid from, Sid to, bool cut, Instant at);
     void runTo(Instant until);
     void onMissed();
-    void followCuts();
+    void begin(const zk::ensemble::EnsembleView& view, Instant at);
+    void followView();
+    void recordView(const zk::ensemble::EnsembleView& view, Instant unchangedAt, Instant at);
+    void prepend(const zk::ensemble::RecentElections& recent);
+    void showWrite(const std::vector<zk::trace::Event>& events);
     void passTime();
-    bool awaitsTimeout() const;
+    bool isAnimated() const;
     Session* client();
 
     QPointer<LiveEnsemble> ensemble_;
@@ -140,7 +152,12 @@ class StagedEnsemble : public QObject {
     QPointer<Session> lent_;
     std::unique_ptr<Session> client_; // client() creates the session on first use.
     Instant asked_{};                 // The time up to which the simulation has been asked to run.
-    QTimer pass_;                     // Extends a live recording while a timeout is running.
+    QTimer pass_;                     // Extends a live recording while something moves.
+    Instant viewed_{};                // The time at which a lab's view was last read.
+    Instant busyUntil_{};             // A lab has too many transactions to record them until this time.
+    std::map<Sid, zk::Zxid> sampled_; // The zxids of a lab's serving servers at the last sample.
+    bool watched_ = true;
+    bool awaitsWrite_ = false; // The user has written to a lab, and the write has not been played yet.
     bool led_ = false;
     bool switching_ = false; // The recording does not hold the requested ending yet.
     int turning_ = 0; // The number of actions waiting for a rewind. The simulation pauses until it is 0.

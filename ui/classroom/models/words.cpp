@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 namespace viv {
@@ -57,12 +58,16 @@ Words::Reason Words::reasonOf(const SceneServer& server) {
         return plain(tr("majority vote"), tr("A majority votes for server %1.").arg(winner));
     if (server.joined)
         return plain(tr("existing leader"), tr("Server %1 is already the leader.").arg(winner));
-    if (now.round != before.round)
+    if (now.round > before.round)
         return larger(tr("newer round"), QString::number(now.round), QString::number(before.round), {},
                       tr("Round %1 started, so all servers vote again.").arg(now.round));
     // The older election ignores epochs, and it abandons a better candidate that does not respond.
     if (server.polls && std::pair(now.zxid, now.leader) < std::pair(before.zxid, before.leader))
         return plain(tr("no response"), tr("Server %1 did not respond.").arg(loser));
+    // A voter without weight loses whatever its numbers are, and a recording may lack events.
+    if (!server.polls && std::tie(now.peerEpoch, now.zxid, now.leader) <
+                             std::tie(before.peerEpoch, before.zxid, before.leader))
+        return {};
     if (!server.polls && now.peerEpoch != before.peerEpoch)
         return larger(tr("larger epoch"), QString::number(now.peerEpoch), QString::number(before.peerEpoch),
                       tr("zxids do not matter"),

@@ -27,8 +27,9 @@
 namespace viv {
 
 namespace {
-constexpr int kPageHeightForMessages = 720; // On a lower page, the timeline of messages starts collapsed.
-}
+// On lower pages, the timeline of messages and the chart of a lab start collapsed.
+constexpr int kPageHeightForMessages = 720, kPageHeightForChart = 560;
+} // namespace
 
 ClassroomPage::~ClassroomPage() {
     if (viewing_) model_.removeViewer();
@@ -79,9 +80,12 @@ void ClassroomPage::showCurrent() {
     }
 }
 
-// Calls `replace`, after a confirmation if unsaved notes would be lost. A recording from a file is kept.
+// Calls `replace`, after a confirmation if unsaved notes would be lost. The recording of a file or a lab is
+// kept.
 void ClassroomPage::replaceEnsemble(const std::function<void()>& replace) {
-    if (staged() == nullptr || staged()->recording().isOver() || !staged()->hasNewNotes()) return replace();
+    if (staged() == nullptr || staged()->recording().isOver() || model_.lab() != nullptr ||
+        !staged()->hasNewNotes())
+        return replace();
     showCurrent(); // The toolbar must not show the new choice if the user declines.
     records_->letGo(replace);
 }
@@ -90,6 +94,7 @@ void ClassroomPage::showEnsemble() {
     using enum ClassroomModel::Problem;
     comparison_->end();
     if (viewing_) present(staged());
+    arrange();
     place_->setCurrentIndex(staged() != nullptr ? 1 : 0);
     switch (model_.problem()) {
     case None: return empty_->clear();
@@ -115,24 +120,46 @@ void ClassroomPage::showLesson() {
     if (lesson() != nullptr && isVisible()) takeFocus();
 }
 
-// Shows and hides the parts of the page. In presentation mode, only the view remains.
+// Shows and hides the parts of the page. In presentation mode, only the view and the chart remain.
 void ClassroomPage::arrange() {
+    const bool showsChart = wantsChart_.value_or(model_.lab() != nullptr && height() >= kPageHeightForChart);
     const bool showsMessages =
-        wantsMessages_.value_or(lesson() == nullptr && height() >= kPageHeightForMessages);
+        !showsChart && wantsMessages_.value_or(lesson() == nullptr && height() >= kPageHeightForMessages);
     for (QWidget* each : std::initializer_list<QWidget*>{head_, viewBar_, time_})
         each->setVisible(!presenting_);
     faultArea_->setVisible(presenting_);
     time_->notes().setEnabled(!presenting_); // Otherwise its shortcut would start editing an invisible note.
     panel_->setVisible(!presenting_ && lesson() != nullptr);
-    chart_->setVisible(!presenting_ && viewBar_->chartButton().isChecked());
+    chart_->setVisible(showsChart);
+    viewBar_->chartButton().setChecked(showsChart);
     messages_->setVisible(!presenting_ && showsMessages);
     viewBar_->messagesButton().setChecked(showsMessages);
 }
 
 void ClassroomPage::showMessages(bool shown) {
     wantsMessages_ = shown;
-    if (shown) viewBar_->chartButton().setChecked(false); // There is room for only one of the two.
+    if (shown) wantsChart_ = false; // There is room for only one of the two.
     arrange();
+}
+
+void ClassroomPage::showChart(bool shown) {
+    wantsChart_ = shown;
+    wantsMessages_ = false;
+    arrange();
+}
+
+void ClassroomPage::replayElection(const OpenLab& lab, std::optional<Instant> during) {
+    replaceEnsemble([this, wanted = QPointer(&lab), during] {
+        if (!wanted) return;
+        if (model_.lab() != wanted) model_.choose(*wanted);
+        if (model_.lab() != wanted) return;
+        const Recording& recording = staged()->recording();
+        const Election* const election = during ? recording.electionAt(*during, std::chrono::seconds(1))
+                                                : recording.electionAt(recording.end(), Duration::max());
+        if (election != nullptr) return staged()->playback().playFrom(election->steps.front());
+        Q_EMIT said(during ? tr("This election is too old to be replayed.")
+                           : tr("This lab has no recent election. Crash its leader to start one."));
+    });
 }
 
 void ClassroomPage::takeFocus() {
@@ -166,10 +193,11 @@ void ClassroomPage::setViewing(bool viewing) {
 void ClassroomPage::present(StagedEnsemble* staged) {
     view_->show(staged);
     happened_->show(staged);
-    acts_->show(staged);
+    acts_->show(staged, staged != nullptr ? model_.lab() : nullptr);
     records_->show(staged);
     time_->show(staged);
     showChartOf(staged);
+    Q_EMIT shownChanged();
 }
 
 // If there is a lesson, the step keys move through it, so that a remote can drive it. Both keys return to a

@@ -59,8 +59,15 @@ class ClassroomPage : public QWidget, public Workspace {
     // Returns the current lesson, or null if there is none.
     LessonPlay* lesson() const { return model_.lesson(); }
 
+    // Shows a lab and replays its election at this time, or else its last one. The page must be visible.
+    void replayElection(const OpenLab& lab, std::optional<Instant> during = {});
+    // Returns true if the user sees this page, in the window or as a presentation.
+    bool isOnScreen() const { return viewing_; }
+
   Q_SIGNALS:
     void said(const QString& sentence);
+    // Emitted when the page appears or disappears, or shows another ensemble.
+    void shownChanged();
 
   protected:
     void showEvent(QShowEvent* event) override;
@@ -85,6 +92,7 @@ class ClassroomPage : public QWidget, public Workspace {
     void replaceEnsemble(const std::function<void()>& replace);
     void arrange();
     void showMessages(bool shown);
+    void showChart(bool shown);
     void takeFocus();
     void setViewing(bool viewing);
     void present(StagedEnsemble* staged);
@@ -112,11 +120,11 @@ class ClassroomPage : public QWidget, public Workspace {
     TimeBar* time_;
     ZxidChart* chart_;
     std::unique_ptr<QObject> chartLink_; // Owns the connections from the ensemble to the chart.
-    std::vector<OpenLab*> labs_;
     QWidget* faultArea_; // Only presentation mode shows this area. An empty bar in it hides itself.
     FaultBar* faults_;
     QuietMessage* done_;
     std::optional<bool> wantsMessages_; // This is empty until the user shows or hides the timeline.
+    std::optional<bool> wantsChart_;    // This is empty until the user shows or hides the chart.
     bool presenting_ = false;
     bool viewing_ = false; // The model counts this widget as a viewer.
 };

@@ -1,8 +1,11 @@
-// Feeds the classroom's zxid chart, which ends at the playback position.
+// Feeds the classroom's zxid chart. A lab's chart ends at the present, and any other at the playback
+// position.
 #include "ui/classroom/views/classroom_page.h"
 
 #include "ui/classroom/models/polled_servers.h"
 #include "ui/labs/views/zxid_chart.h"
+
+#include <algorithm>
 
 namespace viv {
 
@@ -23,21 +26,35 @@ static zk::health::ZxidRecorder replayedZxids(const Recording& recording) {
     return recorder;
 }
 
+// Returns the time just before the election's first decision, which the chart's band for it contains.
+static std::optional<Instant> votingTimeOf(const Election* election) {
+    if (election == nullptr) return {};
+    const auto decided = std::ranges::find(election->steps, ElectionStep::Kind::Decided, &ElectionStep::kind);
+    return decided == election->steps.end() ? election->until() : decided->from - Duration(1);
+}
+
 void ClassroomPage::showChartOf(StagedEnsemble* shown) {
     chartLink_ = std::make_unique<QObject>();
-    if (shown == nullptr) return chart_->setSource({});
+    OpenLab* const lab = shown != nullptr ? model_.lab() : nullptr;
+    chart_->setSource({});
+    chart_->follow(lab, nullptr);
+    chart_->setElectionsActivatable(lab != nullptr);
+    chart_->highlightElection({});
+    if (shown == nullptr) return;
+    if (lab != nullptr) {
+        connect(&shown->playback(), &Playback::changed, chartLink_.get(),
+                [this, shown] { chart_->highlightElection(votingTimeOf(shown->playback().election())); });
+        return;
+    }
     const auto replay = std::make_shared<std::optional<zk::health::ZxidRecorder>>();
     connect(&shown->playback(), &Playback::moved, chartLink_.get(), [this] { chart_->invalidate(); });
     connect(&shown->recording(), &Recording::changed, chartLink_.get(), [this, replay] {
         replay->reset();
         chart_->invalidate();
     });
-    chart_->setSource([this, replay, source = QPointer(shown)](std::chrono::seconds range) {
+    chart_->setSource([replay, source = QPointer(shown)](std::chrono::seconds range) {
         if (!source) return zk::health::MetricHistory();
         const Instant moment = source->playback().moment();
-        // The recording of a lab lacks the transactions from the times when the classroom was hidden.
-        for (const OpenLab* lab : labs_)
-            if (source->isOf(lab->ensemble())) return lab->progress().history(moment, range, {});
         std::optional<zk::health::ZxidRecorder>& recorder = *replay;
         if (!recorder) recorder = replayedZxids(source->recording());
         return recorder->history(moment, range, {});

@@ -95,10 +95,7 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     auto* page = new QHBoxLayout;
     page->setSpacing(0);
     page->addWidget(panel_);
-    auto* picture = new QVBoxLayout;
-    picture->addWidget(place_, 1);
-    picture->addWidget(time_);
-    page->addLayout(picture, 1);
+    page->addWidget(place_, 1);
     column->addLayout(page, 1);
     faultArea_ = makeFaultArea();
     column->addWidget(faultArea_);
@@ -121,24 +118,28 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     followModel();
 }
 
-// Creates the diagram with its bar, and below them the collapsible timeline of messages.
+// Creates the diagram between its bars, and below them the timeline of messages or the chart.
 QWidget* ClassroomPage::makeWorkArea() {
     const auto stack = [](QWidget* parent, std::initializer_list<QWidget*> parts) {
         auto* column = makeInnerColumn(parent, 0);
         for (QWidget* each : parts)
-            column->addWidget(each, column->count() == 0 ? 0 : 1);
+            column->addWidget(each, column->count() == 1 ? 1 : 0);
         return parent;
     };
     auto* work = new QSplitter(Qt::Vertical, this);
     viewBar_ = new ViewBar(*view_, this);
     messages_ = new QWidget(this);
     comparison_ = new Comparison(*happened_, messages_);
-    work->addWidget(stack(new QWidget(this), {viewBar_, view_}));
+    work->addWidget(stack(new QWidget(this), {viewBar_, view_, time_}));
     work->addWidget(stack(messages_, {makeFilters(), happened_, comparison_}));
+    static_cast<QBoxLayout*>(messages_->layout())->setStretchFactor(comparison_, 1);
     chart_ = new ZxidChart(this);
+    connect(chart_, &ZxidChart::electionActivated, this, [this](Instant during) {
+        if (model_.lab() != nullptr) replayElection(*model_.lab(), during);
+    });
     work->addWidget(chart_);
-    connect(&viewBar_->chartButton(), &QToolButton::clicked, this, [this] { showMessages(false); });
-    work->setSizes({700, 300, 400});
+    connect(&viewBar_->chartButton(), &QToolButton::clicked, this, &ClassroomPage::showChart);
+    work->setSizes({780, 300, 360});
     work->setHandleWidth(5);
     work->setChildrenCollapsible(false);
     connect(&viewBar_->messagesButton(), &QToolButton::clicked, this, &ClassroomPage::showMessages);
@@ -201,9 +202,8 @@ QWidget* ClassroomPage::makeHead() {
     row->addWidget(voters_);
     row->addWidget(observers_);
     row->addWidget(lessons_);
-    row->addStretch(1);
+    row->addSpacing(16);
     row->addWidget(acts_);
-    row->addSpacing(8);
     row->addWidget(records_);
     row->addWidget(makePresentButton(head));
     connect(which_, &QComboBox::activated, this, [this](int index) {
@@ -269,7 +269,6 @@ QWidget* ClassroomPage::makeFaultArea() {
 }
 
 void ClassroomPage::setLabs(const std::vector<OpenLab*>& labs) {
-    labs_ = labs;
     faults_->setLabs(labs);
 }
 
@@ -278,6 +277,7 @@ void ClassroomPage::makePresenter() {
     presenter_->enlargeWhilePresenting(acts_->question());
     presenter_->enlargeWhilePresenting(*done_);
     presenter_->enlargeWhilePresenting(*faults_);
+    presenter_->enlargeWhilePresenting(*chart_);
     connect(presenter_, &Presenter::stepRequested, this, &ClassroomPage::step);
     connect(presenter_, &Presenter::playRequested, time_, &TimeBar::playOrPause);
     connect(presenter_, &Presenter::moved, this, &ClassroomPage::takeFocus);
@@ -292,12 +292,11 @@ void ClassroomPage::makePresenter() {
 }
 
 QWidget* ClassroomPage::makePresentButton(QWidget* head) {
-    auto* present = makeIconButton(QStringLiteral("present"),
-                                   tr("Start presentation mode (F5); press Esc to leave it"), head);
+    auto* present = new QPushButton(tr("Present"), head);
+    present->setToolTip(tr("Start presentation mode (F5); press Esc to leave it"));
     present->setObjectName(QStringLiteral("present"));
-    present->setIconSize({20, 20});
     present->setFocusPolicy(Qt::TabFocus);
-    connect(present, &QToolButton::clicked, this, [this] { presenter_->begin(); });
+    connect(present, &QPushButton::clicked, this, [this] { presenter_->begin(); });
     return present;
 }
 

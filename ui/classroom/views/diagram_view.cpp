@@ -1,5 +1,6 @@
 #include "ui/classroom/views/diagram_view.h"
 
+#include "ui/classroom/models/election_text.h"
 #include "ui/classroom/models/frame_painter.h"
 #include "ui/classroom/models/words.h"
 #include "ui/common/views/style.h"
@@ -76,13 +77,13 @@ void DiagramView::followStep() {
 void DiagramView::followPlayback() {
     const bool moved = std::exchange(moving_, isMoving()); // One more layout is needed after motion ends.
     if (moved || moving_ || staged_->recording().countAt(staged_->playback().moment()) != events_ ||
-        staged_->scene() != scene_ || playbackText() != status_.playback)
+        staged_->scene() != scene_ || playbackText() != status_.playback || replayText() != status_.replay)
         refresh();
 }
 
 bool DiagramView::isMoving() const {
-    if (view_ == View::Timeline || followsLesson()) return true;
     const Playback& playback = staged_->playback();
+    if (view_ == View::Timeline || followsLesson() || playback.electionStep() != nullptr) return true;
     const Instant moment = playback.moment();
     const ElectionScene& scene = staged_->scene();
     return scene.waitsAt(moment) ||
@@ -141,7 +142,7 @@ void DiagramView::refresh() {
         input.selected = chosen_;
         input.reducedMotion = !moves(*this);
         view_ = input.view;
-        status_ = {statusOf(input), statusExplanation(input), playbackText()};
+        status_ = {statusOf(input), statusExplanation(input), playbackText(), replayText()};
         frame = layOut(input);
         scene_ = staged_->scene();
         events_ = staged_->recording().countAt(input.moment);
@@ -162,12 +163,19 @@ QString DiagramView::playbackText() const {
     if (editSlide_ && playback.isSkipping())
         return tr("Skipping idle time"); // Otherwise the time bar shows it.
     if (followsLesson()) return {};
-    if (!playback.plays())
-        return staged_->isSimulated() || staged_->isLive() ? tr("Paused") : tr("Replay, paused");
-    return staged_->isSimulated() ? tr("Simulated, speed %1").arg(Words::speed(playback.slowness()))
-           : !staged_->isLive()   ? tr("Replay, speed %1").arg(Words::speed(playback.slowness()))
-           : playback.behind() > Duration(0) ? tr("Live, delayed by %1").arg(Words::time(playback.behind()))
-                                             : tr("Live, speed %1").arg(Words::speed(playback.slowness()));
+    if (staged_->isLive()) return playback.follows() ? tr("Live") : QString();
+    if (!playback.plays()) return staged_->isSimulated() ? tr("Paused") : tr("Replay, paused");
+    if (playback.stepTime() > Duration(0)) return staged_->isSimulated() ? tr("Simulated") : tr("Replay");
+    return (staged_->isSimulated() ? tr("Simulated, speed %1") : tr("Replay, speed %1"))
+        .arg(Words::speed(playback.slowness()));
+}
+
+QString DiagramView::replayText() const {
+    const Playback& playback = staged_->playback();
+    if (!staged_->isLive() || playback.follows()) return {};
+    if (const Election* const election = playback.election()) return ElectionText::bannerOf(*election);
+    return playback.plays() ? tr("Replaying earlier events.")
+                            : tr("Playback is paused, but the servers are not.");
 }
 
 // The smallest text of the diagram has the size of the view's font, unless the view is very large or small.
@@ -188,7 +196,7 @@ Frame DiagramView::layOut(const DiagramInput& input) {
     }
     Slide slide = slideOf(*staged_, lesson_);
     slide.status = status_.ensemble;
-    slide.playback = status_.playback;
+    slide.playback = status_.replay.isEmpty() ? status_.playback : status_.replay;
     editSlide_(slide);
     Frame frame = layOutSlide(slide, input, slideSizeFor(slide, input, size()));
     scale_ = std::min(width() / frame.size.width(), height() / frame.size.height());
@@ -261,9 +269,10 @@ void DiagramView::cutAcross(const QLineF& line) {
     for (const FrameItem& item : frame_.items)
         if (item.server && item.peer && strokeCrosses(line, item))
             links.emplace_back(*item.server, *item.peer);
-    const ElectionScene& scene = staged_->scene();
-    const bool cut =
-        std::ranges::any_of(links, [&](const auto& link) { return scene.joined(link.first, link.second); });
+    const zk::ensemble::Links cuts = staged_->cuts();
+    const bool cut = std::ranges::any_of(links, [&](const auto& link) {
+        return !cuts.contains({link.first, link.second}) && !cuts.contains({link.second, link.first});
+    });
     if (!links.empty()) staged_->setLinks(links, cut);
 }
 

@@ -52,6 +52,7 @@ class DiagramView : public Picture {
         QString ensemble{};    // See statusOf().
         QString explanation{}; // See statusExplanation().
         QString playback{};    // The time source and the speed, which a lesson omits, or skipped time.
+        QString replay{};      // What is shown instead of a live ensemble's present, or an empty string.
         bool operator==(const Status&) const = default;
     };
     const Status& status() const { return status_; }
@@ -85,6 +86,7 @@ class DiagramView : public Picture {
     void followStep();
     bool isMoving() const;
     QString playbackText() const;
+    QString replayText() const;
     double diagramScale(const DiagramInput& input) const;
     Frame layOut(const DiagramInput& input);
     const FrameItem* itemAt(QPointF position) const { return frame_.itemAt(position / scale_); }

@@ -181,7 +181,10 @@ void Presenter::editSlide(Slide& slide) {
     counted_ = 0;
     replacesCount_ = true;
     const LessonPlay* const lesson = view_.lesson();
-    if (lesson == nullptr) return;
+    if (lesson == nullptr) {
+        if (!view_.status().replay.isEmpty()) slide.title = tr("Replay (press L to go back to live)");
+        return;
+    }
     if (lesson->isLeft()) slide.notice = tr("Press Page down to return to the lesson.");
     if (lesson->isFinished())
         slide.notice =
@@ -236,6 +239,10 @@ bool Presenter::press(const QKeyEvent& event) {
     case Qt::Key_Period: Q_EMIT playRequested(); break;
     case Qt::Key_P: setPen(!ink_->isTaken()); break;
     case Qt::Key_E: ink_->wipe(); break;
+    case Qt::Key_L:
+        if (view_.staged() == nullptr || !view_.staged()->isLive()) return false;
+        view_.staged()->playback().follow();
+        break;
     case Qt::Key_Tab: view_.chooseNext(1); break;
     case Qt::Key_Backtab: view_.chooseNext(-1); break;
     case Qt::Key_Space:

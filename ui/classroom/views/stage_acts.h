@@ -1,5 +1,6 @@
-// StageActs provides the actions on the ensemble and on the selected server, as toolbar buttons, a context
-// menu and keyboard shortcuts.
+// StageActs provides the actions on the ensemble and on the selected server, as labelled buttons, a
+// server menu, a context menu and keyboard shortcuts. They apply to the present of a lab, even during a
+// replay.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -7,17 +8,21 @@
 #include <QPointer>
 #include <QWidget>
 
+#include <functional>
+#include <optional>
+#include <utility>
 #include <vector>
 
 class QAction;
 class QHBoxLayout;
 class QMenu;
-class QToolButton;
+class QPushButton;
 
 namespace viv {
 
 class Question;
 class DiagramView;
+class OpenLab;
 
 class StageActs : public QWidget {
     Q_OBJECT
@@ -25,36 +30,47 @@ class StageActs : public QWidget {
   public:
     // The shortcuts are active anywhere in `page`.
     StageActs(DiagramView& view, QWidget& page);
-    void show(StagedEnsemble* staged);
+    // `lab` is the lab to which the ensemble belongs, or null.
+    void show(StagedEnsemble* staged, OpenLab* lab = nullptr);
     void openMenu(const QPoint& at);
     // Returns the widget that asks for confirmation before a disk is wiped.
     Question& question() { return *question_; }
 
-    // If the toolbar is narrow, the last buttons are replaced by one that opens the menu.
+    // If the toolbar is narrow, the last buttons are hidden. The server menu has their actions too.
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
   protected:
-    void resizeEvent(QResizeEvent* event) override;
+    bool event(QEvent* event) override;
 
   private:
-    int widthOf(std::size_t buttons) const;
     QAction* add(const char* id, const char* icon, const QString& text, const char* key,
                  std::function<void(Sid)> act);
+    void addServerActions();
+    void addEnsembleActions();
+    void addButtons();
+    void fitButtons();
+    void fill(QMenu& menu);
     void refresh();
     void wipe(Sid sid);
+    void askToPartition();
     void listLinks(QMenu& menu);
-    const SceneServer* chosen() const;
+    std::optional<zk::trace::ServerState> chosenState() const;
+    Sid leader() const;
     bool isCutOff() const;
 
     DiagramView& view_;
     QWidget& page_;
     QHBoxLayout* row_;
-    std::vector<QToolButton*> buttons_;
-    QToolButton* more_;
+    std::vector<std::pair<QPushButton*, QAction*>> buttons_;
+    QPushButton* server_;
     Question* question_;
     QPointer<StagedEnsemble> staged_;
-    QAction *start_, *stop_, *crash_, *pause_, *isolate_, *wipe_, *advance_, *heal_, *create_, *startAll_;
+    QPointer<OpenLab> lab_;
+    QAction *start_ = nullptr, *stop_ = nullptr, *crash_ = nullptr, *pause_ = nullptr, *isolate_ = nullptr,
+            *wipe_ = nullptr, *advance_ = nullptr;
+    QAction *crashLeader_ = nullptr, *partition_ = nullptr, *heal_ = nullptr, *startAll_ = nullptr,
+            *load_ = nullptr, *create_ = nullptr;
 };
 
 } // namespace viv

@@ -3,6 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/words.h"
 #include "ui/classroom/views/note_line.h"
+#include "ui/classroom/views/stage_list.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
@@ -37,6 +38,7 @@ constexpr double kEdge = 10, kGroove = 5, kMarksApart = 16;
 constexpr double kFlag = 8;    // The width of a note's flag, and the tolerance for hitting it.
 constexpr int kShares = 10000; // The slider's resolution.
 constexpr int kControlSpacing = 4;
+constexpr int kLabelledBarWidth = 1150; // From this width on, the buttons that move playback have labels.
 
 // Describes an ending by its origin and its outcome.
 QString endingLabel(const Endings::Ending& ending, const ElectionScene& last, Instant start) {
@@ -227,7 +229,7 @@ class TimeBar::Clock : public QLabel {
 
 TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 8, 16, 8);
+    column->setContentsMargins(12, 2, 12, 4);
     column->setSpacing(4);
     column->addWidget(notes_);
     auto* row = new QHBoxLayout;
@@ -240,40 +242,41 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
     };
     toStart_ = add(QStringLiteral("to-start"), tr("Go to the start (Home)"),
                    [this] { staged_->playback().seek(staged_->recording().start()); });
-    add(QStringLiteral("step-back"), tr("Step back (Page up)"), [this] { step(false); });
+    back_ = add(QStringLiteral("step-back"), tr("Step back (Page up)"), [this] { step(false); });
+    back_->setText(tr("Previous"));
     play_ = add(QStringLiteral("play"), tr("Play or pause (Space)"), [this] { playOrPause(); });
-    add(QStringLiteral("step-forward"), tr("Step forward (Page down)"), [this] { step(true); });
+    forward_ = add(QStringLiteral("step-forward"), tr("Step forward (Page down)"), [this] { step(true); });
+    forward_->setText(tr("Next"));
     step_ = new QComboBox(this);
     step_->setAccessibleName(tr("How far one step moves"));
     step_->setToolTip(step_->accessibleName());
     step_->addItem(tr("Step by message"), int(Playback::Step::Message));
     step_->addItem(tr("Step by state"), int(Playback::Step::State));
     step_->addItem(tr("Step by round"), int(Playback::Step::Round));
+    step_->addItem(tr("Step by caption"), int(Playback::Step::Caption));
     row->addSpacing(8);
     row->addWidget(step_);
     scrubber_ = new Scrubber(this);
     row->addSpacing(8);
     row->addWidget(scrubber_, 1);
+    stages_ = new StageList(this);
+    row->addWidget(stages_, 1);
     addSkipLabel();
     time_ = new Clock(this);
     time_->setFont(fixedFont());
     time_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     row->addWidget(time_);
     row->addSpacing(8);
+    addReplayButton(*row);
     speed_ = new QComboBox(this);
     speed_->setAccessibleName(tr("Speed"));
     speed_->setToolTip(tr("Playback speed: 1:100 is 100 times slower than real time"));
     speed_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    showSpeed(Playback::speeds().front());
+    showPace(Playback::speeds().front(), {});
     row->addWidget(speed_);
-    live_ = add({}, tr("Jump to the present and follow live events"),
-                [this] { staged_->playback().setFollows(true); });
     add(QStringLiteral("bookmark"), tr("Add a note at the playback position (Alt+N)"),
         [this] { notes_->write(); });
-    live_->setText(tr("Live"));
-    live_->setCheckable(true);
-    connect(speed_, &QComboBox::activated, this,
-            [this] { staged_->playback().setSlowness(speed_->currentData().toDouble()); });
+    connect(speed_, &QComboBox::activated, this, &TimeBar::choosePace);
     addEndings(*row);
     addKeys(parent != nullptr ? *parent : *this);
     show(nullptr);
@@ -292,6 +295,16 @@ void TimeBar::addSkipLabel() {
     corner->addWidget(skipping_, 0, Qt::AlignTop | Qt::AlignRight);
 }
 
+void TimeBar::addReplayButton(QHBoxLayout& row) {
+    replay_ = appendButton(row, tr("Replay the last election"), "replayElection");
+    replay_->setFocusPolicy(Qt::TabFocus);
+    connect(replay_, &QPushButton::clicked, this, [this] {
+        if (!staged_ || staged_->recording().elections().empty()) return;
+        if (replay_->hasFocus()) play_->setFocus(); // The button is about to disappear.
+        staged_->playback().playFrom(staged_->recording().elections().back().steps.front());
+    });
+}
+
 void TimeBar::addEndings(QHBoxLayout& row) {
     fork_ = new QPushButton(tr("&Fork"), this);
     fork_->setObjectName(QStringLiteral("fork"));
@@ -302,8 +315,7 @@ void TimeBar::addEndings(QHBoxLayout& row) {
     endings_ = new QPushButton(this);
     endings_->setObjectName(QStringLiteral("endings"));
     endings_->setToolTip(tr("Switch to another ending, or compare with it"));
-    endings_->setStyleSheet(
-        QStringLiteral("QPushButton::menu-indicator { subcontrol-position: right center; left: -6px; }"));
+    makeMenuButton(*endings_);
     endings_->setMenu(new QMenu(endings_));
     connect(endings_->menu(), &QMenu::aboutToShow, this, &TimeBar::listEndings);
     for (QPushButton* each : {fork_, endings_}) {
@@ -359,20 +371,37 @@ bool TimeBar::event(QEvent* event) {
         const bool hasRoom = width() >= minimumSizeHint().width() + optionalWidth();
         toStart_->setVisible(hasRoom);
         step_->setVisible(hasRoom);
+        const bool hasLabels = width() >= zoomed(kLabelledBarWidth);
+        for (QToolButton* each : {back_, play_, forward_})
+            each->setToolButtonStyle(hasLabels ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+        // The buttons must not move when the label changes from Play to Pause.
+        play_->setMinimumWidth(hasLabels ? std::max(play_->minimumWidth(), play_->sizeHint().width()) : 0);
     }
     return QWidget::event(event);
 }
 
-// A lesson can use any speed, so the list gets an entry for it if necessary.
-void TimeBar::showSpeed(double slowness) {
+// A lesson can use any speed, so the list gets an entry for it if necessary. An entry's data is the slowness,
+// or the negated number of seconds per step.
+void TimeBar::showPace(double slowness, Duration stepTime) {
     if (speed_->findData(slowness) < 0) {
         std::set<double, std::greater<>> all(Playback::speeds().begin(), Playback::speeds().end());
         all.insert(slowness);
         speed_->clear();
+        for (const int seconds : {1, 2, 4})
+            speed_->addItem(tr("%1 s per step").arg(seconds), double(-seconds));
         for (const double each : all)
             speed_->addItem(Words::speed(each), each);
     }
-    speed_->setCurrentIndex(speed_->findData(slowness));
+    const double seconds = std::chrono::duration<double>(stepTime).count();
+    speed_->setCurrentIndex(speed_->findData(seconds > 0 ? -seconds : slowness));
+}
+
+void TimeBar::choosePace() {
+    const double pace = speed_->currentData().toDouble();
+    if (pace > 0)
+        staged_->playback().setSlowness(pace);
+    else
+        staged_->playback().setStepTime(std::chrono::seconds(std::lround(-pace)));
 }
 
 void TimeBar::addKeys(QWidget& place) {
@@ -387,7 +416,7 @@ void TimeBar::addKeys(QWidget& place) {
 
 QToolButton* TimeBar::button(const QString& name, const QString& text, std::function<void()> act) {
     auto* made = new QToolButton(this);
-    if (!name.isEmpty()) made->setIcon(icon(name));
+    made->setIcon(icon(name));
     made->setIconSize({20, 20});
     describeButton(*made, text);
     made->setFocusPolicy(Qt::TabFocus);
@@ -410,6 +439,10 @@ void TimeBar::show(StagedEnsemble* staged) {
         connect(&staged->playback(), &Playback::skippingChanged, this, &TimeBar::refresh);
         connect(staged, &StagedEnsemble::endingChanged, this, &TimeBar::refresh);
         connect(staged, &StagedEnsemble::forked, this, &TimeBar::announceFork);
+        const bool byCaption = staged->playback().stepTime() > Duration(0);
+        if (byCaption != (chosenStep() == Playback::Step::Caption))
+            step_->setCurrentIndex(
+                step_->findData(int(byCaption ? Playback::Step::Caption : Playback::Step::Message)));
     }
     refresh();
 }
@@ -417,14 +450,20 @@ void TimeBar::show(StagedEnsemble* staged) {
 void TimeBar::refresh() {
     const bool plays = staged_ && staged_->playback().plays();
     play_->setIcon(icon(plays ? QStringLiteral("pause") : QStringLiteral("play")));
-    live_->setVisible(staged_ && staged_->isLive());
+    play_->setText(plays ? tr("Pause") : tr("Play"));
+    const bool showsStages = staged_ && staged_->playback().electionStep() != nullptr;
+    if (showsStages && scrubber_->hasFocus()) play_->setFocus();
+    scrubber_->setVisible(!showsStages);
+    time_->setVisible(!showsStages);
+    stages_->setVisible(showsStages);
+    stages_->display(staged_ ? &staged_->playback() : nullptr);
+    replay_->setVisible(staged_ && staged_->isLive() && staged_->takesActs() && !showsStages);
     skipping_->setVisible(staged_ && staged_->playback().isSkipping());
     fork_->setVisible(staged_ && staged_->offersForks());
     endings_->setVisible(staged_ && staged_->endings().all().size() > 1);
     if (staged_) {
         endings_->setText(tr("Ending %1").arg(staged_->endings().current().number));
-        live_->setChecked(staged_->playback().follows());
-        showSpeed(staged_->playback().slowness());
+        showPace(staged_->playback().slowness(), staged_->playback().stepTime());
     }
     refreshTime();
 }
@@ -433,6 +472,7 @@ void TimeBar::refreshTime() {
     const Duration since =
         staged_ ? staged_->playback().moment() - staged_->recording().start() : Duration(0);
     time_->tell(Words::time(since));
+    replay_->setEnabled(staged_ && staged_->isLive() && !staged_->recording().elections().empty());
 }
 
 Playback::Step TimeBar::chosenStep() const {

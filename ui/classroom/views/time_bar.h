@@ -1,6 +1,6 @@
 // TimeBar contains the playback controls: play, pause, step, speed, the time slider, and the endings of a
 // simulation. Scrubber is that slider. It has a mark wherever a server started or stopped, and a flag for
-// each note.
+// each note. While an election is replayed step by step, a list of its stages replaces the slider.
 #pragma once
 
 #include "ui/classroom/models/staged_ensemble.h"
@@ -17,6 +17,7 @@ class QToolButton;
 namespace viv {
 
 class NoteLine;
+class StageList;
 
 class Scrubber : public QAbstractSlider {
     Q_OBJECT
@@ -77,19 +78,22 @@ class TimeBar : public QWidget {
     QToolButton* button(const QString& icon, const QString& text, std::function<void()> act);
     void addKeys(QWidget& place);
     void addSkipLabel();
+    void addReplayButton(QHBoxLayout& row);
     void addEndings(QHBoxLayout& row);
     void listEndings();
     void announceFork(int previous, int removed);
     int optionalWidth() const;
-    void showSpeed(double slowness);
+    void showPace(double slowness, Duration stepTime);
+    void choosePace();
     void refresh();
     void refreshTime();
 
     QPointer<StagedEnsemble> staged_;
     NoteLine* notes_;
     Scrubber* scrubber_;
-    QToolButton *toStart_ = nullptr, *play_, *live_;
-    QPushButton *fork_ = nullptr, *endings_ = nullptr;
+    StageList* stages_;
+    QToolButton *toStart_ = nullptr, *back_, *play_, *forward_;
+    QPushButton *replay_ = nullptr, *fork_ = nullptr, *endings_ = nullptr;
     QLabel* skipping_ = nullptr;
     QComboBox *step_ = nullptr, *speed_;
     Clock* time_ = nullptr;

@@ -2,6 +2,7 @@
 
 #include "ui/classroom/models/meanings.h"
 #include "ui/classroom/views/diagram_view.h"
+#include "ui/classroom/views/replay_banner.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
@@ -17,9 +18,10 @@ namespace viv {
 
 ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new CutLabel(this)),
-      playback_(new CutLabel(this)), messages_(new QToolButton(this)), chart_(new QToolButton(this)) {
+      playback_(new CutLabel(this)), messages_(new QToolButton(this)), chart_(new QToolButton(this)),
+      banner_(new ReplayBanner(this)) {
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 6, 12, 4);
+    row->setContentsMargins(12, 4, 12, 2);
     row->setSpacing(2);
     const auto add = [&](View which, const char* name, const QString& text, const QString& tip) {
         auto* button = new QToolButton(this);
@@ -46,6 +48,7 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     messages_->setFocusPolicy(Qt::TabFocus);
     row->addSpacing(12);
     row->addWidget(status_, 1);
+    row->addWidget(banner_, 1);
     row->addSpacing(8);
     row->addWidget(playback_);
     row->addSpacing(8);
@@ -61,7 +64,17 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     connect(views_, &QButtonGroup::idClicked, this, [this](int id) { view_.setView(View(id)); });
     connect(&view, &DiagramView::viewChanged, this, &ViewBar::refresh);
     connect(&view, &DiagramView::statusChanged, this, &ViewBar::refresh);
+    connect(banner_, &ReplayBanner::presentRequested, this, [this] {
+        view_.setFocus(); // The banner is about to disappear.
+        if (view_.staged() != nullptr) view_.staged()->playback().follow();
+    });
     refresh();
+}
+
+QSize ViewBar::sizeHint() const {
+    const QMargins margins = layout()->contentsMargins();
+    return QWidget::sizeHint().expandedTo(
+        {0, banner_->sizeHint().height() + margins.top() + margins.bottom()});
 }
 
 void ViewBar::refresh() {
@@ -76,6 +89,11 @@ void ViewBar::refresh() {
     };
     const StagedEnsemble* const staged = view_.staged();
     const bool isPolled = staged != nullptr && staged->isOnlyWatched();
+    const QString& replay = view_.status().replay;
+    banner_->setText(replay);
+    banner_->setVisible(!replay.isEmpty());
+    status_->setVisible(replay.isEmpty());
+    playback_->setVisible(replay.isEmpty());
     set(*status_, view_.status().ensemble, view_.status().explanation);
     set(*playback_, view_.status().playback,
         Meanings::of(isPolled ? Meanings::OnStage::Inferred : Meanings::OnStage::Time));

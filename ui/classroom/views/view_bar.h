@@ -11,6 +11,7 @@ class QToolButton;
 namespace viv {
 
 class DiagramView;
+class ReplayBanner;
 
 class ViewBar : public QWidget {
     Q_OBJECT
@@ -22,12 +23,15 @@ class ViewBar : public QWidget {
     // Returns the checkable button that shows the zxid chart.
     QToolButton& chartButton() { return *chart_; }
     void refresh();
+    // Includes the height of the banner, so that the diagram does not move when the banner appears.
+    QSize sizeHint() const override;
 
   private:
     DiagramView& view_;
     QButtonGroup* views_;
     QLabel *status_, *playback_;
     QToolButton *messages_, *chart_;
+    ReplayBanner* banner_;
 };
 
 } // namespace viv

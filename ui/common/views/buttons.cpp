@@ -32,6 +32,11 @@ QPushButton* appendButton(QLayout& layout, const QString& text, const char* name
     return button;
 }
 
+void makeMenuButton(QPushButton& button) {
+    button.setStyleSheet(QStringLiteral("QPushButton { padding-right: 24px; } QPushButton::menu-indicator { "
+                                        "subcontrol-position: right center; right: 8px; }"));
+}
+
 QPushButton* addAcceptButton(QDialogButtonBox& box, const QString& text, const char* name) {
     QPushButton* button = box.addButton(text, QDialogButtonBox::AcceptRole);
     button->setObjectName(QString::fromLatin1(name));

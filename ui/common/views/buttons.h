@@ -19,6 +19,9 @@ QToolButton* makeIconButton(const QString& iconName, const QString& label, QWidg
 // Appends a button with the object name `name`. It never becomes the default button of a dialog.
 QPushButton* appendButton(QLayout& layout, const QString& text, const char* name);
 
+// Leaves room for the arrow of a button that opens a menu, and centres that arrow vertically.
+void makeMenuButton(QPushButton& button);
+
 // Adds the primary button of a dialog, with the object name `name`. Pressing Enter clicks it.
 QPushButton* addAcceptButton(QDialogButtonBox& box, const QString& text, const char* name);
 

@@ -2,6 +2,7 @@
 
 #include "ensemble/partition.h"
 #include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/faults/views/link_fault_dialog.h"
@@ -140,8 +141,7 @@ QWidget* FaultMenu::makeButton() {
     button->setObjectName(QStringLiteral("faultsButton"));
     button->setToolTip(tr("Inject a fault into the selected session, or trace its requests"));
     button->setAutoDefault(false);
-    button->setStyleSheet(QStringLiteral("QPushButton { padding-right: 24px; } QPushButton::menu-indicator { "
-                                         "subcontrol-position: right center; right: 8px; }"));
+    makeMenuButton(*button);
     button->setMenu(this);
     return button;
 }

@@ -4,6 +4,7 @@
 
 #include "base/bytes.h"
 #include "control/control.h"
+#include "control/election_journal.h"
 #include "control/fault_records.h"
 #include "lab/pass.h"
 #include "net/loop_thread.h"
@@ -90,6 +91,29 @@ TEST(Control, ALostLinkIsMadeAnewAndTheLabIsNotSaidToHaveEnded) {
     EXPECT_TRUE(eventually([&] { return lab.view().servers.front().state == ServerState::Stopped; }));
     EXPECT_NE(lab.view().servers.front().problem.english().find("has exited"), std::string::npos);
     EXPECT_NE(one(lab, Verb::Start, 1).find("has exited"), std::string::npos);
+}
+
+TEST(Control, TheJournalOfElectionsIsBoundedAndStartsWithAView) {
+    ElectionJournal journal;
+    ensemble::EnsembleView view;
+    view.servers.emplace_back().sid = 1;
+    Instant now{};
+    for (std::uint32_t step = 1; step <= 40'000; ++step) {
+        for (int tick = 0; tick < 3; ++tick) {
+            view.servers[0].zxid = view.servers[0].zxid.next();
+            journal.take(view, now += std::chrono::milliseconds(100));
+            journal.take({now, {}, 1, trace::ClientConnected{7, {}}});
+        }
+        journal.take({now, {}, 1, trace::Serving{step}});
+    }
+    const std::string bytes = journal.encode();
+    EXPECT_LE(bytes.size(), ElectionJournal::kMostBytes);
+    const ensemble::RecentElections recent = decodeElectionJournal(bytes);
+    ASSERT_GT(recent.events.size(), 1000U);
+    EXPECT_EQ(recent.events.back().what, trace::What(trace::Serving{40'000}));
+    ASSERT_EQ(recent.views.size(), recent.events.size()) << "Only the last zxids before each event are kept.";
+    EXPECT_EQ(recent.views.front().at, recent.events.front().at);
+    EXPECT_TRUE(decodeElectionJournal(bytes.substr(0, 10)).views.empty());
 }
 
 TEST(Control, FaultsAreRefusedIfTheHostIsAnOlderVersion) {

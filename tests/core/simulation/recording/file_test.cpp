@@ -89,8 +89,8 @@ TEST(RecordingFile, SaysWhatIsWrongWithOneThatCannotBeRead) {
     EXPECT_EQ(sentenceFor("GIF89a"), none);
     EXPECT_EQ(sentenceFor("{\"znodes\": []}\n"), none);
     EXPECT_EQ(
-        sentenceFor("{\"vivarium\":\"recording\",\"version\":3}\n"),
-        "The recording class.jsonl has format version 3, but this program supports only versions 1 to 2. "
+        sentenceFor("{\"vivarium\":\"recording\",\"version\":4}\n"),
+        "The recording class.jsonl has format version 4, but this program supports only versions 1 to 3. "
         "Open it with a newer version of Vivarium.");
     const std::size_t last = whole.rfind("{\"ns\"");
     EXPECT_EQ(sentenceFor(whole.substr(0, last)),
@@ -173,6 +173,22 @@ TEST(RecordingFile, IsReadOrRefusedWhereverItIsCutOrChanged) {
             EXPECT_FALSE(made.error().message().empty());
         }
     }
+}
+
+TEST(RecordingFile, ChangesOfTheMembersNeedVersion3) {
+    Recorded recorded;
+    recorded.end = Instant(std::chrono::seconds(2));
+    recorded.members.push_back({Instant(std::chrono::seconds(1)),
+                                {{1, {.group = 4, .silence = std::chrono::seconds(10)}},
+                                 {7, {.observer = true, .weight = 2, .group = {}}}}});
+    const std::string text = write(recorded);
+    EXPECT_TRUE(text.starts_with(R"({"vivarium":"recording","version":3,)"));
+    const auto again = read(text, "class.jsonl");
+    ASSERT_TRUE(again) << again.error().message();
+    EXPECT_EQ(again->members, recorded.members);
+    std::string damaged = text;
+    damaged.replace(damaged.find("sid"), 3, "who");
+    EXPECT_FALSE(read(damaged, "class.jsonl"));
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 // Checks ElectionScene against servers that run in virtual time, with a message latency of 1 ms.
 #include "tests/ui/classroom/models/simulated.h"
+#include "ui/classroom/models/words.h"
 
 #include <algorithm>
 
@@ -243,6 +244,34 @@ TEST(ElectionScene, APausedServerGoesOnWhereItWas) {
     EXPECT_EQ(scene.running(), std::set<Sid>{1});
     EXPECT_EQ(scene.servers.at(1).zxid, zk::Zxid(2, 5));
     EXPECT_TRUE(scene.servers.at(1).vote);
+}
+
+// A real server reports the votes that it sends at the end of a turn, after whatever else it did in it.
+TEST(ElectionScene, AVoteThatIsReportedAfterTheDecisionDoesNotReplaceIt) {
+    ElectionScene scene;
+    scene.setSeats({{1, {}}, {2, {}}, {3, {}}});
+    const auto tell = [&](zk::trace::What what) { scene.take({{}, {}, 3, std::move(what)}); };
+    const zk::trace::Vote own{3, zk::Zxid(1, 1), 1, 1}, leaders{2, zk::Zxid(1, 1), 2, 2};
+    tell(zk::trace::StateChanged{ServerState::Looking, own.zxid, 1, {}});
+    tell(zk::trace::VoteSent{1, ServerState::Looking, own});
+    tell(zk::trace::ElectionDecided{ServerState::Following, leaders});
+    tell(zk::trace::VoteSent{2, ServerState::Looking, own});
+    tell(zk::trace::StateChanged{ServerState::Following, own.zxid, 1, {}});
+    EXPECT_EQ(scene.servers.at(3).vote, leaders);
+    EXPECT_EQ(Words::reasonOf(scene.servers.at(3)).compared.toStdString(), "existing leader");
+}
+
+TEST(ElectionScene, TheReasonIsTheLastComparisonEvenIfTheVoteBeforeItWasNeverSent) {
+    ElectionScene scene;
+    scene.setSeats({{1, {}}, {2, {}}, {3, {}}});
+    const auto tell = [&](zk::trace::What what) { scene.take({{}, {}, 1, std::move(what)}); };
+    const zk::trace::Vote best{3, zk::Zxid(1, 9), 2, 1};
+    tell(zk::trace::StateChanged{ServerState::Looking, zk::Zxid(1, 5), 1, {}});
+    tell(zk::trace::VoteSent{2, ServerState::Looking, {1, zk::Zxid(1, 5), 2, 1}});
+    tell(zk::trace::VoteReceived{2, ServerState::Looking, {2, zk::Zxid(1, 9), 2, 1}});
+    tell(zk::trace::VoteReceived{3, ServerState::Looking, best});
+    tell(zk::trace::VoteSent{2, ServerState::Looking, best});
+    EXPECT_EQ(Words::reasonOf(scene.servers.at(1)).compared.toStdString(), "larger ID: 3 > 2");
 }
 
 TEST(ElectionScene, WhoPollsVotesForItselfAndHasNoLastWait) {

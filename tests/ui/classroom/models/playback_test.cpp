@@ -4,6 +4,10 @@
 
 #include <QSignalSpy>
 
+#include <algorithm>
+#include <iterator>
+#include <set>
+
 namespace viv::test {
 namespace {
 
@@ -140,32 +144,154 @@ TEST(Playback, AsksForMoreTimeUntilTheStepIsDone) {
     EXPECT_GE(playback.moment(), three.at(60000)) << "there is none: it gives up";
 }
 
-TEST(Playback, ALiveEnsembleIsFollowedWithoutItsQuietTimes) {
-    Simulated three(3);
-    Playback playback(three.recording);
-    playback.setSlowness(10);
-    playback.setFollows(true);
-    three.run(5000);
-    three.play("start all"); // After five idle seconds.
-    three.run(300);
-    playback.advance(16ms);
-    EXPECT_NEAR(double((playback.moment() - three.at(4995)) / 1us), 0, 2000);
-    EXPECT_GT(playback.behind(), 300ms);
-    for (int frame = 0; frame < 1000 && playback.behind() > 0ms; ++frame)
-        playback.advance(16ms);
-    EXPECT_EQ(playback.behind(), 0ms);
-    playback.seek(three.at(5100));
-    EXPECT_FALSE(playback.follows()) << "who looks back is not torn away";
-}
-
 TEST(Playback, ALinkThatIsCutIsSeenAlthoughAllServersAreSilent) {
     Simulated three(3);
     Playback playback(three.recording);
-    playback.setFollows(true);
+    playback.follow();
     three.recording.setLink({three.at(30000), 1, 2, true});
-    for (int frame = 0; frame < 100; ++frame)
-        playback.advance(16ms);
     EXPECT_TRUE(three.recording.sceneAt(playback.moment()).cuts.contains({1, 2}));
+}
+
+// Three servers that are followed as a lab is. Server 3 leads.
+class LiveReplay : public testing::Test {
+  protected:
+    using Kind = ElectionStep::Kind;
+
+    LiveReplay() {
+        three.play("start all");
+        three.run(3000);
+        playback.setStepTime(1s);
+        playback.follow();
+    }
+    // Plays until the present is shown again, notes each step, and returns the screen time.
+    Duration watch() {
+        Duration time{};
+        for (; !playback.follows() && time < 10min; time += 20ms) {
+            const ElectionStep* const step = playback.electionStep();
+            if (step != nullptr && (seen.empty() || seen.back().from != step->from)) seen.push_back(*step);
+            playback.advance(20ms);
+        }
+        return time;
+    }
+    std::vector<Kind> kinds() const {
+        std::vector<Kind> all;
+        std::ranges::transform(seen, std::back_inserter(all), &ElectionStep::kind);
+        return all;
+    }
+
+    Simulated three{3};
+    Playback playback{three.recording};
+    std::vector<ElectionStep> seen;
+};
+
+TEST_F(LiveReplay, AFailoverIsReplayedInStepsAndEndsAtThePresent) {
+    using enum Kind;
+    EXPECT_TRUE(playback.follows()) << "The first election began before the ensemble was followed.";
+    three.crash(3);
+    three.run(5000);
+    EXPECT_EQ(watch(), 12s);
+    EXPECT_EQ(kinds(), (std::vector{Crashed, Looking, FirstVotes, VoteChange, FinalWait, Decided, Contact,
+                                    EpochOffered, EpochAccepted, Synchronising, Synchronised, Serving}));
+    EXPECT_EQ(seen[4].length, 200ms);
+    EXPECT_EQ(playback.moment(), three.recording.end());
+
+    seen.clear();
+    three.play("start 3");
+    three.run(5000);
+    watch();
+    EXPECT_EQ(kinds(), (std::vector{Looking, FirstVotes, Decided, Contact, EpochOffered, EpochAccepted,
+                                    Synchronising, Synchronised, Serving}));
+    EXPECT_TRUE(seen.at(2).established);
+    EXPECT_EQ(seen.at(2).leader, 2);
+}
+
+TEST_F(LiveReplay, ATimeoutIsOneStepWithItsRealLength) {
+    for (const Sid other : {1, 2}) {
+        three.play("cut 3 " + std::to_string(other));
+        three.recording.setLink({three.now, 3, other, true});
+        three.recording.setLink({three.now, other, 3, true});
+    }
+    three.run(500);
+    EXPECT_TRUE(playback.follows()) << "No server has noticed the fault yet.";
+    three.run(2500);
+    EXPECT_LE(watch(), 20s);
+    ASSERT_GE(seen.size(), 8U);
+    EXPECT_EQ(seen[0].kind, Kind::LinksCut);
+    EXPECT_EQ(seen[1].kind, Kind::Timeout);
+    EXPECT_GE(seen[1].length, 4 * Simulated::kTick);
+    EXPECT_LE(seen[1].length, 6 * Simulated::kTick);
+}
+
+TEST_F(LiveReplay, WritesNeverDelayThePresent) {
+    for (int write = 0; write < 20; ++write) {
+        three.play("create /a" + std::to_string(write));
+        ASSERT_TRUE(playback.follows());
+        ASSERT_EQ(playback.moment(), three.recording.end());
+    }
+}
+
+TEST_F(LiveReplay, BackToLiveDismissesTheRestOfTheElection) {
+    three.crash(3);
+    three.run(50); // The servers are in their final wait.
+    ASSERT_FALSE(playback.follows());
+    playback.follow();
+    three.run(5000);
+    EXPECT_TRUE(playback.follows());
+    EXPECT_EQ(playback.moment(), three.recording.end());
+}
+
+TEST_F(LiveReplay, OnlyTheLatestOfManyElectionsWaitForTheirReplay) {
+    for (int restart = 0; restart < 10; ++restart) {
+        three.crash(1);
+        three.play("start 1");
+        three.run(2000);
+    }
+    ASSERT_EQ(three.recording.elections().size(), 11U);
+    watch();
+    EXPECT_EQ(std::ranges::count(kinds(), Kind::Serving), 3) << "These are the first and the last two.";
+}
+
+TEST_F(LiveReplay, ASelectedSpeedAppliesToTheElectionOnly) {
+    playback.setSlowness(100);
+    three.crash(3);
+    three.run(60000);
+    ASSERT_FALSE(playback.follows());
+    EXPECT_LT(watch(), 10s);
+    EXPECT_TRUE(seen.empty());
+}
+
+TEST_F(LiveReplay, TheStepsCanBeWalkedByHand) {
+    playback.step(Step::Caption, false);
+    ASSERT_NE(playback.electionStep(), nullptr);
+    EXPECT_EQ(playback.electionStep()->kind, Kind::Serving);
+    EXPECT_FALSE(playback.plays());
+    playback.step(Step::Caption, false);
+    EXPECT_EQ(playback.electionStep()->kind, Kind::Synchronised);
+    const Instant before = playback.moment();
+    playback.step(Step::Message, false);
+    EXPECT_EQ(playback.electionStep(), nullptr);
+    EXPECT_LT(playback.moment(), before);
+    for (int step = 0; step < 3; ++step)
+        playback.step(Step::Caption, true);
+    EXPECT_TRUE(playback.follows());
+}
+
+TEST(Playback, ARecordingCanBePlayedInSteps) {
+    Simulated three(3);
+    three.play("start all");
+    three.run(1000);
+    Recording over;
+    over.begin(three.recording.kept(three.now));
+    Playback playback(over);
+    playback.setStepTime(1s);
+    playback.play();
+    std::set<Instant> steps;
+    for (int frame = 0; frame < 1000 && playback.plays(); ++frame) {
+        playback.advance(100ms);
+        if (playback.electionStep() != nullptr) steps.insert(playback.electionStep()->from);
+    }
+    EXPECT_EQ(steps.size(), over.elections().at(0).steps.size());
+    EXPECT_EQ(playback.moment(), over.end());
 }
 
 } // namespace

@@ -232,6 +232,55 @@ TEST(Recording, TwoOnOneScaleStandAtTheSamePlaces) {
         EXPECT_EQ(one.recording.axis().at(one.at(ms)), other.recording.axis().at(one.at(ms))) << ms;
 }
 
+TEST(Recording, ALabKeepsItsElectionsWhenRoutineEventsFillIt) {
+    Simulated three(3);
+    three.recording.keepElections();
+    three.play("start all");
+    three.run(1000);
+    three.crash(3);
+    three.run(1000);
+    const std::size_t steps = three.recording.elections().at(1).steps.size();
+    Instant at = three.now;
+    for (int batch = 0; batch < 100; ++batch) {
+        at += std::chrono::seconds(1);
+        three.recording.take(
+            std::vector(1000, zk::trace::Event{at, {1}, 1, zk::trace::ClientConnected{7, {}}}));
+        ASSERT_LE(three.recording.events().size(), Recording::kMostLabEvents);
+    }
+    ASSERT_EQ(three.recording.elections().size(), 2U);
+    EXPECT_EQ(three.recording.elections().at(1).steps.size(), steps);
+}
+
+TEST(Recording, ALabDiscardsItsOldestElectionsAtTheLimit) {
+    Simulated three(3);
+    three.recording.keepElections();
+    Instant at{};
+    for (std::size_t start = 0; start < Recording::kMostLabEvents; ++start) {
+        at += std::chrono::seconds(2);
+        three.recording.take(
+            {{at, {1}, 1, zk::trace::Started{}},
+             {at, {1}, 1, zk::trace::StateChanged{zk::trace::ServerState::Looking, {}, 0, {}}}});
+        ASSERT_LE(three.recording.events().size(), Recording::kMostLabEvents);
+    }
+    EXPECT_LE(three.recording.elections().size(), zk::recording::ElectionIndex::kMostElections + 2);
+    EXPECT_EQ(three.recording.elections().back().began, at);
+}
+
+TEST(Recording, AChangeOfTheMembersDoesNotAlterThePast) {
+    Simulated three(3);
+    three.play("start all");
+    three.run(1000);
+    std::vector<zk::ensemble::ServerView> servers = serversOf(three.scene(1000));
+    servers.emplace_back().sid = 4;
+    three.recording.setServers(servers, three.at(1500));
+    Recording saved;
+    saved.begin(three.recording.kept(three.at(2000)));
+    for (const Recording* each : {&three.recording, &saved}) {
+        EXPECT_EQ(each->sceneAt(three.at(1000)).voters(), 3);
+        EXPECT_EQ(each->sceneAt(three.at(1500)).voters(), 4);
+    }
+}
+
 TEST(EventAxis, LeadsThereAndBack) {
     EventAxis axis(Simulated::at(10));
     for (const double event : {10.0, 11.0, 11.5, 211.5, 211.5, 60211.5})

@@ -46,6 +46,26 @@ TEST(StagedEnsemble, HearsOfSingleTransactionsOnlyWhileItIsWatched) {
     EXPECT_EQ(staged.recording().sceneAt(staged.recording().end()).servers.at(1).zxid, zk::Zxid(0, 7));
 }
 
+TEST(StagedEnsemble, ABusyLabIsOnlySampled) {
+    const auto lab = std::make_shared<FakeEnsemble>(1);
+    LiveEnsemble live(lab, false);
+    StagedEnsemble staged(live, nullptr);
+    lab->setState(1, ServerState::Leading);
+    for (int tick = 1; tick <= 500; ++tick) {
+        lab->commit(50);
+        live.look();
+        staged.sample();
+        if (tick > 1) lab->tell(1, zk::trace::Proposed{zk::Zxid(0, 1)});
+    }
+    lab->setState(1, ServerState::Stopped);
+    const auto& events = staged.recording().events();
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return !events.empty() && events.back().is<StateChanged>(); }, kPatienceMs));
+    EXPECT_EQ(events.size(), 4U) << "These are the two changes of state and the last two samples.";
+    EXPECT_EQ(staged.recording().sceneAt(events.back().at - Duration(1)).servers.at(1).zxid,
+              lab->view().servers[0].zxid);
+}
+
 TEST(StagedEnsemble, PollsARemoteEnsembleOnlyWhileItIsWatched) {
     FakeMonitorService monitors;
     zk::health::Report report = healthyThreeMembers();

@@ -1,18 +1,25 @@
 // Tests the classroom on a lab: it shows the events of the real servers, and its actions affect them.
 #include "tests/ui/support/lab_window.h"
 
+#include "ensemble/partition.h"
 #include "local/ask_and_wait.h"
+#include "ui/classroom/models/words.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/record_menu.h"
+#include "ui/faults/views/partition_dialog.h"
+#include "ui/labs/views/zxid_chart.h"
+#include "ui/window/views/command_registry.h"
 
 #include <QAction>
 #include <QComboBox>
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 namespace viv::test {
@@ -31,9 +38,9 @@ class Classroom : public LabWindow {
         }));
         classroom = console->window().findChild<ClassroomPage*>();
         console->window().showWorkspace(classroom);
-        QTest::keyClick(which(), Qt::Key_Down); // below the simulated one
-        ASSERT_TRUE(
-            wait([this] { return classroom->staged() != nullptr && !classroom->staged()->isSimulated(); }));
+        ASSERT_EQ(classroom->model().lab(), console->lab()) << "The classroom opens on the running lab.";
+        ASSERT_TRUE(wait([this] { return hasElections(1); }));
+        playback().follow();
     }
     // The ensembles that the classroom offers.
     QComboBox* which() const {
@@ -45,6 +52,23 @@ class Classroom : public LabWindow {
     Sid leader() const {
         const Prediction now = classroom->staged()->scene().predict();
         return now.kind == Prediction::Kind::Leads ? now.leader : 0;
+    }
+
+    Playback& playback() const { return classroom->staged()->playback(); }
+    const std::vector<Election>& elections() const { return classroom->staged()->recording().elections(); }
+    // Returns true if the lab has at least this many elections, and all of its running servers serve.
+    bool hasElections(std::size_t count) const {
+        return elections().size() >= count && !elections().back().inProgress &&
+               std::ranges::all_of(classroom->staged()->servers(), [](const auto& server) {
+                   return server.serving || !zk::ensemble::isRunning(server.state);
+               });
+    }
+    void click(const char* name) { child<QPushButton>(name, classroom)->click(); }
+    // Runs a command as the menu bar would. Returns false if it is not available.
+    bool run(const char* id) {
+        for (CommandAction* command : console->window().registry().commands())
+            if (command->id == QLatin1String(id) && command->isAvailable()) return command->trigger(), true;
+        return false;
     }
 
     ClassroomPage* classroom = nullptr;
@@ -61,6 +85,106 @@ TEST_F(Classroom, ShowsWhomTheServersOfALabElectAndWhy) {
     ASSERT_TRUE(staged.scene().outcome);
     EXPECT_TRUE(staged.scene().outcome->cameTrue());
     EXPECT_FALSE(staged.recording().messages().empty());
+}
+
+TEST_F(Classroom, ReplaysAFailoverUnderLoadAndThenTheRejoiningServer) {
+    using Kind = ElectionStep::Kind;
+    console->lab()->load().setRunning(true);
+    ASSERT_TRUE(wait([this] { return classroom->staged()->scene().servers.at(1).zxid.counter() > 30; }));
+    EXPECT_TRUE(playback().follows());
+    const std::size_t before = elections().size();
+    const Sid crashed = leader();
+    playback().setStepTime(std::chrono::hours(1)); // The test moves the replay by hand.
+    click("classroom.crashLeader");
+    ASSERT_TRUE(wait([&] { return hasElections(before + 1); }));
+    EXPECT_TRUE(child<QLabel>("replayText", classroom)->isVisible());
+    EXPECT_TRUE(
+        child<QLabel>("replayText", classroom)
+            ->text()
+            .startsWith(QStringLiteral("Replaying the election after server %1 crashed.").arg(crashed)));
+    EXPECT_TRUE(child<QPushButton>("classroom.startAll", classroom)->isEnabled());
+    std::set<Kind> kinds;
+    int steps = 0;
+    for (; !playback().follows() && steps < 100; ++steps) {
+        kinds.insert(playback().electionStep()->kind);
+        playback().advance(std::chrono::hours(1));
+    }
+    EXPECT_GE(steps, 8);
+    EXPECT_LE(steps, 15);
+    for (const Kind kind : {Kind::Crashed, Kind::FirstVotes, Kind::VoteChange, Kind::Decided, Kind::Serving})
+        EXPECT_TRUE(kinds.contains(kind)) << int(kind);
+
+    const Sid elected = leader();
+    click("classroom.startAll");
+    ASSERT_TRUE(wait([&] { return hasElections(before + 2); }));
+    EXPECT_FALSE(playback().follows());
+    click("backToLive");
+    EXPECT_TRUE(playback().follows());
+    EXPECT_FALSE(child<QLabel>("replayText", classroom)->isVisible());
+    const ElectionScene& scene = classroom->staged()->scene();
+    EXPECT_EQ(Words::reasonOf(scene.servers.at(crashed)).compared.toStdString(), "existing leader");
+    EXPECT_EQ(Words::front(scene), QStringLiteral("Leader %1 has 3 of 3 voters").arg(elected));
+}
+
+TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
+    const QPointer<StagedEnsemble> lab = classroom->staged();
+    const std::size_t before = elections().size();
+    const Sid crashed = leader();
+    classroom->model().teachFirst();
+    console->window().showWorkspace(nullptr);
+    ASSERT_TRUE(run("lab.crashLeader"));
+    ASSERT_TRUE(wait([&] { return lab->recording().elections().size() > before; }));
+    ASSERT_TRUE(run("lab.replayElection"));
+    EXPECT_TRUE(classroom->isVisible());
+    ASSERT_EQ(classroom->staged(), lab);
+    ASSERT_NE(playback().electionStep(), nullptr);
+    EXPECT_TRUE(playback().electionStep()->servers.contains(crashed));
+
+    console->window().showWorkspace(nullptr);
+    const Instant first = elections().front().began;
+    Q_EMIT console->window().browse().content().findChild<ZxidChart*>()->electionActivated(first);
+    EXPECT_TRUE(classroom->isVisible());
+    EXPECT_EQ(playback().election(), &elections().front());
+}
+
+TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
+    OpenLab* const first = console->lab();
+    classroom->model().choose(0);
+    ASSERT_TRUE(wait([this] { return classroom->staged()->isSimulated(); }));
+    for (const CommandAction* command : console->window().registry().commands())
+        if (command->section == MenuSection::LabServers || command->id.startsWith(QLatin1String("fault."))) {
+            EXPECT_TRUE(!command->isAvailable() || command->id.startsWith(QLatin1String("classroom.")))
+                << command->id.toStdString();
+        }
+    EXPECT_FALSE(run("lab.crashLeader"));
+
+    zk::ensemble::LabOptions other = ours;
+    other.data = zk::ensemble::LabOptions::Data::Memory;
+    OpenLab* const latest = console->openLabs().open(other);
+    ASSERT_TRUE(wait([&] { return latest->leader() != nullptr; }));
+    ASSERT_EQ(console->lab(), latest);
+    console->window().showWorkspace(classroom);
+    classroom->model().choose(*first);
+    ASSERT_TRUE(run("lab.crashLeader"));
+    const auto hasCrashed = [](OpenLab* lab) {
+        return std::ranges::count(lab->servers().servers(), ServerState::Crashed,
+                                  &zk::ensemble::ServerView::state) > 0;
+    };
+    EXPECT_TRUE(wait([&] { return hasCrashed(first); }));
+    EXPECT_FALSE(hasCrashed(latest));
+}
+
+TEST_F(Classroom, PartitionsTheLabInOneStep) {
+    const Sid isolated = leader();
+    click("classroom.partition");
+    shown<PartitionDialog>()->accept();
+    const auto partition = [this] {
+        return zk::ensemble::findPartition(classroom->staged()->servers(), classroom->staged()->cuts());
+    };
+    ASSERT_TRUE(wait([&] { return partition().cuts.size() == 4; }));
+    EXPECT_EQ(std::ranges::count(partition().sides, std::set{isolated}), 1);
+    click("classroom.heal");
+    EXPECT_TRUE(wait([this] { return classroom->staged()->cuts().empty(); }));
 }
 
 // Real servers run on their own threads, in real time.
@@ -105,6 +229,7 @@ TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
 TEST_F(Classroom, EachKeyIsForOneThing) {
     QList<QKeySequence> keys;
     for (const QAction* each : classroom->actions()) {
+        if (each->shortcut().isEmpty()) continue;
         EXPECT_FALSE(keys.contains(each->shortcut())) << each->shortcut().toString().toStdString();
         keys += each->shortcut();
     }

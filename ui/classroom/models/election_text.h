@@ -1,0 +1,26 @@
+// The translatable texts that describe an election and its steps during a replay.
+#pragma once
+
+#include "ui/classroom/models/words.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+namespace viv {
+
+class ElectionText {
+    Q_DECLARE_TR_FUNCTIONS(ElectionText)
+
+  public:
+    // Returns what happened in a step, and why. `scene` is the scene at the end of the step.
+    static Words::Told captionOf(const ElectionStep& step, const ElectionScene& scene);
+    // Returns the name of the stage to which a step belongs, such as "First votes". Successive steps can
+    // have the same.
+    static QString stageOf(const ElectionStep& step);
+    // Returns the text of the banner that says which election is being replayed, and how long it took.
+    static QString bannerOf(const Election& election);
+    // Formats a real duration with a precision that suits it, such as "0.04 ms", "2.5 ms" or "10.2 s".
+    static QString lengthOf(Duration length);
+};
+
+} // namespace viv
