@@ -1,5 +1,6 @@
 #include "viv/shell/shell_session.h"
 
+#include "acts/resolving_client.h"
 #include "shell/print.h"
 
 #include <atomic>
@@ -28,6 +29,26 @@ void onInterrupt(int number) {
     std::signal(number, SIG_DFL);
 }
 
+// Runs a command through `writer`, so that it reports the true result of a write whose response is lost.
+void runResolvingWrite(const shell::Runner& runner, const std::shared_ptr<acts::ResolvingClient>& writer,
+                       const shell::Command& command, const shell::Finish& finish) {
+    client::Client& client = runner.client;
+    const auto run = [=, &client] {
+        // The check compares the znode with the session's last zxid. Without one, it could mistake an old
+        // znode for the result of the write.
+        if (client.status().lastZxid == Zxid()) return runner.run(command, finish);
+        writer->attach(&client);
+        shell::Runner{*writer, runner.json, runner.watched, runner.stopped, runner.environment}.run(
+            command, [writer, finish](shell::Outcome outcome) { finish(std::move(outcome)); });
+    };
+    if (client.status().lastZxid != Zxid()) return run();
+    client.exists("/", {}, [=, &client](const Result<std::optional<jute::Stat>>& stat) {
+        if (runner.stopped()) return;
+        if (stat || client.status().state != SessionState::AuthFailed) return run();
+        finish(shell::requestFailed(stat.error(), command.arguments.front(), runner.json));
+    });
+}
+
 } // namespace
 
 InterruptScope::InterruptScope() : previous_(std::signal(SIGINT, onInterrupt)) {
@@ -45,12 +66,19 @@ bool InterruptScope::requested() {
 
 // The state of one command.
 struct ShellSession::Running {
-    // The mutex of Shared protects these three.
+    // The mutex of Shared protects these four.
     std::optional<shell::Outcome> outcome;
     std::function<void()> work, then; // See shell::Environment::background.
+    bool checksWrite = false;         // True once the response to a write has been lost.
 
+    std::shared_ptr<acts::ResolvingClient> writer; // Null unless the command is a single write.
     std::atomic<bool> abandoned = false;
     client::RequestNumber first = 0; // The first request that was not cancelled. For the dialer's thread.
+
+    void cancelRequests(client::Client& client) {
+        for (; first <= client.lastRequest(); ++first)
+            client.cancel(first);
+    }
 };
 
 struct ShellSession::Shared {
@@ -115,12 +143,18 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
     environment.background = [update](std::function<void()> work, std::function<void()> then) {
         update([&](Running& state) { state.work = std::move(work), state.then = std::move(then); });
     };
+    if (shell::writesZnodes(command.spec->verb) && !command.has("R"))
+        running->writer = std::make_shared<acts::ResolvingClient>([update](const auto& waiting, const auto&) {
+            if (!waiting.empty()) update([](Running& state) { state.checksWrite = true; });
+        });
     connection_->use([=, watched = watched_](client::Client& client) {
         running->first = client.lastRequest() + 1;
         const shell::Runner runner{client, json, watched, stopped, environment};
-        runner.run(command, [update](shell::Outcome result) {
+        const shell::Finish finish = [update](shell::Outcome result) {
             update([&](Running& state) { state.outcome = std::move(result); });
-        });
+        };
+        running->writer ? runResolvingWrite(runner, running->writer, command, finish)
+                        : runner.run(command, finish);
     });
     return running;
 }
@@ -141,10 +175,7 @@ shell::Outcome ShellSession::abandon(const std::shared_ptr<Running>& running, bo
     std::optional<shell::Outcome> report;
     do {
         // Otherwise it would be carried out once there is a server, when nobody expects it any more.
-        connection_->use([running](client::Client& client) {
-            for (; running->first <= client.lastRequest(); ++running->first)
-                client.cancel(running->first);
-        });
+        connection_->use([running](client::Client& client) { running->cancelRequests(client); });
         if (!writes) break;
         std::unique_lock lock(shared_->mutex);
         if (!running->outcome) advance(*running, lock);
@@ -172,7 +203,17 @@ shell::Outcome ShellSession::run(const shell::Command& command) {
     std::unique_lock lock(shared_->mutex);
     while (!running->outcome) {
         const bool overdue = InterruptScope::requested() || Clock::now() >= shared_->alone + patience_;
-        if (shared_->status.state == SessionState::Connecting && overdue && !running->work) {
+        const bool hasNoServer = shared_->status.state == SessionState::Connecting && overdue;
+        if (running->checksWrite && (hasNoServer || shared_->status.state == SessionState::Expired)) {
+            // The write may have been applied, so the command must not report that it could not connect.
+            lock.unlock();
+            connection_->use([running](client::Client& client) {
+                running->writer->giveUp();
+                running->cancelRequests(client);
+            });
+            lock.lock();
+            if (running->outcome) break;
+        } else if (hasNoServer && !running->work) {
             lock.unlock();
             return abandon(running, verb == shell::Verb::Cp || verb == shell::Verb::Import, json);
         }

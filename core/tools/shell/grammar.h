@@ -52,6 +52,12 @@ enum class Verb {
     Quit, // from History on: what the loop itself carries out
 };
 
+// Returns true for the commands whose lost writes acts::ResolvingClient must check after a reconnection.
+constexpr bool writesZnodes(Verb verb) {
+    return verb == Verb::Create || verb == Verb::Set || verb == Verb::SetAcl || verb == Verb::Delete ||
+           verb == Verb::SetQuota || verb == Verb::DelQuota;
+}
+
 // Returns true for the commands that work on a whole subtree and that zkCli does not have.
 constexpr bool isSubtreeCommand(Verb verb) {
     return verb == Verb::Du || verb == Verb::Find || verb == Verb::Cp || verb == Verb::Diff ||

@@ -1,4 +1,5 @@
 #include "acts/delete_branch.h"
+#include "acts/lost_write.h"
 #include "acts/request_limit.h"
 #include "base/base64.h"
 #include "shell/print.h"
@@ -32,10 +33,17 @@ static std::size_t writtenBytes(const Command& command) {
     return command.has("b") ? fromBase64(value).value_or("").size() : value.size();
 }
 
+Outcome requestFailed(const Error& error, const std::string& path, bool json) {
+    if (json) return {kStatusFailed, jsonLine(errorJson(error, path)), {}};
+    return {kStatusFailed, {}, errorText(error, path)};
+}
+
 void Task::fail(const Error& cause) const {
-    const Error error = acts::explainOversizedWrite(cause, path, writtenBytes(command));
-    if (json) return finish({kStatusFailed, jsonLine(errorJson(error, path)), {}});
-    finish({kStatusFailed, {}, errorText(error, path)});
+    Error error = acts::explainOversizedWrite(cause, path, writtenBytes(command));
+    // Scripts expect ConnectionLoss for a lost write, even if it is known not to have been applied.
+    if (writesZnodes(command.spec->verb) && error.code == acts::notApplied().code)
+        error.code = client::toErrorCode(jute::ErrorCode::ConnectionLoss);
+    finish(requestFailed(error, path, json));
 }
 
 void Task::fail(std::string_view word, const Sentence& sentence) const {

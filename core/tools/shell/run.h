@@ -37,7 +37,7 @@ struct Outcome {
     int status = kStatusOk;
     std::string out, err;
     // Set if the console must preview and perform this write. See Environment::console.
-    std::shared_ptr<const WritePlan> plan = nullptr;
+    std::shared_ptr<WritePlan> plan = nullptr;
     bool reportsWrites = false; // True if `out` lists the znodes that cp or import has written.
     // If set, it passes a long output to `print` in pieces, and `out` is empty. See Environment::streams.
     using Stream = std::function<void(const std::function<bool(std::string_view piece)>& print)>;
@@ -86,6 +86,8 @@ Outcome noChroot(const client::ConnectString& connect, bool json);
 Outcome done(const std::string& text, const boost::json::object& value, bool json);
 // The outcome of a line that was not understood.
 Outcome misunderstood(const Error& error, bool json);
+// Returns the outcome of a command whose request for `path` has failed.
+Outcome requestFailed(const Error& error, const std::string& path, bool json);
 // Returns the outcome of a command that the user has interrupted.
 Outcome interrupted(bool json);
 // help, and help COMMAND.

@@ -1,9 +1,11 @@
 #include "acts/resolving_client.h"
 
+#include "acts/failure.h"
 #include "acts/overwrite.h"
 #include "client/create.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::acts {
 
@@ -49,6 +51,14 @@ void ResolvingClient::attach(client::Client* session) {
     ++check_;
     if (session == nullptr) unknown_.clear();
     checkOldest();
+}
+
+void ResolvingClient::giveUp() {
+    ++check_;
+    for (const Unknown& each : std::exchange(unknown_, {}))
+        each.done(refusal(jute::ErrorCode::ConnectionLoss,
+                          Core::tr("the connection was lost and could not be restored, so the result is "
+                                   "unknown. Check the znode before you try again.")));
 }
 
 // The requests wait in the session until it has reconnected.

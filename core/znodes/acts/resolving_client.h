@@ -28,6 +28,9 @@ class ResolvingClient : public client::ForwardingClient,
     // Sends all requests, including the waiting checks, through this session from now on. Call it before the
     // previous session is destroyed. If `session` is null, no callback is called any more.
     void attach(client::Client* session);
+    // Stops waiting for a connection. Each write that still needs its check fails with an error for which
+    // isInDoubt() is true. The OnUnknown function is not called.
+    void giveUp();
 
     void create(std::string path, Buffer data, Acls acl, jute::CreateMode mode,
                 Done<client::Created> done) override;

@@ -53,11 +53,6 @@ QString shownText(std::string_view text) {
     return shown;
 }
 
-bool writesZnodes(Verb verb) {
-    return verb == Verb::Create || verb == Verb::Set || verb == Verb::SetAcl || verb == Verb::Delete ||
-           verb == Verb::SetQuota || verb == Verb::DelQuota;
-}
-
 std::string errorOf(ErrorCode code, const std::string& path) {
     return zk::shell::errorText({zk::client::toErrorCode(code), {}}, path);
 }
@@ -248,7 +243,7 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
          recorder = RecordingClient::recorderOf(*spoken_)](zk::client::Client& client,
                                                            const Session::GivenUp& givenUp) {
             const auto recording = std::make_shared<RecordingClient>(
-                writesZnodes(command.spec->verb) ? *writer : client, recorder);
+                zk::shell::writesZnodes(command.spec->verb) ? *writer : client, recorder);
             const zk::shell::Runner runner{*recording, false, watched, givenUp, environment};
             runner.run(command, [ended, recording](const Outcome& outcome) {
                 ended(shownText(outcome.out), shownText(outcome.err));
@@ -260,7 +255,7 @@ void Shell::run(const zk::shell::Command& command, const std::function<void()>& 
 // These commands do not use a RecordingClient. The values that they read are not shown, so they must not
 // count as seen, and the preview dialog records the writes.
 void Shell::runOnSubtree(const zk::shell::Command& command) {
-    using Plan = std::shared_ptr<const zk::shell::WritePlan>;
+    using Plan = std::shared_ptr<zk::shell::WritePlan>;
     const auto ended = guarded(
         this, whileUnderWay([this](const QString& out, const QString& err, Kind errKind, const Plan& plan) {
             if (plan && spoken_ != session_)
