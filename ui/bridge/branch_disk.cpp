@@ -18,10 +18,8 @@ void saveBranch(const QString& file, std::shared_ptr<const Branch> branch, QObje
     BackgroundTask::run(receiver, [file, save] { return writeFileWith(file, save); }, std::move(done));
 }
 
-void openBranch(const QString& file, QObject* receiver, std::function<void(BranchFile file)> done,
-                const Stopped& stopped) {
-    BackgroundTask::run(
-        receiver, [file, stopped] { return openFileOrFolder(file.toStdString(), stopped); }, std::move(done));
+void openBranch(const QString& file, QObject* receiver, std::function<void(BranchFile file)> done) {
+    BackgroundTask::run(receiver, [file] { return openFileOrFolder(file.toStdString()); }, std::move(done));
 }
 
 } // namespace viv

@@ -17,6 +17,6 @@ void saveBranch(const QString& file, std::shared_ptr<const Branch> branch, QObje
                 std::function<void(const QString& problem)> done, const Stopped& stopped = {});
 // Reads an export file or a folder. If that fails, the result's problem names the file and the cause.
 void openBranch(const QString& file, QObject* receiver,
-                std::function<void(zk::formats::BranchFile file)> done, const Stopped& stopped = {});
+                std::function<void(zk::formats::BranchFile file)> done);
 
 } // namespace viv

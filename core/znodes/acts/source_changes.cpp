@@ -10,14 +10,19 @@
 namespace zk::acts {
 
 std::vector<std::string> changedPaths(const Images& before, const Images& now) {
+    return changedPaths(before, before, now);
+}
+
+std::vector<std::string> changedPaths(std::span<const Image> before, std::span<const Image> values,
+                                      const Images& now) {
     std::vector<std::string> paths;
     auto old = before.begin();
     for (const Image& image : now) {
         for (; old != before.end() && tree::inTreeOrder(old->path, image.path); ++old)
             paths.push_back(old->path);
         const bool existed = old != before.end() && old->path == image.path;
-        if (!existed || old->bytes != image.bytes || old->acl != image.acl ||
-            !isUnchanged(old->stat, image.stat))
+        if (!existed || values[static_cast<std::size_t>(old - before.begin())].bytes != image.bytes ||
+            old->acl != image.acl || !isUnchanged(old->stat, image.stat))
             paths.push_back(image.path);
         if (existed) ++old;
     }

@@ -4,11 +4,16 @@
 
 #include "acts/image.h"
 
+#include <span>
+
 namespace zk::acts {
 
 // Returns the paths that were added, removed, or given another value or ACL, in tree order. Both lists are in
 // tree order. May be called on any thread.
 std::vector<std::string> changedPaths(const Images& before, const Images& now);
+// Like the overload above, but takes the value of before[i] from values[i]. The spans have the same size.
+std::vector<std::string> changedPaths(std::span<const Image> before, std::span<const Image> values,
+                                      const Images& now);
 
 // A Remainder describes the znodes that are left at the source of a move. The paths are in tree order.
 struct Remainder {

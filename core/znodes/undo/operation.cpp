@@ -90,10 +90,8 @@ std::vector<Operation> OperationLog::findInterrupted(const std::string& home) {
 
 Result<void> OperationLog::plan(const acts::Images& wanted) {
     std::string bytes;
-    jute::Writer out(bytes);
-    out.i8(kPlanRecord);
-    writeImages(out, wanted);
-    return writer_ ? writer_->add(bytes) : Result<void>();
+    jute::Writer(bytes).i8(kPlanRecord);
+    return writer_ ? writer_->addImages(bytes, wanted) : Result<void>();
 }
 
 Result<void> OperationLog::announce(const acts::Image& before) {

@@ -12,6 +12,7 @@ namespace zk::undo {
 namespace {
 
 constexpr std::string_view kFileMagic = "VIVUNDO\n";
+constexpr std::size_t kFrameBytes = 8;
 
 std::string fileHeader() {
     std::string header(kFileMagic);
@@ -19,13 +20,16 @@ std::string fileHeader() {
     return header;
 }
 
+std::string recordFrame(std::uint64_t length, std::uint32_t checksum) {
+    std::string frame;
+    jute::Writer out(frame);
+    out.i32(static_cast<std::int32_t>(length));
+    out.i32(static_cast<std::int32_t>(checksum));
+    return frame;
+}
+
 std::string framedRecord(std::string_view record) {
-    std::string framed;
-    jute::Writer out(framed);
-    out.i32(static_cast<std::int32_t>(record.size()));
-    out.i32(static_cast<std::int32_t>(adler32(record)));
-    out.raw(record);
-    return framed;
+    return recordFrame(record.size(), adler32(record)).append(record);
 }
 
 } // namespace
@@ -44,6 +48,30 @@ Result<void> RecordWriter::add(std::string_view record) {
     const std::string framed = framedRecord(record);
     if (state_) state_ = file_->write(size_, framed);
     size_ += framed.size();
+    return state_;
+}
+
+// The frame is written last. Until then it consists of zeros, which readers take for a damaged record.
+Result<void> RecordWriter::addImages(std::string_view prefix, const acts::Images& images) {
+    constexpr std::size_t kPieceBytes = std::size_t{1} << 20;
+    const std::uint64_t start = size_;
+    size_ += kFrameBytes;
+    std::uint32_t checksum = 1;
+    std::string piece(prefix);
+    const auto flush = [&] {
+        checksum = adler32(piece, checksum);
+        if (state_) state_ = file_->write(size_, piece);
+        size_ += piece.size();
+        piece.clear();
+    };
+    jute::Writer(piece).i32(static_cast<std::int32_t>(images.size()));
+    for (const acts::Image& image : images) {
+        if (piece.size() >= kPieceBytes) flush();
+        jute::Writer out(piece);
+        writeImage(out, image);
+    }
+    flush();
+    if (state_) state_ = file_->write(start, recordFrame(size_ - start - kFrameBytes, checksum));
     return state_;
 }
 
@@ -66,7 +94,6 @@ Result<std::vector<std::string>> readRecords(const std::string& path, std::size_
         return Error{Errc::Malformed, Core::tr("%1 is not an undo file of format version %2. It may have "
                                                "been written by a newer version of Vivarium.",
                                                path, kFileVersion)};
-    constexpr std::size_t kFrameBytes = 8;
     std::vector<std::string> records;
     while (records.size() < most) {
         const auto frame = (*file)->read(offset, kFrameBytes);

@@ -3,6 +3,7 @@
 #include "acts/forecast.h"
 #include "acts/protection.h"
 #include "acts/source_changes.h"
+#include "ui/bridge/background_task.h"
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
@@ -16,16 +17,23 @@
 namespace viv {
 
 struct WriteDialog::Work {
-    Images read;                          // The znodes at their source paths.
+    Images read;                          // The znodes at their source paths, without their values.
     std::shared_ptr<const Images> wanted; // The znodes at the destination, with their ancestors.
     PlanOptions options;
     std::shared_ptr<BranchWriting> writing = std::make_shared<BranchWriting>();
     QWidget* dialog = nullptr;
 
     decltype(Plan::reread) reread;
+    std::function<bool()> isSourceUnchanged;
+    bool moves;
 
-    explicit Work(const Plan& plan) : read(plan.branch.znodes), reread(plan.reread) {
-        Images placed = placedAt(plan.branch, plan.targets);
+    // Takes the values out of the plan's znodes.
+    explicit Work(Plan& plan)
+        : reread(plan.reread), isSourceUnchanged(plan.isSourceUnchanged), moves(plan.why == Why::Move) {
+        for (const Image& znode : plan.branch.znodes)
+            read.push_back({znode.path, {}, znode.acl, znode.stat, znode.deleted, znode.parentCounter});
+        Images placed =
+            placedAt({plan.branch.roots, std::exchange(plan.branch.znodes, read), 0, {}, 0}, plan.targets);
         options = {addAncestors(placed, plan.targets, plan.exists), plan.reviewed != nullptr, plan.reviewed};
         wanted = std::make_shared<const Images>(std::move(placed));
         writing->overwrites = plan.overwrites;
@@ -150,7 +158,7 @@ BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::share
     return act;
 }
 
-WriteDialog::WriteDialog(Session& session, const Plan& plan, QWidget* parent)
+WriteDialog::WriteDialog(Session& session, Plan plan, QWidget* parent)
     : WriteDialog(session, plan, std::make_shared<Work>(plan), parent) {}
 
 WriteDialog::WriteDialog(Session& session, const Plan& plan, std::shared_ptr<Work> work, QWidget* parent)
@@ -178,9 +186,7 @@ void WriteDialog::offerToReplaceAcls() {
 }
 
 void WriteDialog::forecastSourceDeletion(const Plan& plan) {
-    auto znodes = std::make_shared<Images>();
-    for (const Image& znode : plan.branch.znodes)
-        znodes->push_back({znode.path, {}, znode.acl, znode.stat});
+    auto znodes = std::make_shared<const Images>(work_->read);
     auto* source = new Subtree(*plan.movesFrom, plan.branch.roots, asRead(std::move(znodes)), this);
     showStatus(tr("Checking whether the source can be deleted\u2026"), true);
     connect(plan.movesFrom, &QObject::destroyed, source, [this] { showStatus({}, false); });
@@ -200,13 +206,24 @@ void WriteDialog::forecastSourceDeletion(const Plan& plan) {
 void WriteDialog::confirm() {
     if (!work_->reread || (skipCheck_ != nullptr && skipCheck_->isChecked())) return perform();
     showStatus(tr("Checking the source for changes\u2026"), true);
+    if (!work_->isSourceUnchanged) return rereadSource();
+    BackgroundTask::run(this, work_->isSourceUnchanged, [this](bool isUnchanged) {
+        if (!isVisible()) return; // The dialog was cancelled in the meantime.
+        if (!isUnchanged) return rereadSource();
+        showStatus({}, false);
+        perform();
+    });
+}
+
+void WriteDialog::rereadSource() {
     work_->reread(this, [this](const Branch& now, const QString& problem) {
         if (!isVisible()) return; // The dialog was cancelled in the meantime.
         if (!problem.isEmpty())
             return showStatus(
                 tr("Nothing was written, because the source could not be read again. %1").arg(problem),
                 false);
-        const std::vector<std::string> paths = changedPaths(work_->read, now.znodes);
+        const std::vector<std::string> paths = changedPaths(
+            work_->read, std::span(*work_->wanted).subspan(work_->options.ancestors), now.znodes);
         showStatus({}, false);
         if (paths.empty()) return perform();
         reject();
@@ -219,8 +236,10 @@ Images WriteDialog::whole() const {
     std::vector<std::size_t> places = work_->writing->whole;
     std::sort(places.begin(), places.end());
     for (const std::size_t at : places)
-        if (const std::size_t ancestors = work_->options.ancestors; at >= ancestors)
+        if (const std::size_t ancestors = work_->options.ancestors; at >= ancestors) {
             images.push_back(work_->read[at - ancestors]);
+            if (work_->moves) images.back().bytes = (*work_->wanted)[at].bytes;
+        }
     return images;
 }
 

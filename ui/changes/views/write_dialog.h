@@ -34,10 +34,14 @@ class WriteDialog : public PreviewDialog {
         // that changed since are skipped. Existing ones keep their ACLs unless the user selects an option.
         std::shared_ptr<const Revisions> reviewed = {};
         QPointer<Session> movesFrom = {}; // For a move, the session on which the source will be deleted.
+        // If set, this is called in the background before `reread`, which is skipped if it returns true.
+        std::function<bool()> isSourceUnchanged = {};
     };
-    WriteDialog(Session& session, const Plan& plan, QWidget* parent = nullptr);
+    // Move the plan into the dialog, so that its values are in memory only once.
+    WriteDialog(Session& session, Plan plan, QWidget* parent = nullptr);
 
-    // Returns the source znodes, as they were read, that now have an identical copy at the destination.
+    // Returns the source znodes, as they were read, that now have an identical copy at the destination. They
+    // include their values only for a move.
     Images whole() const;
 
   Q_SIGNALS:
@@ -50,6 +54,7 @@ class WriteDialog : public PreviewDialog {
   private:
     struct Work;
     WriteDialog(Session& session, const Plan& plan, std::shared_ptr<Work> work, QWidget* parent);
+    void rereadSource();
     void offerToReplaceAcls();
     void forecastSourceDeletion(const Plan& plan);
     static BulkAct actFor(Session& session, const Plan& plan, const std::shared_ptr<Work>& work);

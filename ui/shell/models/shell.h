@@ -68,8 +68,9 @@ class Shell : public QObject {
     // Of the connection in front; decided() answers.
     void deleteAsked(const std::vector<std::string>& paths);
     void aclAsked(const std::string& path, const std::vector<zk::jute::Acl>& acl);
-    void writeRequested(const zk::shell::WritePlan& plan); // The receiver previews and runs a cp or import.
-    void connectAsked(const QString& hosts);               // empty: nothing was said of where to
+    // The receiver previews and runs a cp or import. It may take the znodes out of the plan.
+    void writeRequested(zk::shell::WritePlan& plan);
+    void connectAsked(const QString& hosts); // empty: nothing was said of where to
     void closeAsked();
     void quitAsked();
 

@@ -213,19 +213,20 @@ void ShellPanel::askToSetAcl(const std::string& path, const std::vector<zk::jute
     dialog->open();
 }
 
-void ShellPanel::previewWrite(const zk::shell::WritePlan& given) {
+void ShellPanel::previewWrite(zk::shell::WritePlan& given) {
     Session& session = *browser_->session();
-    WriteDialog::Plan plan{given.imports ? WriteDialog::Why::Import : WriteDialog::Why::Copy, given.source,
-                           given.targets};
+    WriteDialog::Plan plan{given.imports ? WriteDialog::Why::Import : WriteDialog::Why::Copy,
+                           std::move(given.source), given.targets};
     plan.careful = browser_->tree().isCareful();
     plan.exists = [](const std::string&) { return false; }; // The preview finds the ancestors that exist.
     plan.warning = fromCore(given.warning);
     plan.sameConnection = !given.imports;
-    if (!given.imports) plan.source = session.describe(rootsText(given.source.roots));
-    auto* dialog = new WriteDialog(session, plan, browser_);
+    if (!given.imports) plan.source = session.describe(rootsText(plan.branch.roots));
+    const std::size_t total = plan.branch.znodes.size();
+    auto* dialog = new WriteDialog(session, std::move(plan), browser_);
     dialog->findChild<QCheckBox*>(QStringLiteral("overwrite"))->setChecked(given.overwrites);
     dialog->setAdvancesCounters(given.advancesCounters);
-    connect(dialog, &QDialog::finished, this, [this, dialog, total = given.source.znodes.size()] {
+    connect(dialog, &QDialog::finished, this, [this, dialog, total] {
         shell_.decided(dialog->performed() == 0
                            ? tr("Nothing was written.")
                            : tr("Znodes that now match the source: %1 of %2.")

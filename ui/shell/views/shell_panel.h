@@ -55,7 +55,7 @@ class ShellPanel : public QWidget {
     void complete(const QString& line, const QString& replacement, const QStringList& ways);
     void askToDelete(const std::vector<std::string>& paths);
     void askToSetAcl(const std::string& path, const std::vector<zk::jute::Acl>& acl);
-    void previewWrite(const zk::shell::WritePlan& given);
+    void previewWrite(zk::shell::WritePlan& given);
 
     Shell shell_;
     LineHistory history_;

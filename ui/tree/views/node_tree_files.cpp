@@ -12,6 +12,7 @@
 #include "ui/tree/views/transfer.h"
 #include "ui/tree/views/tree_bar.h"
 
+#include <QCryptographicHash>
 #include <QFileDialog>
 
 #include <atomic>
@@ -139,12 +140,31 @@ void showDownloadPreview(NodeTree& tree, const QString& folder, const std::share
     dialog->open();
 }
 
-void previewImport(NodeTree& tree, const QString& name, const BranchFile& file,
+// The contents of an export file or a folder.
+struct ImportSource {
+    QByteArray digest; // See exportFileDigest().
+    BranchFile file;
+};
+
+// Returns a hash of the file's bytes. It is empty for a folder, a pipe, or a file that cannot be imported.
+QByteArray exportFileDigest(const QString& name) {
+    QFile file(name);
+    QCryptographicHash hash(QCryptographicHash::Blake2b_256);
+    const bool isRead = QFileInfo(name).isFile() &&
+                        std::cmp_less_equal(file.size(), zk::formats::kBranchFileLimit) &&
+                        file.open(QIODevice::ReadOnly) && hash.addData(&file);
+    return isRead ? hash.result() : QByteArray();
+}
+
+void previewImport(NodeTree& tree, const QString& name, ImportSource source,
                    std::vector<std::string> targets) {
-    WriteDialog::Plan plan{WriteDialog::Why::Import, file.branch, std::move(targets)};
+    WriteDialog::Plan plan{WriteDialog::Why::Import, std::move(source.file.branch), std::move(targets)};
+    // Parsing an unchanged file again would hold its values in memory twice.
+    if (!source.digest.isEmpty())
+        plan.isSourceUnchanged = [name, digest = source.digest] { return exportFileDigest(name) == digest; };
     plan.branch.leftOut = 0; // The user has seen the list of skipped files.
-    plan.warning = fromCore(file.warning);
-    plan.reread = [name, roots = file.branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {
+    plan.warning = fromCore(source.file.warning);
+    plan.reread = [name, roots = plan.branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {
         openBranch(name, receiver, [roots, done](const BranchFile& now) {
             if (now.problem || now.branch.roots == roots) return done(now.branch, fromCore(now.problem));
             done({},
@@ -156,23 +176,27 @@ void previewImport(NodeTree& tree, const QString& name, const BranchFile& file,
 }
 
 // If `parent` is empty, the dialog proposes the path that is stored in the file.
-void askWhereToImport(NodeTree& tree, const QString& name, const std::shared_ptr<const BranchFile>& file,
+void askWhereToImport(NodeTree& tree, const QString& name, const std::shared_ptr<ImportSource>& source,
                       const std::string& parent) {
     if (!tree.mayWrite()) return;
-    const std::string place = commonPlace(file->branch.roots);
-    const auto fault = [file, place](const std::string& to) {
-        if (to != "/" || !reachesReserved(file->branch, place, to)) return QString();
+    const std::string place = commonPlace(source->file.branch.roots);
+    const auto fault = [source, place](const std::string& to) {
+        if (to != "/" || !reachesReserved(source->file.branch, place, to)) return QString();
         return fromCore(
             zk::Core::tr("%1 is reserved for ZooKeeper. Choose another path.", std::string("/zookeeper")));
     };
     auto* dialog =
-        new PlaceDialog({NodeTree::tr("Import %Ln znodes", nullptr, int(file->branch.znodes.size())),
+        new PlaceDialog({NodeTree::tr("Import %Ln znodes", nullptr, int(source->file.branch.znodes.size())),
                          NodeTree::tr("&Show preview"),
                          parent.empty() ? place : zk::tree::join(parent, zk::tree::nameOf(place)), fault},
                         &tree);
-    QObject::connect(dialog, &PlaceDialog::placed, &tree, [&tree, name, file, place](const std::string& to) {
-        previewImport(tree, name, *file, movedFrom(place, file->branch.roots, to));
-    });
+    QObject::connect(
+        dialog, &PlaceDialog::placed, &tree,
+        [&tree, name, source, place](const std::string& to) {
+            std::vector<std::string> targets = movedFrom(place, source->file.branch.roots, to);
+            previewImport(tree, name, std::move(*source), std::move(targets));
+        },
+        Qt::SingleShotConnection);
     dialog->open();
 }
 
@@ -247,20 +271,25 @@ void NodeTree::askToUpload() {
 void NodeTree::importFrom(const QString& file, const std::string& parent) {
     if (!mayWrite()) return;
     const FileProgress progress(*this, tr("Reading %1…").arg(file));
-    const auto opened = [=, this](BranchFile read) {
+    const auto opened = [=, this](ImportSource read) {
         if (progress.end()) return;
-        if (read.problem) return Q_EMIT said(fromCore(read.problem));
-        const auto contents = std::make_shared<const BranchFile>(std::move(read));
+        if (read.file.problem) return Q_EMIT said(fromCore(read.file.problem));
+        const auto contents = std::make_shared<ImportSource>(std::move(read));
         const auto proceed = [=, this] { askWhereToImport(*this, file, contents, parent); };
-        if (contents->branch.leftOut == 0) return proceed();
-        const std::vector<Omission>& omissions = contents->branch.omissions;
+        if (contents->file.branch.leftOut == 0) return proceed();
+        const std::vector<Omission>& omissions = contents->file.branch.omissions;
         auto* dialog =
             new PathListDialog(tr("Skipped files"), tr("Some files in %1 cannot be uploaded.").arg(file),
                                PathListDialog::rowsOf(omissions), this);
         dialog->addChoice(tr("&Skip %Ln files", nullptr, int(omissions.size())), "skip", true, proceed);
         dialog->open();
     };
-    openBranch(file, this, opened, progress.stopped());
+    // The digest is computed first, so that it also reveals a change during parsing.
+    const auto open = [file, stopped = progress.stopped()] {
+        return ImportSource{exportFileDigest(file),
+                            zk::formats::openFileOrFolder(file.toStdString(), stopped)};
+    };
+    BackgroundTask::run(this, open, opened);
 }
 
 } // namespace viv

@@ -155,8 +155,10 @@ void showPlan(NodeTree& target, WriteDialog::Plan plan, NodeTree* source,
     if (target.session() == nullptr) return;
     plan.exists = [&target](const std::string& path) { return target.model().indexOf(path).isValid(); };
     plan.sameConnection = source == &target;
-    auto* dialog = new WriteDialog(*target.session(), plan, &target);
-    plan.branch.znodes = {}; // The dialog has its own copy.
+    Images znodes = std::exchange(plan.branch.znodes, {}); // Only the dialog keeps the znodes.
+    WriteDialog::Plan complete = plan;
+    complete.branch.znodes = std::move(znodes);
+    auto* dialog = new WriteDialog(*target.session(), std::move(complete), &target);
     const QPointer<NodeTree> from(source);
     QObject::connect(
         dialog, &WriteDialog::sourceChanged, &target,
@@ -164,6 +166,7 @@ void showPlan(NodeTree& target, WriteDialog::Plan plan, NodeTree* source,
             WriteDialog::Plan updated = plan;
             updated.branch = branch;
             updated.changed = paths;
+            updated.isSourceUnchanged = nullptr; // It compares with the outdated source.
             showPlan(target, std::move(updated), from, worked);
         });
     QObject::connect(dialog, &PreviewDialog::worked, &target, [&target, dialog, plan, from, worked] {

@@ -34,6 +34,17 @@ class HistoryOnDisk : public testing::Test {
     ChangeHistory history{home.path, "servers"};
 };
 
+TEST_F(HistoryOnDisk, ImagesThatAreWrittenInPiecesFormAnOrdinaryRecord) {
+    const acts::Images images(5, {"/a", std::string(600'000, 'x'), jute::openAcl(), {}});
+    std::filesystem::create_directories(home.path);
+    auto writer = RecordWriter::create(home.path + "/records");
+    ASSERT_TRUE(writer && writer->addImages("p", images) && writer->add("next"));
+    std::string expected = "p";
+    jute::Writer out(expected);
+    writeImages(out, images);
+    EXPECT_TRUE(readRecords(home.path + "/records").value() == (std::vector<std::string>{expected, "next"}));
+}
+
 TEST_F(HistoryOnDisk, DraftsAreRecoveredOnlyAfterTheirOwnerHasEnded) {
     const Draft draft{Draft::Kind::PendingCreate,
                       {"/a", "old", jute::openAcl(), {}},
