@@ -249,11 +249,26 @@ QString Journal::beforeText(const Entry& entry) const {
     return QStringLiteral("%1 \u00b7 %2").arg(valueLine(value, kShownCharacters), size);
 }
 
+QVariant Journal::copiedCell(const Entry& entry, int column) const {
+    if (column == Path) {
+        QStringList paths;
+        for (const std::string& root : entry.roots)
+            paths += fromUtf8(root);
+        return paths.join(u' ');
+    }
+    if (column != Before || !entry.before || entry.count > 1 || entry.kind == Kind::PutBack) return {};
+    const Image& image = entry.before->front();
+    if (entry.kind == Kind::Acl) return aclText(image.acl);
+    if (entry.kind == Kind::Write && image.isAbsent()) return {};
+    return clipboardText(decoderFor(ZnodeEdits::of(session_).choices())(image.bytes, image.path));
+}
+
 QVariant Journal::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const Entry& entry = entries_[std::size_t(index.row())];
     if (role == Qt::ToolTipRole && index.column() == Before && entry.kind == Kind::Acl)
         if (const Image* image = imageOf(index.row())) return aclText(image->acl);
+    if (role == kCopyRole) return copiedCell(entry, index.column());
     if (role != Qt::DisplayRole) return {};
     switch (index.column()) {
     case When: return momentText({entry.atMs});

@@ -170,6 +170,8 @@ class Journal : public TableModel {
     QString changeText(const Entry& entry) const;
     QString whatText(const Entry& entry) const;
     QString beforeText(const Entry& entry) const;
+    // Returns the whole text of a cell that shows only a part of it, and otherwise an invalid QVariant.
+    QVariant copiedCell(const Entry& entry, int column) const;
 
     Session& session_;
     std::deque<Entry> entries_; // the newest first

@@ -3,6 +3,8 @@
 #include "acts/lost_write.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
+#include "ui/value/models/value_display.h"
+#include "ui/value/models/znode_edits.h"
 #include "ui/znode/models/stat_model.h"
 
 #include <algorithm>
@@ -211,7 +213,7 @@ Images PendingChanges::going() const {
 }
 
 QVariant PendingChanges::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || role != Qt::DisplayRole) return {};
+    if (!index.isValid() || (role != Qt::DisplayRole && role != kCopyRole)) return {};
     const Pending& pending = all_[std::size_t(index.row())];
     const auto* set = std::get_if<SetDataOp>(&pending.op);
     const auto* create = std::get_if<CreateOp>(&pending.op);
@@ -219,6 +221,9 @@ QVariant PendingChanges::data(const QModelIndex& index, int role) const {
     case What: return set ? tr("set value") : create ? tr("create") : tr("delete");
     case Path: return fromUtf8(pathOfOp(pending.op));
     case Detail:
+        if (role == kCopyRole && (set || create))
+            return clipboardText(decoderFor(ZnodeEdits::of(session_).choices())(
+                set ? set->data : create->data, pathOfOp(pending.op)));
         if (set)
             return tr("version %1, %2 \u2192 %3")
                 .arg(QString::number(set->version),

@@ -25,7 +25,7 @@ void enter(Journal& journal, const Subtree& subtree, const std::shared_ptr<Kept>
 BulkAct actFor(Session& session, const std::vector<std::string>& paths, DeleteDialog::Asks asks, int undoes) {
     BulkAct act;
     act.heading = paths.size() == 1 ? fromUtf8(paths.front())
-                                    : DeleteDialog::tr("%Ln marked znodes", nullptr, int(paths.size()));
+                                    : DeleteDialog::tr("%Ln selected znodes", nullptr, int(paths.size()));
     act.title = DeleteDialog::tr("Delete %1?").arg(act.heading);
     act.careful = asks == DeleteDialog::Asks::ForTheName;
     act.button = "delete";

@@ -23,7 +23,7 @@ class Table;
 // An act in words, beside what it does.
 struct BulkAct {
     QString title;         // "Delete /app?"
-    QString heading;       // "/app", or "3 marked znodes"
+    QString heading;       // "/app", or "3 selected znodes"
     const char* button;    // its object name
     bool careful = false;  // the one znode's name has to be typed first, or of several how many go
     bool dangerous = true; // false: it puts back what was there

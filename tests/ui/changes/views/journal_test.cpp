@@ -6,6 +6,7 @@
 #include "formats/packing.h"
 #include "tree/acl.h"
 #include "ui/bridge/shell_script.h"
+#include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/changes_panel.h"
 #include "ui/changes/views/delete_dialog.h"
 #include "ui/changes/views/undo_dialog.h"
@@ -13,6 +14,7 @@
 #include "ui/common/views/table.h"
 
 #include <QAbstractItemModelTester>
+#include <QClipboard>
 #include <QLabel>
 #include <QProcess>
 #include <QPushButton>
@@ -369,6 +371,32 @@ TEST_F(JournalWindow, AQuotaThatWasRemovedComesBack) {
     ASSERT_TRUE(wait([&] { return journal().rowCount() == 3; }));
     console->window().undoChange(); // that it was set
     EXPECT_TRUE(wait([&] { return !exists(limits); })) << notice().toStdString();
+}
+
+TEST_F(JournalWindow, ThePanelCopiesWholeValues) {
+    const std::string value = std::string(5000, 'x') + "end";
+    journal().wrote("/app", zk::formats::packed(value, Packing::Gzip), {});
+    journal().wrote("/app/password", "hunter2", {});
+    journal().changedAcl("/app", {{kPermRead, {"ip", "10.0.0.1"}}, {kPermAll, {"ip", "10.0.0.2"}}}, {});
+    journal().deleted({"/a", "/b"}, 2, {});
+    PendingChanges::of(*console->session())
+        .add(zk::client::SetDataOp{"/app", value, 0}, {"/app", {}, {}, {}});
+    console->window().showPanel(console->window().findChild<ChangesPanel*>());
+    const auto copiedRow = [this](const char* name, int row) {
+        for (Table* table : console->window().findChild<ChangesPanel*>()->findChildren<Table*>()) {
+            if (table->accessibleName() != QLatin1String(name)) continue;
+            table->setFocus();
+            table->setCurrentIndex(table->model()->index(row, 0));
+            QTest::keyClick(table, Qt::Key_C, Qt::ControlModifier);
+        }
+        return QGuiApplication::clipboard()->text().toStdString();
+    };
+    EXPECT_NE(copiedRow("Change history", 0).find("/a /b"), std::string::npos);
+    EXPECT_NE(copiedRow("Change history", 1).find("10.0.0.2"), std::string::npos);
+    EXPECT_EQ(copiedRow("Change history", 2).find("hunter2"), std::string::npos);
+    EXPECT_NE(copiedRow("Change history", 3).find(value), std::string::npos);
+    QGuiApplication::clipboard()->clear();
+    EXPECT_NE(copiedRow("Pending changes", 0).find(value), std::string::npos);
 }
 
 TEST_F(JournalWindow, ThePanelAndTheUndoConfirmationDecodeValues) {

@@ -47,6 +47,7 @@ TEST_F(ChildrenList, FiltersDeletesAndRestoresTheSelectedRows) {
     console->session()->setReadOnly(false);
     hit(Qt::Key_Delete);
     make("/c/n2-later");
+    EXPECT_EQ(shown<DeleteDialog>()->windowTitle().toStdString(), "Delete 11 selected znodes?");
     ASSERT_TRUE(press(child<QPushButton>("delete", shown<DeleteDialog>())));
     ASSERT_TRUE(wait([this] {
         return status() == u"1 of 20 children" && Journal::of(*console->session()).rowCount() == 1;
