@@ -167,8 +167,8 @@ class Fusion : public QProxyStyle {
     const bool motion_;
 };
 
-void setFlag(QWidget& widget, const char* name) {
-    widget.setProperty(name, true);
+void setFlag(QWidget& widget, const char* name, bool value = true) {
+    widget.setProperty(name, value);
     widget.style()->polish(&widget);
 }
 
@@ -237,8 +237,8 @@ void makeCaption(QWidget& label) {
 void makeQuiet(QWidget& label) {
     setFlag(label, "quiet");
 }
-void makePrimary(QWidget& button) {
-    setFlag(button, "primary");
+void makePrimary(QWidget& button, bool isPrimary) {
+    setFlag(button, "primary", isPrimary);
 }
 void makeProblemText(QLabel& label) {
     label.setProperty("problem", true);

@@ -29,7 +29,8 @@ QFont inBold(QFont font);
 // Small, quiet text above a region: marks a label with it.
 void makeCaption(QWidget& label);
 void makeQuiet(QWidget& label);
-void makePrimary(QWidget& button);
+// Highlights the main button of a window, or removes the highlight if `isPrimary` is false.
+void makePrimary(QWidget& button, bool isPrimary = true);
 // Gives a label the colour of errors, and lets its text wrap.
 void makeProblemText(QLabel& label);
 // Gives a label the colour of errors, or removes it. The label may be visible already.

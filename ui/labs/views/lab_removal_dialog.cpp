@@ -55,7 +55,8 @@ LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, 
                                     : tr("Delete lab %1?").arg(name));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(540);
-    auto* heading = new CutLabel(name, this);
+    auto* heading = new CutLabel(windowTitle(), this);
+    heading->setObjectName(QStringLiteral("heading"));
     heading->setFont(scaled(heading->font(), 1.2));
     goes_->setObjectName(QStringLiteral("detail"));
     problem_->setObjectName(QStringLiteral("labProblem"));

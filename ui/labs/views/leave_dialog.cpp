@@ -11,13 +11,12 @@
 
 namespace viv {
 
-// Adds a ticked checkbox for each lab. With only one lab, the dialog's buttons are enough, so the checkbox is
+// Adds a checkbox for each lab. With only one lab, the dialog's buttons are enough, so the checkbox is
 // hidden.
 static QList<QCheckBox*> addLabBoxes(const QStringList& names, QVBoxLayout& column) {
     QList<QCheckBox*> boxes;
     for (const QString& name : names) {
         auto* box = new QCheckBox(LeaveDialog::tr("Leave “%1” running").arg(withoutKeys(name)));
-        box->setChecked(true);
         column.addWidget(box);
         if (names.size() == 1) box->hide();
         boxes += box;
@@ -25,11 +24,24 @@ static QList<QCheckBox*> addLabBoxes(const QStringList& names, QVBoxLayout& colu
     return boxes;
 }
 
-static QList<int> checkedIndexes(const QList<QCheckBox*>& boxes) {
-    QList<int> checked;
+// Returns the labs that the Leave button applies to: the selected ones, or all if none is selected.
+static QList<int> labsToLeave(const QList<QCheckBox*>& boxes) {
+    const bool hasSelection = std::ranges::any_of(boxes, &QCheckBox::isChecked);
+    QList<int> labs;
     for (int index = 0; index < boxes.size(); ++index)
-        if (boxes[index]->isChecked()) checked += index;
-    return checked;
+        if (!hasSelection || boxes[index]->isChecked()) labs += index;
+    return labs;
+}
+
+// Highlights the button that agrees with the checkboxes, and makes it the default.
+static void followLabBoxes(const QList<QCheckBox*>& boxes, QPushButton& leave, QPushButton& stop) {
+    const bool hasSelection = std::ranges::any_of(boxes, &QCheckBox::isChecked);
+    if (boxes.size() > 1)
+        leave.setText(hasSelection ? LeaveDialog::tr("&Leave selected labs running")
+                                   : LeaveDialog::tr("&Leave all labs running"));
+    (hasSelection ? leave : stop).setDefault(true);
+    makePrimary(leave, hasSelection);
+    makePrimary(stop, !hasSelection);
 }
 
 LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool canRunOn, QWidget* parent)
@@ -37,7 +49,11 @@ LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool 
     setWindowTitle(tr("Labs are running"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(540);
-    auto* heading = new QLabel(listed(kept + lost), this);
+    const QStringList names = kept + lost;
+    auto* heading = new QLabel(
+        (names.size() == 1 ? tr("Stop lab “%1” and quit?") : tr("Stop labs %1 and quit?")).arg(listed(names)),
+        this);
+    heading->setObjectName(QStringLiteral("heading"));
     heading->setFont(scaled(heading->font(), 1.2));
     heading->setWordWrap(true);
     auto* column = makeDialogColumn(*this);
@@ -71,23 +87,22 @@ LeaveDialog::LeaveDialog(const QStringList& kept, const QStringList& lost, bool 
         return made;
     };
     const auto choose = [this, boxes](bool runOn) {
-        const QList<int> keepRunning = runOn ? checkedIndexes(boxes) : QList<int>();
+        const QList<int> keepRunning = runOn ? labsToLeave(boxes) : QList<int>();
         accept();
         Q_EMIT chosen(keepRunning);
     };
     connect(button("stay", tr("Cancel")), &QPushButton::clicked, this, &QDialog::reject);
-    QPushButton* runOn =
-        button("runOn", boxes.size() > 1 ? tr("&Leave selected labs running") : tr("&Leave running"));
-    for (const QCheckBox* box : boxes)
-        connect(box, &QCheckBox::toggled, runOn,
-                [runOn, boxes] { runOn->setEnabled(!checkedIndexes(boxes).isEmpty()); });
+    QPushButton* runOn = button("runOn", tr("&Leave running"));
     runOn->setVisible(canRunOn && !kept.isEmpty());
     connect(runOn, &QPushButton::clicked, this, [choose] { choose(true); });
     QPushButton* stop = button("stopLabs", boxes.size() > 1 ? tr("&Stop all labs") : tr("&Stop labs"));
     connect(stop, &QPushButton::clicked, this, [choose] { choose(false); });
-    stop->setDefault(true);
-    makePrimary(*stop);
+    for (const QCheckBox* box : boxes)
+        connect(box, &QCheckBox::toggled, this, [=] { followLabBoxes(boxes, *runOn, *stop); });
+    followLabBoxes(boxes, *runOn, *stop);
     column->addLayout(buttons);
+    // Enter presses the button that has the focus. It must not discard the data of a temporary lab.
+    if (boxes.size() <= 1 && lost.isEmpty()) stop->setFocus();
 }
 
 } // namespace viv

@@ -224,7 +224,7 @@ TEST_F(Labs, OnlyRunningLabsThatAreSelectedAreLeftRunning) {
     console->window().close();
     const auto boxes = shown<LeaveDialog>()->findChildren<QCheckBox*>();
     ASSERT_EQ(boxes.size(), 2);
-    boxes[1]->click();
+    boxes[0]->click();
     press("runOn");
     ASSERT_TRUE(wait([this] { return !console->window().isVisible(); }));
     for (const auto& [name, directory] : directories) {
