@@ -1,5 +1,7 @@
 #include "ui/common/models/theme.h"
 
+#include <QGuiApplication>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -130,7 +132,9 @@ const Theme& themeAfter(const Theme& theme) {
 }
 
 const Theme& themeOf(const QPalette& palette) {
-    const QColor ground = palette.color(QPalette::Base);
+    QColor ground = palette.color(QPalette::Base);
+    // The style sheet gives some widgets, such as tool buttons, a transparent background.
+    if (ground.alpha() == 0) ground = QGuiApplication::palette().color(QPalette::Base);
     for (const Theme* theme : themes())
         if (theme->ground == ground) return *theme;
     return ground.lightness() < 128 ? darkTheme() : lightTheme();

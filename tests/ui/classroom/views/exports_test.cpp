@@ -7,6 +7,7 @@
 #include "ui/classroom/views/film.h"
 #include "ui/classroom/views/record_menu.h"
 #include "ui/classroom/views/web_player.h"
+#include "ui/common/views/style.h"
 
 #include <QDir>
 #include <QFile>
@@ -148,6 +149,19 @@ TEST_F(Exports, AnImageShowsTheSlideAtThePlaybackPosition) {
     EXPECT_FALSE(svg.hasError()) << svg.errorString().toStdString();
     EXPECT_TRUE(texts.contains(QStringLiteral("LEADING")));
     EXPECT_FALSE(texts.filter(QStringLiteral("The <final> wait")).isEmpty());
+}
+
+TEST_F(Exports, AnImageHasTheThemeOfTheWindow) {
+    teach(kExportedLesson);
+    const QPalette original = QApplication::palette();
+    for (const Theme* theme : {&darkTheme(), &lightTheme()}) {
+        applyTheme(*qApp, *theme);
+        menu.ensurePolished();
+        EXPECT_EQ(QImage(exported("theme.png")).pixelColor(1, 1).name().toStdString(),
+                  theme->ground.name().toStdString());
+    }
+    qApp->setStyleSheet({});
+    QApplication::setPalette(original);
 }
 
 // Returns the caption band of each frame of a GIF, once for each run of equal bands, with the time it shows.
