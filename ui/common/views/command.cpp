@@ -51,6 +51,13 @@ QString CommandAction::title() const {
     return group.isEmpty() ? withoutItsKey(text()) : tr("%1: %2").arg(group, withoutItsKey(text()));
 }
 
+QString CommandAction::shortcutHint() const {
+    const auto isShown = [](const QObject* each) { return each->property("visible").toBool(); };
+    const bool applies = context == CommandContext::Window || owner().isVisible() ||
+                         std::ranges::any_of(associatedObjects(), isShown);
+    return applies ? shortcut().toString(QKeySequence::NativeText) : QString();
+}
+
 CommandAction* CommandSet::add(QAnyStringView id, const QString& text, const char* icon, QAnyStringView keys,
                                std::function<void()> run, const std::function<bool()>& condition) const {
     return addCommand(owner, {id, text, icon, keys, section, group, context, condition ? condition : enabled,

@@ -86,6 +86,9 @@ class CommandAction : public QAction {
     QWidget& owner() const;
     // Returns the text with its group, as in "Theme: Dark".
     QString title() const;
+    // Returns the shortcut for display next to the command. The result is empty on a page where the shortcut
+    // does not run this command, because it may run another one there.
+    QString shortcutHint() const;
 
     const QString id, group;
     const MenuSection section;

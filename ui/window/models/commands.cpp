@@ -13,6 +13,27 @@ bool beginsWord(const QString& text, qsizetype at) {
            (text.at(at).isUpper() && text.at(at - 1).isLower());
 }
 
+// Returns true if a word of `text` starts with `word`. Chinese has no spaces, so it matches anywhere.
+bool hasWordStart(const QString& text, const QString& word) {
+    for (qsizetype at = -1; (at = text.indexOf(word, at + 1, Qt::CaseInsensitive)) >= 0;)
+        if (beginsWord(text, at) || word.front().script() == QChar::Script_Han) return true;
+    return false;
+}
+
+// Describes where all typed words occur, in any order. A later enumerator is a better match.
+enum class WordMatch { None, Secondary, Keywords, Text };
+
+WordMatch matchWords(const QStringList& words, const Command& entry) {
+    const auto startsAWord = [&](const QString& word) {
+        return hasWordStart(entry.keywords, word) || hasWordStart(entry.text, word);
+    };
+    const auto isInText = [&](const QString& word) { return entry.text.contains(word, Qt::CaseInsensitive); };
+    if (!entry.isSecondary && std::ranges::all_of(words, isInText)) return WordMatch::Text;
+    if ((entry.keywords.isEmpty() && !entry.isSecondary) || !std::ranges::all_of(words, startsAWord))
+        return WordMatch::None;
+    return entry.isSecondary ? WordMatch::Secondary : WordMatch::Keywords;
+}
+
 } // namespace
 
 std::optional<int> fit(const QString& typed, const QString& text) {
@@ -50,19 +71,21 @@ Commands::Commands(std::vector<Command> all, QObject* parent)
 void Commands::type(const QString& text) {
     const QStringList words = text.split(u' ', Qt::SkipEmptyParts);
     // Entries that contain all words, in any order, come first. Only these are listed even if unavailable.
-    std::vector<std::pair<std::tuple<bool, bool, int>, std::size_t>> fitting;
+    std::vector<std::pair<std::tuple<WordMatch, bool, int>, std::size_t>> fitting;
     for (std::size_t each = 0; each < all_.size(); ++each) {
         const Command& entry = all_[each];
-        const bool hasWords = std::ranges::all_of(
-            words, [&](const QString& word) { return entry.text.contains(word, Qt::CaseInsensitive); });
-        if (const auto score = fit(text, entry.text); hasWords || (score && entry.available))
-            fitting.emplace_back(std::tuple(hasWords, entry.available, score.value_or(0)), each);
+        const WordMatch match = matchWords(words, entry);
+        const auto score =
+            entry.isSecondary || match == WordMatch::Keywords ? std::nullopt : fit(text, entry.text);
+        if (match != WordMatch::None || (score && entry.available))
+            fitting.emplace_back(std::tuple(match, entry.available, score.value_or(0)), each);
     }
     // Equally good ones stay in the order in which they were given; of two texts the shorter one says it
     // better.
     std::stable_sort(fitting.begin(), fitting.end(), [&](const auto& a, const auto& b) {
         if (a.first != b.first) return a.first > b.first;
-        return !text.isEmpty() && all_[a.second].text.size() < all_[b.second].text.size();
+        return !text.isEmpty() && !all_[a.second].isSecondary &&
+               all_[a.second].text.size() < all_[b.second].text.size();
     });
     if (fitting.size() > kAtMost) fitting.resize(kAtMost);
     beginResetModel();

@@ -22,6 +22,10 @@ struct Command {
     std::function<void()> run;
     bool available = true;
     QString id = {}; // Set if the entry is also registered as a command.
+    // Other words that find the entry, separated by spaces. Such a match is listed after those of `text`.
+    QString keywords = {};
+    // True for an entry such as a lesson, which is found only by its words, and is listed after the commands.
+    bool isSecondary = false;
 };
 
 // How well the typed letters fit, higher is better; nothing where they don't.

@@ -90,6 +90,10 @@ void BrowseWorkspace::addViewCommands() {
     CommandSet{*this, MenuSection::EditFind}.add("znode.search", tr("Search znodes…"), "search",
                                                  "Ctrl+Shift+F",
                                                  [this] { window_.perform(Request::Search); });
+    // The classroom registers the same command for its own chart.
+    CommandSet{*this, MenuSection::ViewPages, CommandContext::Visible}.add(
+        "classroom.chart", tr("Show or hide the zxid chart"), nullptr, {},
+        [this] { findCommand(*this, "panel.zxids")->trigger(); }, [this] { return !showsWelcome(); });
     const CommandSet panels{*this, MenuSection::WindowLayout};
     panels.add("panels.toggle", tr("Hide or show all panels"), nullptr, "Ctrl+Shift+H",
                [this] { work_->toggleAll(); });

@@ -46,7 +46,7 @@ static bool contextsOverlap(const CommandAction& one, const CommandAction& other
 static void addMenuBarEntry(QMenu& menu, CommandAction& command) {
     if (command.context == CommandContext::Window) return menu.addAction(&command);
     QString text = command.text();
-    if (!command.shortcut().isEmpty()) text += u'\t' + command.shortcut().toString(QKeySequence::NativeText);
+    if (const QString keys = command.shortcutHint(); !keys.isEmpty()) text += u'\t' + keys;
     QAction* entry = menu.addAction(command.icon(), text, &command, &QAction::trigger);
     entry->setMenuRole(QAction::NoRole);
     entry->setEnabled(command.isAvailable());

@@ -8,8 +8,10 @@
 #include <QAction>
 #include <QChildEvent>
 #include <QFrame>
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QScopedValueRollback>
+#include <QScreen>
 #include <QTabBar>
 #include <QToolButton>
 
@@ -69,7 +71,10 @@ Dock::Dock(QWidget* panel, const QString& name, const QString& title, QWidget* p
     showFloating(false);
     connect(detach_, &QToolButton::clicked, this, [this] {
         setFloating(!isFloating());
-        if (isFloating()) move(pos() + QPoint(kDetachedBy, kDetachedBy)); // one sees that it has happened
+        if (!isFloating()) return;
+        // The offset shows that the panel is detached. Its buttons are on the right, and must stay on screen.
+        const int room = screen()->availableGeometry().right() - geometry().right();
+        move(pos() + QPoint(std::min(kDetachedBy, room), kDetachedBy));
     });
     connect(close, &QToolButton::clicked, this, &QDockWidget::close);
     connect(this, &QDockWidget::topLevelChanged, this, &Dock::showFloating);
@@ -104,7 +109,26 @@ void Dock::setVisible(bool visible) {
     if (goesWithFocus) Q_EMIT wentWithFocus();
 }
 
+void Dock::showEvent(QShowEvent* event) {
+    QDockWidget::showEvent(event);
+    if (isFloating()) QMetaObject::invokeMethod(this, &Dock::addWindowFrame, Qt::QueuedConnection);
+}
+
+// Qt omits the desktop's title bar if a dock has its own. Changing that during a drag would end the drag.
+void Dock::addWindowFrame() {
+    if (!isFloating() || isHidden() || !windowFlags().testFlag(Qt::FramelessWindowHint) ||
+        QGuiApplication::mouseButtons() != Qt::NoButton)
+        return;
+    const QRect place = geometry();
+    setWindowFlag(Qt::FramelessWindowHint, false);
+    setGeometry(place);
+    show();
+}
+
 void Dock::showFloating(bool floating) {
+    // A QStackedLayout disables the painting of all its descendants while it switches pages, and re-enables
+    // it for all except windows. A saved layout is restored during such a switch.
+    if (floating) setUpdatesEnabled(true);
     const QString tip = floating ? tr("Dock the “%1” panel in the main window").arg(windowTitle())
                                  : tr("Detach the “%1” panel").arg(windowTitle());
     detach_->setIcon(icon(floating ? QStringLiteral("attach") : QStringLiteral("detach")));

@@ -34,7 +34,11 @@ class Dock : public QDockWidget {
     void opening();
     void collapseRequested();
 
+  protected:
+    void showEvent(QShowEvent* event) override;
+
   private:
+    void addWindowFrame();
     void showFloating(bool floating);
     void switchTo(int tab);
 

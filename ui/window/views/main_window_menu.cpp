@@ -1,12 +1,15 @@
 // The menu bar, the command search and the shortcut reference, which are all built from the registry.
 #include "ui/window/views/main_window.h"
 
+#include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/models/theme.h"
+#include "ui/window/models/search_keywords.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/command_registry.h"
 #include "ui/window/views/help_window.h"
 
+#include <QAbstractButton>
 #include <QApplication>
 #include <QLineEdit>
 #include <QMenuBar>
@@ -111,10 +114,13 @@ void MainWindow::showPalette() {
     for (CommandAction* command : registry_->commands()) {
         all.push_back(
             {command->icon(), command->title(), tr("not available now"), nullptr, command->isAvailable()});
+        all.back().keywords = searchKeywords(command->id);
+        // The search has no check marks, so a button that toggles is listed under its current label.
+        if (const auto* button = qobject_cast<QAbstractButton*>(&command->owner());
+            button != nullptr && command->isChecked())
+            all.back().text = withoutItsKey(button->text());
         if (!command->isAvailable()) continue;
-        all.back().detail = command->whatsThis().isEmpty()
-                                ? command->shortcut().toString(QKeySequence::NativeText)
-                                : command->whatsThis();
+        all.back().detail = command->whatsThis().isEmpty() ? command->shortcutHint() : command->whatsThis();
         all.back().run = [action = QPointer(command)] {
             if (action && action->isAvailable()) action->trigger();
         };

@@ -340,7 +340,10 @@ TEST_F(Window, ADetachedPanelIsSeenToBeOneAndStaysWhereItIsPut) {
     reopen();
     startLab();
     ASSERT_TRUE(wait([&] { return panel("zxids")->isVisible() && panel("zxids")->isFloating(); }));
+    EXPECT_TRUE(wait([&] { return !panel("zxids")->windowFlags().testFlag(Qt::FramelessWindowHint); }));
     EXPECT_EQ(panel("zxids")->geometry(), place);
+    EXPECT_TRUE(panel("zxids")->updatesEnabled() && panel("zxids")->panel()->updatesEnabled())
+        << "it is painted";
 }
 
 TEST_F(Window, FitsASmallScreenWithAllThatItShows) {
