@@ -4,6 +4,7 @@
 
 #include "ui/changes/views/changes_panel.h"
 #include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/record_menu.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/quiet_message.h"
@@ -40,12 +41,12 @@ ConsoleWindow::ConsoleWindow(Console& console, ClassroomModel& classroom, ViewCh
     addPanels();
     addShell();
     addFaults();
+    addClassroom(classroom);
     if (console.monitored() != nullptr) {
         operate_ = new OperateWorkspace(*this, *browse_, *console.monitored(), console.directories(),
                                         console.saved());
         connect(this, &ConsoleWindow::frontChanged, operate_, &OperateWorkspace::setLabs);
     }
-    addClassroom(classroom);
     const CommandSet set{*this, MenuSection::FileApplication};
     set.add("window.settings", tr("Settings…"), nullptr, "Ctrl+,", [this] { showSettings(); })
         ->setMenuRole(QAction::PreferencesRole);
@@ -146,6 +147,11 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
     connect(&browse_->welcome(), &Welcome::classroomAsked, this, [this, &model] {
         classroom_->records().letGo([&model] { model.teachFirst(); });
         showWorkspace(classroom_);
+    });
+    auto* lessons = classroom_->findChild<LessonMenu*>();
+    lessons->files().storeIn(console_.settings().file());
+    connect(this, &MainWindow::searchOpening, lessons, [this, lessons](std::vector<Command>& entries) {
+        lessons->addSearchEntries(entries, [this] { showWorkspace(classroom_); });
     });
     connect(&browse_->welcome(), &Welcome::openRecordingAsked, &classroom_->records(),
             &RecordMenu::askToOpen);

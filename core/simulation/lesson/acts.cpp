@@ -75,6 +75,14 @@ constexpr std::array kActs{
            [](const Given& given, const Seats&) -> Result<Act::What> {
                return onLinks(LinkVerb::Heal, given.servers[0], given.servers[0]);
            }},
+    ActRow{{"isolate SERVERS", "isolate 3", "Cuts all links of each of these servers."},
+           [](const Given& given, const Seats& seats) -> Result<Act::What> {
+               return onLinks(LinkVerb::Cut, given.servers[0], seats.all());
+           }},
+    ActRow{{"reconnect SERVERS", "reconnect 3", "Restores all links of each of these servers."},
+           [](const Given& given, const Seats& seats) -> Result<Act::What> {
+               return onLinks(LinkVerb::Heal, given.servers[0], seats.all());
+           }},
     ActRow{{"CLIENT: LINE", "A: create -e /lock",
             "Runs a shell command as the named client. The client connects on its first command, and `A: "
             "quit` closes its session."},

@@ -9,6 +9,7 @@
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
+#include "ui/classroom/views/lesson_problems_dialog.h"
 #include "ui/classroom/views/letter_dialog.h"
 #include "ui/classroom/views/record_menu.h"
 #include "ui/common/views/command.h"
@@ -247,6 +248,11 @@ void classroom(Tour& tour) {
     presentation(tour, *classroom, "lesson-presented");
     lessons->click();
     tour.look("lesson-gallery", *tour.dialog<LessonGallery>());
+    tour.closeDialogs();
+    auto* problems = new LessonProblemsDialog(lessons);
+    problems->setProblems(QStringLiteral("1"), {{}, {{3, zk::Sentence::data("1")}}});
+    problems->open();
+    tour.look("lesson-problems", *problems);
     tour.closeDialogs();
     endings(tour, *classroom);
     recordings(tour, *classroom);

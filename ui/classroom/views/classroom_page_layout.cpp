@@ -226,6 +226,10 @@ LessonMenu* ClassroomPage::makeLessonMenu(QWidget* head) {
             [this](const zk::lesson::Lesson& chosen, const QString& place) {
                 replaceEnsemble([this, chosen, place] { model_.teach(chosen, place); });
             });
+    connect(lessons, &LessonMenu::reloaded, this, [this](const auto& saved, const QString& place) {
+        const std::size_t step = std::min(lesson()->step(), saved.steps.size() - 1);
+        replaceEnsemble([this, saved, place, step] { model_.teach(saved, place, step); });
+    });
     connect(lessons, &LessonMenu::freePlayChosen, this,
             [this] { replaceEnsemble([this] { model_.choose(0); }); });
     connect(lessons, &LessonMenu::refused, this, &ClassroomPage::said);

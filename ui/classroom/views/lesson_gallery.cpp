@@ -1,11 +1,14 @@
 #include "ui/classroom/views/lesson_gallery.h"
 
 #include "ui/classroom/views/lesson_text.h"
+#include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -34,24 +37,33 @@ constexpr int kNarrowestCard = 19; // In line heights, so that a larger font get
 class LessonGallery::Card : public QAbstractButton {
   public:
     Card(const zk::lesson::Lesson& lesson, std::size_t index, bool isCurrent, QWidget* parent)
-        : QAbstractButton(parent), number_(QString::number(index + 1)), isCurrent_(isCurrent) {
+        : Card(new QLabel(textOf(lesson.title)), new QLabel(textOf(lesson.about)), QString::number(index + 1),
+               isCurrent, parent) {
+        searched_ += u'\n' + textOf(lesson.group);
+    }
+    // Shows the name and the directory of a lesson file. The file is not read.
+    Card(const QFileInfo& file, QWidget* parent)
+        : Card(new CutLabel(file.fileName()), new CutLabel(QDir::toNativeSeparators(file.path())), {}, false,
+               parent) {}
+    // The card takes ownership of the labels. If `number` is empty, it shows an icon instead.
+    Card(QLabel* title, QLabel* about, QString number, bool isCurrent, QWidget* parent)
+        : QAbstractButton(parent), number_(std::move(number)), isCurrent_(isCurrent) {
         setObjectName(QStringLiteral("lesson")); // Marks the texts as lesson content.
         setAttribute(Qt::WA_Hover);
         setCursor(Qt::PointingHandCursor);
         setFocusPolicy(Qt::ClickFocus);
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-        auto* title = new QLabel(textOf(lesson.title), this);
         title->setFont(inBold(scaled(title->font(), 1)));
-        auto* about = new QLabel(textOf(lesson.about), this);
         makeQuiet(*about);
         auto* column = new QVBoxLayout(this);
         column->setContentsMargins(kCardBadge + 2 * kCardPadding, kCardPadding, kCardPadding, kCardPadding);
         column->setSpacing(2);
         for (QLabel* each : {title, about}) {
-            each->setWordWrap(true);
+            each->setWordWrap(!number_.isEmpty());
             column->addWidget(each);
         }
-        QString name = LessonGallery::tr("%1. %2").arg(number_, title->text());
+        QString name =
+            number_.isEmpty() ? title->text() : LessonGallery::tr("%1. %2").arg(number_, title->text());
         if (isCurrent) {
             auto* mark = new QLabel(LessonGallery::tr("Current lesson"), this);
             makeCaption(*mark);
@@ -61,7 +73,7 @@ class LessonGallery::Card : public QAbstractButton {
         column->addStretch(1);
         setAccessibleName(name);
         setAccessibleDescription(about->text());
-        searched_ = QStringList{title->text(), about->text(), textOf(lesson.group)}.join(QLatin1Char('\n'));
+        searched_ = title->text() + u'\n' + about->text();
         searched_.remove(QChar(0x2060)); // The word joiner that textOf() puts into paths.
     }
 
@@ -90,6 +102,8 @@ class LessonGallery::Card : public QAbstractButton {
         painter.setFont(inBold(font()));
         painter.setPen(isCurrent_ ? theme.onAccent : theme.text);
         painter.drawText(badge, Qt::AlignCenter, number_);
+        if (number_.isEmpty())
+            viv::icon(QStringLiteral("folder")).paint(&painter, badge.toRect().adjusted(6, 6, -6, -6));
     }
 
   private:
@@ -99,7 +113,7 @@ class LessonGallery::Card : public QAbstractButton {
 };
 
 LessonGallery::LessonGallery(const std::vector<zk::lesson::Lesson>& lessons,
-                             std::optional<std::size_t> current, QWidget& parent)
+                             std::optional<std::size_t> current, const QStringList& files, QWidget& parent)
     : QDialog(&parent), filter_(new QLineEdit(this)), scroll_(new QScrollArea(this)), sheet_(new QWidget),
       grid_(new QGridLayout), empty_(new QLabel(sheet_)) {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -121,6 +135,7 @@ LessonGallery::LessonGallery(const std::vector<zk::lesson::Lesson>& lessons,
     QVBoxLayout* column = makeDialogColumn(*this);
     column->addLayout(makeHeader());
     column->addWidget(scroll_, 1);
+    addFileCards(files);
     addCards(lessons, current);
     column->addLayout(makeButtons());
     resize((parent.window()->size() - kGalleryInset).boundedTo(kLargestGallery));
@@ -162,6 +177,8 @@ QLayout* LessonGallery::makeButtons() {
     add(tr("&Free play"), tr("Experiment with simulated servers, without a lesson"),
         &LessonGallery::freePlayChosen);
     add(tr("&Open a lesson file…"), tr("Play a lesson that you have written"), &LessonGallery::fileRequested);
+    add(tr("&New lesson file…"), tr("Write your own lesson, starting from a template"),
+        &LessonGallery::newFileRequested);
     add(tr("&Export the course…"), tr("Save all lessons as web pages that work offline"),
         &LessonGallery::exportRequested);
     row->addStretch(1);
@@ -171,24 +188,36 @@ QLayout* LessonGallery::makeButtons() {
     return row;
 }
 
+void LessonGallery::addGroup(const QString& title) {
+    auto* heading = new QLabel(title, sheet_);
+    heading->setObjectName(QStringLiteral("lesson"));
+    heading->setContentsMargins(0, 8, 0, 0);
+    heading->setFont(inBold(scaled(heading->font(), 1.1)));
+    groups_.push_back({heading, {}});
+}
+
+void LessonGallery::addCard(Card* card, const std::function<void()>& choose) {
+    card->installEventFilter(this);
+    connect(card, &QAbstractButton::clicked, this, [this, choose] {
+        accept();
+        choose();
+    });
+    groups_.back().cards.push_back(card);
+}
+
+void LessonGallery::addFileCards(const QStringList& files) {
+    if (!files.isEmpty()) addGroup(tr("Your lesson files"));
+    for (const QString& path : files)
+        addCard(new Card(QFileInfo(path), sheet_), [this, path] { Q_EMIT fileChosen(path); });
+}
+
 void LessonGallery::addCards(const std::vector<zk::lesson::Lesson>& lessons,
                              std::optional<std::size_t> current) {
     for (std::size_t index = 0; index < lessons.size(); ++index) {
         const zk::lesson::Lesson& lesson = lessons[index];
-        if (index == 0 || lesson.group != lessons[index - 1].group) {
-            auto* heading = new QLabel(textOf(lesson.group), sheet_);
-            heading->setObjectName(QStringLiteral("lesson"));
-            heading->setContentsMargins(0, 8, 0, 0);
-            heading->setFont(inBold(scaled(heading->font(), 1.1)));
-            groups_.push_back({heading, {}});
-        }
+        if (index == 0 || lesson.group != lessons[index - 1].group) addGroup(textOf(lesson.group));
         auto* card = new Card(lesson, index, index == current, sheet_);
-        card->installEventFilter(this);
-        connect(card, &QAbstractButton::clicked, this, [this, index] {
-            accept();
-            Q_EMIT lessonChosen(index);
-        });
-        groups_.back().cards.push_back(card);
+        addCard(card, [this, index] { Q_EMIT lessonChosen(index); });
         if (index == current) cursor_ = card;
     }
 }

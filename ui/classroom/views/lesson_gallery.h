@@ -8,6 +8,7 @@
 #include <QDialog>
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -24,14 +25,17 @@ class LessonGallery : public QDialog {
     Q_OBJECT
 
   public:
-    // `current` is the index of the lesson to mark. The dialog is sized to fit into the parent's window.
+    // `current` is the index of the lesson to mark. `files` are the paths of the user's own lessons, which
+    // are listed first. The dialog is sized to fit into the parent's window.
     LessonGallery(const std::vector<zk::lesson::Lesson>& lessons, std::optional<std::size_t> current,
-                  QWidget& parent);
+                  const QStringList& files, QWidget& parent);
 
   Q_SIGNALS:
     void lessonChosen(std::size_t index);
     void freePlayChosen();
+    void fileChosen(const QString& path);
     void fileRequested();
+    void newFileRequested();
     void exportRequested();
 
   protected:
@@ -46,6 +50,9 @@ class LessonGallery : public QDialog {
         std::vector<Card*> cards{};
     };
 
+    void addGroup(const QString& title);
+    void addCard(Card* card, const std::function<void()>& choose);
+    void addFileCards(const QStringList& files);
     void addCards(const std::vector<zk::lesson::Lesson>& lessons, std::optional<std::size_t> current);
     QLayout* makeHeader();
     QLayout* makeButtons();

@@ -1,48 +1,33 @@
 #include "ui/classroom/views/lesson_menu.h"
 
-#include "lesson/reader.h"
 #include "ui/bridge/text.h"
+#include "ui/bridge/written_file.h"
 #include "ui/classroom/models/built_in_lessons.h"
 #include "ui/classroom/views/lesson_gallery.h"
+#include "ui/classroom/views/lesson_problems_dialog.h"
+#include "ui/classroom/views/lesson_text.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QStringList>
-
-#include <algorithm>
-#include <optional>
-#include <vector>
 
 namespace viv {
-
-namespace {
-
-constexpr std::size_t kFaultsShown = 3;
-
-// Lists the first faults with their lines. `more` is appended if there are others.
-QString lessonFaultsText(const std::vector<zk::lesson::Fault>& faults, const QString& more) {
-    QStringList sentences;
-    for (std::size_t each = 0; each < std::min(faults.size(), kFaultsShown); ++each) {
-        const QString what = fromCore(faults[each].what);
-        const auto line = faults[each].line;
-        sentences += line > 0 ? viv::LessonMenu::tr("Line %1: %2").arg(line).arg(what) : what;
-    }
-    if (faults.size() > kFaultsShown) sentences += more;
-    return oneAfterTheOther(sentences);
-}
-
-} // namespace
 
 LessonMenu::LessonMenu(QWidget* parent) : QPushButton(parent) {
     setText(tr("&Lessons…"));
     setToolTip(tr("Choose a lesson, or experiment without one"));
     setFocusPolicy(Qt::TabFocus);
     connect(this, &QPushButton::clicked, this, &LessonMenu::showGallery);
+    connect(&files_, &LessonFiles::changed, this, [this](const QString& path) {
+        if (isPlaying(path) || (problems_ && problems_->isVisible() && problems_->path() == path))
+            load(path, true);
+    });
 }
 
 void LessonMenu::showGallery() {
-    auto* gallery =
-        new LessonGallery(builtInLessons(), isLatestPlaying_ ? std::optional(latest_) : std::nullopt, *this);
+    auto* gallery = new LessonGallery(
+        builtInLessons(), isLatestPlaying_ ? std::optional(latest_) : std::nullopt, files_.recent(), *this);
+    connect(gallery, &LessonGallery::fileChosen, this, &LessonMenu::openFile);
+    connect(gallery, &LessonGallery::newFileRequested, this, &LessonMenu::askForNewFile);
     connect(gallery, &LessonGallery::lessonChosen, this, &LessonMenu::open);
     connect(gallery, &LessonGallery::freePlayChosen, this, &LessonMenu::freePlayChosen);
     connect(gallery, &LessonGallery::fileRequested, this, &LessonMenu::askForFile);
@@ -60,23 +45,80 @@ void LessonMenu::setCurrent(const zk::lesson::Lesson* lesson) {
     const auto index = lesson != nullptr ? builtInLessonIndex(*lesson) : std::nullopt;
     isLatestPlaying_ = index.has_value();
     latest_ = index.value_or(latest_);
+    currentTitle_ = lesson != nullptr ? std::optional(lesson->title) : std::nullopt;
+}
+
+void LessonMenu::takeOver(const LessonMenu& former) {
+    latest_ = former.latest_;
+    file_ = former.file_;
+    fileTitle_ = former.fileTitle_;
+    if (former.isPlaying(file_)) files_.add(file_);
+}
+
+void LessonMenu::addSearchEntries(std::vector<Command>& entries, const std::function<void()>& showClassroom) {
+    for (std::size_t index = 0; index < builtInLessons().size(); ++index) {
+        const zk::lesson::Lesson& lesson = builtInLessons()[index];
+        entries.push_back(
+            {.icon = {},
+             .text = tr("Lesson %1: %2").arg(index + 1).arg(textOf(lesson.title)),
+             .detail = textOf(lesson.group),
+             .run =
+                 [this, index, showClassroom] {
+                     showClassroom();
+                     open(index);
+                 },
+             .keywords = fromUtf8(lesson.title.en + ' ' + lesson.group.en + ' ') + textOf(lesson.group),
+             .isSecondary = true});
+    }
 }
 
 void LessonMenu::openFile(const QString& file) {
-    const zk::lesson::Read made = zk::lesson::readFile(file.toStdString());
-    const QString name = QFileInfo(file).fileName();
-    if (!made.faults.empty()) {
-        const int hidden = int(made.faults.size()) - int(kFaultsShown);
-        const QString more = tr("%Ln more errors are not shown.", nullptr, hidden);
+    const QString path = QFileInfo(file).absoluteFilePath();
+    if (!QFileInfo::exists(path)) {
+        files_.remove(path);
         return Q_EMIT refused(
-            tr("%1 is not a valid lesson file. %2").arg(name, lessonFaultsText(made.faults, more)));
+            tr("The lesson file %1 does not exist. It may have been moved or deleted.").arg(file));
     }
-    Q_EMIT chosen(made.lesson, name);
-    if (made.warnings.empty()) return;
-    const int hidden = int(made.warnings.size()) - int(kFaultsShown);
-    const QString more = tr("%Ln more warnings are not shown.", nullptr, hidden);
-    Q_EMIT warned(tr("%1 can be played, but may contain mistakes. %2")
-                      .arg(name, lessonFaultsText(made.warnings, more)));
+    files_.add(path);
+    load(path, false);
+}
+
+void LessonMenu::createFile(const QString& file) {
+    const QString problem = writeFile(file, lessonTemplate().toUtf8());
+    problem.isEmpty() ? openFile(file) : Q_EMIT refused(problem);
+}
+
+void LessonMenu::load(const QString& path, bool wasSaved) {
+    const zk::lesson::Read read = zk::lesson::readFile(path.toStdString());
+    const QString name = QFileInfo(path).fileName();
+    if (!read.faults.empty()) return showProblems(path, read, !wasSaved);
+    const bool continues = wasSaved && isPlaying(path);
+    file_ = path;
+    fileTitle_ = read.lesson.title;
+    continues ? Q_EMIT reloaded(read.lesson, name) : Q_EMIT chosen(read.lesson, name);
+    if (read.warnings.size() > 1) return showProblems(path, read, !wasSaved);
+    delete problems_;
+    if (!read.warnings.empty())
+        Q_EMIT warned(tr("%1 can be played, but may contain mistakes. %2")
+                          .arg(name, LessonProblemsDialog::problemText(read.warnings.front())));
+}
+
+// After a save, the author is still typing in the editor, which must keep the focus.
+void LessonMenu::showProblems(const QString& path, const zk::lesson::Read& read, bool takesFocus) {
+    if (!problems_ || problems_->isHidden()) problems_ = new LessonProblemsDialog(this);
+    problems_->setProblems(path, read);
+    problems_->setAttribute(Qt::WA_ShowWithoutActivating, !takesFocus);
+    problems_->show();
+}
+
+void LessonMenu::askForNewFile() {
+    auto* dialog = new QFileDialog(this, tr("Create a lesson file"), {}, tr("Lessons (*.yaml *.yml)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(QStringLiteral("yaml"));
+    dialog->selectFile(QStringLiteral("lesson.yaml"));
+    connect(dialog, &QFileDialog::fileSelected, this, &LessonMenu::createFile);
+    dialog->open();
 }
 
 void LessonMenu::askForFile() {

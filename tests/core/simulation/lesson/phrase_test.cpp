@@ -69,6 +69,16 @@ TEST(Phrases, ASplitCutsTheLinksBetweenTheTwoSides) {
     EXPECT_EQ(std::get<Act::OnLinks>(act->what).links, expected);
 }
 
+TEST(Phrases, IsolateAndReconnectApplyToAllLinksOfEachServer) {
+    for (const auto& [line, verb] :
+         {std::pair("isolate 1 2", ensemble::LinkVerb::Cut), {"reconnect 1 2", ensemble::LinkVerb::Heal}}) {
+        const auto act = std::get<Act::OnLinks>(parseAct(line, {3, 0}).value().what);
+        EXPECT_EQ(act.verb, verb);
+        EXPECT_EQ(ensemble::Links(act.links.begin(), act.links.end()),
+                  (ensemble::Links{{1, 2}, {1, 3}, {2, 1}, {2, 3}, {3, 1}, {3, 2}}));
+    }
+}
+
 // Three of five servers vote for server 3. They have the same log, and server 5 has a longer one.
 class Conditions : public testing::Test {
   protected:

@@ -355,7 +355,7 @@ class FaultsOfFiveServers : public FaultsWindow {
     FaultsOfFiveServers() { ours.servers = 5; }
     // Opens the dialog and selects these servers. Returns its explanation.
     std::string select(const std::set<zk::Sid>& side) {
-        runCommand("partition");
+        runCommand(side.size() == 1 ? "split" : "partition");
         auto* dialog = shown<PartitionDialog>();
         EXPECT_FALSE(child<QPushButton>("applyFault", dialog)->isEnabled());
         for (const zk::Sid sid : side)

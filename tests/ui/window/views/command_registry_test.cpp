@@ -2,6 +2,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/classroom/views/classroom_page.h"
+#include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_panel.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/window/views/command_palette.h"
@@ -21,6 +22,7 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QShortcut>
+#include <QSignalSpy>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QToolButton>
@@ -56,6 +58,25 @@ class Registry : public LabWindow {
         const QString best = palette->list().currentIndex().data().toString();
         QTest::keyClick(&palette->line(), Qt::Key_Return);
         return best.toStdString();
+    }
+    // Returns the texts of the search's matches, best first.
+    QStringList matches(const char* words) {
+        window().showPalette();
+        const std::unique_ptr<CommandPalette> palette(window().findChild<CommandPalette*>());
+        palette->line().setText(QString::fromUtf8(words));
+        QStringList texts;
+        for (int row = 0; row < palette->list().model()->rowCount(); ++row)
+            texts += palette->list().model()->index(row, 0).data().toString();
+        return texts;
+    }
+    // Returns the entry of the menu bar that starts with this text, or null.
+    QAction* menuEntry(const char* text) {
+        for (const QAction* title : window().menuBar()->actions()) {
+            Q_EMIT title->menu()->aboutToShow();
+            for (QAction* entry : title->menu()->actions())
+                if (entry->text().startsWith(QLatin1String(text))) return entry;
+        }
+        return nullptr;
     }
     // Some pages exist only after their first use.
     void createAllPages() {
@@ -217,6 +238,57 @@ TEST_F(Registry, TheSearchFindsTheCommandsOfContextMenus) {
     window().showOperate(OperatePage::Health);
     EXPECT_EQ(search("add member"), "Operate: Add member…");
     EXPECT_TRUE(shown<QDialog>()->inherits("viv::MemberDialog"));
+}
+
+TEST_F(Registry, TheSearchKnowsSynonyms) {
+    for (const auto& [words, id] : {std::pair("kill leader", "lab.crashLeader"),
+                                    {"stop lab", "lab.close"},
+                                    {"delete lab", "lab.saved"},
+                                    {"chinese", "window.settings"},
+                                    {"中文", "window.settings"},
+                                    {"election", "workspace.classroom"},
+                                    {"stop the load", "lab.generateLoad"}})
+        EXPECT_EQ(matches(words).value(0).toStdString(), command(id).title().toStdString()) << words;
+    command("lab.generateLoad").trigger();
+    EXPECT_TRUE(wait([this] { return matches("stop the load").value(0) == u"Stop the load"; }));
+}
+
+TEST_F(Registry, TheSearchOpensLessons) {
+    EXPECT_GT(matches("election").filter(QStringLiteral("Lesson ")).size(), 1);
+    const QSignalSpy chosen(window().findChild<LessonMenu*>(), &LessonMenu::chosen);
+    EXPECT_EQ(search("herd"), "Lesson 28: A lock without a herd");
+    EXPECT_TRUE(window().findChild<ClassroomPage*>()->isVisible());
+    ASSERT_EQ(chosen.size(), 1);
+    EXPECT_TRUE(chosen.front().back().toString().startsWith(u"Lesson 28 "));
+}
+
+TEST_F(Registry, MenusShowOnlyShortcutsThatWorkOnThePage) {
+    for (const char* workspace : {"workspace.browse", "workspace.classroom"}) {
+        command(workspace).trigger();
+        EXPECT_EQ(menuEntry("Take a lesson")->text().toStdString(), "Take a lesson");
+    }
+    command("workspace.browse").trigger();
+    OpenLab* const lab = console->lab();
+    console->openLabs().close(*lab, OpenLabs::Tab::Closes, [&] { console->openLabs().forget(*lab); });
+    ASSERT_TRUE(wait([this] { return window().browse().showsWelcome(); }));
+    EXPECT_TRUE(menuEntry("Take a lesson")->text().endsWith(u"W"));
+}
+
+TEST_F(Registry, TheViewMenuTogglesTheChartOfBrowse) {
+    const QWidget* const chart = window().findChild<QWidget*>(QStringLiteral("zxids"));
+    for (const bool isShown : {false, true}) {
+        ASSERT_TRUE(wait([&] { return chart->visibleRegion().isEmpty() == isShown; }));
+        menuEntry("Show or hide the zxid chart")->trigger();
+        EXPECT_EQ(chart->isVisible(), isShown);
+    }
+}
+
+TEST_F(Registry, TheWorkspacesAreInTheOrderOfTheirShortcuts) {
+    QStringList keys;
+    for (const auto* button :
+         window().findChild<QWidget*>(QStringLiteral("workspaces"))->findChildren<QToolButton*>())
+        keys += button->text() + u' ' + button->defaultAction()->shortcut().toString();
+    EXPECT_EQ(keys.join(u',').toStdString(), "Browse Ctrl+1,Classroom Ctrl+2,Operate Ctrl+3");
 }
 
 TEST_F(Registry, AboutSettingsAndQuitHaveTheirMacosRoles) {
