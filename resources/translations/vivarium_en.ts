@@ -286,13 +286,6 @@
 <context>
     <name>viv::DeleteDialog</name>
     <message numerus="yes">
-        <source>%Ln marked znodes</source>
-        <translation>
-            <numerusform>%Ln marked znode</numerusform>
-            <numerusform>%Ln marked znodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>&amp;Delete %Ln znodes</source>
         <translation>
             <numerusform>&amp;Delete %Ln znode</numerusform>
@@ -304,6 +297,13 @@
         <translation>
             <numerusform>%Ln ephemeral znode belongs to another session and cannot be restored.</numerusform>
             <numerusform>%Ln ephemeral znodes belong to other sessions and cannot be restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected znodes</source>
+        <translation>
+            <numerusform>%Ln selected znode</numerusform>
+            <numerusform>%Ln selected znodes</numerusform>
         </translation>
     </message>
 </context>
@@ -446,23 +446,6 @@
         <translation>
             <numerusform>The quorum is %1 of %2, so the lab tolerates %Ln server failure.</numerusform>
             <numerusform>The quorum is %1 of %2, so the lab tolerates %Ln server failures.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::LessonMenu</name>
-    <message numerus="yes">
-        <source>%Ln more errors are not shown.</source>
-        <translation>
-            <numerusform>%Ln more error is not shown.</numerusform>
-            <numerusform>%Ln more errors are not shown.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more warnings are not shown.</source>
-        <translation>
-            <numerusform>%Ln more warning is not shown.</numerusform>
-            <numerusform>%Ln more warnings are not shown.</numerusform>
         </translation>
     </message>
 </context>

@@ -9667,6 +9667,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>the connection was lost, and the server did not apply the request. Try again.</source>
         <translation>连接中断，服务器没有执行该请求。请重试。</translation>
     </message>
+    <message>
+        <source>the connection was lost and could not be restored, so the result is unknown. Check the znode before you try again.</source>
+        <translation>连接已中断且未能恢复，因此结果未知。请先检查该节点再重试。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -10810,6 +10814,81 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Select “Names”, “Values” or both.</source>
         <translation>请至少选中“名称”和“值”中的一项。</translation>
+    </message>
+</context>
+<context>
+    <name>SearchKeywords</name>
+    <message>
+        <source>kill leader election failover</source>
+        <translation>杀死 杀掉 宕机 主节点 领导者 选举 选主 故障转移</translation>
+    </message>
+    <message>
+        <source>kill server</source>
+        <translation>杀死服务器 杀掉服务器 宕机</translation>
+    </message>
+    <message>
+        <source>freeze hang suspend</source>
+        <translation>冻结 挂起 卡死</translation>
+    </message>
+    <message>
+        <source>disconnect server network</source>
+        <translation>断开服务器 断网</translation>
+    </message>
+    <message>
+        <source>stop lab shut down</source>
+        <translation>停止实验集群 停止集群 关闭集群 关机</translation>
+    </message>
+    <message>
+        <source>delete remove rename clone open lab</source>
+        <translation>删除实验集群 删除集群 重命名实验集群 克隆实验集群 打开实验集群</translation>
+    </message>
+    <message>
+        <source>create lab ensemble cluster</source>
+        <translation>创建实验集群 创建集群 新建集群</translation>
+    </message>
+    <message>
+        <source>erase clear reset lab data</source>
+        <translation>清除数据 重置实验集群</translation>
+    </message>
+    <message>
+        <source>generate stop the load traffic writes</source>
+        <translation>生成负载 停止负载 流量 压测 写入</translation>
+    </message>
+    <message>
+        <source>network partition split brain</source>
+        <translation>网络分区 脑裂 分割 拆分</translation>
+    </message>
+    <message>
+        <source>heal end partition restore links</source>
+        <translation>结束分区 恢复网络 恢复链路</translation>
+    </message>
+    <message>
+        <source>tutorial course learn</source>
+        <translation>教程 课程 学习</translation>
+    </message>
+    <message>
+        <source>election votes simulation</source>
+        <translation>选举 选主 投票 模拟</translation>
+    </message>
+    <message>
+        <source>monitor health metrics</source>
+        <translation>监控 健康 指标</translation>
+    </message>
+    <message>
+        <source>zxid chart graph</source>
+        <translation>图表 曲线</translation>
+    </message>
+    <message>
+        <source>preferences options language English Chinese</source>
+        <translation>首选项 选项 语言 英文 英语 简体中文</translation>
+    </message>
+    <message>
+        <source>exit</source>
+        <translation>关闭程序</translation>
+    </message>
+    <message>
+        <source>manual documentation</source>
+        <translation>手册 文档</translation>
     </message>
 </context>
 <context>
@@ -12630,6 +12709,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Nothing was undone, because your last change is still being written. Try again when it has finished.</source>
         <translation>上一项更改仍在写入，因此没有撤销任何内容。请在写入完成后重试。</translation>
+    </message>
+    <message>
+        <source>Show or hide the zxid chart</source>
+        <translation>显示或隐藏 zxid 图表</translation>
     </message>
 </context>
 <context>
@@ -15091,12 +15174,6 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <translation>删除 %1？</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln marked znodes</source>
-        <translation>
-            <numerusform>%Ln 个已标记的节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>&amp;Delete %Ln znodes</source>
         <translation>
             <numerusform>删除 %Ln 个节点(&amp;D)</numerusform>
@@ -15106,6 +15183,12 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <source>%Ln ephemeral znodes belong to other sessions and cannot be restored.</source>
         <translation>
             <numerusform>有 %Ln 个临时节点属于其他会话，删除后无法恢复。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected znodes</source>
+        <translation>
+            <numerusform>选中的 %Ln 个节点</numerusform>
         </translation>
     </message>
 </context>
@@ -17490,6 +17573,53 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>If you leave the labs running, each moves to a background process. All servers, including stopped ones, restart on the same ports, and any links that you cut are restored. Clients reconnect and keep their sessions. The console reopens the labs the next time it starts.</source>
         <translation>如果让实验集群继续运行，每个实验集群会移到一个后台进程中。所有服务器（包括已停止的）都会在原端口上重启，已切断的链路也会恢复。客户端会自动重连并保留会话。控制台下次启动时会重新打开这些实验集群。</translation>
     </message>
+    <message>
+        <source>&amp;Leave all labs running</source>
+        <translation>让所有实验集群继续运行(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Stop lab “%1” and quit?</source>
+        <translation>停止实验集群“%1”并退出？</translation>
+    </message>
+    <message>
+        <source>Stop labs %1 and quit?</source>
+        <translation>停止实验集群 %1 并退出？</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LessonFiles</name>
+    <message>
+        <source>The manual page “Lesson files” lists all keys, actions and conditions.</source>
+        <translation>手册的“课程文件”一页列出了所有键、操作和条件。</translation>
+    </message>
+    <message>
+        <source>My lesson</source>
+        <translation>我的课程</translation>
+    </message>
+    <message>
+        <source>Three servers start</source>
+        <translation>三台服务器启动</translation>
+    </message>
+    <message>
+        <source>Edit this lesson&apos;s file in a text editor. The classroom reloads it whenever you save it.</source>
+        <translation>请用文本编辑器编辑这节课的文件。每次保存后，课堂都会重新加载它。</translation>
+    </message>
+    <message>
+        <source>If server 3 crashes, which server becomes the leader?</source>
+        <translation>如果服务器 3 崩溃，哪台服务器会成为 Leader？</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Both servers have the same zxid, so the larger ID wins.</source>
+        <translation>两台服务器的 zxid 相同，因此 myid 较大的获胜。</translation>
+    </message>
+    <message>
+        <source>The leader crashes</source>
+        <translation>Leader 崩溃</translation>
+    </message>
 </context>
 <context>
     <name>viv::LessonGallery</name>
@@ -17553,6 +17683,18 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>No lesson matches “%1”. Try a shorter or different word.</source>
         <translation>没有与“%1”匹配的课程。请尝试更短的词或其他关键词。</translation>
     </message>
+    <message>
+        <source>&amp;New lesson file…</source>
+        <translation>新建课程文件(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Write your own lesson, starting from a template</source>
+        <translation>从模板开始编写自己的课程</translation>
+    </message>
+    <message>
+        <source>Your lesson files</source>
+        <translation>我的课程文件</translation>
+    </message>
 </context>
 <context>
     <name>viv::LessonMenu</name>
@@ -17568,16 +17710,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Choose a lesson, or experiment without one</source>
         <translation>选择课程，或自由实验</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln more errors are not shown.</source>
-        <translation>
-            <numerusform>另有 %Ln 个错误未显示。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is not a valid lesson file. %2</source>
-        <translation>%1 不是有效的课程文件。%2</translation>
-    </message>
     <message>
         <source>Open a lesson file</source>
         <translation>打开课程文件</translation>
@@ -17586,19 +17718,21 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>&amp;Lessons…</source>
         <translation>课程(&amp;L)…</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln more warnings are not shown.</source>
-        <translation>
-            <numerusform>另有 %Ln 个警告未显示。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 can be played, but may contain mistakes. %2</source>
         <translation>%1 可以播放，但可能有误。%2</translation>
     </message>
     <message>
-        <source>Line %1: %2</source>
-        <translation>第 %1 行：%2</translation>
+        <source>Lesson %1: %2</source>
+        <translation>第 %1 课：%2</translation>
+    </message>
+    <message>
+        <source>The lesson file %1 does not exist. It may have been moved or deleted.</source>
+        <translation>课程文件 %1 不存在，可能已被移动或删除。</translation>
+    </message>
+    <message>
+        <source>Create a lesson file</source>
+        <translation>新建课程文件</translation>
     </message>
 </context>
 <context>
@@ -17666,6 +17800,37 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Continue (Alt+C); Page down also works</source>
         <translation>继续 (Alt+C)，也可以按 Page down</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LessonProblemsDialog</name>
+    <message>
+        <source>Problems in a lesson file</source>
+        <translation>课程文件中的问题</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Correct the file in a text editor. It is reloaded whenever you save it.</source>
+        <translation>请用文本编辑器改正该文件。每次保存后都会重新加载。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>%1 can be played, but may contain mistakes</source>
+        <translation>%1 可以播放，但可能有误</translation>
+    </message>
+    <message>
+        <source>%1 cannot be played</source>
+        <translation>无法播放 %1</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
     </message>
 </context>
 <context>

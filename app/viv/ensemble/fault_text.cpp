@@ -60,9 +60,7 @@ boost::json::object serverFaultJson(const ensemble::Fault& fault) {
 
 // A client can send any bytes as a path, but JSON must be valid UTF-8.
 std::string validUtf8Path(std::string path) {
-    if (!isUtf8(path))
-        std::ranges::replace_if(
-            path, [](char byte) { return (byte & 0x80) != 0; }, '?');
+    if (!isUtf8(path)) std::ranges::replace_if(path, [](char byte) { return (byte & 0x80) != 0; }, '?');
     return path;
 }
 
