@@ -42,6 +42,10 @@ struct HistoryNote {
     WallTime from, to;
     Sentence text;
     std::optional<std::size_t> member = {}; // An index into MetricHistory::members.
+    // The exact times of an election whose events were recorded, and otherwise kNever. It begins with the loss
+    // of the previous leader, and ends when the new one serves. `ended` is kNever until then.
+    Instant began = kNever, ended = kNever;
+    Instant voted = kNever; // A time between those two at which the servers were voting.
 };
 
 struct MemberHistory {

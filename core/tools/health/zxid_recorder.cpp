@@ -217,7 +217,7 @@ void ZxidRecorder::addElections(MetricHistory& history, Instant to) const {
             text = Core::tr("%1 · server %2 elected in %3", election.cause, election.winner,
                             durationText(election.to - election.from));
         if (election.to <= to && election.epoch != 0) text = Core::tr("%1 · epoch %2", text, election.epoch);
-        history.notes.push_back({recordedTime(election.from), end, text});
+        history.notes.push_back({recordedTime(election.from), end, text, {}, election.from, election.to, election.from});
     }
 }
 

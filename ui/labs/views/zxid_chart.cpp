@@ -22,6 +22,7 @@ ZxidChart::ZxidChart(QWidget* parent)
     setAttribute(Qt::WA_StyledBackground);
     plot_->setAccessibleName(tr("Zxid progress"));
     connect(plot_, &HistoryPlot::selectionRequested, plot_, &HistoryPlot::select);
+    connect(plot_, &HistoryPlot::electionActivated, this, &ZxidChart::electionActivated);
     auto* column = makeInnerColumn(this, 4);
     column->setContentsMargins(4, 6, 12, 2);
     column->addWidget(makeTools());
@@ -101,6 +102,14 @@ void ZxidChart::follow(OpenLab* lab, EnsembleHealth* health) {
 void ZxidChart::setSource(std::function<zk::health::MetricHistory(std::chrono::seconds)> source) {
     source_ = std::move(source);
     reload();
+}
+
+void ZxidChart::setElectionsActivatable(bool activatable) {
+    plot_->setElectionsActivatable(activatable);
+}
+
+void ZxidChart::highlightElection(std::optional<zk::Instant> during) {
+    plot_->highlightElection(during);
 }
 
 std::chrono::seconds ZxidChart::range() const {

@@ -31,6 +31,15 @@ class ZxidChart : public QWidget {
     // Reloads the chart soon. Frequent calls are combined.
     void invalidate();
     HistoryPlot& plot() const { return *plot_; }
+    // If `activatable` is true, the chart offers to replay each election. The default is false.
+    void setElectionsActivatable(bool activatable);
+    // Outlines the election that contains this time, or removes the outline.
+    void highlightElection(std::optional<zk::Instant> during);
+
+  Q_SIGNALS:
+    // Emitted when the user clicks an election's band or label, or presses Enter on it. `during` is a time at
+    // which the servers were voting, on the clock of the events.
+    void electionActivated(zk::Instant during);
 
   protected:
     void showEvent(QShowEvent* event) override;

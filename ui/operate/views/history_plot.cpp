@@ -264,6 +264,22 @@ void HistoryPlot::mouseMoveEvent(QMouseEvent* event) {
     selectAtPointer();
 }
 
+void HistoryPlot::setElectionsActivatable(bool activatable) {
+    activatable_ = activatable;
+}
+
+void HistoryPlot::highlightElection(std::optional<zk::Instant> during) {
+    highlighted_ = during;
+    viewport()->update();
+}
+
+void HistoryPlot::mouseReleaseEvent(QMouseEvent* event) {
+    const double x = event->position().x();
+    for (const zk::health::HistoryNote& note : notes_)
+        if (activatable_ && note.voted != zk::kNever && x >= xOf(note.from) - 4 && x <= xOf(note.to) + 4)
+            return Q_EMIT electionActivated(note.voted);
+}
+
 void HistoryPlot::selectAtPointer() {
     if (!pointerX_) return;
     std::optional<zk::WallTime> nearest;

@@ -35,6 +35,10 @@ class HistoryPlot : public QChartView {
     void select(std::optional<zk::WallTime> time);
     // Pass false for an exported chart. The right end of its time axis is not labelled "now".
     void setLive(bool live) { live_ = live; }
+    // If `activatable` is true, the user can activate the elections whose exact times are known.
+    void setElectionsActivatable(bool activatable);
+    // Outlines the election that contains this time, or removes the outline.
+    void highlightElection(std::optional<zk::Instant> during);
 
     QSize sizeHint() const override { return {320, 150}; }
     QSize minimumSizeHint() const override { return {160, 110}; }
@@ -42,11 +46,14 @@ class HistoryPlot : public QChartView {
   Q_SIGNALS:
     // Emitted when the user selects a time or clears the selection.
     void selectionRequested(std::optional<zk::WallTime> time);
+    // Emitted when the user activates an election, with a time at which the servers were voting.
+    void electionActivated(zk::Instant during);
 
   protected:
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
@@ -94,7 +101,8 @@ class HistoryPlot : public QChartView {
     std::vector<zk::health::HistoryNote> notes_;
     std::vector<zk::health::ChartEnd> ends_;
     QRectF area_, laneArea_; // The lines are drawn in area_, and the lanes below them in laneArea_.
-    bool live_ = true;
+    std::optional<zk::Instant> highlighted_;
+    bool live_ = true, activatable_ = false;
 };
 
 } // namespace viv

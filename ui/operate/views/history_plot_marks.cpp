@@ -96,6 +96,10 @@ void HistoryPlot::drawNotes(QPainter& painter, const Theme& theme) const {
             painter.fillRect(
                 QRectF(place.left() - 1, place.bottom(), band, laneArea_.bottom() - place.bottom()),
                 historyElectionColour(theme));
+            painter.setPen(theme.accent);
+            if (highlighted_ && note.began <= *highlighted_ && *highlighted_ <= note.ended)
+                painter.drawRect(
+                    QRectF(place.left() - 1, place.bottom(), band, laneArea_.bottom() - place.bottom()));
             place.moveRight(std::min<double>(place.right(), width()));
         }
         if (used.intersects(place.toRect())) continue;
