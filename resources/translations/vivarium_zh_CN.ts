@@ -8986,10 +8986,6 @@
         <translation>服务器 %1 被暂停</translation>
     </message>
     <message>
-        <source>Server %1 became unreachable</source>
-        <translation>服务器 %1 失联</translation>
-    </message>
-    <message>
         <source>Server %1 stopped leading</source>
         <translation>服务器 %1 不再担任 Leader</translation>
     </message>
@@ -9000,14 +8996,6 @@
     <message>
         <source>Server %1 caught up %2 transactions</source>
         <translation>服务器 %1 补上了 %2 个事务</translation>
-    </message>
-    <message>
-        <source>%1 · no leader yet</source>
-        <translation>%1 · 尚未选出 Leader</translation>
-    </message>
-    <message>
-        <source>%1 · server %2 elected in %3</source>
-        <translation>%1 · 服务器 %2 当选，耗时 %3</translation>
     </message>
     <message>
         <source>%1 · epoch %2</source>
@@ -9666,6 +9654,54 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the connection was lost, and the server did not apply the request. Try again.</source>
         <translation>连接中断，服务器没有执行该请求。请重试。</translation>
+    </message>
+    <message>
+        <source>Network partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Server %1 lost its quorum</source>
+        <translation>服务器 %1 失去法定人数</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>no leader yet</source>
+        <translation>尚未选出 Leader</translation>
+    </message>
+    <message>
+        <source>no writes for at least %1</source>
+        <translation>写入中断至少 %1</translation>
+    </message>
+    <message>
+        <source>no writes for %1</source>
+        <translation>写入中断 %1</translation>
+    </message>
+    <message>
+        <source>no writes for %1 so far</source>
+        <translation>写入已中断 %1</translation>
+    </message>
+    <message>
+        <source>server %1 elected in %2</source>
+        <translation>服务器 %1 当选，选举耗时 %2</translation>
+    </message>
+    <message>
+        <source>leader: server %1</source>
+        <translation>Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>caught up %1 transactions</source>
+        <translation>补齐 %1 个事务</translation>
     </message>
 </context>
 <context>
@@ -11083,6 +11119,38 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>larger ID than %1</source>
         <translation>ID 大于 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n voters</source>
+        <translation>
+            <numerusform>投票成员 %1/%n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n observers</source>
+        <translation>
+            <numerusform>观察者 %1/%n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 running, no quorum</source>
+        <translation>运行中 %1/%2，未达法定人数</translation>
+    </message>
+    <message>
+        <source>No quorum: %1 of %2 voters running, %3 required.</source>
+        <translation>未达法定人数：%2 个投票成员中有 %1 个在运行，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>No quorum: enough servers are running, but too few can reach each other.</source>
+        <translation>未达法定人数：运行中的服务器数量足够，但能互相通信的太少。</translation>
+    </message>
+    <message>
+        <source>No leader has a quorum. The servers elect a new one when they notice this.</source>
+        <translation>没有获得法定人数支持的 Leader。服务器发现后会重新选举。</translation>
     </message>
 </context>
 <context>
@@ -16506,6 +16574,30 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
             <numerusform>%Ln 台服务器</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Press the Up and Down keys to choose an election, and Enter to replay it.</source>
+        <translation>按上、下方向键选择一次选举，按 Enter 键回放。</translation>
+    </message>
+    <message>
+        <source>Servers %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%L1 s</source>
+        <translation>%L1 秒</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>%1 · Replay</source>
+        <translation>%1 · 回放</translation>
+    </message>
 </context>
 <context>
     <name>viv::IdentitiesPage</name>
@@ -21174,10 +21266,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <translation>%1，服务器 %2</translation>
     </message>
     <message>
-        <source>port %1   zxid %2</source>
-        <translation>端口 %1   zxid %2</translation>
-    </message>
-    <message>
         <source>Commands for server %1</source>
         <translation>服务器 %1 的命令</translation>
     </message>
@@ -21200,6 +21288,10 @@ Double-click for details</source>
     <message>
         <source>not a member</source>
         <translation>非成员</translation>
+    </message>
+    <message>
+        <source>port %1  epoch %2  zxid %3</source>
+        <translation>端口 %1  纪元 %2  zxid %3</translation>
     </message>
 </context>
 <context>
@@ -24323,14 +24415,6 @@ Click to see the tree just before.</source>
         <translation>最近 1 分钟</translation>
     </message>
     <message>
-        <source>Last 5 minutes</source>
-        <translation>最近 5 分钟</translation>
-    </message>
-    <message>
-        <source>Last 15 minutes</source>
-        <translation>最近 15 分钟</translation>
-    </message>
-    <message>
         <source>Time range of the chart</source>
         <translation>图表的时间范围</translation>
     </message>
@@ -24345,6 +24429,42 @@ Click to see the tree just before.</source>
     <message>
         <source>The last poll found no new writes.</source>
         <translation>最近一次轮询未发现新的写入。</translation>
+    </message>
+    <message>
+        <source>Pause the chart</source>
+        <translation>暂停图表</translation>
+    </message>
+    <message>
+        <source>Chart commands</source>
+        <translation>图表命令</translation>
+    </message>
+    <message>
+        <source>Leave presentation mode (Esc)</source>
+        <translation>退出演示模式 (Esc)</translation>
+    </message>
+    <message>
+        <source>Present the chart</source>
+        <translation>演示图表</translation>
+    </message>
+    <message numerus="yes">
+        <source>Last %n seconds</source>
+        <translation>
+            <numerusform>最近 %n 秒</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Last %n minutes</source>
+        <translation>
+            <numerusform>最近 %n 分钟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show a shorter time range</source>
+        <translation>缩短时间范围</translation>
+    </message>
+    <message>
+        <source>Show a longer time range</source>
+        <translation>延长时间范围</translation>
     </message>
 </context>
 </TS>

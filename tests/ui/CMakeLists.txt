@@ -26,7 +26,7 @@ target_sources(classroom_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm)
 target_compile_definitions(classroom_test PRIVATE VIV_CHINESE_CATALOGUE="${CMAKE_CURRENT_BINARY_DIR}/zh_CN.qm")
 zk_test(window
   SOURCES ${views} support/lab_window.cpp ../core/runtime/launch/sshd.cpp ../core/runtime/net/certificates.cpp
-  DEPENDS examine launch monitor views
+  DEPENDS examine launch monitor sim views
   EXTERNAL vivarium_console ui_test_support)
 # Which ssh starts to ask.
 target_compile_definitions(window_test PRIVATE VIV_PROGRAM="$<TARGET_FILE:vivarium>" VIV_COMMAND="$<TARGET_FILE:viv>")

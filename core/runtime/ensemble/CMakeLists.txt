@@ -1,4 +1,5 @@
 zk_module(ensemble
   SOURCES commands.cpp election_scene.cpp ensemble.cpp examiner.cpp faults.cpp group.cpp identity.cpp
           lab_clients.cpp observers.cpp quorum_preview.cpp reconfiguration.cpp scene_log.cpp
+          availability.cpp
   DEPENDS server client)

@@ -40,6 +40,14 @@ void ask(Member& member, Verb verb, Member::Done done) {
     case Verb::Restart:
         member.act(Verb::Stop, [](const Sentence&) {});
         return member.act(Verb::Start, std::move(done));
+    case Verb::Crash: {
+        if (!isRunning(member.view().state)) return member.act(verb, std::move(done));
+        // Only the disk shows which of the last transactions have survived. If it cannot be read, the next
+        // start reports that.
+        const Member::Done each = oneOf(2, std::move(done));
+        member.act(verb, each);
+        return member.workAtRest(AtRest::Look, [each](const Sentence&) { each({}); });
+    }
     case Verb::Wipe: return member.workAtRest(AtRest::Wipe, std::move(done));
     case Verb::Advance: return member.workAtRest(AtRest::Advance, std::move(done));
     default: return member.act(verb, std::move(done));

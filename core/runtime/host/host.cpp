@@ -4,6 +4,7 @@
 #include "host/run.h"
 #include "net/clock.h"
 
+#include <algorithm>
 #include <condition_variable>
 #include <deque>
 #include <exception>
@@ -14,7 +15,7 @@ namespace zk::host {
 
 using trace::ServerState;
 
-struct Host::Impl {
+struct Host::Impl : trace::Sink {
     Impl(Sid of, trace::Sink& to, std::function<void()> onChange,
          std::function<std::unique_ptr<storage::Disk>()> makeDisk)
         : sid(of), sink(to), tracer(of, to), changed(std::move(onChange)), disk(std::move(makeDisk)),
@@ -31,6 +32,17 @@ struct Host::Impl {
     }
 
     // --- The host's thread ---
+    // A server can stop before it has applied its whole log. It will vote with the end of the log.
+    void event(const trace::Event& event) override {
+        const auto* const change = event.as<trace::StateChanged>();
+        if (change != nullptr && change->state == ServerState::Stopped) {
+            const std::lock_guard lock(viewMutex);
+            view.zxid = std::max(view.zxid, change->zxid);
+        }
+        sink.event(event);
+    }
+    bool wantsTransactions() const override { return sink.wantsTransactions(); }
+
     void live() {
         while (!ending) {
             try {
@@ -112,7 +124,7 @@ struct Host::Impl {
             tracer.log(trace::Severity::Warning, std::move(warning));
         auto started = [&]() -> Result<std::unique_ptr<Run>> {
             try {
-                return Run::start(loop, std::move(parsed->config), disk(), sink);
+                return Run::start(loop, std::move(parsed->config), disk(), *this);
             } catch (const std::exception& fault) { // For example, there is no descriptor or thread left.
                 return Error{storage::Errc::Io,
                              Core::tr("Server %1 could not be started: %2", sid, fault.what())};
@@ -250,8 +262,11 @@ Host::~Host() {
 }
 
 void Host::start(config::ServerConfig config, Done done) {
-    start([config = std::move(config)]() -> Result<config::Parsed> { return config::Parsed{config, {}}; },
-          std::move(done));
+    start(
+        [config = std::move(config)]() -> Result<config::Parsed> {
+            return config::Parsed{config, {}};
+        },
+        std::move(done));
 }
 
 void Host::start(std::function<Result<config::Parsed>()> config, Done done) {

@@ -127,7 +127,12 @@ void RewindableWorld::carryOut(Verb verb, Sid sid) {
     case Verb::Crash:
         if (!runs) return;
         world_->crash(sid);
-        return reportState(sid, ServerState::Crashed, Core::tr("killed"));
+        reportState(sid, ServerState::Crashed, Core::tr("killed"));
+        if (const auto end = world_->workAtRest(sid, server::AtRest::Look)) {
+            view.epoch = end->epoch;
+            view.zxid = end->zxid;
+        }
+        return;
     case Verb::Pause: world_->pause(sid); return reportState(sid, ServerState::Paused, {});
     case Verb::Resume:
         reportState(sid, world_->node(sid)->state(), Core::tr("resumed"));
@@ -214,6 +219,9 @@ void RewindableWorld::handleEvent(const trace::Event& event) {
         server(event.server).problem = change->why;
         changed_ = true;
     }
+    // A server can stop before it has applied its whole log. It will vote with the end of the log.
+    if (change != nullptr && change->state == ServerState::Stopped)
+        server(event.server).zxid = std::max(server(event.server).zxid, change->zxid);
     if (!replaying_) listener_(event);
 }
 

@@ -201,7 +201,10 @@ void World::mendDisk(Sid sid) {
 Result<server::DataEnd> World::workAtRest(Sid sid, server::AtRest what) {
     Machine& at = machine(sid);
     ZK_ASSERT(!at.node);
-    return server::workAtRest(*at.disk, storeOptions(at.config), at.config, what, scheduler_.wall());
+    // Opening the store repairs a torn log. A look uses a copy, so that the server's next start does that.
+    const auto copy = what == server::AtRest::Look ? at.disk->survivors() : nullptr;
+    return server::workAtRest(copy ? *copy : *at.disk, storeOptions(at.config), at.config, what,
+                              scheduler_.wall());
 }
 
 void World::pause(Sid sid) {

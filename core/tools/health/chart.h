@@ -25,6 +25,7 @@ struct ChartRun {
     std::size_t member = 0; // An index into MetricHistory::members.
     std::vector<ChartPoint> points;
     bool halted = false; // True if the server is known to have been paused, stopped or crashed.
+    bool shared = false; // True if the run is also the line of other members. See sharedRuns().
 };
 
 // A label on the value axis.
@@ -45,6 +46,12 @@ struct Chart {
 // chart, so its lines continue across epochs. Its labels are zxids.
 Chart chartOf(const MetricHistory& history, Metric metric);
 
+// Returns the lines of a chart with each part that several members have in common only once. Such a part is
+// halted only if all of its members are. Members that are in sync count as equal.
+std::vector<ChartRun> sharedRuns(const MetricHistory& history, std::vector<ChartRun> runs);
+// Returns true if the member was leading, or was following or observing without a lag.
+bool isInSync(const MemberHistory& member, const HistoryPoint& point);
+
 // Returns the state of a lab server whose shape and colour represent this polled state. Crashed then means
 // only that the server did not respond, and Stopped that its state is unknown.
 trace::ServerState memberShape(State state);
@@ -59,6 +66,7 @@ struct ChartEnd {
     Zxid zxid;            // The latest zxid that all of these members are known to have reached.
     Sentence status = {}; // The status is a text such as "640 behind", or empty.
     bool inSync = false;
+    bool isBehind = false; // True if the status states a lag.
 };
 // Returns the labels, the highest zxid first. The members that are in sync with the leader share one.
 std::vector<ChartEnd> chartEnds(const MetricHistory& history);

@@ -3,6 +3,7 @@
 #include "health/chart.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::health {
 namespace {
@@ -66,8 +67,18 @@ std::vector<HistoryNote> chartNotes(const MetricHistory& history) {
         const auto leader = leaderAfterElection(history, *election, isLast ? INT64_MAX : election[1].ms);
         notes.push_back({*election, *election,
                          leader ? Core::tr("Election · leader: server %1", *leader) : Core::tr("Election")});
+        notes.back().shorter = {Core::tr("Election")};
     }
     return notes;
+}
+
+bool isInSync(const MemberHistory& member, const HistoryPoint& point) {
+    using enum trace::ServerState;
+    const StatePhase* const phase = member.phaseAt(point.time);
+    if (phase != nullptr && phase->state != Leading && phase->state != Following && phase->state != Observing)
+        return false;
+    const auto& lag = point.value(Metric::Lag);
+    return lag ? lag->low <= 0 : point.was(State::Leading);
 }
 
 std::vector<ChartEnd> chartEnds(const MetricHistory& history) {
@@ -80,21 +91,29 @@ std::vector<ChartEnd> chartEnds(const MetricHistory& history) {
         ChartEnd end{{member}, last->zxid.value_or(Zxid())};
         const auto& lag = last->value(Metric::Lag);
         if (last != points.rbegin() ||
-            history.to.ms - last->time.ms > (history.step + 2 * last->interval).count())
+            history.to.ms - last->time.ms > (history.step + 2 * last->interval).count()) {
             end.status = Core::tr("last seen");
-        else if (lag && lag->low > 0)
+        } else if (lag && lag->low > 0) {
             end.status = Core::tr("%1 behind", (history.polled ? "≥ " : "") + figureLabel(lag->low));
-        else
-            end.inSync = lag || last->was(State::Leading);
-        const auto same = std::ranges::find_if(ends, [&](const ChartEnd& other) {
-            return other.status == end.status && (other.zxid == end.zxid || (other.inSync && end.inSync));
-        });
-        if (same == ends.end()) {
-            ends.push_back(end);
+            end.isBehind = true;
         } else {
-            same->members.push_back(member);
-            same->zxid = std::min(same->zxid, end.zxid);
+            end.inSync = isInSync(history.members[member], *last);
         }
+        ends.push_back(end);
+    }
+    // The members that are in sync get their lowest zxid first, because another member may have that one too.
+    std::optional<Zxid> common;
+    for (const ChartEnd& end : ends)
+        if (end.inSync) common = std::min(end.zxid, common.value_or(end.zxid));
+    for (ChartEnd& end : std::exchange(ends, {})) {
+        if (end.inSync) end.zxid = common.value_or(end.zxid);
+        const auto same = std::ranges::find_if(ends, [&](const ChartEnd& other) {
+            return other.status == end.status && other.zxid == end.zxid;
+        });
+        if (same == ends.end())
+            ends.push_back(end);
+        else
+            same->members.push_back(end.members.front());
     }
     std::ranges::stable_sort(ends, std::greater(), &ChartEnd::zxid);
     return ends;

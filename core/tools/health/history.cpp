@@ -25,6 +25,25 @@ const StatePhase* MemberHistory::phaseAt(WallTime time) const {
     return next == phases.begin() ? nullptr : &*std::prev(next);
 }
 
+WallTime recordedTime(Instant at) {
+    return {std::chrono::floor<std::chrono::milliseconds>(at.time_since_epoch()).count()};
+}
+
+MetricHistory cropped(MetricHistory history, WallTime from, WallTime to) {
+    const auto isOutside = [&](const auto& span) { return span.to.ms < from.ms || span.from.ms > to.ms; };
+    for (MemberHistory& member : history.members) {
+        std::erase_if(member.phases, isOutside);
+        std::erase_if(member.points, [&](const HistoryPoint& point) {
+            return point.time.ms + history.step.count() <= from.ms || point.time.ms > to.ms;
+        });
+    }
+    std::erase_if(history.notes, isOutside);
+    std::erase_if(history.elections, [&](WallTime time) { return time.ms < from.ms || time.ms > to.ms; });
+    history.from = from;
+    history.to = to;
+    return history;
+}
+
 WallTime periodStart(WallTime time, std::chrono::milliseconds step) {
     const std::int64_t rest = time.ms % step.count();
     return {time.ms - (rest < 0 ? rest + step.count() : rest)};

@@ -37,15 +37,16 @@ struct StatePhase {
     trace::ServerState state = trace::ServerState::Stopped;
 };
 
-// Describes an election or, if `member` is set, an event on that member's line.
+// Describes an election or, if `member` is set, an event of that member.
 struct HistoryNote {
     WallTime from, to;
     Sentence text;
     std::optional<std::size_t> member = {}; // An index into MetricHistory::members.
-    // The exact times of an election whose events were recorded, and otherwise kNever. It begins with the loss
-    // of the previous leader, and ends when the new one serves. `ended` is kNever until then.
+    std::vector<Sentence> shorter = {};     // These texts are for narrow places. The shortest is first.
+    // The exact times of an outage whose events were recorded, and otherwise kNever. It begins with the loss
+    // of the leader or the quorum, and ends when a new leader serves. `ended` is kNever until then.
     Instant began = kNever, ended = kNever;
-    Instant voted = kNever; // A time between those two at which the servers were voting.
+    Instant voted = kNever; // A time between those two at which a server was voting, if any has voted yet.
 };
 
 struct MemberHistory {
@@ -69,6 +70,12 @@ struct MetricHistory {
     bool polled = true; // False if the servers reported their own events.
     std::vector<HistoryNote> notes = {};
 };
+
+// Returns the time that a recorded history uses for a time on the clock of the events.
+WallTime recordedTime(Instant at);
+
+// Returns the part of a history between two times.
+MetricHistory cropped(MetricHistory history, WallTime from, WallTime to);
 
 // Returns the start of the period of length `step` that contains `time`. Periods are counted from 1970.
 WallTime periodStart(WallTime time, std::chrono::milliseconds step);

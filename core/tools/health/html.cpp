@@ -11,11 +11,13 @@ namespace {
 constexpr std::string_view kReportStyle = R"css(
 :root { color-scheme: light dark; --ground: #fff; --line: #dde1e6; --text: #1b1f24; --quiet: #5b6570;
   --good: #00785a; --info: #0067a5; --warning: #995900; --critical: #b93a0e;
-  --m0: #1b1f24; --m1: #2a2f9c; --m2: #d97a00; --m3: #dd3bc9; --m4: #5c1f00; }
+  --m0: #7a1d55; --m1: #2a2f9c; --m2: #d97a00; --m3: #dd3bc9; --m4: #1da570;
+  --m5: #7501f8; --m6: #f00057; --m7: #5b4111; --m8: #8795a2; }
 @media screen and (prefers-color-scheme: dark) {
   :root { --ground: #16191d; --line: #2e343b; --text: #e8eaed; --quiet: #9aa3af;
     --good: #34c79b; --info: #5ab4f0; --warning: #f2b134; --critical: #ff8a5c;
-    --m0: #f4f5f2; --m1: #5b6cff; --m2: #ffee5c; --m3: #d42f9e; --m4: #8c6a3a; } }
+    --m0: #f8b3e0; --m1: #5b6cff; --m2: #ffee5c; --m3: #d42f9e; --m4: #39a01c;
+    --m5: #07fac1; --m6: #fe3a0f; --m7: #9e5133; --m8: #517d6e; } }
 body { max-width: 1180px; margin: 0 auto; padding: 24px; background: var(--ground); color: var(--text);
   font: 14px/1.5 system-ui, sans-serif; }
 h1 { margin: 0; font-size: 22px; }
@@ -71,8 +73,11 @@ std::string htmlEscaped(std::string_view text) {
 std::string svgMemberPath(Sid style, std::string_view path) {
     constexpr std::string_view kDashes[] = {"none", "6 4", "1 4", "6 4 1 4", "6 4 1 4 1 4"};
     style = std::max<Sid>(style, 0);
-    std::string svg = "<path style='stroke:var(--m" + std::to_string(style % 5) + ")' stroke-dasharray='";
-    return svg.append(kDashes[style / 5 % 5]).append("' d='").append(path).append("'/>");
+    std::string svg = "<path style='stroke:var(--m" + std::to_string(style % 9) + ")' stroke-dasharray='";
+    return svg.append(kDashes[style < 1 ? 4 : (style - 1) / 9 % 5])
+        .append("' d='")
+        .append(path)
+        .append("'/>");
 }
 
 Sentence htmlSeverityWord(Severity severity) {

@@ -1,6 +1,5 @@
 #include "health/zxid_recorder.h"
 
-#include "base/time_format.h"
 #include "health/chart.h"
 
 #include <algorithm>
@@ -10,10 +9,6 @@ namespace {
 
 constexpr int kRecordedPoints = 200;
 constexpr double kSmallestCatchUp = 10; // In transactions. Every election causes smaller ones.
-
-WallTime recordedTime(Instant at) {
-    return {std::chrono::floor<std::chrono::milliseconds>(at.time_since_epoch()).count()};
-}
 
 template <class Value>
 std::optional<Value> recordedAt(const std::map<Instant, Value>& changes, Instant at) {
@@ -25,17 +20,6 @@ template <class Value>
 void discardChangesBefore(std::map<Instant, Value>& changes, Instant at) {
     const auto next = changes.upper_bound(at);
     if (next != changes.begin()) changes.erase(changes.begin(), std::prev(next));
-}
-
-// Returns the cause of an election, given the state of the previous leader.
-Sentence electionCause(Sid leader, trace::ServerState state) {
-    switch (state) {
-    case trace::ServerState::Crashed: return Core::tr("Server %1 crashed", leader);
-    case trace::ServerState::Stopped: return Core::tr("Server %1 was stopped", leader);
-    case trace::ServerState::Paused: return Core::tr("Server %1 was paused", leader);
-    case trace::ServerState::Leading: return Core::tr("Server %1 became unreachable", leader);
-    default: return Core::tr("Server %1 stopped leading", leader);
-    }
 }
 
 } // namespace
@@ -52,16 +36,21 @@ void ZxidRecorder::sample(const std::vector<ensemble::ServerView>& servers, Inst
         Server& server = servers_[view.sid];
         if (server.states.empty()) {
             server.states[at] = view.state;
-            if (view.state == ServerState::Leading) leader_ = view.sid;
             lastChange_ = at;
         }
-        if (eventsMissed) setState(view.sid, view.state, at);
+        if (eventsMissed) setState(server, view.state, at);
         // A server reports zxid 0 until it has read its disk.
         if (view.zxid.value != 0) setZxid(server, view.zxid, at);
         discardChangesBefore(server.zxids, oldest);
         discardChangesBefore(server.states, oldest);
     }
-    std::erase_if(elections_, [&](const Election& election) { return election.to < oldest; });
+    outages_.sample(servers, at, eventsMissed);
+    outages_.discardBefore(oldest);
+    std::erase_if(polledElections_, [&](const PolledElection& election) { return election.at < oldest; });
+}
+
+void ZxidRecorder::sampleLinks(const ensemble::Links& cuts, Instant at) {
+    outages_.setCuts(cuts, at);
 }
 
 void ZxidRecorder::take(const std::vector<trace::Event>& events) {
@@ -69,10 +58,13 @@ void ZxidRecorder::take(const std::vector<trace::Event>& events) {
         const auto found = servers_.find(event.server);
         if (found == servers_.end()) continue;
         Server& server = found->second;
+        outages_.take(event);
         if (const auto* changed = event.as<trace::StateChanged>()) {
-            server.lastLogged = changed->zxid;
-            if (ensemble::isAwake(changed->state)) setZxid(server, changed->zxid, event.at);
-            setState(event.server, changed->state, event.at);
+            // When a server pauses, resumes or crashes, the event has the last zxid that it applied.
+            if (server.state() == ServerState::Looking) server.lastLogged = changed->zxid;
+            if (ensemble::isAwake(changed->state) || (changed->state == ServerState::Stopped && !polled_))
+                setZxid(server, changed->zxid, event.at);
+            setState(server, changed->state, event.at);
         } else if (const auto* committed = event.as<trace::Committed>()) {
             setZxid(server, committed->zxid, event.at);
         } else if (const auto* truncated = event.as<trace::LogTruncated>()) {
@@ -100,42 +92,20 @@ void ZxidRecorder::setZxid(Server& server, Zxid zxid, Instant at) {
     lastChange_ = std::max(lastChange_, at);
 }
 
-// An election begins when a server is LOOKING and none is LEADING. It ends when a LOOKING server wins.
-void ZxidRecorder::setState(Sid sid, ServerState state, Instant at) {
-    const auto any = [this](auto matches) {
-        return std::ranges::any_of(servers_, [&](const auto& each) { return matches(each.second.state()); });
-    };
-    const auto [since, before] = *servers_.at(sid).states.rbegin();
+void ZxidRecorder::setState(Server& server, ServerState state, Instant at) {
+    const auto [since, before] = *server.states.rbegin();
     if (state == before) return;
-    if (!any(ensemble::isRunning)) cause_ = Core::tr("Servers started");
     at = std::max(at, since); // A sample can be ahead of the events.
-    servers_.at(sid).states[at] = state;
+    server.states[at] = state;
     lastChange_ = std::max(lastChange_, at);
-    if (polled_) return;
-
-    if (sid == leader_ && before == ServerState::Leading) cause_ = electionCause(sid, state);
-    const bool inProgress = !elections_.empty() && elections_.back().to == kNever;
-    if (state == ServerState::Leading && before == ServerState::Looking) {
-        // An isolated leader can still be LEADING when its successor is elected.
-        if (!inProgress)
-            elections_.push_back({since, at, leader_ != 0 ? electionCause(leader_, state) : Sentence()});
-        elections_.back().to = at;
-        elections_.back().winner = leader_ = sid;
-    } else if (!any([](ServerState each) { return each == ServerState::Looking; })) {
-        if (inProgress) elections_.pop_back();
-    } else if (!inProgress && !any([](ServerState each) { return each == ServerState::Leading; })) {
-        elections_.push_back({at, kNever, cause_});
-    }
 }
 
 void ZxidRecorder::beginEpoch(Sid leader, std::int64_t epoch, Instant at) {
     // Most elections start and end between two polls, so only the new epoch reveals them.
-    if (polled_ && epoch_ > 0 && epoch > epoch_) elections_.push_back({at, at, {}, leader});
+    if (polled_ && epoch_ > 0 && epoch > epoch_) polledElections_.push_back({at, leader, epoch});
     epoch_ = std::max(epoch_, epoch);
-    if (elections_.empty() || elections_.back().winner != leader) return;
-    elections_.back().epoch = epoch;
-    const Zxid last = servers_.at(leader).lastLogged;
-    if (!polled_ && last.epoch() < epoch) beforeEpoch_[epoch] = last;
+    const std::optional<Zxid> last = servers_.at(leader).lastLogged;
+    if (!polled_ && last && last->epoch() < epoch) beforeEpoch_[epoch] = *last;
 }
 
 // Returns the number of transactions after `from` up to `to`, unless an epoch between them ended unobserved.
@@ -198,26 +168,21 @@ void ZxidRecorder::addPhases(MetricHistory& history, const Server& server, Insta
         const double missed = distance(*own, *target).value_or(0);
         if (missed >= kSmallestCatchUp && recordedTime(from).ms >= history.from.ms)
             history.notes.push_back(
-                {recordedTime(from), recordedTime(from),
+                {recordedTime(from),
+                 recordedTime(from),
                  Core::tr("Server %1 caught up %2 transactions", member.id.value_or(0), figureLabel(missed)),
-                 history.members.size() - 1});
+                 history.members.size() - 1,
+                 {Core::tr("caught up %1 transactions", figureLabel(missed))}});
     }
 }
 
-void ZxidRecorder::addElections(MetricHistory& history, Instant to) const {
-    for (const Election& election : elections_) {
-        const WallTime end = recordedTime(std::min(election.to, to));
-        if (election.from > to || end.ms < history.from.ms) continue;
-        Sentence text;
-        if (election.to > to)
-            text = election.cause ? Core::tr("%1 · no leader yet", election.cause) : Core::tr("Election");
-        else if (!election.cause)
-            text = Core::tr("Election · leader: server %1", election.winner);
-        else
-            text = Core::tr("%1 · server %2 elected in %3", election.cause, election.winner,
-                            durationText(election.to - election.from));
-        if (election.to <= to && election.epoch != 0) text = Core::tr("%1 · epoch %2", text, election.epoch);
-        history.notes.push_back({recordedTime(election.from), end, text, {}, election.from, election.to, election.from});
+void ZxidRecorder::addPolledElections(MetricHistory& history) const {
+    for (const PolledElection& election : polledElections_) {
+        const WallTime at = recordedTime(election.at);
+        if (at.ms < history.from.ms || at.ms > history.to.ms) continue;
+        const Sentence text = Core::tr("Election · leader: server %1", election.winner);
+        history.notes.push_back(
+            {at, at, Core::tr("%1 · epoch %2", text, election.epoch), {}, {Core::tr("Election"), text}});
     }
 }
 
@@ -242,7 +207,8 @@ MetricHistory ZxidRecorder::history(Instant to, std::chrono::seconds range,
     for (std::int64_t ms = first.ms; ms < result.to.ms; ms += result.step.count())
         addPoints(result, Instant(std::chrono::milliseconds(ms)));
     addPoints(result, to);
-    addElections(result, to);
+    addPolledElections(result);
+    if (!polled_) std::ranges::move(outages_.notes(to - range, to), std::back_inserter(result.notes));
     return result;
 }
 

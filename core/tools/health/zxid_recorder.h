@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ensemble/ensemble.h"
-#include "health/history.h"
+#include "health/outage_log.h"
 
 namespace zk::health {
 
@@ -19,6 +19,8 @@ class ZxidRecorder {
     // Records the current members and their zxids. It records their states only if they are new or if
     // `eventsMissed` is true, because events have the exact times.
     void sample(const std::vector<ensemble::ServerView>& servers, Instant at, bool eventsMissed = false);
+    // Records which links are cut, so that the outage of a partition is measured from its true start.
+    void sampleLinks(const ensemble::Links& cuts, Instant at);
     // Records events. It ignores those of servers that sample() has not seen.
     void take(const std::vector<trace::Event>& events);
     // Marks a period in which a polled server was not polled, so that the history has no values and no state
@@ -30,6 +32,8 @@ class ZxidRecorder {
     MetricHistory history(Instant to, std::chrono::seconds range, std::chrono::seconds shortest) const;
     // Returns when a zxid, a state or the list of members last changed.
     Instant lastChange() const { return lastChange_; }
+    // Returns true if the servers are running, but cannot accept writes.
+    bool hasOutage() const { return !polled_ && outages_.inProgress(); }
 
   private:
     using ServerState = trace::ServerState;
@@ -37,31 +41,29 @@ class ZxidRecorder {
     struct Server {
         std::map<Instant, Zxid> zxids;
         std::map<Instant, ServerState> states; // Never empty.
-        Zxid lastLogged;                       // The log ended with this zxid at the latest change of state.
+        std::optional<Zxid> lastLogged;        // The log ended with this zxid at the latest change of state.
         std::set<Instant> gaps;                // These entries of `states` start a gap.
         ServerState state() const { return states.rbegin()->second; }
     };
-    struct Election {
-        Instant from, to = kNever;
-        Sentence cause = {}; // Empty if the election began before the record.
+    struct PolledElection {
+        Instant at;
         Sid winner = 0;
         std::int64_t epoch = 0;
     };
 
     void setZxid(Server& server, Zxid zxid, Instant at);
-    void setState(Sid sid, ServerState state, Instant at);
+    void setState(Server& server, ServerState state, Instant at);
     void beginEpoch(Sid leader, std::int64_t epoch, Instant at);
     std::optional<double> distance(Zxid from, Zxid to) const;
     std::optional<Zxid> leaderZxid(Instant at) const;
     void addPoints(MetricHistory& history, Instant at) const;
     void addPhases(MetricHistory& history, const Server& server, Instant to) const;
-    void addElections(MetricHistory& history, Instant to) const;
+    void addPolledElections(MetricHistory& history) const;
 
     std::map<Sid, Server> servers_;
-    std::vector<Election> elections_;
+    OutageLog outages_;
+    std::vector<PolledElection> polledElections_;
     std::map<std::int64_t, Zxid> beforeEpoch_; // The last transaction before each epoch, if it is known.
-    Sid leader_ = 0;                           // The latest leader.
-    Sentence cause_;                           // The cause that the next election will have.
     std::int64_t epoch_ = 0;
     Instant start_ = kNever, lastChange_;
     bool polled_ = false; // True if events are inferred from polls, so their times and causes are unknown.

@@ -35,7 +35,7 @@ QColor Theme::lineOf(zk::Sid sid) const {
 Qt::PenStyle Theme::dash(zk::Sid sid) const {
     static constexpr std::array kDashes{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine,
                                         Qt::DashDotDotLine};
-    return kDashes[std::size_t(std::max<zk::Sid>(sid, 0)) / servers.size() % kDashes.size()];
+    return sid < 1 ? kDashes.back() : kDashes[std::size_t(sid - 1) / servers.size() % kDashes.size()];
 }
 
 const Theme& lightTheme() {
@@ -56,8 +56,8 @@ const Theme& lightTheme() {
         .looking = 0x995900,
         .stopped = 0x6B7280,
         .crashed = 0xB93A0E,
-        // Darker or lighter than any state: that is seen whatever the eye makes of the hues.
-        .servers = {0x1B1F24, 0x2A2F9C, 0xD97A00, 0xDD3BC9, 0x5C1F00},
+        // Server 9 has the first colour. None resembles the text colour, which shared lines have.
+        .servers = {0x7A1D55, 0x2A2F9C, 0xD97A00, 0xDD3BC9, 0x1DA570, 0x7501F8, 0xF00057, 0x5B4111, 0x8795A2},
         // After Okabe and Ito, darkened where they would not stand out on white; no yellow.
         .marks = {0x1B1F24, 0x0072B2, 0xC25400, 0x00805E, 0xAF4E88, 0x946200, 0x6F4BC8},
     };
@@ -82,7 +82,7 @@ const Theme& darkTheme() {
         .looking = 0xF2B134,
         .stopped = 0x9AA3AF,
         .crashed = 0xFF8A5C,
-        .servers = {0xF4F5F2, 0x5B6CFF, 0xFFEE5C, 0xD42F9E, 0x8C6A3A},
+        .servers = {0xF8B3E0, 0x5B6CFF, 0xFFEE5C, 0xD42F9E, 0x39A01C, 0x07FAC1, 0xFE3A0F, 0x9E5133, 0x517D6E},
         // After Okabe and Ito; no black.
         .marks = {0xE8EAED, 0x56B4E9, 0xFF8A4C, 0x2CC295, 0xE08FBE, 0xF0E442, 0xB7A2FF},
     };
@@ -107,7 +107,7 @@ const Theme& contrastTheme() {
         .looking = 0xFFC440,
         .stopped = 0xC9D0D8,
         .crashed = 0xFF9B70,
-        .servers = {0xFFFFFF, 0x9090FF, 0xFFF36B, 0xFF5CA8, 0xB5963A},
+        .servers = {0xE187D3, 0x4998FF, 0xFEEC07, 0xFE3EF5, 0xA2FC70, 0x2AC899, 0xF86668, 0xDD8307, 0x88989E},
         .marks = {0xFFFFFF, 0x6CC6FF, 0xFF9B70, 0x3DF2B8, 0xF2A6D2, 0xF7EC59, 0xCDBEFF},
     };
     return theme;

@@ -53,6 +53,7 @@ QToolButton::menu-indicator { image: none; }
 QLineEdit, QSpinBox, QComboBox { background: %ground; border: 1px solid %line; border-radius: 6px; padding: 4px 8px;
   min-height: %fieldHeight; selection-background-color: %selection; selection-color: %text; }
 QLineEdit:focus, QSpinBox:focus, QComboBox:focus { border-color: %accent; }
+QComboBox { combobox-popup: 0; }
 QComboBox::drop-down { border: 0; width: 22px; }
 QComboBox::down-arrow { image: url(:/icons/arrow-%mode.svg); width: 12px; height: 12px; }
 QComboBox QAbstractItemView { background: %ground; border: 1px solid %line; outline: 0; }
@@ -109,6 +110,8 @@ QProgressBar::chunk { background: %accent; border-radius: 3px; }
 #card { background: %ground; border: 1px solid %line; border-radius: 6px; }
 #labRow { background: %selection; border-radius: 6px; }
 #cards QPushButton { padding: 5px 8px; min-width: 36px; }
+#cards #card QPushButton { padding: 0 8px; }
+#cards #card QToolButton { padding: 0 2px; }
 #card:focus { border-color: %accent; }
 #card QToolButton { padding: 2px; }
 #dockTitle { background: %ground; border-bottom: 1px solid %line; }

@@ -3,6 +3,8 @@
 #include "ui/bridge/text.h"
 #include "ui/labs/models/open_lab.h"
 
+#include <algorithm>
+
 namespace viv {
 
 LoadGenerator::LoadGenerator(OpenLab& lab) : lab_(lab) {
@@ -17,15 +19,21 @@ void LoadGenerator::setRunning(bool running) {
     Q_EMIT changed();
 }
 
-// The session connects to the leader, so that pausing a follower does not interrupt the load.
-void LoadGenerator::followLeader() {
-    const zk::ensemble::ServerView* leader = lab_.leader();
-    if (leader == nullptr || !leader->serving) return;
-    const zk::client::Address address{leader->host, leader->clientPort};
-    if (session_ && session_->options().connect.servers.front() == address) return;
+// Keeps the session, unless the lab has moved to other ports or servers.
+void LoadGenerator::openSession() {
+    const auto& servers = lab_.servers().servers();
+    if (std::ranges::none_of(servers, &zk::ensemble::ServerView::serving)) return;
+    const auto isReachable = [this](const zk::ensemble::ServerView& server) {
+        const zk::client::Address address{server.host, server.clientPort};
+        return zk::ensemble::isRunning(server.state) &&
+               std::ranges::count(session_->options().connect.servers, address) > 0;
+    };
+    if (session_ && std::ranges::any_of(servers, isReachable)) return;
     zk::client::Options options = lab_.session()->options();
-    options.connect.servers = {address};
-    options.sessionTimeout = std::chrono::seconds(4); // After a crash, the previous znode expires soon.
+    options.connect.servers = lab_.addresses().servers;
+    if (options.connect.servers.empty()) return;
+    options.sessionTimeout =
+        std::chrono::seconds(6); // The client leaves a paused server after two thirds of it.
     delete session_;
     session_ = new Session(lab_.dialer(), options, Session::Begins::Now, lab_.session());
     path_.clear();
@@ -38,17 +46,20 @@ void LoadGenerator::write() {
         Q_EMIT failed(tr("The load was stopped, because the lab's tab is closed or read-only."));
         return;
     }
-    followLeader();
+    openSession();
     if (!session_ || !session_->connected() || std::exchange(waiting_, true)) return;
     const auto isCurrent = [sender = session_] { return !sender.isNull(); };
     if (path_.empty()) {
-        session_->create("/load-", "", zk::jute::CreateMode::EphemeralSequential, this,
-                         [this, isCurrent](const zk::Result<zk::client::Created>& created) {
-                             if (!isCurrent()) return;
-                             waiting_ = false;
-                             if (!created) return fail(created.error());
-                             path_ = created->path;
-                         });
+        const auto done = guarded(this, [this, isCurrent](const zk::Result<zk::client::Created>& created) {
+            if (!isCurrent()) return;
+            waiting_ = false;
+            if (!created) return fail(created.error());
+            path_ = created->path;
+        });
+        // If the response is lost, write() finds the znode, so that no second one is created.
+        session_->write([done](zk::client::Client& client) {
+            client.create("/load-", "", zk::jute::openAcl(), zk::jute::CreateMode::EphemeralSequential, done);
+        });
         return;
     }
     session_->set(path_, std::to_string(++written_), -1, this, [this, isCurrent](const auto& result) {

@@ -1,5 +1,6 @@
 // LoadGenerator writes steadily to a lab, so that its zxids advance. It writes only to an ephemeral znode of
-// its own session, so no znode remains afterwards. GUI thread only.
+// its own session, so no znode remains afterwards. Like any client, it moves that session to another server
+// when its server fails. GUI thread only.
 #pragma once
 
 #include <QPointer>
@@ -30,7 +31,7 @@ class LoadGenerator : public QObject {
     void failed(const QString& message);
 
   private:
-    void followLeader();
+    void openSession();
     void write();
     void fail(const zk::Error& error);
 

@@ -159,8 +159,7 @@ void OpenLab::updateSession() {
     // Renaming a lab moves its certificates, so they can change while the tab is open.
     session_->setCredentials(ensemble_->view().clientTls, ensemble_->view().clientSasl);
     const QString trouble = standing_.trouble();
-    const bool starts =
-        standing_.state() == Standing::State::Stopped || standing_.state() == Standing::State::Lacking;
+    const bool starts = standing_.needsServers();
     if (hasPortConflict()) // The sidebar offers other ports; starting again would not help.
         session_->setAbsence({tr("Another program is using a client port of this lab."), {}});
     else
@@ -189,7 +188,8 @@ void OpenLab::onView() {
     const auto& view = ensemble_->view();
     servers_.setServers(view.servers);
     progress_.sample(view.servers, LiveEnsemble::now());
-    standing_.setServers(view.servers, starting_);
+    progress_.sampleLinks(view.cuts, LiveEnsemble::now());
+    standing_.setServers(view.servers, starting_, view.cuts);
     findPortConflicts();
     updateSession();
     Q_EMIT changed();

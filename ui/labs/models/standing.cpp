@@ -12,30 +12,32 @@ using zk::Sid;
 using zk::trace::Event;
 using zk::trace::ServerState;
 
-void Standing::setServers(const std::vector<zk::ensemble::ServerView>& servers, bool starting) {
+void Standing::setServers(const std::vector<zk::ensemble::ServerView>& servers, bool starting,
+                          const zk::ensemble::Links& cuts) {
     voting_.clear();
-    running_ = paused_ = 0;
-    leader_ = 0;
+    running_ = observers_ = runningObservers_ = 0;
     standalone_ = false;
-    bool anyUp = false;
-    int unknown = 0;
+    bool anyRunning = false;
     for (const auto& server : servers) {
-        const bool up = zk::ensemble::isAwake(server.state);
-        anyUp = anyUp || up;
-        if (server.observer) continue;
-        voting_.insert(server.sid);
-        running_ += up;
-        unknown += server.inferred && !up;
+        anyRunning = anyRunning || zk::ensemble::isRunning(server.state);
         standalone_ = standalone_ || server.state == ServerState::Standalone;
-        paused_ += server.state == ServerState::Paused;
-        if (server.state == ServerState::Leading || server.state == ServerState::Standalone)
-            leader_ = server.sid;
+        if (!server.isMember) continue;
+        if (server.observer)
+            ++observers_;
+        else
+            voting_.insert(server.sid);
+        if (zk::ensemble::isAwake(server.state)) ++(server.observer ? runningObservers_ : running_);
     }
     voters_ = int(voting_.size());
-    state_ = !anyUp && paused_ == 0 ? (starting ? State::Starting : State::Stopped)
-             : running_ + (leader_ != 0 ? unknown : 0) < needed() ? State::Lacking
-             : leader_ == 0                                       ? State::Electing
-                                                                  : State::Serving;
+    availability_ = zk::ensemble::availabilityOf(servers, cuts);
+    using Kind = zk::ensemble::Availability::Kind;
+    const Kind kind = availability_.kind;
+    if (!anyRunning)
+        state_ = starting ? State::Starting : State::Stopped;
+    else if (kind == Kind::TooFew || kind == Kind::Partitioned)
+        state_ = State::Lacking;
+    else
+        state_ = kind == Kind::Serving ? State::Serving : State::Electing;
 }
 
 void Standing::take(const std::vector<Event>& events) {
@@ -44,27 +46,39 @@ void Standing::take(const std::vector<Event>& events) {
             if (changed->state != ServerState::Looking) continue;
             came_[event.server] = {changed->epoch, changed->zxid};
             heard_[event.server].clear();
+            if (last_.winner == event.server) last_ = {};
         } else if (const auto* const vote = event.as<zk::trace::VoteReceived>()) {
             if (vote->state == ServerState::Looking) heard_[event.server].insert(vote->from);
         } else if (const auto* const decided = event.as<zk::trace::ElectionDecided>()) {
-            if (decided->vote.leader != event.server) continue;
-            elected_ = event.server;
-            reason_ = reasonFor(elected_);
+            if (decided->vote.leader == event.server) last_ = electionWonBy(event.server);
         }
     }
 }
 
-// The order of votes: the later epoch wins, then the later zxid, then the larger id.
-QString Standing::reasonFor(Sid winner) const {
-    const auto own = came_.find(winner);
+// Returns an election without a winner if the start of any candidate's election was not observed.
+Standing::Election Standing::electionWonBy(Sid winner) const {
     const auto heard = heard_.find(winner);
-    if (own == came_.end() || heard == heard_.end()) return {};
+    if (heard == heard_.end()) return {};
+    Election election{winner, {}, voting_.size()};
+    for (const Sid sid : voting_) {
+        if (sid != winner && !heard->second.contains(sid)) continue;
+        if (!came_.contains(sid)) return {};
+        election.candidates[sid] = came_.at(sid);
+    }
+    return election;
+}
+
+// The order of votes: the later epoch wins, then the later zxid, then the larger id.
+QString Standing::reason() const {
+    const Sid winner = availability_.leader;
+    const auto own = last_.candidates.find(winner);
+    if (last_.winner != winner || own == last_.candidates.end()) return {};
     std::set<Sid> rivals;
-    for (const Sid each : heard->second)
-        if (each != winner && voting_.contains(each)) rivals.insert(each);
+    for (const auto& [sid, candidate] : last_.candidates)
+        if (sid != winner) rivals.insert(sid);
     const std::size_t all = rivals.size();
-    if (all == 0 || std::ranges::any_of(rivals, [&](Sid each) { return !came_.contains(each); })) return {};
-    const auto of = [this](Sid sid) { return came_.at(sid); };
+    if (all == 0) return {};
+    const auto of = [this](Sid sid) { return last_.candidates.at(sid); };
     QStringList why;
     if (std::ranges::any_of(rivals, [&](Sid each) { return of(each).epoch > own->second.epoch; })) return {};
     std::erase_if(rivals, [&](Sid each) { return of(each).epoch < own->second.epoch; });
@@ -77,7 +91,7 @@ QString Standing::reasonFor(Sid winner) const {
     if (!rivals.empty()) {
         if (*rivals.rbegin() > winner) return {};
         // A server with a larger id may have joined too late, or had an older epoch or zxid.
-        const bool everybody = rivals.size() + 1 == voting_.size();
+        const bool everybody = rivals.size() + 1 == last_.voters;
         QStringList ids;
         for (const Sid each : rivals)
             ids += QString::number(each);
@@ -90,29 +104,39 @@ QString Standing::summary() const {
     if (state_ == State::Stopped) return tr("Stopped");
     if (state_ == State::Starting) return tr("Starting\u2026");
     if (standalone_) return tr("Standalone server");
+    if (observers_ > 0)
+        return tr("%1, %2").arg(tr("%1 of %n voters", nullptr, voters_).arg(running_),
+                                tr("%1 of %n observers", nullptr, observers_).arg(runningObservers_));
     if (voters_ == 1 && running_ == 0) return tr("Server not running");
+    if (availability_.kind == zk::ensemble::Availability::Kind::Partitioned)
+        return tr("%1 of %2 running, no quorum").arg(running_).arg(voters_);
     return needed() == 1 ? tr("%1 of %2 running").arg(running_).arg(voters_)
                          : tr("%1 of %2 running, quorum %3").arg(running_).arg(voters_).arg(needed());
 }
 
 QString Standing::leader() const {
     if (state_ != State::Serving || voters_ == 1) return {};
-    if (leader_ != elected_ || reason_.isEmpty()) return tr("Leader: server %1").arg(leader_);
-    return tr("Leader: server %1 (%2)").arg(leader_).arg(reason_);
+    const QString why = reason();
+    return why.isEmpty() ? tr("Leader: server %1").arg(availability_.leader)
+                         : tr("Leader: server %1 (%2)").arg(availability_.leader).arg(why);
 }
 
 QString Standing::trouble() const {
-    switch (state_) {
-    case State::Stopped: return tr("The lab is stopped.");
-    case State::Starting: return tr("The servers are starting.");
-    case State::Lacking:
-        return voters_ == 1 ? tr("The lab's only server is not running.")
-                            : tr("No quorum: %1 of %2 servers running, %3 required.")
-                                  .arg(running_)
-                                  .arg(voters_)
-                                  .arg(needed());
-    case State::Electing: return tr("The servers are electing a leader.");
-    case State::Serving: break;
+    using enum zk::ensemble::Availability::Kind;
+    if (state_ == State::Stopped) return tr("The lab is stopped.");
+    if (state_ == State::Starting) return tr("The servers are starting.");
+    switch (availability_.kind) {
+    case TooFew:
+        if (voters_ + observers_ == 1) return tr("The lab's only server is not running.");
+        return (observers_ > 0 ? tr("No quorum: %1 of %2 voters running, %3 required.")
+                               : tr("No quorum: %1 of %2 servers running, %3 required."))
+            .arg(running_)
+            .arg(voters_)
+            .arg(needed());
+    case Partitioned: return tr("No quorum: enough servers are running, but too few can reach each other.");
+    case Waiting: return tr("No leader has a quorum. The servers elect a new one when they notice this.");
+    case Electing: return tr("The servers are electing a leader.");
+    case Serving: break;
     }
     return {};
 }

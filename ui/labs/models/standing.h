@@ -5,7 +5,7 @@
 // last zxid and id, and from the votes that the winner had received.
 #pragma once
 
-#include "ensemble/ensemble.h"
+#include "ensemble/availability.h"
 
 #include <QCoreApplication>
 #include <QString>
@@ -23,13 +23,14 @@ class Standing {
     enum class State {
         Stopped,  // No server is running.
         Starting, // No server is running yet, but a start was requested.
-        Lacking,  // The running servers are not a quorum.
-        Electing, // A quorum is running, but there is no leader yet.
+        Lacking,  // The running servers are not a quorum, or too few of them can reach each other.
+        Electing, // A quorum is running, but no leader serves it yet.
         Serving,
     };
 
     // `starting` is true if a start of the servers has been requested.
-    void setServers(const std::vector<zk::ensemble::ServerView>& servers, bool starting = false);
+    void setServers(const std::vector<zk::ensemble::ServerView>& servers, bool starting = false,
+                    const zk::ensemble::Links& cuts = {});
     void take(const std::vector<zk::trace::Event>& events);
 
     State state() const { return state_; }
@@ -39,7 +40,11 @@ class Standing {
     int needed() const { return voters_ / 2 + 1; }
     // Returns true if the lab runs one server in standalone mode.
     bool isStandalone() const { return standalone_; }
-    // Returns, for example, "2 of 4 running, quorum 3".
+    // Returns true if starting or resuming servers could restore the quorum.
+    bool needsServers() const {
+        return state_ == State::Stopped || (state_ == State::Lacking && running_ < voters_);
+    }
+    // Returns, for example, "2 of 4 running, quorum 3" or "3 of 3 voters, 1 of 2 observers".
     QString summary() const;
     // Returns a text that names the leader and why it won, or an empty string if there is no leader.
     QString leader() const;
@@ -51,17 +56,23 @@ class Standing {
         std::int64_t epoch = 0;
         zk::Zxid zxid;
     };
-    QString reasonFor(zk::Sid winner) const;
+    struct Election {
+        zk::Sid winner = 0;
+        std::map<zk::Sid, Candidate>
+            candidates; // These are the winner and the voters whose votes it received.
+        std::size_t voters = 0;
+    };
+    Election electionWonBy(zk::Sid winner) const;
+    QString reason() const;
 
     bool standalone_ = false;
     State state_ = State::Stopped;
-    int voters_ = 0, running_ = 0, paused_ = 0;
-    zk::Sid leader_ = 0;
+    int voters_ = 0, running_ = 0, observers_ = 0, runningObservers_ = 0;
+    zk::ensemble::Availability availability_;
     std::set<zk::Sid> voting_;
     std::map<zk::Sid, Candidate> came_;          // Each server's state at the start of its latest election.
     std::map<zk::Sid, std::set<zk::Sid>> heard_; // The senders of the votes that each server received.
-    zk::Sid elected_ = 0;                        // The winner of the last observed election.
-    QString reason_;
+    Election last_; // The last observed election. It has no winner once that server has stopped leading.
 };
 
 } // namespace viv

@@ -83,16 +83,18 @@ ServerCard::ServerCard(OpenLab& lab, zk::Sid sid, QWidget* parent)
     grid->addWidget(sign_, 0, 0);
     grid->addWidget(number, 0, 1);
     grid->addWidget(word_, 0, 2);
-    grid->addWidget(brief_, 1, 0, 1, 3);
-    grid->addWidget(button_, 0, 3, 2, 1);
-    grid->addWidget(more, 0, 4, 2, 1);
+    grid->addWidget(brief_, 1, 0, 1, -1);
+    grid->addWidget(button_, 0, 3);
+    grid->addWidget(more, 0, 4);
     grid->addWidget(problem_, 2, 0, 1, -1);
     grid->addWidget(faults_, 3, 0, 1, -1);
 }
 
 void ServerCard::setServer(const ServerView& server) {
-    brief_->setText(
-        tr("port %1   zxid %2").arg(server.clientPort).arg(fromUtf8(zk::health::zxidLabel(server.zxid))));
+    brief_->setText(tr("port %1  epoch %2  zxid %3")
+                        .arg(server.clientPort)
+                        .arg(server.epoch)
+                        .arg(fromUtf8(zk::health::zxidLabel(server.zxid))));
     ServerView lasting = server; // zxids move on ten times a second
     lasting.zxid = {};
     if (lasting == shown_) return;

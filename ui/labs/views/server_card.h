@@ -1,5 +1,5 @@
-// ServerCard shows one server of a lab: its state, client port and zxid, a button that starts, resumes or
-// stops it, and a menu with all of its commands. The stripe has the colour of its line in the chart.
+// ServerCard shows one server of a lab: its state, client port, epoch and zxid, a button that starts, resumes
+// or stops it, and a menu with all of its commands. The stripe has the colour of its line in the chart.
 #pragma once
 
 #include <QFrame>

@@ -1,106 +1,86 @@
 #include "ui/labs/views/zxid_chart.h"
 
-#include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/history_plot.h"
 
 #include <QButtonGroup>
 #include <QComboBox>
 #include <QGridLayout>
-#include <QHBoxLayout>
+#include <QLabel>
 #include <QPushButton>
 #include <QToolButton>
 
+#include <algorithm>
+
 namespace viv {
 
+using zk::health::MetricHistory;
+
 ZxidChart::ZxidChart(QWidget* parent)
-    : QWidget(parent), plot_(new HistoryPlot(this)), metrics_(new QButtonGroup(this)),
-      ranges_(new QComboBox(this)), idle_(new CutLabel(this)),
-      load_(new QPushButton(tr("Generate load"), this)) {
-    setObjectName(QStringLiteral("panel"));
-    setAttribute(Qt::WA_StyledBackground);
+    : QWidget(parent), tools_(new QWidget(this)), canvas_(new QWidget(this)), corner_(new QWidget(canvas_)),
+      plot_(new HistoryPlot(canvas_)), metrics_(new QButtonGroup(this)), ranges_(new QComboBox(tools_)),
+      idle_(new QLabel(corner_)), load_(new QPushButton(tr("Generate load"), corner_)),
+      pause_(makeIconButton(QStringLiteral("pause"), tr("Pause the chart"), tools_)),
+      menu_(makeIconButton(QStringLiteral("more"), tr("Chart commands"), corner_)),
+      leave_(makeIconButton(QStringLiteral("close"), tr("Leave presentation mode (Esc)"), corner_)) {
+    for (QWidget* panel : {static_cast<QWidget*>(this), canvas_}) {
+        panel->setObjectName(QStringLiteral("panel"));
+        panel->setAttribute(Qt::WA_StyledBackground);
+    }
+    canvas_->setWindowTitle(tr("Zxid progress"));
+    canvas_->setAttribute(Qt::WA_QuitOnClose, false);
     plot_->setAccessibleName(tr("Zxid progress"));
-    connect(plot_, &HistoryPlot::selectionRequested, plot_, &HistoryPlot::select);
-    connect(plot_, &HistoryPlot::electionActivated, this, &ZxidChart::electionActivated);
-    auto* column = makeInnerColumn(this, 4);
-    column->setContentsMargins(4, 6, 12, 2);
-    column->addWidget(makeTools());
-    // The offer covers the top left corner of the plot, which rising lines leave empty.
-    auto* offer = new QHBoxLayout;
-    offer->setContentsMargins(8 * fontMetrics().height(), 2 * fontMetrics().height(), 0, 0);
-    offer->setSpacing(8);
-    offer->addWidget(idle_);
-    offer->addWidget(load_);
-    auto* layers = new QGridLayout;
+    plot_->setNavigable(true);
+    makeTools();
+    addCommands();
+    makeCorner();
+    auto* layers = new QGridLayout(canvas_);
+    layers->setContentsMargins(0, 0, 0, 0);
     layers->addWidget(plot_, 0, 0);
-    layers->addLayout(offer, 0, 0, Qt::AlignLeft | Qt::AlignTop);
-    column->addLayout(layers, 1);
-    idle_->setObjectName(QStringLiteral("panel")); // Its background hides the grid line.
-    load_->setObjectName(QStringLiteral("chartLoad"));
-    load_->hide();
-    connect(load_, &QPushButton::clicked, this, [this] {
-        if (lab_) lab_->load().setRunning(true);
+    layers->addWidget(corner_, 0, 0, Qt::AlignRight | Qt::AlignBottom);
+    corner_->raise();
+    auto* column = makeInnerColumn(this, 4);
+    column->setContentsMargins(4, 6, 4, 2);
+    column->addWidget(tools_);
+    column->addWidget(canvas_, 1);
+    canvas_->installEventFilter(this);
+    plot_->installEventFilter(this);
+
+    connect(plot_, &HistoryPlot::selectionRequested, plot_, &HistoryPlot::select);
+    connect(plot_, &HistoryPlot::electionActivated, this, [this](zk::Instant during) {
+        setPresented(false);
+        Q_EMIT electionActivated(during);
+    });
+    connect(plot_, &HistoryPlot::pauseRequested, this, [this] { setPaused(!range_.pausedAt()); });
+    connect(plot_, &HistoryPlot::zoomRequested, this, &ZxidChart::zoom);
+    connect(plot_, &HistoryPlot::scrollRequested, this, [this](double share) {
+        if (share < 0) setPaused(true);
+        range_.scroll(share);
+        reload();
     });
     pace_.setSingleShot(true);
     pace_.setInterval(150);
     connect(&pace_, &QTimer::timeout, this, &ZxidChart::reload);
 }
 
-QWidget* ZxidChart::makeTools() {
-    using zk::health::Metric;
-    auto* tools = new QWidget(this);
-    tools->setObjectName(QStringLiteral("panelTools")); // A Dock moves this widget into its title bar.
-    auto* row = makeInnerRow(tools, 4);
-    row->addStretch(1);
-    const CommandSet commands{*this, MenuSection::LabTools, CommandContext::Visible, tr("Zxid chart")};
-    const auto addMetric = [&](Metric shown, const QString& id, const QString& text) {
-        auto* button = new QToolButton(tools);
-        button->setObjectName(QStringLiteral("chart-") + id);
-        button->setText(text);
-        button->setCheckable(true);
-        button->setChecked(shown == Metric::Zxid);
-        metrics_->addButton(button, int(shown));
-        row->addWidget(button);
-        commands.addChoice(
-            QStringLiteral("chart.%1").arg(id), text, [button] { button->click(); },
-            [button] { return button->isChecked(); });
-    };
-    addMetric(Metric::Zxid, QStringLiteral("progress"), tr("Progress"));
-    addMetric(Metric::Lag, QStringLiteral("lag"), tr("Lag"));
-    addMetric(Metric::Writes, QStringLiteral("commits"), tr("Commits/s"));
-    const auto addRange = [&](int seconds, const QString& text) {
-        const int index = ranges_->count();
-        ranges_->addItem(text, seconds);
-        commands.addChoice(
-            QStringLiteral("chart.last%1Seconds").arg(seconds), text,
-            [this, index] { ranges_->setCurrentIndex(index); },
-            [this, index] { return ranges_->currentIndex() == index; });
-    };
-    addRange(60, tr("Last minute"));
-    addRange(5 * 60, tr("Last 5 minutes"));
-    addRange(15 * 60, tr("Last 15 minutes"));
-    ranges_->setObjectName(QStringLiteral("chartRange"));
-    ranges_->setAccessibleName(tr("Time range of the chart"));
-    row->addWidget(ranges_);
-    connect(metrics_, &QButtonGroup::idClicked, this, &ZxidChart::reload);
-    connect(ranges_, &QComboBox::currentIndexChanged, this, &ZxidChart::reload);
-    return tools;
-}
-
 void ZxidChart::follow(OpenLab* lab, EnsembleHealth* health) {
+    if (lab != nullptr) health = nullptr;
+    const bool isOther = lab != lab_ || health != health_;
     if (lab_) lab_->disconnect(this);
     if (health_) health_->disconnect(this);
     lab_ = lab;
-    health_ = lab == nullptr ? health : nullptr;
+    health_ = health;
     if (lab_) connect(lab_, &OpenLab::sampled, this, &ZxidChart::onSampled);
     if (lab_) connect(lab_, &OpenLab::changed, this, &ZxidChart::invalidate);
     if (health_) connect(health_, &EnsembleHealth::updated, this, &ZxidChart::invalidate);
+    if (isOther) setPaused(false);
     reload();
 }
 
-void ZxidChart::setSource(std::function<zk::health::MetricHistory(std::chrono::seconds)> source) {
+void ZxidChart::setSource(std::function<MetricHistory(std::chrono::seconds)> source) {
     source_ = std::move(source);
+    setPaused(false);
     reload();
 }
 
@@ -112,52 +92,88 @@ void ZxidChart::highlightElection(std::optional<zk::Instant> during) {
     plot_->highlightElection(during);
 }
 
-std::chrono::seconds ZxidChart::range() const {
-    return std::chrono::seconds(ranges_->currentData().toInt());
+void ZxidChart::setPaused(bool paused) {
+    pause_->setChecked(paused);
+    if (paused == range_.pausedAt().has_value()) return;
+    reload(); // The pause begins at the end of what this shows.
+    range_.setPaused(paused);
+    pausedLab_.reset();
+    pausedSource_.clear();
+    if (paused && lab_) pausedLab_ = lab_->progress();
+    if (paused && source_)
+        for (const int seconds : ChartRange::kLengths)
+            if (seconds >= range_.length().count())
+                pausedSource_.push_back(source_(std::chrono::seconds(seconds)));
+    reload();
+}
+
+void ZxidChart::zoom(bool in, double anchor) {
+    range_.zoom(in, anchor);
+    const QSignalBlocker blocker(ranges_);
+    ranges_->setCurrentIndex(ranges_->findData(int(range_.length().count())));
+    reload();
 }
 
 void ZxidChart::invalidate() {
-    if (isVisible() && !pace_.isActive()) pace_.start();
+    if (plot_->isVisible() && !range_.pausedAt() && !pace_.isActive()) pace_.start();
 }
 
 // The chart of an idle lab only scrolls, and is constant once the last change has left the time range.
 void ZxidChart::onSampled() {
     const zk::Duration idleWhenDrawn = reloaded_ - lab_->progress().lastChange();
-    const bool scrolls =
-        idleWhenDrawn < range() * 1.1 && LiveEnsemble::now() - reloaded_ > std::chrono::seconds(1);
+    const zk::Duration interval = std::min<zk::Duration>(range_.length(), std::chrono::minutes(1)) / 60;
+    const bool scrolls = (idleWhenDrawn < range_.length() * 1.1 || lab_->progress().hasOutage()) &&
+                         LiveEnsemble::now() - reloaded_ > interval;
     if (scrolls || idleWhenDrawn < std::chrono::seconds(1)) invalidate();
 }
 
 void ZxidChart::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    invalidate();
+    fitControls();
+    pace_.start();
 }
 
 void ZxidChart::reload() {
     constexpr std::size_t kPolledPoints = 180;
     constexpr std::chrono::seconds kShortestSpan(20);
-    if (!isVisible() || window()->isMinimized()) return;
+    if (!plot_->isVisible() || plot_->window()->isMinimized()) return;
     // Qt moves a panel out of the window while another tab is in front, and sends no event when it returns.
-    if (visibleRegion().isEmpty()) return invalidate();
+    if (plot_->viewport()->visibleRegion().isEmpty()) return pace_.start();
     reloaded_ = LiveEnsemble::now();
-    if (lab_) return display(lab_->progress().history(reloaded_, range(), kShortestSpan));
+    const bool paused = range_.pausedAt().has_value();
+    const std::chrono::seconds span((range_.to().ms - range_.from().ms) / 1000);
+    if (pausedLab_ && span.count() > 0)
+        return display(
+            pausedLab_->history(zk::Instant(std::chrono::milliseconds(range_.to().ms)), span, span));
+    if (!pausedSource_.empty()) {
+        const auto covers = [this](const MetricHistory& each) { return each.from.ms <= range_.from().ms; };
+        const auto finest = std::find_if(pausedSource_.begin(), pausedSource_.end() - 1, covers);
+        return display(zk::health::cropped(*finest, range_.from(), range_.to()));
+    }
+    if (lab_) return display(lab_->progress().history(reloaded_, range_.length(), kShortestSpan));
     if (!health_ || health_->report()->time.ms == 0)
-        return display(source_ ? source_(range()) : zk::health::MetricHistory());
-    const zk::WallTime to = health_->report()->time;
-    health_->archive().history({to.ms - range().count() * 1000}, to, kPolledPoints, this,
-                               [this, requested = health_](zk::health::MetricHistory history) {
+        return display(source_ ? source_(range_.length()) : MetricHistory());
+    const zk::WallTime to = paused ? range_.to() : health_->report()->time;
+    health_->archive().history({to.ms - range_.length().count() * 1000}, to, kPolledPoints, this,
+                               [this, requested = health_](MetricHistory history) {
                                    if (health_ && health_ == requested) display(std::move(history));
                                });
 }
 
-void ZxidChart::display(zk::health::MetricHistory history) {
-    const bool idle = !source_ && zk::health::isIdle(history) && !(lab_ && lab_->load().isRunning());
+void ZxidChart::display(MetricHistory history) {
+    const bool idle =
+        !source_ && !range_.pausedAt() && zk::health::isIdle(history) && !(lab_ && lab_->load().isRunning());
     idle_->setText(lab_ ? tr("Nothing is being written.") : tr("The last poll found no new writes."));
     idle_->setVisible(idle);
     load_->setVisible(idle && lab_);
+    fitControls();
+    range_.setShown(history.recorded ? history.from
+                                     : zk::WallTime{history.to.ms - range_.length().count() * 1000},
+                    history.to);
     auto keys = zk::health::chartKeys(history, health_ ? health_->report()->members
                                                        : std::vector<zk::health::Member>());
-    plot_->display(std::make_shared<const zk::health::MetricHistory>(std::move(history)), std::move(keys),
+    plot_->setPausedAt(range_.pausedAt());
+    plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys),
                    zk::health::Metric(metrics_->checkedId()));
 }
 

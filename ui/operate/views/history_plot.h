@@ -1,6 +1,7 @@
 // HistoryPlot draws one metric of a History, with a line for each member and a band for each election. The
 // pointer and the arrow keys select a time, for which the plot shows the members' values. Plots of
-// zxids, lags and writes also have a lane with each member's states. Labs and the classroom use it too.
+// zxids, lags and writes also have a lane with each member's states, and there members with equal
+// values share one line. Labs and the classroom use it too. Text and lines scale with the widget's font.
 #pragma once
 
 #include <QtCharts/QChartView>
@@ -26,6 +27,31 @@ class HistoryPlot : public QChartView {
     // this, the shortest parts are painted directly.
     static constexpr std::size_t kMaxSeries = 32;
 
+    struct Label {
+        QRectF box;
+        QString text;
+        QFont font;
+        QColor colour;
+        std::optional<std::size_t> note = {}; // The index of the election that the label describes.
+        bool inLane = false;                  // True if the label names the state of the lane below it.
+    };
+    struct Band {
+        QRectF box;
+        std::size_t note = 0;
+        bool outlined = false;
+    };
+    // Marks holds everything around the lines, in the coordinates of the widget.
+    struct Marks {
+        std::vector<QLineF> grid;
+        std::vector<Band> bands;
+        std::vector<std::pair<QRectF, QColor>> lanes;
+        std::vector<Label> labels;
+    };
+    struct Line {
+        QPolygonF points;
+        QPen pen;
+    };
+
     explicit HistoryPlot(QWidget* parent = nullptr);
 
     // `keys` has one entry for each member of the history.
@@ -39,6 +65,16 @@ class HistoryPlot : public QChartView {
     void setElectionsActivatable(bool activatable);
     // Outlines the election that contains this time, or removes the outline.
     void highlightElection(std::optional<zk::Instant> during);
+    // If `navigable` is true, the plot emits the three signals that change its time range.
+    void setNavigable(bool navigable) { navigable_ = navigable; }
+    // Marks the next displayed history as paused at this time, from which its time axis then counts back.
+    void setPausedAt(std::optional<zk::WallTime> time) { pausedAt_ = time; }
+    // Keeps an area in the bottom right corner free, and a right margin of at least its width.
+    void reserveCorner(QSize size);
+
+    // These two return what the plot draws, apart from the selection.
+    const Marks& marks() const { return marks_; }
+    const std::vector<Line>& lines() const { return drawn_; }
 
     QSize sizeHint() const override { return {320, 150}; }
     QSize minimumSizeHint() const override { return {160, 110}; }
@@ -48,10 +84,18 @@ class HistoryPlot : public QChartView {
     void selectionRequested(std::optional<zk::WallTime> time);
     // Emitted when the user activates an election, with a time at which the servers were voting.
     void electionActivated(zk::Instant during);
+    void pauseRequested();
+    // `anchor` is the position that should stay in place, from 0 at the left end of the time axis to 1.
+    void zoomRequested(bool in, double anchor);
+    // `share` is a part of the displayed time range. A negative one scrolls into the past.
+    void scrollRequested(double share);
 
   protected:
+    bool event(QEvent* event) override;
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
@@ -67,42 +111,71 @@ class HistoryPlot : public QChartView {
         QString name, value;
     };
 
+    // The state of the left mouse button while it is down.
+    struct Press {
+        double x = 0;
+        zk::Instant election = zk::kNever; // Releasing the button activates this election.
+        bool dragged = false;
+    };
+
     QFont labelFont() const;
     void layOut();
     void fillSeries();
-    void recolour();
-    void selectAtPointer();
     QPen penOf(const zk::health::ChartRun& run) const;
+    double yOf(double value) const;
+    double xOf(zk::WallTime time) const;
+    const zk::health::HistoryNote* selectedNote() const;
+    QString selectedTimeText() const;
+    std::vector<Reading> readings() const;
+    void drawSelection(QPainter& painter, const Theme& theme) const;
+
+    // history_plot_marks.cpp:
     QString laneName(std::size_t member) const;
     QString laneText(zk::trace::ServerState state) const;
     QString endText(const zk::health::ChartEnd& end) const;
-    QPointF positionOf(const zk::health::ChartPoint& point, std::size_t member) const;
-    QPointF positionAt(std::size_t member, zk::WallTime time) const;
-    double yOf(double value) const;
-    double xOf(zk::WallTime time) const;
-    QString selectedTimeText() const;
-    std::vector<Reading> readings() const;
-    void drawTimeAxis(QPainter& painter) const;
-    void drawLanes(QPainter& painter, const Theme& theme) const;
-    void drawNotes(QPainter& painter, const Theme& theme) const;
-    void drawEnds(QPainter& painter, const Theme& theme) const;
-    void drawSelection(QPainter& painter, const Theme& theme) const;
+    QString electionText(const zk::health::HistoryNote& note, std::size_t level) const;
+    bool isHighlighted(const zk::health::HistoryNote& note) const;
+    double lastYOf(std::size_t member) const;
+    std::vector<std::pair<zk::WallTime, QString>> timeTicks(int limit) const;
+    void placeAreas();
+    void placeMarks();
+    void placeValueAxis();
+    void placeTimeAxis();
+    void placeElections();
+    void placeLanes();
+    void placePhase(std::size_t member, const zk::health::StatePhase& phase, const QRectF& cell,
+                    const QFont& font);
+    void placeEnds();
+
+    // history_plot_input.cpp:
+    bool canActivate(const zk::health::HistoryNote& note) const;
+    const zk::health::HistoryNote* electionAt(QPointF position) const;
+    const zk::health::HistoryNote* currentElection() const;
+    void selectElection(bool later);
+    void selectAtPointer();
+    bool navigate(const QKeyEvent& event);
 
     QValueAxis *timeAxis_, *valueAxis_;
-    std::vector<QLineSeries*> series_; // Series n shows run n of `lines_`.
+    std::vector<QLineSeries*> series_; // Series n shows line n of `drawn_`.
     std::shared_ptr<const zk::health::MetricHistory> history_;
     std::vector<zk::health::ChartKey> keys_;
     zk::health::Metric metric_{};
-    zk::health::Chart lines_;           // The chart's runs are sorted, longest first.
+    zk::health::Chart lines_;
+    std::vector<zk::health::ChartRun> runs_; // The runs of `lines_` after sharing, longest first.
+    std::vector<Line> drawn_;                // Line n shows run n.
+    Marks marks_;
     std::vector<std::int64_t> periods_; // The sorted times at which any member has a point.
-    std::optional<zk::WallTime> selected_;
-    std::optional<double> pointerX_; // Set while the pointer determines the selection.
+    std::optional<zk::WallTime> selected_, pausedAt_;
+    std::optional<Press> press_;
+    int wheel_ = 0;                  // The rotation since the last zoom step, in eighths of a degree.
+    std::optional<QPointF> pointer_; // Set while the pointer determines the selection.
     std::vector<std::vector<zk::health::StatePhase>> lanes_; // Has one lane per member, or is empty.
     std::vector<zk::health::HistoryNote> notes_;
     std::vector<zk::health::ChartEnd> ends_;
     QRectF area_, laneArea_; // The lines are drawn in area_, and the lanes below them in laneArea_.
     std::optional<zk::Instant> highlighted_;
-    bool live_ = true, activatable_ = false;
+    QSize corner_{0, 0};
+    bool live_ = true, activatable_ = false, navigable_ = false;
 };
 
 } // namespace viv

@@ -37,6 +37,7 @@ class ZxidRecording : public testing::Test {
     void electServer2() {
         become(2, Looking);
         become(1, Looking);
+        report(2, trace::VoteReceived{1, Looking, {}});
         become(1, Following);
         become(2, Leading);
         report(2, trace::Serving{2});
@@ -68,7 +69,7 @@ TEST_F(ZxidRecording, ACrashedLeaderStaysFlatWhileTheNextEpochRises) {
     become(3, Crashed);
     electServer2();
     commit({2, 640});
-    EXPECT_EQ(notes(), "Server 3 crashed · server 2 elected in 12 ms · epoch 2;");
+    EXPECT_EQ(notes(), "Server 3 crashed · no writes for 24 ms · server 2 elected in 8.0 ms · epoch 2;");
     EXPECT_EQ(ends(), "1 2 2·640;3 1·1,180 640 behind;");
     const Chart chart = chartOf(history(), Metric::Zxid);
     EXPECT_EQ(chart.runs.front().points.back().value, 1820);
@@ -126,9 +127,56 @@ TEST_F(ZxidRecording, LagAcrossAnUnobservedEpochIsUnknown) {
 TEST_F(ZxidRecording, AnIsolatedLeaderIsReplacedBeforeItNotices) {
     electServer2();
     become(3, Looking);
-    EXPECT_EQ(notes(), "Server 3 became unreachable · server 2 elected in 12 ms · epoch 2;");
+    EXPECT_EQ(
+        notes(),
+        "Server 3 lost its quorum · no writes for at least 16 ms · server 2 elected in 8.0 ms · epoch 2;");
     now -= 12ms;
-    EXPECT_EQ(notes(), "Server 3 became unreachable · no leader yet;") << "rewinding hides the result";
+    EXPECT_EQ(notes(), "Server 3 lost its quorum · no writes for at least 8.0 ms;")
+        << "rewinding hides the result";
+}
+
+TEST_F(ZxidRecording, TheOutageIncludesTheTimeToNoticeAPausedLeader) {
+    become(3, Paused);
+    now += 10s;
+    EXPECT_EQ(notes(), "Server 3 was paused · no writes for 10 s so far;");
+    electServer2();
+    EXPECT_EQ(notes(), "Server 3 was paused · no writes for 10 s · server 2 elected in 8.0 ms · epoch 2;");
+}
+
+TEST_F(ZxidRecording, TheElectionExcludesTheWaitForAQuorum) {
+    become(1, Stopped);
+    become(3, Stopped);
+    become(2, Looking);
+    now += 14s;
+    become(1, Looking);
+    report(2, trace::VoteReceived{1, Looking, {}});
+    become(2, Leading);
+    report(2, trace::Serving{2});
+    EXPECT_EQ(chartNotes(history()).front().text.english(),
+              "Server 3 was stopped · no writes for 14 s · server 2 elected in 4.0 ms · epoch 2");
+}
+
+TEST_F(ZxidRecording, TheOutageOfAPartitionBeginsWithTheCut) {
+    recorder.sampleLinks({{3, 1}}, now);
+    EXPECT_FALSE(recorder.hasOutage());
+    recorder.sampleLinks({{3, 1}, {3, 2}}, now += 1s);
+    now += 10s;
+    electServer2();
+    EXPECT_EQ(notes(), "Network partition · no writes for 10 s · server 2 elected in 8.0 ms · epoch 2;");
+}
+
+TEST_F(ZxidRecording, ServersShareALineWhileTheyAreInSync) {
+    commit({1, 10});
+    become(1, Stopped);
+    commit({1, 20});
+    server(3).zxid = Zxid(1, 22);
+    recorder.sample(servers, now += 1s);
+    std::string lines;
+    for (const ChartRun& run : sharedRuns(history(), chartOf(history(), Metric::Zxid).runs))
+        if (run.points.back().time.ms == history().to.ms)
+            lines += plainNumber(run.points.back().value) + (run.shared ? " shared" : "") +
+                     (run.halted ? " halted;" : ";");
+    EXPECT_EQ(lines, "10 halted;20 shared;");
 }
 
 TEST_F(ZxidRecording, RejoiningOrStoppingEverythingIsNoElection) {
@@ -138,7 +186,7 @@ TEST_F(ZxidRecording, RejoiningOrStoppingEverythingIsNoElection) {
         become(sid, Stopped);
     EXPECT_EQ(notes(), "");
     electServer2();
-    EXPECT_EQ(notes(), "Servers started · server 2 elected in 12 ms · epoch 2;");
+    EXPECT_EQ(notes(), "Servers started · server 2 elected in 8.0 ms · epoch 2;");
 }
 
 TEST_F(ZxidRecording, InferredEventsYieldNoCauseDurationOrLag) {

@@ -96,8 +96,11 @@ TEST_P(Themes, LinesStandOutFromTheirGroundAndFromEachOther) {
 
 TEST_P(Themes, ServersAreTakenNeitherForStatesNorForOneAnother) {
     const Theme& theme = *GetParam();
+    ASSERT_EQ(theme.servers.size(), 9U);
     for (std::size_t at = 0; at < theme.servers.size(); ++at) {
         const QColor& server = theme.servers[at];
+        EXPECT_EQ(theme.dash(zk::Sid(at) + 1), Qt::SolidLine);
+        EXPECT_GE(difference(server, theme.text), kClearlyApart) << "shared lines have the text colour";
         for (const ServerState state : kStates)
             EXPECT_GE(difference(server, theme.state(state)), kClearlyApart)
                 << server.name().toStdString() << " and " << stateWord(state).toStdString();

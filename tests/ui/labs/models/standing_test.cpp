@@ -19,6 +19,7 @@ std::vector<ServerView> servers(const std::vector<ServerState>& states, int obse
         ServerView server;
         server.sid = Sid(all.size()) + 1;
         server.state = state;
+        server.serving = zk::ensemble::isAwake(state) && state != ServerState::Looking;
         server.observer = all.size() + std::size_t(observers) >= states.size();
         all.push_back(server);
     }
@@ -55,7 +56,21 @@ TEST(Standing, CountsThoseThatRunAndThoseThatAreNeeded) {
 TEST(Standing, ObserversHaveNoPartInAMajority) {
     Standing standing;
     standing.setServers(servers({kFollowing, kLeading, kStopped, ServerState::Observing}, 1));
-    EXPECT_EQ(standing.summary().toStdString(), "2 of 3 running, quorum 2");
+    EXPECT_EQ(standing.summary().toStdString(), "2 of 3 voters, 1 of 1 observer");
+    EXPECT_EQ(standing.needed(), 2);
+}
+
+TEST(Standing, ALeaderCountsOnlyWhileItCanReachAQuorum) {
+    Standing standing;
+    const auto led = servers({kFollowing, kFollowing, kLeading});
+    standing.setServers(led, false, {{1, 3}});
+    EXPECT_EQ(standing.state(), State::Serving);
+    standing.setServers(led, false, {{1, 3}, {3, 2}});
+    EXPECT_TRUE(standing.trouble().startsWith(QLatin1String("No leader has a quorum.")));
+    standing.setServers(led, false, {{1, 3}, {3, 2}, {1, 2}});
+    EXPECT_EQ(standing.state(), State::Lacking);
+    EXPECT_EQ(standing.leader(), QString());
+    EXPECT_FALSE(standing.needsServers());
 }
 
 TEST(Standing, SaysThatServersStartWhileTheyAreOnTheirWay) {

@@ -285,7 +285,7 @@ TEST_F(HistoryChartsTest, FollowsReportsOnlyWhileVisible) {
     service.publish(invented::reportAt(5));
     settleArchives();
     EXPECT_EQ(loaded.size(), 2);
-    EXPECT_EQ(linesOf(0, 1), 1);
+    EXPECT_EQ(linesOf(1, 1), 1);
     charts.hide();
     service.publish(invented::reportAt(10));
     settleArchives();
