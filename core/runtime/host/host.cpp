@@ -262,11 +262,8 @@ Host::~Host() {
 }
 
 void Host::start(config::ServerConfig config, Done done) {
-    start(
-        [config = std::move(config)]() -> Result<config::Parsed> {
-            return config::Parsed{config, {}};
-        },
-        std::move(done));
+    start([config = std::move(config)]() -> Result<config::Parsed> { return config::Parsed{config, {}}; },
+          std::move(done));
 }
 
 void Host::start(std::function<Result<config::Parsed>()> config, Done done) {

@@ -118,6 +118,7 @@ QProgressBar::chunk { background: %accent; border-radius: 3px; }
 viv--DockArea > QTabBar::tab { height: 0; padding: 0; border: 0; }
 #panelTools QToolButton { border-color: %line; padding: 3px 4px; }
 #panelTools QToolButton:checked { background: %accent; color: %onAccent; }
+#panelTools #pauseChart:checked { background: %selection; border-color: %accent; }
 #panelTools QToolButton:focus { border-color: %text; }
 #panelTools QComboBox { padding: 3px 8px; }
 #hairline { background: %line; }

@@ -32,8 +32,8 @@ void LoadGenerator::openSession() {
     zk::client::Options options = lab_.session()->options();
     options.connect.servers = lab_.addresses().servers;
     if (options.connect.servers.empty()) return;
-    options.sessionTimeout =
-        std::chrono::seconds(6); // The client leaves a paused server after two thirds of it.
+    // The client leaves a paused server after two thirds of this time.
+    options.sessionTimeout = std::chrono::seconds(6);
     delete session_;
     session_ = new Session(lab_.dialer(), options, Session::Begins::Now, lab_.session());
     path_.clear();

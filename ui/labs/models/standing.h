@@ -58,8 +58,7 @@ class Standing {
     };
     struct Election {
         zk::Sid winner = 0;
-        std::map<zk::Sid, Candidate>
-            candidates; // These are the winner and the voters whose votes it received.
+        std::map<zk::Sid, Candidate> candidates; // The winner, and the voters whose votes it received.
         std::size_t voters = 0;
     };
     Election electionWonBy(zk::Sid winner) const;

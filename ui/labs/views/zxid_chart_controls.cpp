@@ -72,6 +72,7 @@ void ZxidChart::addRanges() {
             [this, index] { return ranges_->currentIndex() == index; });
     }
     ranges_->setObjectName(QStringLiteral("chartRange"));
+    ranges_->setMinimumWidth(zoomed(80)); // Otherwise its longest entry keeps a detached panel wide.
     ranges_->setAccessibleName(tr("Time range of the chart"));
     connect(ranges_, &QComboBox::currentIndexChanged, this, [this] {
         range_.setLength(std::chrono::seconds(ranges_->currentData().toInt()));

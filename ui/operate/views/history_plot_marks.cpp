@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 
 namespace viv {
 namespace {
@@ -42,6 +43,17 @@ QString serverIdRanges(const std::vector<zk::Sid>& ids) {
         first = last;
     }
     return listed(parts);
+}
+
+// Narrows the span from `first` to `last` so that it keeps `gap` from the other bands, but includes `own`.
+std::pair<double, double> roomBetweenBands(const std::vector<HistoryPlot::Band>& bands,
+                                           const HistoryPlot::Band& own, double first, double last,
+                                           double gap) {
+    for (const HistoryPlot::Band& other : bands) {
+        if (other.note < own.note) first = std::max(first, std::min(own.box.left(), other.box.right() + gap));
+        if (other.note > own.note) last = std::min(last, std::max(own.box.right(), other.box.left() - gap));
+    }
+    return {first, last};
 }
 
 } // namespace
@@ -226,6 +238,12 @@ void HistoryPlot::placeElections() {
             const double length = QFontMetricsF(font).horizontalAdvance(text);
             const bool isBelowOthers = first > band.box.right() || last < anchor;
             if (isBelowOthers || length > last - first) continue;
+            // A label above several bands is ambiguous, so only the shortest text may need that place.
+            const auto [from, to] = roomBetweenBands(marks_.bands, band, first, last, row);
+            if (length <= to - from)
+                std::tie(first, last) = std::pair(from, to);
+            else if (level > 0)
+                continue;
             const bool isLink = canActivate(notes_[band.note]) && !band.outlined;
             placed[band.note] = {
                 {std::max(first, std::min(anchor - length / 2, last - length)), 0, length, row},
