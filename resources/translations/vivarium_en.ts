@@ -66,6 +66,23 @@
     </message>
 </context>
 <context>
+    <name>Standing</name>
+    <message numerus="yes">
+        <source>%1 of %n voters</source>
+        <translation>
+            <numerusform>%1 of %n voter</numerusform>
+            <numerusform>%1 of %n voters</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n observers</source>
+        <translation>
+            <numerusform>%1 of %n observer</numerusform>
+            <numerusform>%1 of %n observers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>TimelinePanel</name>
     <message numerus="yes">
         <source>%Ln messages not shown</source>
@@ -980,23 +997,6 @@
         <translation>
             <numerusform>%Ln delete in %1</numerusform>
             <numerusform>%Ln deletes in %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>Standing</name>
-    <message numerus="yes">
-        <source>%1 of %n voters</source>
-        <translation>
-            <numerusform>%1 of %n voter</numerusform>
-            <numerusform>%1 of %n voters</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n observers</source>
-        <translation>
-            <numerusform>%1 of %n observer</numerusform>
-            <numerusform>%1 of %n observers</numerusform>
         </translation>
     </message>
 </context>

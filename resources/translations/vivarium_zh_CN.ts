@@ -2,217 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name></name>
-    <message>
-        <source>Server %1 crashes</source>
-        <translation>服务器 %1 崩溃</translation>
-    </message>
-    <message>
-        <source>Servers %1 crash</source>
-        <translation>服务器 %1 崩溃</translation>
-    </message>
-    <message>
-        <source>Server %1 stops</source>
-        <translation>服务器 %1 停止</translation>
-    </message>
-    <message>
-        <source>Servers %1 stop</source>
-        <translation>服务器 %1 停止</translation>
-    </message>
-    <message>
-        <source>Server %1 is paused</source>
-        <translation>服务器 %1 被暂停</translation>
-    </message>
-    <message>
-        <source>Servers %1 are paused</source>
-        <translation>服务器 %1 被暂停</translation>
-    </message>
-    <message>
-        <source>Server %1 resumes</source>
-        <translation>服务器 %1 恢复运行</translation>
-    </message>
-    <message>
-        <source>Servers %1 resume</source>
-        <translation>服务器 %1 恢复运行</translation>
-    </message>
-    <message>
-        <source>Network links are cut</source>
-        <translation>网络链路被切断</translation>
-    </message>
-    <message>
-        <source>Network links are restored</source>
-        <translation>网络链路已恢复</translation>
-    </message>
-    <message>
-        <source>Server %1 starts and looks for a leader</source>
-        <translation>服务器 %1 启动并寻找 Leader</translation>
-    </message>
-    <message>
-        <source>Servers %1 start and look for a leader</source>
-        <translation>服务器 %1 启动并寻找 Leader</translation>
-    </message>
-    <message>
-        <source>Every server starts in the state LOOKING.</source>
-        <translation>每台服务器启动时都处于 LOOKING 状态。</translation>
-    </message>
-    <message>
-        <source>Server %1 stops leading</source>
-        <translation>服务器 %1 不再担任 Leader</translation>
-    </message>
-    <message>
-        <source>It becomes LOOKING, and joins the next election.</source>
-        <translation>它进入 LOOKING 状态，参加下一次选举。</translation>
-    </message>
-    <message>
-        <source>Server %1 looks for a new leader</source>
-        <translation>服务器 %1 寻找新的 Leader</translation>
-    </message>
-    <message>
-        <source>Servers %1 look for a new leader</source>
-        <translation>服务器 %1 寻找新的 Leader</translation>
-    </message>
-    <message>
-        <source>A LOOKING server accepts no writes.</source>
-        <translation>处于 LOOKING 状态的服务器不接受写入。</translation>
-    </message>
-    <message>
-        <source>A server adopts any better vote. It compares the epoch, then the zxid, then the ID.</source>
-        <translation>服务器收到更优的选票就会改投：先比较纪元，再比较 zxid，最后比较 ID。</translation>
-    </message>
-    <message>
-        <source>Servers %1 change their votes</source>
-        <translation>服务器 %1 改投</translation>
-    </message>
-    <message>
-        <source>Server %1 changes its vote to server %2</source>
-        <translation>服务器 %1 改投服务器 %2</translation>
-    </message>
-    <message>
-        <source>Servers %1 change their votes to server %2</source>
-        <translation>服务器 %1 改投服务器 %2</translation>
-    </message>
-    <message>
-        <source>Server %1 learns that server %2 is the leader</source>
-        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
-    </message>
-    <message>
-        <source>Servers %1 learn that server %2 is the leader</source>
-        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
-    </message>
-    <message>
-        <source>A quorum already follows it, so no votes are compared.</source>
-        <translation>跟随它的服务器已达到法定人数，所以不再比较选票。</translation>
-    </message>
-    <message>
-        <source>Server %1 becomes the leader</source>
-        <translation>服务器 %1 成为 Leader</translation>
-    </message>
-    <message>
-        <source>No votes are exchanged.</source>
-        <translation>这次没有交换选票。</translation>
-    </message>
-    <message>
-        <source>A quorum elects server %1</source>
-        <translation>服务器 %1 得票达到法定人数，当选</translation>
-    </message>
-    <message>
-        <source>The winner needs %1 of %2 votes.</source>
-        <translation>共 %2 票，当选需要 %1 票。</translation>
-    </message>
-    <message>
-        <source>SNAP: the leader sends a snapshot of the whole tree.</source>
-        <translation>SNAP：Leader 发送整棵树的快照。</translation>
-    </message>
-    <message>
-        <source>TRUNC: the transactions after %1 were never committed, and are removed.</source>
-        <translation>TRUNC：%1 之后的事务从未提交，将被删除。</translation>
-    </message>
-    <message>
-        <source>DIFF: no committed transaction is missing.</source>
-        <translation>DIFF：没有缺少任何已提交的事务。</translation>
-    </message>
-    <message>
-        <source>DIFF: the leader sends the transactions after %1, up to %2.</source>
-        <translation>DIFF：Leader 发送 %1 之后直到 %2 的事务。</translation>
-    </message>
-    <message>
-        <source>The leader synchronises server %1</source>
-        <translation>Leader 同步服务器 %1 的数据</translation>
-    </message>
-    <message>
-        <source>The leader synchronises servers %1</source>
-        <translation>Leader 同步服务器 %1 的数据</translation>
-    </message>
-    <message>
-        <source>Each log is made equal to the leader&apos;s.</source>
-        <translation>每台服务器的日志都会与 Leader 的保持一致。</translation>
-    </message>
-    <message>
-        <source>Server %1 connects to the leader</source>
-        <translation>服务器 %1 连接 Leader</translation>
-    </message>
-    <message>
-        <source>Servers %1 connect to the leader</source>
-        <translation>服务器 %1 连接 Leader</translation>
-    </message>
-    <message>
-        <source>The first message reports the last epoch that the sender accepted.</source>
-        <translation>第一条消息报告发送方最近接受的纪元。</translation>
-    </message>
-    <message>
-        <source>Server %1 reports its epoch, %2</source>
-        <translation>服务器 %1 告知当前纪元为 %2</translation>
-    </message>
-    <message>
-        <source>The leader has not changed, so the epoch stays the same.</source>
-        <translation>Leader 没有变，所以纪元也不变。</translation>
-    </message>
-    <message>
-        <source>Server %1 proposes epoch %2</source>
-        <translation>服务器 %1 提议纪元 %2</translation>
-    </message>
-    <message>
-        <source>Every new leader starts a new epoch.</source>
-        <translation>每个新的 Leader 都会开始一个新的纪元。</translation>
-    </message>
-    <message>
-        <source>Server %1 accepts the epoch</source>
-        <translation>服务器 %1 接受该纪元</translation>
-    </message>
-    <message>
-        <source>Servers %1 accept the epoch</source>
-        <translation>服务器 %1 接受该纪元</translation>
-    </message>
-    <message>
-        <source>The response has the sender&apos;s last zxid, so the leader knows what it lacks.</source>
-        <translation>响应中带有发送方最新的 zxid，Leader 由此得知它缺少哪些事务。</translation>
-    </message>
-    <message>
-        <source>Server %1 confirms that it is synchronised</source>
-        <translation>服务器 %1 确认已完成同步</translation>
-    </message>
-    <message>
-        <source>Servers %1 confirm that they are synchronised</source>
-        <translation>服务器 %1 确认已完成同步</translation>
-    </message>
-    <message>
-        <source>A leader commits new writes only while a quorum is synchronised.</source>
-        <translation>只有完成同步的服务器达到法定人数，Leader 才会提交新的写入。</translation>
-    </message>
-    <message>
-        <source>Server %1 serves clients</source>
-        <translation>服务器 %1 开始为客户端提供服务</translation>
-    </message>
-    <message>
-        <source>Servers %1 serve clients</source>
-        <translation>服务器 %1 开始为客户端提供服务</translation>
-    </message>
-    <message>
-        <source>Server %1 leads epoch %2.</source>
-        <translation>服务器 %1 是纪元 %2 的 Leader。</translation>
-    </message>
-</context>
-<context>
     <name>ClientArrowTexts</name>
     <message>
         <source>data watch</source>
@@ -9197,10 +8986,6 @@
         <translation>服务器 %1 被暂停</translation>
     </message>
     <message>
-        <source>Server %1 became unreachable</source>
-        <translation>服务器 %1 失联</translation>
-    </message>
-    <message>
         <source>Server %1 stopped leading</source>
         <translation>服务器 %1 不再担任 Leader</translation>
     </message>
@@ -9211,14 +8996,6 @@
     <message>
         <source>Server %1 caught up %2 transactions</source>
         <translation>服务器 %1 补上了 %2 个事务</translation>
-    </message>
-    <message>
-        <source>%1 · no leader yet</source>
-        <translation>%1 · 尚未选出 Leader</translation>
-    </message>
-    <message>
-        <source>%1 · server %2 elected in %3</source>
-        <translation>%1 · 服务器 %2 当选，耗时 %3</translation>
     </message>
     <message>
         <source>%1 · epoch %2</source>
@@ -10147,6 +9924,214 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Server %1 crashes</source>
+        <translation>服务器 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Servers %1 crash</source>
+        <translation>服务器 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Server %1 stops</source>
+        <translation>服务器 %1 停止</translation>
+    </message>
+    <message>
+        <source>Servers %1 stop</source>
+        <translation>服务器 %1 停止</translation>
+    </message>
+    <message>
+        <source>Server %1 is paused</source>
+        <translation>服务器 %1 被暂停</translation>
+    </message>
+    <message>
+        <source>Servers %1 are paused</source>
+        <translation>服务器 %1 被暂停</translation>
+    </message>
+    <message>
+        <source>Server %1 resumes</source>
+        <translation>服务器 %1 恢复运行</translation>
+    </message>
+    <message>
+        <source>Servers %1 resume</source>
+        <translation>服务器 %1 恢复运行</translation>
+    </message>
+    <message>
+        <source>Network links are cut</source>
+        <translation>网络链路被切断</translation>
+    </message>
+    <message>
+        <source>Network links are restored</source>
+        <translation>网络链路已恢复</translation>
+    </message>
+    <message>
+        <source>Server %1 starts and looks for a leader</source>
+        <translation>服务器 %1 启动并寻找 Leader</translation>
+    </message>
+    <message>
+        <source>Servers %1 start and look for a leader</source>
+        <translation>服务器 %1 启动并寻找 Leader</translation>
+    </message>
+    <message>
+        <source>Every server starts in the state LOOKING.</source>
+        <translation>每台服务器启动时都处于 LOOKING 状态。</translation>
+    </message>
+    <message>
+        <source>Server %1 stops leading</source>
+        <translation>服务器 %1 不再担任 Leader</translation>
+    </message>
+    <message>
+        <source>It becomes LOOKING, and joins the next election.</source>
+        <translation>它进入 LOOKING 状态，参加下一次选举。</translation>
+    </message>
+    <message>
+        <source>Server %1 looks for a new leader</source>
+        <translation>服务器 %1 寻找新的 Leader</translation>
+    </message>
+    <message>
+        <source>Servers %1 look for a new leader</source>
+        <translation>服务器 %1 寻找新的 Leader</translation>
+    </message>
+    <message>
+        <source>A LOOKING server accepts no writes.</source>
+        <translation>处于 LOOKING 状态的服务器不接受写入。</translation>
+    </message>
+    <message>
+        <source>A server adopts any better vote. It compares the epoch, then the zxid, then the ID.</source>
+        <translation>服务器收到更优的选票就会改投：先比较纪元，再比较 zxid，最后比较 ID。</translation>
+    </message>
+    <message>
+        <source>Servers %1 change their votes</source>
+        <translation>服务器 %1 改投</translation>
+    </message>
+    <message>
+        <source>Server %1 changes its vote to server %2</source>
+        <translation>服务器 %1 改投服务器 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 change their votes to server %2</source>
+        <translation>服务器 %1 改投服务器 %2</translation>
+    </message>
+    <message>
+        <source>Server %1 learns that server %2 is the leader</source>
+        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
+    </message>
+    <message>
+        <source>Servers %1 learn that server %2 is the leader</source>
+        <translation>服务器 %1 得知 Leader 是服务器 %2</translation>
+    </message>
+    <message>
+        <source>A quorum already follows it, so no votes are compared.</source>
+        <translation>跟随它的服务器已达到法定人数，所以不再比较选票。</translation>
+    </message>
+    <message>
+        <source>Server %1 becomes the leader</source>
+        <translation>服务器 %1 成为 Leader</translation>
+    </message>
+    <message>
+        <source>No votes are exchanged.</source>
+        <translation>这次没有交换选票。</translation>
+    </message>
+    <message>
+        <source>A quorum elects server %1</source>
+        <translation>服务器 %1 得票达到法定人数，当选</translation>
+    </message>
+    <message>
+        <source>The winner needs %1 of %2 votes.</source>
+        <translation>共 %2 票，当选需要 %1 票。</translation>
+    </message>
+    <message>
+        <source>SNAP: the leader sends a snapshot of the whole tree.</source>
+        <translation>SNAP：Leader 发送整棵树的快照。</translation>
+    </message>
+    <message>
+        <source>TRUNC: the transactions after %1 were never committed, and are removed.</source>
+        <translation>TRUNC：%1 之后的事务从未提交，将被删除。</translation>
+    </message>
+    <message>
+        <source>DIFF: no committed transaction is missing.</source>
+        <translation>DIFF：没有缺少任何已提交的事务。</translation>
+    </message>
+    <message>
+        <source>DIFF: the leader sends the transactions after %1, up to %2.</source>
+        <translation>DIFF：Leader 发送 %1 之后直到 %2 的事务。</translation>
+    </message>
+    <message>
+        <source>The leader synchronises server %1</source>
+        <translation>Leader 同步服务器 %1 的数据</translation>
+    </message>
+    <message>
+        <source>The leader synchronises servers %1</source>
+        <translation>Leader 同步服务器 %1 的数据</translation>
+    </message>
+    <message>
+        <source>Each log is made equal to the leader&apos;s.</source>
+        <translation>每台服务器的日志都会与 Leader 的保持一致。</translation>
+    </message>
+    <message>
+        <source>Server %1 connects to the leader</source>
+        <translation>服务器 %1 连接 Leader</translation>
+    </message>
+    <message>
+        <source>Servers %1 connect to the leader</source>
+        <translation>服务器 %1 连接 Leader</translation>
+    </message>
+    <message>
+        <source>The first message reports the last epoch that the sender accepted.</source>
+        <translation>第一条消息报告发送方最近接受的纪元。</translation>
+    </message>
+    <message>
+        <source>Server %1 reports its epoch, %2</source>
+        <translation>服务器 %1 告知当前纪元为 %2</translation>
+    </message>
+    <message>
+        <source>The leader has not changed, so the epoch stays the same.</source>
+        <translation>Leader 没有变，所以纪元也不变。</translation>
+    </message>
+    <message>
+        <source>Server %1 proposes epoch %2</source>
+        <translation>服务器 %1 提议纪元 %2</translation>
+    </message>
+    <message>
+        <source>Every new leader starts a new epoch.</source>
+        <translation>每个新的 Leader 都会开始一个新的纪元。</translation>
+    </message>
+    <message>
+        <source>Server %1 accepts the epoch</source>
+        <translation>服务器 %1 接受该纪元</translation>
+    </message>
+    <message>
+        <source>Servers %1 accept the epoch</source>
+        <translation>服务器 %1 接受该纪元</translation>
+    </message>
+    <message>
+        <source>The response has the sender&apos;s last zxid, so the leader knows what it lacks.</source>
+        <translation>响应中带有发送方最新的 zxid，Leader 由此得知它缺少哪些事务。</translation>
+    </message>
+    <message>
+        <source>Server %1 confirms that it is synchronised</source>
+        <translation>服务器 %1 确认已完成同步</translation>
+    </message>
+    <message>
+        <source>Servers %1 confirm that they are synchronised</source>
+        <translation>服务器 %1 确认已完成同步</translation>
+    </message>
+    <message>
+        <source>A leader commits new writes only while a quorum is synchronised.</source>
+        <translation>只有完成同步的服务器达到法定人数，Leader 才会提交新的写入。</translation>
+    </message>
+    <message>
+        <source>Server %1 serves clients</source>
+        <translation>服务器 %1 开始为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>Servers %1 serve clients</source>
+        <translation>服务器 %1 开始为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>Server %1 leads epoch %2.</source>
+        <translation>服务器 %1 是纪元 %2 的 Leader。</translation>
     </message>
 </context>
 <context>
@@ -21927,10 +21912,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <translation>%1，服务器 %2</translation>
     </message>
     <message>
-        <source>port %1   zxid %2</source>
-        <translation>端口 %1   zxid %2</translation>
-    </message>
-    <message>
         <source>Commands for server %1</source>
         <translation>服务器 %1 的命令</translation>
     </message>
@@ -25133,14 +25114,6 @@ Click to see the tree just before.</source>
     <message>
         <source>Last minute</source>
         <translation>最近 1 分钟</translation>
-    </message>
-    <message>
-        <source>Last 5 minutes</source>
-        <translation>最近 5 分钟</translation>
-    </message>
-    <message>
-        <source>Last 15 minutes</source>
-        <translation>最近 15 分钟</translation>
     </message>
     <message>
         <source>Time range of the chart</source>

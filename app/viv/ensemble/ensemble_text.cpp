@@ -29,7 +29,7 @@ std::string viewText(const ensemble::EnsembleView& view) {
                             : server.observer ? "  observer"
                                               : "");
         if (!server.problem.empty()) text += "          " + server.problem.english() + "\n";
-        for (const auto [from, to] : singleCuts(view))
+        for (const auto [from, to] : view.cuts)
             if (to == server.sid)
                 text += fmt::format("          messages from server {} are blocked (link cut)\n", from);
     }

@@ -96,13 +96,6 @@ boost::json::object sessionsJson(const std::vector<ensemble::LabSession>& sessio
     return result;
 }
 
-ensemble::Links singleCuts(const ensemble::EnsembleView& view) {
-    ensemble::Links cuts = view.cuts;
-    for (const ensemble::Link& link : ensemble::findPartition(view.servers, view.cuts).cuts)
-        cuts.erase(link);
-    return cuts;
-}
-
 std::string faultsText(const ensemble::EnsembleView& view, bool withLinks) {
     const ensemble::Faults& faults = view.faults;
     std::string text;
@@ -124,7 +117,7 @@ std::string faultsText(const ensemble::EnsembleView& view, bool withLinks) {
             sides.push_back(fmt::format("{}", fmt::join(side, ", ")));
         text += fmt::format("  partition: servers {}\n", fmt::join(sides, " | "));
     }
-    for (const ensemble::Link& link : withLinks ? singleCuts(view) : ensemble::Links())
+    for (const ensemble::Link& link : withLinks ? view.cuts : ensemble::Links())
         text += fmt::format("  link from server {} to server {}: cut\n", link.from, link.to);
     return text.empty() ? text : "Active faults (to end them, run viv ensemble clear-faults):\n" + text;
 }

@@ -12,12 +12,11 @@ std::string sessionsText(const std::vector<ensemble::LabSession>& sessions, cons
 boost::json::object sessionsJson(const std::vector<ensemble::LabSession>& sessions,
                                  const ensemble::Faults& faults);
 
-// Returns a heading and one line per affected session, disk or link, or an empty text if there are none. The
-// cut links of a partition share one line. The other cut links are listed only if `withLinks` is true.
+// Returns a heading and one line per affected session, disk or link, or an empty text if there are none. A
+// partition has one line. The cut links, including those of a partition, are listed only if `withLinks` is
+// true.
 std::string faultsText(const ensemble::EnsembleView& view, bool withLinks);
 boost::json::object activeFaultsJson(const ensemble::EnsembleView& view);
-// Returns the cut links that are not part of a partition.
-ensemble::Links singleCuts(const ensemble::EnsembleView& view);
 
 // Returns a line such as "12:00:01.250  server 2  getData /config  OK  0.042 ms  zxid 0x100000003".
 std::string requestLine(const ensemble::TracedRequest& request);

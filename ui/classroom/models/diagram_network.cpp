@@ -1,5 +1,6 @@
 #include "ui/classroom/models/diagram_network.h"
 
+#include "ensemble/partition.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/meanings.h"
 
@@ -139,21 +140,10 @@ void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backw
 } // namespace
 
 Partitions partitionsOf(const ElectionScene& scene) {
-    Partitions partitions;
-    std::set<Sid> rest;
-    for (const auto& [sid, server] : scene.servers)
-        rest.insert(sid);
-    while (!rest.empty()) {
-        std::vector<Sid> group = {rest.extract(rest.begin()).value()};
-        for (std::size_t next = 0; next < group.size(); ++next)
-            std::erase_if(rest, [&, from = group[next]](Sid other) {
-                if (scene.cuts.contains({from, other}) && scene.cuts.contains({other, from})) return false;
-                group.push_back(other);
-                return true;
-            });
-        partitions.emplace_back(group.begin(), group.end());
-    }
-    return partitions;
+    zk::ensemble::Links cuts;
+    for (const auto& [from, to] : scene.cuts)
+        cuts.insert({from, to});
+    return zk::ensemble::findPartition(serversOf(scene), cuts).sides;
 }
 
 std::vector<Sid> ringOrder(const Partitions& partitions) {
