@@ -150,13 +150,7 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
     addWorkspace(*classroom_, "workspace.classroom", tr("Classroom"), "Ctrl+2");
     classroom_->showProblemsOf(connections());
     connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
-    connect(classroom_, &ClassroomPage::shownChanged, this, [this, &model] {
-        // Browse and Operate continue with the lab that was chosen here.
-        if (const OpenLab* lab = classroom_->isOnScreen() ? model.lab() : nullptr;
-            lab != nullptr && lab != console_.lab() && lab->session() != nullptr)
-            connections().bringToFront(lab->session());
-        targetVisibleLab();
-    });
+    connect(classroom_, &ClassroomPage::shownChanged, this, &ConsoleWindow::targetVisibleLab);
     CommandSet{*this, MenuSection::LabTools}.add(
         "lab.replayElection", tr("Replay the last election"), nullptr, {},
         [this] { replayElection(ensemblePanel().lab(), std::nullopt); },

@@ -15,6 +15,7 @@ ClassroomModel::~ClassroomModel() = default;
 
 void ClassroomModel::setLabs(const std::vector<OpenLab*>& labs, const std::vector<Remote>& remotes,
                              OpenLab* front) {
+    frontIsNew_ = frontIsNew_ || front_ != front;
     front_ = front;
     const std::vector<Source> before = std::exchange(sources_, {Source{}});
     const Source& shown = before[std::size_t(current_)];
@@ -154,7 +155,7 @@ void ClassroomModel::addViewer() {
     const bool holdsWork =
         lab() == nullptr && staged_ && (staged_->hasNewNotes() || staged_->endings().all().size() > 1);
     if (prefersLab_ && !holdsWork) {
-        if (front_)
+        if (front_ && (frontIsNew_ || lab() == nullptr))
             choose(*front_);
         else if (lab() == nullptr)
             chooseFirstLab();
@@ -167,6 +168,7 @@ void ClassroomModel::addViewer() {
 }
 
 void ClassroomModel::removeViewer() {
+    frontIsNew_ = false;
     if (--viewers_ == 0) updateWatched();
 }
 

@@ -127,7 +127,8 @@ class ClassroomModel : public QObject {
     int requests_ = 0; // Counts source changes, to drop a simulation that finishes opening after a later one.
     int viewers_ = 0;
     QPointer<OpenLab> front_;
-    bool prefersLab_ = true; // False while the user's latest choice is not a lab.
+    bool frontIsNew_ = false; // True if the user has changed tabs since the classroom was last shown.
+    bool prefersLab_ = true;  // False while the user's latest choice is not a lab.
 };
 
 } // namespace viv

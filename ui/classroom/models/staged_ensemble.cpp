@@ -101,6 +101,7 @@ void StagedEnsemble::sample() {
     viewed_ = LiveEnsemble::now();
     std::map<Sid, zk::Zxid> zxids;
     for (const zk::ensemble::ServerView& server : ensemble_->view().servers) {
+        if (server.state == zk::trace::ServerState::Crashed) correctCrash(server);
         if (!server.serving) continue;
         zxids[server.sid] = server.zxid;
         const auto before = sampled_.find(server.sid);
@@ -116,6 +117,17 @@ void StagedEnsemble::sample() {
     // An election without a result ends only when enough time has passed.
     if (watched_ && !recording_.elections().empty() && recording_.elections().back().inProgress)
         recording_.reach(viewed_);
+}
+
+// The event of a crash has the last applied zxid. The lab finds the end of the server's log only afterwards.
+void StagedEnsemble::correctCrash(const zk::ensemble::ServerView& server) {
+    const auto changes = recording_.changes().find(server.sid);
+    if (changes == recording_.changes().end() || changes->second.empty()) return;
+    zk::trace::Event event = recording_.events()[changes->second.back()];
+    auto& change = std::get<zk::trace::StateChanged>(event.what);
+    if (change.state != zk::trace::ServerState::Crashed || change.zxid >= server.zxid) return;
+    change.zxid = server.zxid;
+    recording_.take({event});
 }
 
 // Servers report no events while they wait, so the recording is extended to let their timeouts count down.

@@ -133,6 +133,7 @@ class StagedEnsemble : public QObject {
     void begin(const zk::ensemble::EnsembleView& view, Instant at);
     void followView();
     void recordView(const zk::ensemble::EnsembleView& view, Instant unchangedAt, Instant at);
+    void correctCrash(const zk::ensemble::ServerView& server);
     void prepend(const zk::ensemble::RecentElections& recent);
     void showWrite(const std::vector<zk::trace::Event>& events);
     void passTime();

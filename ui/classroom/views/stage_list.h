@@ -20,7 +20,7 @@ class StageList : public QWidget {
     // Shows the current step of `playback`, which may be null. Call it again whenever the step changes.
     void display(Playback* playback);
     QSize sizeHint() const override { return {400, 36}; }
-    QSize minimumSizeHint() const override { return {100, 36}; }
+    QSize minimumSizeHint() const override { return {48, 36}; }
 
   protected:
     void paintEvent(QPaintEvent* event) override;

@@ -26,7 +26,7 @@ class Scrubber : public QAbstractSlider {
     explicit Scrubber(QWidget* parent = nullptr);
     void show(StagedEnsemble* staged);
     QSize sizeHint() const override { return {400, 36}; }
-    QSize minimumSizeHint() const override { return {100, 36}; }
+    QSize minimumSizeHint() const override { return {48, 36}; }
 
   protected:
     void paintEvent(QPaintEvent* event) override;

@@ -93,8 +93,11 @@ void BrowseWorkspace::connectLabs() {
     connect(welcome_, &Welcome::newLabAsked, menu, &LabMenu::newLabAsked);
     connect(welcome_, &Welcome::labsAsked, menu, &LabMenu::labsAsked);
     // A command from another workspace may ask for confirmation in the sidebar.
-    connect(ensemble_->findChild<Question*>(), &Question::focusRequested, this,
-            [this] { window_.showWorkspace(this); });
+    connect(ensemble_->findChild<Question*>(), &Question::focusRequested, this, [this] {
+        // The classroom can show another lab than the current tab does.
+        if (!isVisible() && ensemble_->lab() != nullptr) Q_EMIT labRequested(ensemble_->lab());
+        window_.showWorkspace(this);
+    });
     connect(emptyLab_, &EmptyLabBar::samplesRequested, menu, &LabMenu::samplesAsked);
     connect(emptyLab_, &EmptyLabBar::clientSettingsRequested, menu, &LabMenu::clientSettingsRequested);
     connect(work_, &DockArea::focusLost, this, [this] { tree().view().setFocus(); });

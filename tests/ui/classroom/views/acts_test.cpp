@@ -6,6 +6,7 @@
 #include "ui/classroom/views/time_bar.h"
 
 #include <QAction>
+#include <QPushButton>
 
 namespace viv::test {
 namespace {
@@ -151,6 +152,18 @@ TEST(Stage, ArrowsChooseAServer) {
     QTest::mouseClick(&view, Qt::LeftButton, {},
                       view.toWidget(itemWithKey(view, "server:2").bounds.center()));
     EXPECT_EQ(view.chosen(), 2);
+}
+
+using ClassroomButtons = ClassroomFixture;
+
+TEST_F(ClassroomButtons, CrashTheLeaderOfASimulation) {
+    StagedEnsemble& staged = *classroom->staged();
+    staged.playback().setSlowness(1);
+    auto& crash = child<QPushButton>("classroom.crashLeader");
+    ASSERT_TRUE(wait([&] { return crash.isEnabled(); }));
+    crash.click();
+    EXPECT_TRUE(wait([&] { return staged.scene().servers.at(5).state == ServerState::Crashed; }));
+    EXPECT_EQ(child<QPushButton>("serverMenu").text().toStdString(), "Server 5");
 }
 
 // Counts how often a widget is painted.

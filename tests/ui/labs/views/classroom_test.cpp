@@ -7,7 +7,9 @@
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/record_menu.h"
+#include "ui/common/views/question.h"
 #include "ui/faults/views/partition_dialog.h"
+#include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/zxid_chart.h"
 #include "ui/window/views/command_registry.h"
 
@@ -114,6 +116,11 @@ TEST_F(Classroom, ReplaysAFailoverUnderLoadAndThenTheRejoiningServer) {
     for (const Kind kind : {Kind::Crashed, Kind::FirstVotes, Kind::VoteChange, Kind::Decided, Kind::Serving})
         EXPECT_TRUE(kinds.contains(kind)) << int(kind);
 
+    const auto zxidOnCard = [&] {
+        return console->lab()->servers().servers().at(std::size_t(crashed - 1)).zxid;
+    };
+    EXPECT_TRUE(wait([&] { return classroom->staged()->scene().servers.at(crashed).zxid == zxidOnCard(); }));
+
     const Sid elected = leader();
     click("classroom.startAll");
     ASSERT_TRUE(wait([&] { return hasElections(before + 2); }));
@@ -149,8 +156,7 @@ TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
 
 TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
     OpenLab* const first = console->lab();
-    classroom->model().choose(0);
-    ASSERT_TRUE(wait([this] { return classroom->staged()->isSimulated(); }));
+    classroom->model().replay(classroom->staged()->kept(), QStringLiteral("earlier"));
     for (const CommandAction* command : console->window().registry().commands())
         if (command->section == MenuSection::LabServers || command->id.startsWith(QLatin1String("fault."))) {
             EXPECT_TRUE(!command->isAvailable() || command->id.startsWith(QLatin1String("classroom.")))
@@ -172,6 +178,13 @@ TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
     };
     EXPECT_TRUE(wait([&] { return hasCrashed(first); }));
     EXPECT_FALSE(hasCrashed(latest));
+    console->window().showWorkspace(nullptr);
+    EXPECT_EQ(console->window().ensemblePanel().lab(), latest);
+    console->window().showWorkspace(classroom);
+    EXPECT_EQ(classroom->model().lab(), first);
+    ASSERT_TRUE(run("lab.addServer")); // This asks for confirmation in Browse.
+    EXPECT_EQ(console->lab(), first);
+    EXPECT_TRUE(console->window().ensemblePanel().findChild<Question*>()->isVisible());
 }
 
 TEST_F(Classroom, PartitionsTheLabInOneStep) {
