@@ -19558,6 +19558,10 @@ Uses Qt %1.</source>
         <source>Another program is using a client port of this lab.</source>
         <translation>另一个程序正在使用此实验集群的某个客户端端口。</translation>
     </message>
+    <message>
+        <source>Restore all links</source>
+        <translation>恢复所有链路</translation>
+    </message>
 </context>
 <context>
     <name>viv::OpenLabs</name>

@@ -129,6 +129,11 @@ void OpenLab::setSession(Session* session) {
     connect(session, &QObject::destroyed, [needed = dialer_] {}); // Keeps the dialer alive for the session.
     connect(session, &Session::remedyAsked, this, [this] {
         if (!ensemble_) return;
+        if (standing_.isPartitioned()) {
+            for (const auto [from, to] : zk::ensemble::Links(ensemble_->view().cuts))
+                ensemble_->actOnLink(zk::ensemble::LinkVerb::Heal, from, to);
+            return;
+        }
         ensemble_->actOnAll(zk::ensemble::Verb::Resume);
         ensemble_->actOnAll(zk::ensemble::Verb::Start);
     });
@@ -159,9 +164,12 @@ void OpenLab::updateSession() {
     // Renaming a lab moves its certificates, so they can change while the tab is open.
     session_->setCredentials(ensemble_->view().clientTls, ensemble_->view().clientSasl);
     const QString trouble = standing_.trouble();
-    const bool starts = standing_.needsServers();
+    const bool starts =
+        standing_.state() == Standing::State::Stopped || standing_.state() == Standing::State::Lacking;
     if (hasPortConflict()) // The sidebar offers other ports; starting again would not help.
         session_->setAbsence({tr("Another program is using a client port of this lab."), {}});
+    else if (standing_.isPartitioned())
+        session_->setAbsence({trouble, tr("Restore all links")});
     else
         session_->setAbsence({trouble, starts ? tr("&Start all") : QString()});
     const auto& servers = servers_.servers();

@@ -108,8 +108,7 @@ QString Standing::summary() const {
         return tr("%1, %2").arg(tr("%1 of %n voters", nullptr, voters_).arg(running_),
                                 tr("%1 of %n observers", nullptr, observers_).arg(runningObservers_));
     if (voters_ == 1 && running_ == 0) return tr("Server not running");
-    if (availability_.kind == zk::ensemble::Availability::Kind::Partitioned)
-        return tr("%1 of %2 running, no quorum").arg(running_).arg(voters_);
+    if (isPartitioned()) return tr("%1 of %2 running, no quorum").arg(running_).arg(voters_);
     return needed() == 1 ? tr("%1 of %2 running").arg(running_).arg(voters_)
                          : tr("%1 of %2 running, quorum %3").arg(running_).arg(voters_).arg(needed());
 }

@@ -40,10 +40,8 @@ class Standing {
     int needed() const { return voters_ / 2 + 1; }
     // Returns true if the lab runs one server in standalone mode.
     bool isStandalone() const { return standalone_; }
-    // Returns true if starting or resuming servers could restore the quorum.
-    bool needsServers() const {
-        return state_ == State::Stopped || (state_ == State::Lacking && running_ < voters_);
-    }
+    // Returns true if enough voters are running, but cut links prevent a quorum.
+    bool isPartitioned() const { return availability_.kind == zk::ensemble::Availability::Kind::Partitioned; }
     // Returns, for example, "2 of 4 running, quorum 3" or "3 of 3 voters, 1 of 2 observers".
     QString summary() const;
     // Returns a text that names the leader and why it won, or an empty string if there is no leader.

@@ -70,7 +70,7 @@ TEST(Standing, ALeaderCountsOnlyWhileItCanReachAQuorum) {
     standing.setServers(led, false, {{1, 3}, {3, 2}, {1, 2}});
     EXPECT_EQ(standing.state(), State::Lacking);
     EXPECT_EQ(standing.leader(), QString());
-    EXPECT_FALSE(standing.needsServers());
+    EXPECT_TRUE(standing.isPartitioned());
 }
 
 TEST(Standing, SaysThatServersStartWhileTheyAreOnTheirWay) {

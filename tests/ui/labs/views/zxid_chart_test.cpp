@@ -3,6 +3,7 @@
 
 #include "tests/ui/support/lab_window.h"
 #include "ui/common/views/command.h"
+#include "ui/connections/views/link_strip.h"
 #include "ui/operate/views/history_plot.h"
 
 #include <QComboBox>
@@ -92,11 +93,16 @@ TEST_F(LabChart, APartitionIsReportedAsAMissingQuorum) {
         for (const zk::Sid to : {1, 2, 3})
             if (from != to) console->ensemble()->actOnLink(zk::ensemble::LinkVerb::Cut, from, to);
     EXPECT_TRUE(states("Network partition · no writes for .* so far"));
-    EXPECT_TRUE(wait([this] {
-        return console->session()->absence().sentence.endsWith(QLatin1String("reach each other."));
-    }));
-    EXPECT_EQ(console->session()->absence().remedy, QString());
     EXPECT_EQ(console->lab()->standing().summary().toStdString(), "3 of 3 running, no quorum");
+    // Restarting disconnects the tab at once, instead of after the leader's timeout.
+    console->ensemble()->actOnAll(zk::ensemble::Verb::Restart);
+    const auto* banner = console->window().connections().findChild<LinkStrip*>();
+    ASSERT_NE(banner, nullptr);
+    ASSERT_TRUE(wait([&] {
+        return banner->isVisible() && banner->sentence().endsWith(QLatin1String("can reach each other."));
+    }));
+    Q_EMIT console->session()->remedyAsked();
+    EXPECT_TRUE(wait([this] { return console->lab()->standing().state() == Standing::State::Serving; }));
 }
 
 // Without its followers, the leader logs a write but cannot apply it.
