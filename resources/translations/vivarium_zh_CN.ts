@@ -19560,7 +19560,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Restore all links</source>
-        <translation>恢复所有链路</translation>
+        <translation>恢复全部连接</translation>
     </message>
 </context>
 <context>
