@@ -6,6 +6,7 @@
 #include "base/quorum.h"
 #include "base/result.h"
 #include "base/tls_options.h"
+#include "config/buffer_limits.h"
 #include "config/limits.h"
 #include "config/properties.h"
 #include "config/security.h"
@@ -131,6 +132,7 @@ struct ServerConfig : Members {
         4194304;                                  // of logged transactions between two snapshots; 0: no limit
     std::int64_t txnLogSizeLimitKilobytes = -1;   // of one log file; -1: no limit
     std::chrono::milliseconds fsyncWarning{1000}; // a sync of the log that takes longer is warned of
+    BufferLimits buffers;
     std::size_t commitLogCount = 500;             // committed transactions kept for learners
     // A learner that lacks more than this many times a snapshot's size is sent one. 0: it never is for that;
     // below 0: whoever lacks more than commitLogCount.

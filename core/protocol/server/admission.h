@@ -55,7 +55,7 @@ class Pipeline {
     }
     bool throttles() const { return limits_.requests.maxRequests > 0; }
     // Where requests are throttled: may one more come in?
-    bool hasRoom() const { return requests_ + kept_ < limits_.requests.maxRequests; }
+    bool hasRoom() const { return !throttles() || requests_ + kept_ < limits_.requests.maxRequests; }
     // For one that has been called in and has not come yet.
     void keepPlace() { ++kept_; }
     void giveBackPlace() { --kept_; }

@@ -154,6 +154,7 @@ void Clients::close(Connection& connection) {
     for (const Pending& pending : connection.pending)
         pipeline_.leave(pending.size);
     connection.pending.clear();
+    connection.pendingBytes = 0;
     connection.listing.reset();
     connection.exchange.reset();
     connection.link.listing = false;
@@ -208,7 +209,8 @@ std::size_t Clients::received(ClientLink& link, std::string_view bytes) {
     handshakeEnded(link);
     constexpr std::size_t lengthSize = 4;
     std::size_t taken = 0;
-    while (connection.stage != Connection::Stage::Closed && !link.paused && link.out.size() < kOutputLimit) {
+    while (connection.stage != Connection::Stage::Closed && !link.paused &&
+           link.out.size() < common_.config.buffers.clientOutput) {
         const std::string_view rest = bytes.substr(taken);
         if (rest.size() < lengthSize) break;
         if (connection.stage == Connection::Stage::New && admin::isWord(rest.substr(0, lengthSize))) {

@@ -49,6 +49,8 @@ class Requests {
     virtual void sync(const WriteRequest& request, const Origin& origin) = 0;
     // Closes a read-only session.
     virtual void closeReader(SessionId session) = 0;
+    // Returns the size of the uncommitted writes of this server's clients, including disconnected ones.
+    virtual std::size_t writeBytes() const = 0;
 };
 
 class Clients {
@@ -66,13 +68,15 @@ class Clients {
     // event loop (see node.h).
     void readOn();
     // Returns true if readOn() would resume a connection.
-    bool mayReadOn() const { return !throttled_.empty() && pipeline_.hasRoom(); }
+    bool mayReadOn() const { return !throttled_.empty() && pipeline_.hasRoom() && writeRoom() > 0; }
+    // Continues the responses that were waiting for their clients to read. Call it once per turn.
     void continueListings();
 
     // --- Calls from the driver; see Node ---
     void accepted(ClientLink& link);
     void secured(ClientLink& link, const std::string* subject);
     std::size_t received(ClientLink& link, std::string_view bytes);
+    void outputRead(ClientLink& link);
     void saslStepped(std::uint64_t id, const Result<std::optional<std::string>>& result);
     void setDefaultRealm(std::string realm) { defaultRealm_ = std::move(realm); }
     void closed(ClientLink& link);
@@ -87,6 +91,10 @@ class Clients {
     void awaitLeader();
     // Completes a connection's session request. `valid` is false if the session cannot be opened.
     void opened(std::uint64_t connection, bool valid);
+    // Called before a transaction of this session is applied. Executes the reads that must not see it.
+    void committing(SessionId session) {
+        if (!listings_.empty()) executeEarlierReads(session);
+    }
     // Sends the watch events for a transaction, then the response to the client that requested it. `origin`
     // is empty if the request did not come from a client of this server.
     void committed(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied);
@@ -96,6 +104,8 @@ class Clients {
     bool hasWatches() const { return !watches_.empty(); }
 
     void describe(admin::NodeStatus& status, admin::Parts parts) const;
+    // Returns the sizes of the connections' queues. The other fields are 0.
+    Buffered buffered() const;
     void resetCounts();
     void resetConnectionCounts();
 
@@ -130,18 +140,27 @@ class Clients {
     void deferSession(Connection& connection);
     void finishDeferred(Connection& connection, bool valid);
 
-    // --- clients_requests.cpp: requests and responses ---
-    void request(Connection& connection, std::string_view payload);
+    // --- clients_flow.cpp: back-pressure ---
     bool admit(Connection& connection, std::string_view payload);
     void admitEarly();
-    bool entersPipeline(const Connection& connection, std::string_view payload) const;
+    bool entersPipeline(const Connection& connection, jute::OpCode op) const;
+    // Returns how many more bytes of writes the server accepts now.
+    std::size_t writeRoom() const;
     // Returns true at globalOutstandingLimit. Connections with a request in flight are then paused.
     bool isOverLimit() const {
         const int limit = common_.config.globalOutstandingLimit;
         return limit > 0 && pipeline_.requests() >= limit;
     }
     Pending& enqueue(Connection& connection, std::int32_t xid, jute::OpCode op, Pending::Kind kind,
-                     std::size_t size);
+                     std::size_t size, std::size_t responseSize = 0);
+    Pending dequeue(Connection& connection);
+    void resumeIfDrained(Connection& connection);
+    void awaitOutput(Connection& connection);
+    void executeEarlierReads(SessionId session);
+
+    // --- clients_requests.cpp: requests and responses ---
+    static bool isWrite(jute::OpCode op);
+    void request(Connection& connection, std::string_view payload);
     void submit(Connection& connection, std::int32_t xid, jute::OpCode op, std::string_view body);
     void submitSync(Connection& connection, std::int32_t xid, std::string_view body);
     void answerRead(Connection& connection, std::string& out, std::int32_t xid, jute::OpCode op,
@@ -151,7 +170,7 @@ class Clients {
     void closeReader(Connection& connection, std::int32_t xid);
     template <class Write>
     void answer(const Origin& origin, Write write);
-    void drain(Connection& connection);
+    void drain(Connection& connection, bool mayWait = true);
     void answered(Connection& connection, jute::OpCode op, std::int32_t xid, Zxid zxid, Instant since);
     void countResponse(std::size_t size);
     void probeResponse(const Connection& connection, std::int32_t xid, Zxid zxid, jute::ErrorCode err) {
@@ -195,7 +214,7 @@ class Clients {
     SessionTokens tokens_;
     Pipeline pipeline_;
     std::deque<std::uint64_t> throttled_; // Connections that wait for room in the pipeline, oldest first.
-    std::vector<std::uint64_t> listings_; // Connections with a listing in progress.
+    std::vector<std::uint64_t> listings_; // Connections whose responses wait for the client to read.
     tree::Watches watches_;
 
     std::string defaultRealm_;

@@ -23,8 +23,7 @@ void Clients::beginListing(Connection& connection, Reply& reply, const tree::Zno
     jute::Writer(connection.link.out).i32(static_cast<std::int32_t>(count));
     countResponse(reply.finish(names + (withStat ? statSize : 0)));
     connection.listing = std::move(listing);
-    connection.link.listing = true;
-    listings_.push_back(connection.link.id);
+    awaitOutput(connection);
     common_.ready.wakeAt = common_.now;
 }
 
@@ -33,8 +32,13 @@ void Clients::continueListings() {
     const std::vector<std::uint64_t> all = std::exchange(listings_, {});
     for (const std::uint64_t id : all) {
         Connection* const connection = find(id);
-        if (connection == nullptr || !connection->listing) continue;
+        if (connection == nullptr || !connection->link.listing) continue;
         ClientLink& link = connection->link;
+        if (!connection->listing) { // Its reads are waiting for room in the output.
+            link.listing = link.out.size() >= common_.config.buffers.clientOutput;
+            link.listing ? listings_.push_back(id) : drain(*connection);
+            continue;
+        }
         if (link.out.size() < kListingOutput) {
             dirty(link);
             if (!connection->listing->walk->next(link.out, kListedInATurn)) {
@@ -43,7 +47,7 @@ void Clients::continueListings() {
             }
             common_.ready.wakeAt = common_.now;
         }
-        if (connection->listing->behind.size() > kOutputLimit) {
+        if (connection->listing->behind.size() > common_.config.buffers.clientUnread) {
             refuse(*connection, Core::tr("the client is not reading its responses"));
             continue;
         }

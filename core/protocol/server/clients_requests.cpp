@@ -1,6 +1,7 @@
 // Serves each request directly or passes it to the Role, and writes responses and watch events in order.
 #include "server/clients.h"
 #include "server/reads.h"
+#include "server/response_size.h"
 #include "tree/acl.h"
 
 #include <algorithm>
@@ -59,42 +60,8 @@ constexpr std::size_t kHeaderSize = 8; // The size of a request header.
 
 // --- Requests ---
 
-// Returns true if the request can be processed now. Otherwise leaves it unread: a session request waits for a
-// leader, and a throttled request waits until readOn() reserves a slot for it in the pipeline.
-bool Clients::admit(Connection& connection, std::string_view payload) {
-    if (connection.stage == Connection::Stage::New && service_ == Service::Nobody &&
-        common_.now < turnsAwayAt_) {
-        early_.push_back(connection.link.id);
-        pause(connection);
-        return false;
-    }
-    if (!pipeline_.throttles() || connection.stage != Connection::Stage::Open) return true;
-    const std::optional<Instant> since = std::exchange(connection.throttledSince, std::nullopt);
-    if (since) pipeline_.giveBackPlace();
-    if (!entersPipeline(connection, payload)) return true;
-    const config::RequestThrottle& rules = common_.config.limits.requests;
-    if (since && rules.dropStale && rules.staleLatencyCheck &&
-        common_.now - *since > std::chrono::milliseconds(connection.timeoutMs)) {
-        ++common_.counters[Counter::StaleRequestsDropped];
-        refuse(connection, Core::tr("a request was queued for longer than the session timeout"));
-        return false;
-    }
-    if (since) common_.measures.add(Summary::RequestThrottleQueueTime, common_.now - *since);
-    if (since || (throttled_.empty() && pipeline_.hasRoom())) return true;
-    ++common_.counters[Counter::RequestThrottleWaitCount];
-    connection.throttledSince = common_.now;
-    throttled_.push_back(connection.link.id);
-    pause(connection);
-    return false;
-}
-
-void Clients::readOn() {
-    while (mayReadOn()) {
-        Connection& first = *find(throttled_.front());
-        throttled_.pop_front();
-        pipeline_.keepPlace();
-        resume(first);
-    }
+bool Clients::isWrite(OpCode op) {
+    return wayOf(op) == Way::Write;
 }
 
 void Clients::request(Connection& connection, std::string_view payload) {
@@ -123,34 +90,9 @@ void Clients::request(Connection& connection, std::string_view payload) {
     if (way == Way::Sync) return submitSync(connection, xid, body);
     if (connection.pending.empty() && !connection.listing)
         return answerRead(connection, connection.link.out, xid, op, body, common_.now);
-    enqueue(connection, xid, op, Pending::Kind::Waiting, payload.size()).bytes = body;
-}
-
-// Returns true if the request completes asynchronously, or must wait for one that does.
-bool Clients::entersPipeline(const Connection& connection, std::string_view payload) const {
-    if (service_ == Service::Readers) return false;
-    if (!connection.pending.empty() || connection.listing) return true;
-    jute::Reader in(payload);
-    in.i32();
-    const Way way = wayOf(static_cast<OpCode>(in.i32()));
-    return way == Way::Write || way == Way::Sync;
-}
-
-Pending& Clients::enqueue(Connection& connection, std::int32_t xid, OpCode op, Pending::Kind kind,
-                          std::size_t size) {
-    Pending pending;
-    pending.number = ++connection.lastNumber;
-    pending.xid = xid;
-    pending.op = op;
-    pending.kind = kind;
-    pending.since = common_.now;
-    pending.size = size;
-    connection.pending.push_back(std::move(pending));
-    pipeline_.enter(size);
-    common_.measures[Summary::RequestsInSessionQueue].add(
-        static_cast<std::int64_t>(connection.pending.size()));
-    if (connection.pending.size() >= kPauseAt || isOverLimit()) pause(connection);
-    return connection.pending.back();
+    const std::size_t responseSize =
+        expectedResponseSize(history_.tree(), connection.session, op, body, connection.largestWrite);
+    enqueue(connection, xid, op, Pending::Kind::Waiting, payload.size(), responseSize).bytes = body;
 }
 
 void Clients::submit(Connection& connection, std::int32_t xid, OpCode op, std::string_view body) {
@@ -206,7 +148,7 @@ void Clients::answerRead(Connection& connection, std::string& out, std::int32_t 
     answered(connection, op, xid, zxid, since);
     common_.measures.readAnswered(since);
     if (way == Way::Unknown) return answerUnknown(connection, out, xid, op);
-    const bool mayList = op == OpCode::GetChildren || op == OpCode::GetChildren2;
+    const bool mayList = (op == OpCode::GetChildren || op == OpCode::GetChildren2) && !connection.listing;
     const tree::Znode* listed = nullptr;
     const ReadContext context{history_.tree(),
                               watches_,
@@ -276,9 +218,7 @@ void Clients::answer(const Origin& origin, Write write) {
     const std::int32_t xid = pending->xid;
     Zxid zxid;
     if (pending == connection.pending.begin()) {
-        const Pending first = std::move(connection.pending.front());
-        connection.pending.pop_front();
-        pipeline_.leave(first.size);
+        const Pending first = dequeue(connection);
         zxid = write(connection.output(), first);
         dirty(connection.link);
     } else {
@@ -297,20 +237,25 @@ void Clients::answer(const Origin& origin, Write write) {
     drain(connection);
 }
 
-// Responds to the requests at the front of the queue, up to the first one that is still in flight.
-void Clients::drain(Connection& connection) {
+// Responds to the requests at the front of the queue, up to the first one that is still in flight. If
+// `mayWait` is true, it also stops while the client has not read the earlier responses.
+void Clients::drain(Connection& connection, bool mayWait) {
+    const config::BufferLimits& limits = common_.config.buffers;
     Measures& measures = common_.measures;
     std::int64_t reads = 0;
-    while (!connection.listing && !connection.pending.empty() &&
-           connection.pending.front().kind != Pending::Kind::OnItsWay) {
-        const Pending first = std::move(connection.pending.front());
-        connection.pending.pop_front();
-        pipeline_.leave(first.size);
+    while (!connection.pending.empty() && connection.pending.front().kind != Pending::Kind::OnItsWay) {
+        if (mayWait && (connection.listing || connection.link.out.size() >= limits.clientOutput)) {
+            awaitOutput(connection);
+            break;
+        }
+        if (connection.unsent() >= limits.clientUnread)
+            return refuse(connection, Core::tr("the client is not reading its responses"));
+        const Pending first = dequeue(connection);
         dirty(connection.link);
         if (first.kind == Pending::Kind::Answered)
-            connection.link.out += first.bytes;
+            connection.output() += first.bytes;
         else {
-            answerRead(connection, connection.link.out, first.xid, first.op, first.bytes, first.since);
+            answerRead(connection, connection.output(), first.xid, first.op, first.bytes, first.since);
             measures.add(Summary::ReadCommitprocTime, common_.now - first.since);
             ++reads;
         }
@@ -319,10 +264,7 @@ void Clients::drain(Connection& connection) {
     measures[Summary::ReadsAfterWriteInSessionQueue].add(reads);
     if (connection.pending.empty()) measures[Summary::SessionQueuesDrained].add(1);
     if (connection.closesWhenAnswered && connection.pending.empty() && !connection.listing) close(connection);
-    const bool mayGoOn =
-        connection.pending.empty() || (connection.pending.size() <= kResumeAt && !isOverLimit());
-    if (connection.stage == Connection::Stage::Open && !connection.throttledSince && mayGoOn)
-        resume(connection);
+    if (connection.link.paused) resumeIfDrained(connection);
 }
 
 void Clients::synced(const Origin& origin) {

@@ -36,7 +36,9 @@ struct Pending {
     jute::OpCode op = jute::OpCode::Error;
     Kind kind = Kind::OnItsWay;
     Instant since{};
-    std::size_t size = 0; // of the request
+    std::size_t size = 0;         // of the request
+    std::size_t responseSize = 0; // An estimate for a waiting read, and 0 otherwise.
+    bool isLargeWrite = false;
     std::string bytes;
 };
 
@@ -113,6 +115,7 @@ struct Connection {
     std::int32_t timeoutMs = 0;
     bool closesWhenAnswered = false;       // its session is closed
     std::optional<Instant> throttledSince; // its next request has waited for room in the pipeline since then
+    std::size_t throttledSize = 0;         // The size of that request.
     bool saysReadOnly = false;             // the ConnectRequest carried the flag, so the answer must
     // By its ConnectRequest. That may be an epoch's first number, which stands for the same tree as our last
     // transaction does: no answer tells less.
@@ -125,7 +128,13 @@ struct Connection {
     std::shared_ptr<sasl::Exchange>
         exchange; // Null before the first token, and after the exchange has ended.
     std::deque<Pending> pending;
+    std::size_t pendingBytes = 0; // The sum of `size` and `responseSize` in `pending`.
+    std::size_t largestWrite = 0; // The size of the largest write in `pending`, unless all are small.
     std::unique_ptr<Listing> listing;
+    // Returns the size of the responses and events that the client has not received yet.
+    std::size_t unsent() const { return link.out.size() + (listing ? listing->behind.size() : 0); }
+    // Returns what counts against the limit for the requests of one connection.
+    std::size_t heldBytes() const { return pendingBytes + (listing ? listing->behind.size() : 0); }
     // Where the next answer or event is written.
     std::string& output() { return listing ? listing->behind : link.out; }
     std::uint64_t lastNumber = 0;

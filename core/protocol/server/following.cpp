@@ -44,6 +44,7 @@ zab::LearnerOptions Following::learnerOptions(Failures failures) const {
     options.initLimit = config.initLimit;
     options.syncLimit = config.syncLimit;
     options.packetDataLimit = packetDataLimit();
+    options.inputLimit = config.buffers.diskBacklog;
     return options;
 }
 
@@ -128,6 +129,11 @@ State::Progress Following::pump() {
 
 // --- The disk ---
 
+void Following::endTurn(bool) {
+    learner_.setDiskBehind(common_.store.bytes() >= common_.config.buffers.diskBacklog);
+    if (learner_.isPaused()) common_.ready.pausedLink = link_;
+}
+
 Sentence Following::persistAll(zab::LearnerReady& ready) {
     for (zab::Persist& duty : ready.persist) {
         const auto* const append = std::get_if<zab::Append>(&duty);
@@ -178,14 +184,15 @@ jute::ErrorCode Following::touch(SessionId session, std::int32_t timeoutMs) {
     return jute::ErrorCode::Ok;
 }
 
-void Following::forward(const WriteRequest& request) {
-    learner_.forward({request.session, request.cxid, request.op, std::string(request.body)},
-                     *request.identities);
+std::size_t Following::forward(const WriteRequest& request) {
+    return learner_.forward({request.session, request.cxid, request.op, std::string(request.body)},
+                            *request.identities);
 }
 
 void Following::write(const WriteRequest& request, const Origin& origin) {
-    writes_[request.session].push_back({request.cxid, origin});
-    forward(request);
+    const std::size_t bytes = forward(request);
+    writes_[request.session].push_back({request.cxid, origin, bytes});
+    writeBytes_ += bytes;
 }
 
 void Following::sync(const WriteRequest& request, const Origin& origin) {
@@ -208,10 +215,14 @@ Origin Following::applied(const jute::Txn& txn, const TxnHistory::Waiting&) {
     Origin origin;
     if (writes.front().cxid == txn.header.cxid) {
         origin = writes.front().origin;
+        writeBytes_ -= writes.front().bytes;
         writes.pop_front();
     }
-    if (writes.empty() || txn.header.type == static_cast<std::int32_t>(jute::OpCode::CloseSession))
+    if (writes.empty() || txn.header.type == static_cast<std::int32_t>(jute::OpCode::CloseSession)) {
+        for (const Write& abandoned : writes)
+            writeBytes_ -= abandoned.bytes;
         writes_.erase(place);
+    }
     return origin;
 }
 

@@ -22,6 +22,7 @@ class Following final : public State {
     void tick() override;
     Instant wakeAt() const override { return dialAt_; }
     Progress pump() override;
+    void endTurn(bool submitsBatch) override;
     void stored(Performed& performed) override;
     Sentence membersChanged() override;
 
@@ -52,6 +53,7 @@ class Following final : public State {
     struct Write {
         std::int32_t cxid = 0;
         Origin origin;
+        std::size_t bytes = 0; // Its share of writeBytes().
     };
 
     zab::LearnerOptions learnerOptions(Failures failures) const;
@@ -59,7 +61,7 @@ class Following final : public State {
     // Queues the disk operations. Returns a reason if the leader has sent an invalid transaction.
     Sentence persistAll(zab::LearnerReady& ready);
     void install(Zxid zxid);
-    void forward(const WriteRequest& request);
+    std::size_t forward(const WriteRequest& request);
     Origin applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) override;
     void syncDue(std::uint64_t token) override;
 

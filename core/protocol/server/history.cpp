@@ -51,7 +51,7 @@ void TxnHistory::install(std::unique_ptr<tree::DataTree> tree) {
     const Zxid zxid = tree->lastZxid();
     common_.members.adoptFromSnapshot(membersIn(*tree));
     useTree(std::move(tree));
-    committedLog_.clear();
+    committedLog_ = {};
     waiting_.clear();
     const bool wasLonger = lastLogged_ > zxid;
     logBegins_ = lastLogged_ = lastProposed_ = zxid;
@@ -186,10 +186,8 @@ TxnHistory::Committed TxnHistory::apply(const Waiting& committed, bool watched) 
 }
 
 void TxnHistory::remember(const Waiting& applied) {
-    if (!common_.config.standalone()) { // A standalone server has no learners to catch up.
-        committedLog_.push_back({applied.zxid, applied.bytes});
-        if (committedLog_.size() > common_.config.commitLogCount) committedLog_.pop_front();
-    }
+    if (!common_.config.standalone()) // A standalone server has no learners to catch up.
+        committedLog_.add({applied.zxid, applied.bytes}, common_.config);
     ++sinceSnapshot_.transactions;
     sinceSnapshot_.bytes += applied.bytes->size();
 }

@@ -87,7 +87,8 @@ class TxnHistory : public zab::History {
     void settle();
 
     Zxid lastProcessed() const override { return tree_->lastZxid(); }
-    const std::deque<zab::LogEntry>& committedLog() const override { return committedLog_; }
+    const std::deque<zab::LogEntry>& committedLog() const override { return committedLog_.entries(); }
+    std::size_t committedLogBytes() const { return committedLog_.bytes(); }
     Zxid logBegins() const override { return logBegins_; }
     std::unique_ptr<zab::SnapshotSource> openSnapshot() override;
 
@@ -110,7 +111,7 @@ class TxnHistory : public zab::History {
 
     Common& common_;
     std::shared_ptr<tree::DataTree> tree_;
-    std::deque<zab::LogEntry> committedLog_;
+    CommittedLog committedLog_;
     std::deque<Waiting> waiting_;
     zab::TxnRoom txnRoom_;
     jute::Txn applying_; // Reused to avoid allocations.

@@ -51,6 +51,9 @@ zab::LeaderOptions Leading::leaderOptions() const {
     options.initLimit = config.initLimit;
     options.syncLimit = config.syncLimit;
     options.packetDataLimit = packetDataLimit();
+    options.outputLimit = config.buffers.learnerOutput;
+    options.queueLimit = config.buffers.learnerQueue;
+    options.unsyncedLimit = config.buffers.diskBacklog;
     return options;
 }
 
@@ -70,9 +73,9 @@ void Leading::stored(Performed& performed) {
         missedRead(piece);
 }
 
-void Leading::linkClosed(LinkId link, const Sentence&) {
+void Leading::linkClosed(LinkId link, const Sentence& why) {
     missed_.erase(link);
-    leader_.closed(common_.now, link);
+    leader_.closed(common_.now, link, why);
 }
 
 State::Progress Leading::pump() {
@@ -222,8 +225,13 @@ Sentence Leading::membersChanged() {
 
 void Leading::readMissed(const zab::MissedAsk& wanted) {
     if (!port_.links().contains(wanted.link)) return;
-    const Missed& missed =
+    Missed& missed =
         missed_.try_emplace(wanted.link, Missed{{wanted.after}, {wanted.after}, common_.now}).first->second;
+    missed.isMeasured = !wanted.maySnapshot;
+    if (wanted.after < missed.next.after)
+        missed.next = {wanted.after};
+    else if (wanted.after > missed.next.after) // The transactions in between were sent from memory.
+        missed.next = {wanted.after, missed.next.log, missed.next.offset};
     common_.store.push(ReadLog{wanted.link, missed.next, missed.isMeasured});
 }
 
@@ -238,8 +246,10 @@ void Leading::missedRead(const LogPiece& piece) {
         const double factor = config.snapshotSizeFactor;
         // The learner receives nothing during the scan, and times out after initLimit.
         const bool isLate = common_.now - missed.since > config.tickTime * config.initLimit / 2;
-        if (!piece.leadsOn || isLate || factor < 0 || !isWorthIt(missed.bytes, history_.tree(), factor))
+        if (!piece.leadsOn || isLate || factor < 0 || !isWorthIt(missed.bytes, history_.tree(), factor)) {
+            missed_.erase(found);
             return leader_.missed(common_.now, piece.learner, {});
+        }
         missed.isMeasured = !piece.more;
         if (missed.isMeasured) missed.next = missed.begin;
         common_.store.push(ReadLog{piece.learner, missed.next, missed.isMeasured});

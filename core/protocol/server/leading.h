@@ -32,6 +32,7 @@ class Leading final : public Proposing {
 
     void describe(admin::NodeStatus& status, admin::Parts parts) const override;
     void forgetObserversPackets() override { leader_.forgetObserversPackets(); }
+    std::size_t learnerQueueBytes() const override { return leader_.longestQueue(); }
 
   private:
     // The part of the log that a learner lacks. It is read twice: to measure its size, and then to send it.

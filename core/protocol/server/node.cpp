@@ -40,6 +40,7 @@ bool Node::Impl::holdsForFlush() {
     if (config.flushDelay.count() == 0 || !common.store.holdsOnlyTransactions()) return false;
     if (config.maxBatchSize > 0 && common.store.size() >= static_cast<std::size_t>(config.maxBatchSize))
         return false;
+    if (common.store.bytes() >= config.buffers.diskBatch) return false;
     const Instant until = common.measures.firstQueued() + config.flushDelay;
     if (until <= common.now) return false;
     common.ready.wakeAt = std::min(common.ready.wakeAt, until);
@@ -50,7 +51,8 @@ bool Node::Impl::holdsForFlush() {
 bool Node::Impl::handsBatch() {
     if (!common.store.ready() || role.state() == trace::ServerState::Crashed || holdsForFlush()) return false;
     Ready& ready = common.ready;
-    ready.store = common.store.take(static_cast<std::size_t>(common.config.maxBatchSize));
+    ready.store = common.store.take(static_cast<std::size_t>(common.config.maxBatchSize),
+                                    common.config.buffers.diskBatch);
     ready.storeBatch = common.store.batch();
     common.measures.batchTaken(static_cast<std::size_t>(
         std::count_if(ready.store.begin(), ready.store.end(),
@@ -90,6 +92,9 @@ void Node::secured(ClientLink& link, const std::string* subject) {
 }
 std::size_t Node::received(ClientLink& link, std::string_view bytes) {
     return impl_->clients.received(link, bytes);
+}
+void Node::outputRead(ClientLink& link) {
+    impl_->clients.outputRead(link);
 }
 void Node::saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result) {
     impl_->clients.saslStepped(connection, result);
@@ -159,6 +164,14 @@ std::uint64_t Node::configVersion() const {
 }
 admin::NodeStatus Node::status(admin::Parts parts) const {
     return impl_->status(parts);
+}
+Buffered Node::buffered() const {
+    Buffered buffered = impl_->clients.buffered();
+    buffered.writes = impl_->role.writeBytes();
+    buffered.diskBacklog = impl_->common.store.bytes();
+    buffered.committedLog = impl_->history.committedLogBytes();
+    buffered.learnerQueue = impl_->role.current().learnerQueueBytes();
+    return buffered;
 }
 Node::Commanded Node::command(const admin::CommandRequest& request) {
     return impl_->command(request);

@@ -178,6 +178,8 @@ struct Ready {
     std::vector<DialQuorum> dial;
     std::vector<QuorumBytes> quorum;
     std::vector<LinkId> hangUp; // quorum links; after their bytes have been written
+    // The driver must not read from this link while Ready names it. It is 0 or a link that the node dialled.
+    LinkId pausedLink = 0;
     // Set if the members have changed. Apply it before everything above. It has the addresses at which to
     // reach the other servers. This server's own entry, if there is one, has the addresses to listen on.
     std::optional<std::map<Sid, config::Server>> members;
@@ -192,7 +194,14 @@ struct Ready {
 };
 
 // A connection whose client does not read its answers is not answered further.
-inline constexpr std::size_t kOutputLimit = 4 * 1024 * 1024;
+inline constexpr std::size_t kOutputLimit = config::BufferLimits().clientOutput;
+
+// The current sizes, in bytes, of the queues that config::BufferLimits limits inside a node.
+struct Buffered {
+    std::size_t clientRequests = 0, clientOutput = 0; // Of the connection that has the most.
+    std::size_t writes = 0, diskBacklog = 0, committedLog = 0;
+    std::size_t learnerQueue = 0; // Of the learner that has the most.
+};
 
 class Node {
   public:
@@ -216,6 +225,9 @@ class Node {
     // early when the link is paused or closing, and while more than kOutputLimit bytes wait in `out`: offer
     // the rest again once the link is resumed, or `out` has been written.
     std::size_t received(ClientLink& link, std::string_view bytes);
+    // Reports that the client has read a part of `out`. This renews its session, because the node does not
+    // read the client's pings while its output is full.
+    void outputRead(ClientLink& link);
     // Completes a step from Ready::saslSteps. It does nothing if the connection has been closed.
     void saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result);
     // Sets the default Kerberos realm, which the rules for user names refer to. Call it before start().
@@ -261,6 +273,8 @@ class Node {
     std::uint64_t configVersion() const;
     // What the words, the admin commands and the window tell. Not for each turn: most parts walk tables.
     admin::NodeStatus status(admin::Parts parts) const;
+    // Measures the node's queues. It visits every connection.
+    Buffered buffered() const;
     // An AdminServer's command, with what it changes. Of `snapshot` it answers nothing but a refusal:
     // Granted, the driver calls takeSnapshot() and streams the file.
     struct Commanded {

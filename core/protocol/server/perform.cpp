@@ -6,12 +6,9 @@ namespace zk::server {
 
 namespace {
 
-// Of the log that is read at once: writers wait for the disk meanwhile.
-constexpr std::size_t kLogPieceBytes = 1024 * 1024;
-
 class Performer {
   public:
-    // `config` may be null if no duty is WriteMembers.
+    // `config` may be null if no duty is WriteMembers or ReadLog.
     Performer(storage::Store& store, const config::ServerConfig* config, Performed& performed)
         : store_(store), config_(config), performed_(performed) {}
 
@@ -85,7 +82,8 @@ class Performer {
     // A learner can be helped in another way, so a log that cannot be read is no failure.
     LogPiece readLog(const ReadLog& wanted) {
         LogPiece piece{wanted.learner, wanted.from};
-        const auto more = store_.readOn(piece.next, kLogPieceBytes, [&](Zxid zxid, std::string_view txn) {
+        const std::size_t bytes = config_->buffers.learnerOutput; // Writes wait while this much is read.
+        const auto more = store_.readOn(piece.next, bytes, [&](Zxid zxid, std::string_view txn) {
             piece.bytes += txn.size();
             if (wanted.keep) piece.kept.push_back({zxid, std::make_shared<const std::string>(txn)});
         });

@@ -37,6 +37,7 @@ zab::TxnBytes Proposing::prepare(const WriteRequest& request, const Origin& orig
     Preparer& preparer = authority_->preparer;
     zab::TxnBytes txn =
         history_.propose(zxid, preparer.prepare(request, zxid, common_.wall, common_.now), origin);
+    if (origin.connection != 0) writeBytes_ += zab::costOf(*txn);
     for (const QuotaExcess& excess : preparer.takeQuotaExcesses())
         quotaExceeded(excess);
     return txn;
@@ -59,6 +60,7 @@ void Proposing::quotaExceeded(const QuotaExcess& excess) {
 
 Origin Proposing::applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) {
     authority_->preparer.applied(committed.zxid);
+    if (committed.origin.connection != 0) writeBytes_ -= zab::costOf(*committed.bytes);
     common_.measures.applied(txn, kind() == trace::ServerState::Leading, false);
     if (txn.header.type == static_cast<std::int32_t>(OpCode::CloseSession))
         authority_->sessions.remove(txn.header.clientId);

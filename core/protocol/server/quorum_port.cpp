@@ -27,10 +27,14 @@ void QuorumPort::hangUp(LinkId link) {
 void QuorumPort::keepEarly(LinkId link, std::string_view bytes) {
     constexpr std::size_t kEarlyBytes = 64 * 1024;
     std::string& early = links_.at(link).early;
-    if (early.size() + bytes.size() <= kEarlyBytes)
+    if (early.size() + bytes.size() <= kEarlyBytes) {
         early += bytes;
-    else
-        hangUp(link);
+        return;
+    }
+    common_.tracer.log(trace::Severity::Warning,
+                       Core::tr("closed the quorum connection from %1: %2", links_.at(link).address,
+                                Core::tr("the peer sent too much data during the handshake")));
+    hangUp(link);
 }
 
 void QuorumPort::hangUpIncoming() {

@@ -50,7 +50,7 @@ void checkDigest(const std::optional<storage::StoredSnapshot>& snapshot, Recover
 }
 
 Result<void> replayLog(storage::Store& store, const std::optional<storage::StoredSnapshot>& snapshot,
-                       Recovered& recovered, std::size_t commitLogCount) {
+                       Recovered& recovered, const config::ServerConfig& config) {
     checkDigest(snapshot, recovered);
     jute::Txn txn;
     std::optional<Zxid> change; // of the members, of which nobody knows whether it was committed
@@ -68,8 +68,7 @@ Result<void> replayLog(storage::Store& store, const std::optional<storage::Store
         recovered.tree->apply(txn, false);
         ++recovered.replayed;
         checkDigest(snapshot, recovered);
-        recovered.committedLog.push_back({zxid, std::make_shared<const std::string>(bytes)});
-        if (recovered.committedLog.size() > commitLogCount) recovered.committedLog.pop_front();
+        recovered.committedLog.add({zxid, std::make_shared<const std::string>(bytes)}, config);
         return {};
     };
     if (auto replayed = store.replay(recovered.tree->lastZxid(), take); !replayed) return replayed;
@@ -183,8 +182,7 @@ Result<Recovered> recover(storage::Store& store, const config::ServerConfig& con
     }
     recovered.logBegins = recovered.tree->lastZxid();
     const Instant loaded = instant();
-    if (auto replayed = replayLog(store, *snapshot, recovered, config.commitLogCount); !replayed)
-        return replayed.error();
+    if (auto replayed = replayLog(store, *snapshot, recovered, config); !replayed) return replayed.error();
     recovered.snapshotTime = loaded - begun;
     recovered.replayTime = instant() - loaded;
     if (recovered.lastLogged != kNoData) recovered.lastLogged = recovered.tree->lastZxid();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "config/config.h"
+#include "server/committed_log.h"
 #include "server/saved_members.h"
 #include "storage/store.h"
 #include "tree/data_tree.h"
@@ -18,7 +19,7 @@ struct Recovered {
     Zxid logBegins;                       // the snapshot's, which the log was played behind
     Zxid lastLogged; // -1: there is no data, and the server must not vote before a leader has given it some
     std::int64_t currentEpoch = 0, acceptedEpoch = 0;
-    std::deque<zab::LogEntry> committedLog; // the last of them, as many as commitLogCount says
+    CommittedLog committedLog;
     // The members as the tree told them ahead of the last change in the log, and as that change has them;
     // empty where there is none.
     std::string members, proposedMembers;

@@ -54,6 +54,7 @@ class Role final : public Requests {
     void write(const WriteRequest& request, const Origin& origin) override { state_->write(request, origin); }
     void sync(const WriteRequest& request, const Origin& origin) override { state_->sync(request, origin); }
     void closeReader(SessionId session) override { state_->closeReader(session); }
+    std::size_t writeBytes() const override { return state_->writeBytes(); }
 
   private:
     bool isLooking() const { return state() == trace::ServerState::Looking; }

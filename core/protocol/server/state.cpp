@@ -1,6 +1,7 @@
 #include "server/state.h"
 
 #include "base/assert.h"
+#include "base/bytes.h"
 #include "server/overloaded.h"
 
 #include <algorithm>
@@ -73,6 +74,7 @@ void State::commitAndSync(const std::vector<zab::LogEntry>& committed,
 }
 
 void State::apply(const TxnHistory::Waiting& committed) {
+    clients_.committing(loadBigEndian<SessionId>(committed.bytes->data())); // The header starts with it.
     const auto& [txn, result] = history_.apply(committed, clients_.hasWatches());
     const Origin origin = applied(txn, committed);
     // Before the server serves clients, its tree may be ahead, because an Apache leader's snapshot can

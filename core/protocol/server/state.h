@@ -67,11 +67,13 @@ class State : public Requests {
     void write(const WriteRequest& /*request*/, const Origin& /*origin*/) override {}
     void sync(const WriteRequest& /*request*/, const Origin& /*origin*/) override {}
     void closeReader(SessionId /*session*/) override {}
+    std::size_t writeBytes() const override { return writeBytes_; }
     // Expires a session before its timeout, if this state decides about expiry.
     virtual void expireSession(SessionId /*session*/) {}
 
     virtual void describe(admin::NodeStatus& status, admin::Parts parts) const;
     virtual void forgetObserversPackets() {}
+    virtual std::size_t learnerQueueBytes() const { return 0; }
 
   protected:
     // Returns false for an observer that keeps no transaction log.
@@ -99,6 +101,7 @@ class State : public Requests {
     Clients& clients_;
     QuorumPort& port_;
     bool serving_ = false;
+    std::size_t writeBytes_ = 0;
     Sessions* sessions_ = nullptr; // The sessions that this server expires, if any. The subclass owns them.
 
   private:

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::server {
 
@@ -26,7 +27,7 @@ bool StoreQueue::holdsOnlyTransactions() const {
     });
 }
 
-std::vector<StoreDuty> StoreQueue::take(std::size_t transactions) {
+std::vector<StoreDuty> StoreQueue::take(std::size_t transactions, std::size_t bytes) {
     ZK_ASSERT(ready());
     std::vector<StoreDuty> duties;
     duties.reserve(transactions > 0 ? std::min(transactions, items_.size()) : items_.size());
@@ -46,7 +47,8 @@ std::vector<StoreDuty> StoreQueue::take(std::size_t transactions) {
         items_.pop_front();
         if (const auto* const append = std::get_if<AppendTxn>(&duties.back())) {
             onItsWay_ = append->zxid;
-            if (transactions > 0 && --transactions == 0) break;
+            batchBytes_ += zab::costOf(*append->txn);
+            if (batchBytes_ >= bytes || (transactions > 0 && --transactions == 0)) break;
         }
         if (std::holds_alternative<TruncateLog>(duties.back())) break;
     }
@@ -58,6 +60,7 @@ std::vector<StoreDuty> StoreQueue::take(std::size_t transactions) {
 void StoreQueue::stored(std::uint64_t batch) {
     ZK_ASSERT(busy_ && batch == batch_);
     busy_ = false;
+    bytes_ -= std::exchange(batchBytes_, 0);
     durable_ = onItsWay_;
     done_ = taken_;
     runConsequences();

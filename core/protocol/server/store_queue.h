@@ -19,6 +19,7 @@ class StoreQueue {
     using Consequence = std::function<void()>;
 
     void push(StoreDuty duty) {
+        if (const auto* const append = std::get_if<AppendTxn>(&duty)) bytes_ += zab::costOf(*append->txn);
         Item& item = items_.emplace_back();
         item.number = ++queued_;
         item.work = std::move(duty);
@@ -31,7 +32,10 @@ class StoreQueue {
     // Is there a batch to hand out? Not while one is on its way.
     bool ready() const { return !busy_ && !items_.empty(); }
     // The next batch; its number is batch(). It ends behind so many transactions; 0: no limit.
-    std::vector<StoreDuty> take(std::size_t transactions = 0);
+    // It also ends once its transactions have reached `bytes`.
+    std::vector<StoreDuty> take(std::size_t transactions = 0, std::size_t bytes = SIZE_MAX);
+    // Returns the size of the transactions that are not durable yet, as zab::costOf() counts it.
+    std::size_t bytes() const { return bytes_; }
     std::size_t size() const { return items_.size(); }
     bool holdsOnlyTransactions() const;
     std::uint64_t batch() const { return batch_; }
@@ -59,6 +63,7 @@ class StoreQueue {
     std::deque<Item> items_;
     std::deque<Waiting> waiting_;
     bool busy_ = false;
+    std::size_t bytes_ = 0, batchBytes_ = 0;
     std::uint64_t queued_ = 0, taken_ = 0, done_ = 0; // numbers of items
     std::uint64_t batch_ = 0;
     Zxid durable_, onItsWay_;

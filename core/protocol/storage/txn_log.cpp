@@ -15,7 +15,10 @@ namespace {
 constexpr std::int32_t kLogVersion = 2;
 constexpr std::size_t kHeaderUsed = 8; // magic and version; nobody reads the database id
 constexpr std::uint64_t kReserveAhead = 4096;
+constexpr std::size_t kSkipWindow = 4096; // The bytes that are read to get the header of a skipped record.
 constexpr std::uint64_t kSector = 512; // bytes that every drive writes all or none of
+constexpr std::size_t kKeptBatchBytes = 1
+                                        << 20; // A larger write buffer is freed when the writes become small.
 // One write holds what came while the one before it was synced. No disk takes so long, in milliseconds.
 constexpr std::int64_t kLongestWriteMs = 60 * 1000;
 
@@ -169,6 +172,27 @@ Result<bool> LogReader::isOneWrite(std::uint64_t offset) {
     }
 }
 
+// Moves `offset` past the records that are older than `first`. Only their headers are read, so that a search
+// among large records is fast. Returns false if it has read about `bytes` bytes and more remain to be
+// skipped.
+Result<bool> skipOlder(LogFile log, std::uint64_t& offset, Zxid first, std::size_t bytes) {
+    constexpr std::size_t kHeaders = kRecordHeader + kTxnHeader;
+    offset = std::max<std::uint64_t>(offset, kLogHeader);
+    for (std::size_t read = 0; read < bytes;) {
+        const auto headers = log.view(offset, kHeaders);
+        if (!headers) return headers.error();
+        if (headers->size() < kHeaders) return true;
+        const auto length = loadBigEndian<std::int32_t>(headers->data() + kChecksum);
+        const Zxid zxid(loadBigEndian<std::int64_t>(headers->data() + kRecordHeader + kZxidInTxn));
+        if (length < static_cast<std::int32_t>(kTxnHeader) || zxid >= first) return true;
+        const std::size_t whole = static_cast<std::size_t>(length) + kRecordFraming;
+        if (offset + whole > log.size()) return true;
+        offset += whole;
+        read += std::min(whole, kSkipWindow);
+    }
+    return false;
+}
+
 } // namespace
 
 std::string nameOf(std::string_view prefix, Zxid zxid) {
@@ -213,7 +237,7 @@ Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, s
                     const std::function<void(Zxid, std::string_view txn)>& take) {
     const auto logs = filesNamed(disk, directory, "log");
     if (!logs) return logs.error();
-    const Zxid wanted = place.log.value < 0 ? place.after : place.log;
+    const Zxid wanted = std::max(place.after, place.log);
     auto log = std::upper_bound(logs->begin(), logs->end(), wanted,
                                 [](Zxid zxid, const NamedFile& file) { return zxid < file.zxid; });
     if (log != logs->begin()) --log;
@@ -237,6 +261,12 @@ Result<bool> readOn(Disk& disk, const std::string& directory, LogPlace& place, s
     if (!file) return file.error();
     const auto size = (*file)->size();
     if (!size) return size.error();
+    if (!place.isKnown) {
+        const auto arrived = skipOlder(LogFile(**file, log->path, *size, {.leastWindow = kSkipWindow}),
+                                       place.offset, place.after, bytes);
+        if (!arrived) return arrived.error();
+        if (!*arrived) return true;
+    }
     const auto more = LogReader(**file, log->path, *size, LastWrite::Done).readOn(place.offset, bytes, add);
     if (!more || *more) return more;
     if (++log == logs->end()) return false;
@@ -288,7 +318,9 @@ Result<void> LogWriter::sync() {
             if (auto done = disk_.syncDirectory(directory_); !done) return done;
     }
     end_ += pending_.size();
+    const bool shrinks = pending_.capacity() > kKeptBatchBytes && pending_.size() < pending_.capacity() / 64;
     pending_.clear();
+    if (shrinks) pending_.shrink_to_fit();
     return {};
 }
 

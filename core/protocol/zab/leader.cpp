@@ -23,26 +23,6 @@ void Leader::Impl::enter(Phase next) {
     phaseEnds = next == Phase::Established ? kNever : now + ticks(options.initLimit);
 }
 
-Output& Leader::Impl::end(Link& link) const {
-    if (link.holding) return link.held;
-    if (link.snapshot) return link.behindSnapshot;
-    return phase == Phase::Established || link.step == Step::Synced ? link.now : link.afterSync;
-}
-
-void Leader::Impl::sendPacket(Link& link, PacketType type, Zxid zxid, std::string_view packet) {
-    ++link.packetsSent;
-    if (zxid > Zxid()) link.lastSent = zxid;
-    Output& output = end(link);
-    output.bytes += packet;
-    tellOf(output, {link.sid, type, zxid}, tracer);
-}
-
-void Leader::Impl::send(Link& link, PacketType type, Zxid zxid, std::optional<std::string_view> data) {
-    std::string packet;
-    appendPacket(packet, type, zxid, data);
-    sendPacket(link, type, zxid, packet);
-}
-
 void Leader::Impl::drop(LinkId id, const Sentence& why, bool close) {
     const auto found = links.find(id);
     if (found == links.end()) return;
@@ -50,6 +30,9 @@ void Leader::Impl::drop(LinkId id, const Sentence& why, bool close) {
         tracer.tell(trace::LinkDown{found->second.sid, trace::Port::Quorum, why});
     else if (close)
         tracer.log(trace::Severity::Warning, Core::tr("rejected a connection on the quorum port: %1", why));
+    if (found->second.step != Step::Unknown && !found->second.observer)
+        quorumLoss = Core::tr("the leader lost its quorum when the link to server %1 went down: %2",
+                              found->second.sid, why);
     links.erase(found);
     std::erase_if(syncs, [id](const WaitingSync& sync) { return sync.link == id; });
     if (close) ready.close.push_back(id);
@@ -108,7 +91,6 @@ Fault Leader::Impl::handle(Link& link, jute::QuorumPacket& packet) {
         return epochTaken(link, packet);
     case Step::EpochTaken:
     case Step::AskingLog:
-    case Step::ReadingLog:
     case Step::Synchronising: break;
     case Step::Synced: ++link.packetsReceived;
     }
@@ -120,11 +102,14 @@ Fault Leader::Impl::handle(Link& link, jute::QuorumPacket& packet) {
     return steady(link, packet);
 }
 
+// A PING overtakes the queue, because the response renews the sessions of the learner's clients.
 void Leader::Impl::pingAll() {
-    std::string ping;
-    appendPacket(ping, PacketType::Ping, lastProposed);
-    for (auto& [id, link] : links)
-        if (link.step == Step::Synced) sendPacket(link, PacketType::Ping, lastProposed, ping);
+    for (auto& [id, link] : links) {
+        if (link.upToDate)
+            write(link, PacketType::Ping, lastProposed);
+        else if (link.step == Step::Synced)
+            send(link, PacketType::Ping, lastProposed);
+    }
 }
 
 void Leader::Impl::dropSilent() {
@@ -132,13 +117,16 @@ void Leader::Impl::dropSilent() {
     for (const auto& [id, link] : links) {
         if (now >= link.deadline)
             gone.emplace_back(id, Core::tr("timed out waiting for a packet from the peer"));
-        else if (link.unacknowledged != Zxid() && link.upToDate &&
+        else if (link.unacknowledged != Zxid() && link.upToDate && !link.logAsked &&
                  now >= link.unacknowledgedSince + ticks(options.syncLimit))
             gone.emplace_back(id, Core::tr("the follower did not acknowledge proposal %1 within syncLimit",
                                            hex(link.unacknowledged)));
     }
-    for (const auto& [id, why] : gone)
+    for (const auto& [id, why] : gone) {
+        const Sentence before = links.at(id).observer ? quorumLoss : Sentence();
         drop(id, why);
+        quorumLoss = before;
+    }
 }
 
 void Leader::Impl::tick() {
@@ -166,7 +154,10 @@ void Leader::Impl::tick() {
         for (const auto& [id, link] : links)
             if (link.step != Step::Unknown && !link.observer) alive.insert(link.sid);
         if (!options.quorum.contains(alive))
-            stepDown(Core::tr("the leader lost its quorum: too few servers responded within syncLimit"));
+            stepDown(
+                quorumLoss
+                    ? quorumLoss
+                    : Core::tr("the leader lost its quorum: too few servers responded within syncLimit"));
     }
 }
 
@@ -209,17 +200,16 @@ void Leader::received(Instant now, LinkId link, std::string_view bytes) {
     impl_->received(link, bytes);
 }
 
-void Leader::closed(Instant now, LinkId link) {
+void Leader::closed(Instant now, LinkId link, const Sentence& why) {
     impl_->now = now;
-    impl_->drop(link, Core::tr("the connection was closed"), false);
+    impl_->drop(link, why, false);
 }
 
 void Leader::writable(LinkId id) {
     const auto found = impl_->links.find(id);
     if (found == impl_->links.end()) return;
-    Link& link = found->second;
-    if (link.snapshot) impl_->pumpSnapshot(link);
-    if (link.step == Step::ReadingLog && !link.logAsked) impl_->askLog(link);
+    found->second.unsent = 0;
+    impl_->pump(found->second);
 }
 
 void Leader::missed(Instant now, LinkId id, const std::vector<LogEntry>& entries) {
@@ -253,6 +243,8 @@ void Leader::epochStored(Instant now) {
 void Leader::synced(Instant now, Zxid upTo) {
     impl_->now = now;
     impl_->durable = std::max(impl_->durable, upTo);
+    for (auto& left = impl_->unsynced; !left.empty() && left.front().first <= upTo; left.pop_front())
+        impl_->unsyncedBytes -= left.front().second;
     if (impl_->phase != Phase::Established) return;
     impl_->tracer.tell(trace::Acknowledged{impl_->options.self, upTo});
     impl_->timeAck(impl_->options.self, impl_->ownTimed, upTo);
@@ -305,6 +297,13 @@ std::vector<LearnerStatus> Leader::learners() const {
             all.push_back({link.sid, id, link.observer, link.step == Step::Synced, link.acknowledged,
                            link.packetsReceived, link.packetsSent, link.requests, link.lastSent});
     return all;
+}
+
+std::size_t Leader::longestQueue() const {
+    std::size_t longest = 0;
+    for (const auto& [id, link] : impl_->links)
+        longest = std::max(longest, link.queuedBytes);
+    return longest;
 }
 
 void Leader::forgetObserversPackets() {

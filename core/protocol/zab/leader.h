@@ -26,6 +26,10 @@ struct LeaderOptions {
     Duration tick{};
     int initLimit = 10, syncLimit = 5;
     std::int32_t packetDataLimit = jute::kPacketDataLimit;
+    // These limits are in bytes. The first two apply to each learner; see leader_output.cpp.
+    std::size_t outputLimit = SIZE_MAX, queueLimit = SIZE_MAX;
+    // Commits wait for the leader's own disk while it is this far behind them.
+    std::size_t unsyncedLimit = SIZE_MAX;
 };
 
 // A transaction that changes the members.
@@ -74,6 +78,7 @@ struct SyncBegun {
 struct MissedAsk {
     LinkId link = 0;
     Zxid after;
+    bool maySnapshot = true; // If false, the learner's DIFF has already begun or ended, so it needs the log.
 };
 
 // From a proposal to one voter's word that it has logged it, also behind the commit. Of one proposal in so
@@ -123,8 +128,8 @@ class Leader {
     // --- Links ---
     void accepted(Instant now, LinkId link);
     void received(Instant now, LinkId link, std::string_view bytes); // any piece of the stream
-    void closed(Instant now, LinkId link);
-    // The driver can take more for a link whose output had piled up (a SNAP stream goes on).
+    void closed(Instant now, LinkId link, const Sentence& why);
+    // Reports that all output for the link has been written, so that the leader can produce more.
     void writable(LinkId link);
 
     // --- The server's part ---
@@ -156,6 +161,8 @@ class Leader {
     Zxid lastProposed() const;
     std::size_t outstanding() const; // proposed and not committed
     std::vector<LearnerStatus> learners() const;
+    // Returns the size in bytes of the longest queue of packets for a learner.
+    std::size_t longestQueue() const;
     // Counts an observer's packets from 0 again, and forgets what was last sent to it.
     void forgetObserversPackets();
     LeaderReady take();

@@ -16,11 +16,9 @@ void Leader::Impl::propose(Zxid zxid, TxnBytes txn) {
     tracer.tell(trace::Proposed{zxid});
     const bool isTimed = zxid.value % TimedAck::kOneIn == 0;
     if (isTimed && !ownTimed) ownTimed = Timed{zxid, now};
-    std::string packet;
-    appendPacket(packet, PacketType::Proposal, zxid, *txn);
     for (auto& [id, link] : links) {
         if (link.observer || link.step < Step::Synchronising) continue;
-        sendPacket(link, PacketType::Proposal, zxid, packet);
+        if (!spills(link)) sendProposal(link, outstanding.back());
         if (isTimed && !link.timed) link.timed = Timed{zxid, now};
         if (link.unacknowledged != Zxid()) continue;
         link.unacknowledged = zxid;
@@ -57,7 +55,10 @@ void Leader::Impl::commitWhatMay() {
     while (phase == Phase::Established && !outstanding.empty()) {
         const Zxid head = outstanding.front().zxid;
         std::set<Sid> have;
-        if (durable >= head) have.insert(options.self);
+        if (durable >= head)
+            have.insert(options.self);
+        else if (unsyncedBytes >= options.unsyncedLimit)
+            return;
         for (const auto& [id, link] : links)
             if (!link.observer && link.step == Step::Synced && link.acknowledged >= head)
                 have.insert(link.sid);
@@ -86,31 +87,35 @@ Sid Leader::Impl::activateChange() {
     return successor;
 }
 
+// The log does not record which server leads after a change, so this commit is never left to a LogRange.
+void Leader::Impl::sendActivation(const LogEntry& entry) {
+    std::string leader;
+    jute::Writer(leader).i64(activateChange());
+    for (auto& [id, link] : links) {
+        if (link.step < Step::Synchronising) continue;
+        if (link.observer) {
+            send(link, PacketType::InformAndActivate, entry.zxid, std::string(leader).append(*entry.txn));
+            continue;
+        }
+        if (link.proposed < entry.zxid) sendProposal(link, entry);
+        send(link, PacketType::CommitAndActivate, entry.zxid, leader);
+    }
+}
+
 void Leader::Impl::commitHead() {
     LogEntry entry = std::move(outstanding.front());
     outstanding.pop_front();
     lastCommitted = entry.zxid;
     tracer.tell(trace::Committed{entry.zxid});
-    const bool activates = entry.zxid == changeZxid;
-    const PacketType commitType = activates ? PacketType::CommitAndActivate : PacketType::Commit;
-    const PacketType informType = activates ? PacketType::InformAndActivate : PacketType::Inform;
-    std::string commit, inform;
-    if (activates) {
-        std::string data;
-        jute::Writer(data).i64(activateChange());
-        appendPacket(commit, commitType, entry.zxid, data);
-        appendPacket(inform, informType, entry.zxid, data.append(*entry.txn));
+    if (entry.zxid == changeZxid) {
+        sendActivation(entry);
     } else {
-        appendPacket(commit, commitType, entry.zxid);
+        for (auto& [id, link] : links)
+            if (link.step >= Step::Synchronising) sendCommit(link, entry);
     }
-    for (auto& [id, link] : links) {
-        if (link.step < Step::Synchronising) continue;
-        if (!link.observer) {
-            sendPacket(link, commitType, entry.zxid, commit);
-            continue;
-        }
-        if (inform.empty()) appendPacket(inform, informType, entry.zxid, *entry.txn);
-        sendPacket(link, informType, entry.zxid, inform);
+    if (entry.zxid > durable) {
+        unsynced.emplace_back(entry.zxid, costOf(*entry.txn));
+        unsyncedBytes += unsynced.back().second;
     }
     const Zxid applied = history.lastProcessed();
     while (!handedOver.empty() && handedOver.front().zxid <= applied)

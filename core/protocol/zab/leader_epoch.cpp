@@ -108,7 +108,7 @@ void Leader::Impl::checkAgreement() {
 }
 
 Fault Leader::Impl::newLeaderAcknowledged(Link& link) {
-    if (link.step != Step::Synchronising || link.snapshot)
+    if (link.step != Step::Synchronising || !link.holding)
         return Core::tr("the peer acknowledged NEWLEADER before the leader sent it");
     link.step = Step::Synced;
     link.unacknowledgedSince = now;
@@ -137,8 +137,8 @@ void Leader::Impl::bringUpToDate(Link& link) {
     link.holding = false;
     link.upToDate = true;
     link.deadline = now + ticks(options.syncLimit);
-    send(link, PacketType::UpToDate, kNoZxid);
-    end(link) += std::exchange(link.held, {});
+    write(link, PacketType::UpToDate, kNoZxid);
+    pump(link);
 }
 
 } // namespace zk::zab

@@ -1,6 +1,6 @@
 // Leader's inside, shared by the files of its activities: leader.cpp (life, links, time), leader_epoch.cpp
 // (discovery and the quorums of the handshake), leader_sync.cpp (bringing a learner to our history),
-// leader_broadcast.cpp.
+// leader_broadcast.cpp, and leader_output.cpp (the queue of each link).
 //
 // Order on a link: until the leader is established nothing but the handshake is sent, and it goes out after
 // the sync of the epochs. What follows NEWLEADER is held back until the learner's ACK, and then goes out
@@ -22,8 +22,7 @@ enum class Step {
     Announced,
     Offered,
     EpochTaken,
-    AskingLog,  // does the log on the disk lead on from where it is?
-    ReadingLog, // it is sent what the log has
+    AskingLog, // does the log on the disk lead on from where it is?
     Synchronising,
     Synced
 };
@@ -34,12 +33,32 @@ struct Timed {
     Instant since{};
 };
 
+// A packet that has not been encoded yet. It shares its transaction with the log and the other links.
+struct QueuedPacket {
+    jute::PacketType type{};
+    Zxid zxid;
+    std::optional<TxnBytes> data;
+};
+
+// The committed transactions in (after, last], which are read from the log when the learner is ready for
+// them.
+struct LogRange {
+    Zxid after, last;
+    bool informs = false; // Each is sent as INFORM instead of PROPOSAL and COMMIT.
+};
+
+using Queued = std::variant<QueuedPacket, LogRange>;
+
 struct Link {
     LinkId id = 0;
     std::string in;                           // received and not yet a whole packet
     Output now, afterSync;                    // to be given out with the next take()
-    Output behindSnapshot;                    // the rest of the sync, up to and with NEWLEADER
-    Output held;                              // waits behind NEWLEADER
+    std::size_t unsent = 0;                   // The bytes encoded since the socket last accepted everything.
+    std::deque<Queued> queue;                 // What follows those bytes, in order.
+    std::size_t queuedBytes = 0;              // The memory that `queue` uses.
+    bool spilling = false;                    // The queue is full, so it records only ranges of the log.
+    std::deque<LogEntry> fromLog;             // Transactions that were read for a LogRange but not yet sent.
+    Zxid proposed;                            // The last uncommitted proposal that was sent or queued.
     bool holding = false;                     // NEWLEADER is given, and its ACK has not come
     std::unique_ptr<SnapshotSource> snapshot; // the SNAP stream under way
     bool logAsked = false;                    // more of the log is on its way to us
@@ -79,13 +98,25 @@ struct Leader::Impl {
     void enter(Phase phase);
     Duration ticks(int count) const { return options.tick * count; }
     Zxid newLeaderZxid() const { return Zxid(epoch, 0); }
-    // Where what is sent next belongs: behind everything that the link has been given so far.
-    Output& end(Link& link) const;
-    // One packet, which is counted; the first takes its bytes.
-    void sendPacket(Link& link, jute::PacketType type, Zxid zxid, std::string_view packet);
-    void send(Link& link, jute::PacketType type, Zxid zxid,
-              std::optional<std::string_view> data = std::nullopt);
     LeaderReady take();
+
+    // leader_output.cpp
+    Output& outputOf(Link& link) const;
+    bool mayWrite(const Link& link) const;
+    // Encodes a packet at once, ahead of everything in the link's queue.
+    void write(Link& link, jute::PacketType type, Zxid zxid, const TxnBytes* data = nullptr);
+    // Sends a packet after everything in the link's queue.
+    void send(Link& link, jute::PacketType type, Zxid zxid, const TxnBytes* data = nullptr);
+    void send(Link& link, jute::PacketType type, Zxid zxid, std::string data);
+    static void sendFromLog(Link& link, const LogRange& range);
+    bool spills(Link& link) const;
+    void sendProposal(Link& link, const LogEntry& entry);
+    void sendCommit(Link& link, const LogEntry& entry);
+    void pump(Link& link);
+    void pumpSnapshot(Link& link);
+    bool pumpRange(Link& link, LogRange& range);
+    void askLog(Link& link, Zxid after);
+    void logRead(Link& link, const std::vector<LogEntry>& entries);
 
     // leader_epoch.cpp
     Fault announced(Link& link, const jute::QuorumPacket& packet);
@@ -104,10 +135,8 @@ struct Leader::Impl {
     void sendDifference(Link& link, Zxid after);
     void sendCommitted(Link& link, const LogEntry& entry);
     void begin(Link& link, jute::PacketType way, Zxid zxid);
-    void askLog(Link& link);
     void missed(Link& link, const std::vector<LogEntry>& entries);
     void startSnapshot(Link& link);
-    void pumpSnapshot(Link& link);
     void startForwarding(Link& link, Zxid after);
     void countSync(Link& link, bool snapshot);
 
@@ -118,6 +147,7 @@ struct Leader::Impl {
     void commitWhatMay();
     void commitHead();
     Sid activateChange();
+    void sendActivation(const LogEntry& entry);
     void answerSyncs();
     Fault steady(Link& link, jute::QuorumPacket& packet);
     void syncFor(LinkId link, std::uint64_t token);
@@ -144,6 +174,10 @@ struct Leader::Impl {
     Sid successor = 0;                // Valid in Phase::HandOver.
     std::deque<LogEntry> outstanding; // proposed, not committed
     std::deque<LogEntry> handedOver;  // committed, and perhaps not yet applied by the server
+    // The zxids and sizes of the transactions that were committed before this server's disk had them.
+    std::deque<std::pair<Zxid, std::size_t>> unsynced;
+    std::size_t unsyncedBytes = 0;
+    Sentence quorumLoss; // The reason to report if the quorum is lost, unless the last follower timed out.
     struct WaitingSync {
         Zxid after;
         LinkId link = 0; // 0: ours

@@ -1,7 +1,8 @@
 // Bringing one learner to our history: DIFF, TRUNC or SNAP, then what was proposed meanwhile, then NEWLEADER.
 //
 // A DIFF comes from the last transactions, which are in memory. A learner that lacks more is first sent what
-// the log on the disk has, piece by piece as it takes them, until memory leads on.
+// the log on the disk has. This file only queues the packets; leader_output.cpp encodes them as the learner
+// reads.
 //
 // A learner that has logged transactions which this leader lacks receives a TRUNC, if it has offered to
 // truncate its log (kTruncationOffer). Any other learner may be an Apache server, which keeps one transaction
@@ -20,8 +21,6 @@ namespace zk::zab {
 using jute::PacketType;
 
 namespace {
-
-constexpr std::size_t kSnapshotPiece = 256 * 1024;
 
 // Has the learner, behind this transaction, only what this epoch's leader proposed?
 bool isOfEpoch(std::int64_t epoch, Zxid committed, Zxid learnersLast) {
@@ -111,7 +110,7 @@ void Leader::Impl::synchronise(Link& link) {
         sendDifference(link, theirs);
     } else if (theirs < least && theirs > Zxid() && theirs >= history.logBegins()) {
         link.step = Step::AskingLog;
-        return askLog(link);
+        return askLog(link, theirs);
     } else {
         return startSnapshot(link);
     }
@@ -124,33 +123,20 @@ void Leader::Impl::begin(Link& link, PacketType way, Zxid zxid) {
     send(link, way, zxid);
 }
 
-void Leader::Impl::askLog(Link& link) {
-    link.logAsked = true;
-    ready.missed.push_back({link.id, link.last});
-}
-
 void Leader::Impl::missed(Link& link, const std::vector<LogEntry>& entries) {
-    const bool begins = link.step == Step::AskingLog;
     link.logAsked = false;
-    if (entries.empty()) {
-        if (begins) return startSnapshot(link);
-        return drop(link.id,
-                    Core::tr("the leader's log does not contain all the transactions that the peer needs"));
-    }
+    if (link.step != Step::AskingLog) return logRead(link, entries);
+    if (entries.empty()) return startSnapshot(link);
     const Zxid last = history.lastProcessed();
-    link.step = Step::ReadingLog;
-    if (begins) begin(link, PacketType::Diff, last);
-    for (const LogEntry& entry : entries) {
-        if (entry.zxid > last) break; // not committed yet
-        sendCommitted(link, entry);
-        link.last = entry.zxid;
-    }
-    link.deadline = now + ticks(options.initLimit + options.syncLimit);
     const auto& log = history.committedLog();
-    if (link.last < (log.empty() ? last : log.front().zxid)) return; // more once this has been written
+    const Zxid inMemory = log.empty() ? last : log.front().zxid;
     link.step = Step::Synchronising;
-    sendDifference(link, link.last);
+    link.fromLog.assign(entries.begin(), entries.end());
+    begin(link, PacketType::Diff, last);
+    sendFromLog(link, {link.last, inMemory});
+    sendDifference(link, inMemory);
     startForwarding(link, last);
+    pump(link);
 }
 
 void Leader::Impl::countSync(Link& link, bool snapshot) {
@@ -167,7 +153,7 @@ void Leader::Impl::sendDifference(Link& link, Zxid after) {
 }
 
 void Leader::Impl::sendCommitted(Link& link, const LogEntry& entry) {
-    send(link, PacketType::Proposal, entry.zxid, *entry.txn);
+    send(link, PacketType::Proposal, entry.zxid, &entry.txn);
     send(link, PacketType::Commit, entry.zxid);
 }
 
@@ -180,21 +166,7 @@ void Leader::Impl::startSnapshot(Link& link) {
     send(link, PacketType::Snap, zxid);
     link.snapshot = std::move(snapshot);
     startForwarding(link, zxid); // waits behind the stream
-    pumpSnapshot(link);
-}
-
-void Leader::Impl::pumpSnapshot(Link& link) {
-    Output& output = phase == Phase::Established ? link.now : link.afterSync;
-    std::string& out = output.bytes;
-    const std::size_t before = out.size();
-    link.deadline = now + ticks(options.initLimit + options.syncLimit);
-    while (out.size() - before < kSnapshotPiece) {
-        if (link.snapshot->next(out)) continue;
-        jute::Writer(out).bytes(kSnapshotTrailer);
-        link.snapshot.reset();
-        output += std::exchange(link.behindSnapshot, {});
-        return;
-    }
+    pump(link);
 }
 
 void Leader::Impl::startForwarding(Link& link, Zxid after) {
@@ -203,11 +175,10 @@ void Leader::Impl::startForwarding(Link& link, Zxid after) {
         if (entry.zxid > after) sendCommitted(link, entry);
     if (!link.observer)
         for (const LogEntry& entry : outstanding) {
-            send(link, PacketType::Proposal, entry.zxid, *entry.txn);
+            sendProposal(link, entry);
             if (link.unacknowledged == Zxid()) link.unacknowledged = entry.zxid;
         }
     send(link, PacketType::NewLeader, newLeaderZxid(), options.config);
-    link.holding = true;
 }
 
 } // namespace zk::zab

@@ -217,6 +217,9 @@ void Learner::tick(Instant now) {
     impl_->now = now;
     if (impl_->stage == Stage::Failed || impl_->stage == Stage::Rebuilding) return;
     if (now < impl_->lastHeard + impl_->patience()) return;
+    if (impl_->diskBehind)
+        return impl_->fail(
+            Core::tr("timed out waiting for this server's disk to log the leader's proposals"));
     impl_->fail(
         Core::tr("timed out waiting for a packet from the leader (server %1)", impl_->options.leader));
 }
@@ -233,16 +236,28 @@ void Learner::installed(Instant now, Result<void> result) {
 
 void Learner::synced(Instant now, Zxid upTo) {
     impl_->now = now;
+    if (impl_->diskBehind) impl_->lastHeard = now;
     for (auto& left = impl_->unsynced; !left.empty() && left.front() <= upTo; left.pop_front())
         impl_->tracer.tell(trace::Acknowledged{impl_->options.self, left.front()});
 }
 
-void Learner::forward(const jute::ForwardedRequest& request, const std::vector<jute::Id>& authinfo) {
-    if (impl_->stage != Stage::Serving) return; // failed in this very turn
+void Learner::setDiskBehind(bool behind) {
+    impl_->diskBehind = behind;
+}
+
+bool Learner::isPaused() const {
+    return impl_->diskBehind ||
+           (impl_->stage == Stage::Rebuilding && impl_->in.size() >= impl_->options.inputLimit);
+}
+
+std::size_t Learner::forward(const jute::ForwardedRequest& request, const std::vector<jute::Id>& authinfo) {
+    if (impl_->stage != Stage::Serving) return 0; // failed in this very turn
     Output& output = impl_->ready.sendNow;
-    output.bytes += jute::encode(jute::QuorumPacket{static_cast<std::int32_t>(PacketType::Request), kNoZxid,
-                                                    jute::encode(request), authinfo});
+    const std::string packet = jute::encode(jute::QuorumPacket{static_cast<std::int32_t>(PacketType::Request),
+                                                               kNoZxid, jute::encode(request), authinfo});
+    output.bytes += packet;
     tellOf(output, {impl_->options.leader, PacketType::Request, kNoZxid}, impl_->tracer);
+    return costOf(packet);
 }
 
 void Learner::revalidate(SessionId session, std::int32_t timeoutMs) {

@@ -22,6 +22,7 @@ struct LearnerOptions {
     Duration tick{};
     int initLimit = 10, syncLimit = 5;
     std::int32_t packetDataLimit = jute::kPacketDataLimit;
+    std::size_t inputLimit = SIZE_MAX; // The bytes that are buffered while the disk truncates or installs.
 };
 
 struct LearnerReady {
@@ -55,9 +56,15 @@ class Learner {
     void installed(Instant now, Result<void> result);
     // Our log is durable up to and with this zxid.
     void synced(Instant now, Zxid upTo);
+    // Reports whether too many transactions are waiting for the disk.
+    void setDiskBehind(bool behind);
+    // Returns true if the link should not be read until the disk has caught up. Meanwhile, the learner times
+    // out only if the disk makes no progress.
+    bool isPaused() const;
 
     // --- The server's part, once established ---
-    void forward(const jute::ForwardedRequest& request, const std::vector<jute::Id>& authinfo);
+    // Sends a request to the leader, and returns what its packet counts against a limit in bytes.
+    std::size_t forward(const jute::ForwardedRequest& request, const std::vector<jute::Id>& authinfo);
     void revalidate(SessionId session, std::int32_t timeoutMs);
     // A client of ours was heard from; told to the leader with the next PING.
     void touch(SessionId session, std::int32_t timeoutMs);

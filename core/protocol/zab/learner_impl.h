@@ -66,6 +66,7 @@ struct Learner::Impl {
     Zxid lastLogged; // with what is queued for NEWLEADER
     Zxid rebuildTo;  // what the log ends with once the disk has rebuilt
     std::string in;
+    bool diskBehind = false;
     TxnRoom txnRoom;
     std::deque<LogEntry> pending;              // proposed, not committed
     std::vector<LogEntry> early;               // committed before NEWLEADER

@@ -44,6 +44,13 @@ struct LogEntry {
     TxnBytes txn;
 };
 
+// Returns what a transaction or a request counts against a limit in bytes. It includes an allowance for the
+// server's bookkeeping, so that a limit also bounds the memory of many small ones.
+inline std::size_t costOf(std::string_view bytes) {
+    constexpr std::size_t kBookkeepingBytes = 128;
+    return bytes.size() + kBookkeepingBytes;
+}
+
 // --- Duties of the disk ---
 struct Append {
     LogEntry entry;
@@ -75,11 +82,6 @@ struct Output {
     std::vector<trace::PacketSent> packets;
 
     bool empty() const { return bytes.empty(); }
-    Output& operator+=(const Output& more) {
-        bytes += more.bytes;
-        packets.insert(packets.end(), more.packets.begin(), more.packets.end());
-        return *this;
-    }
 };
 
 struct Send {

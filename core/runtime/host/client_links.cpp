@@ -10,7 +10,7 @@ namespace zk::host {
 namespace {
 
 // Watch events go on for a client that does not read its answers; beyond this it is closed.
-constexpr std::size_t kUnreadLimit = 64 * 1024 * 1024;
+constexpr std::size_t kUnreadLimit = config::BufferLimits().clientUnread;
 
 // Returns the session that a ConnectRequest at the start of `bytes` resumes, or 0 if there is none yet.
 SessionId resumedSession(std::string_view bytes) {
@@ -122,6 +122,13 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
 
     void drained() override { faulty ? forwardOutput() : outputTaken(); }
 
+    void progressed() override {
+        if (paused || outputPaused) owner.turn_.node().outputRead(*this);
+    }
+
+    // Returns the size of the node's output that has not left `out` yet.
+    std::size_t unsent() const { return faulty ? out.size() : stream->unsent(); }
+
     void outputTaken() {
         if (listing && !closing) owner.turn_.again();
         if (!outputPaused || closing) return;
@@ -232,7 +239,7 @@ void ClientLinks::written(Connection& connection) {
     if (connection.gone) return;
     if (connection.closing) {
         if (!connection.faulty) connection.stream->closeWhenWritten(kClosePatience);
-    } else if (connection.out.size() > kUnreadLimit) {
+    } else if (connection.unsent() > kUnreadLimit) {
         turn_.log(trace::Severity::Warning,
                   Core::tr("disconnected client %1: it is not reading its responses",
                            hostAndPort(connection.address, connection.port)));

@@ -23,6 +23,43 @@ bool endsSnapshot(const std::vector<server::StoreDuty>& duties) {
     });
 }
 
+// Decides when to return the heap memory that large transactions have used. They are freed when enough small
+// ones have pushed them out of the committed log. The buffers that held their copies are free once writes
+// stop.
+class HeapRelease {
+  public:
+    static constexpr Duration kIdleTime = std::chrono::seconds(1);
+
+    explicit HeapRelease(const config::ServerConfig& config) : keptCount_(config.commitLogCount) {}
+
+    // Counts a batch. Returns true if the memory should be released now.
+    bool logged(const std::vector<server::StoreDuty>& duties) {
+        for (const server::StoreDuty& duty : duties) {
+            const auto* const append = std::get_if<server::AppendTxn>(&duty);
+            if (append == nullptr) continue;
+            const bool large = append->txn->size() > kLargeBytes;
+            smallSince_ = large ? 0 : smallSince_ + 1;
+            if (large) largeBytes_ += append->txn->size();
+            if (large) awaitsIdle_ = largeBytes_ >= kWorthBytes;
+        }
+        // The count is doubled because a transaction is committed some time after it is logged.
+        if (largeBytes_ < kWorthBytes || smallSince_ / 2 <= keptCount_) return false;
+        largeBytes_ = 0;
+        awaitsIdle_ = true;
+        return true;
+    }
+    // Returns true if the memory should be released once nothing has been logged for kIdleTime.
+    bool awaitsIdle() const { return awaitsIdle_; }
+    void releasedWhenIdle() { awaitsIdle_ = false; }
+
+  private:
+    static constexpr std::size_t kLargeBytes = 8 * 1024, kWorthBytes = 16 * config::BufferLimits::kMiB;
+
+    const std::size_t keptCount_;
+    std::size_t largeBytes_ = 0, smallSince_ = 0;
+    bool awaitsIdle_ = false;
+};
+
 } // namespace
 
 DiskQueue::DiskQueue(std::unique_ptr<storage::Store> store, config::ServerConfig config,
@@ -129,8 +166,16 @@ void DiskQueue::runSnapshots() {
 
 void DiskQueue::run() {
     std::unique_lock lock(mutex_);
+    HeapRelease heap(config_);
+    const auto hasWork = [this] { return ending_ || !waiting_.empty(); };
     for (;;) {
-        changed_.wait(lock, [this] { return ending_ || !waiting_.empty(); });
+        if (heap.awaitsIdle() && !changed_.wait_for(lock, HeapRelease::kIdleTime, hasWork)) {
+            heap.releasedWhenIdle();
+            lock.unlock();
+            giveBackFreedMemory();
+            lock.lock();
+        }
+        changed_.wait(lock, hasWork);
         if (ending_) return;
         next_.came(net::now());
         std::vector<Batch> taken = gather();
@@ -148,7 +193,8 @@ void DiskQueue::run() {
         }
         std::vector<server::StoreDuty> background = takeBackground(duties);
         done.performed = server::perform(*store_, config_, duties);
-        const bool failed = done.performed.result.has_error(), frees = endsSnapshot(duties);
+        const bool failed = done.performed.result.has_error(),
+                   frees = heap.logged(duties) || endsSnapshot(duties);
         duties =
             {}; // before anybody hears of it: so the transactions' memory is given back where it was taken
 

@@ -3,6 +3,7 @@
 #include "election/connection.h"
 #include "election/courier.h"
 #include "host/delay_line.h"
+#include "net/clock.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,6 +15,11 @@ namespace {
 constexpr std::size_t kPeerLimit = 255;    // servers that we keep a queue for
 // While this many delayed bytes of a peer are waiting, its messages are dropped. An election repeats them.
 constexpr std::size_t kDelayedVotesLimit = 1024 * 1024;
+// A connection fails if a message is not acknowledged within this time, or within cnxTimeout if that is
+// longer.
+constexpr Duration kLeastAcknowledgementTimeout = std::chrono::seconds(5);
+// The shortest time between the starts of two attempts to reach a member that does not respond.
+constexpr Duration kRedialInterval = std::chrono::seconds(1);
 
 // "host:port" or "[v6]:port", as a handshake says it. Null for what cannot be dialled.
 std::optional<config::Endpoint> endpoint(std::string_view text) {
@@ -38,7 +44,10 @@ struct ElectionLinks::Connection : net::StreamUser {
         : owner(of), peer(to), stream(std::move(open)), dialled(byUs) {}
     void received(std::string_view bytes) override { owner.received(peer, bytes); }
     void drained() override { owner.pump(peer); }
-    void lost(const Sentence& why) override { owner.down(peer, why); }
+    void lost(const Sentence& why) override {
+        owner.down(peer, why);
+        owner.redialLater(peer, net::now()); // If the peer is replacing the connection, it dials first.
+    }
 
     ElectionLinks& owner;
     Peer& peer;
@@ -60,6 +69,8 @@ struct ElectionLinks::Peer {
     std::unique_ptr<Connection> connection;
     std::unique_ptr<PeerHandshake> dial;
     bool calledMeanwhile = false; // it waits for our call, which may have set out before it listened
+    Instant dialledAt{};
+    std::unique_ptr<net::Timer> redial; // Null unless another attempt to connect has been scheduled.
     election::Courier courier;
     std::unique_ptr<DelayLine> delayed; // Null until one of its messages is delayed.
     Sentence trouble; // why the last attempt to connect failed: told once
@@ -167,6 +178,8 @@ void ElectionLinks::dial(Sid to) {
     Peer& peer = peers_.at(to);
     if (peer.connection || peer.dial || peer.where.port == 0) return;
     peer.triedPending = false;
+    peer.dialledAt = net::now();
+    peer.redial.reset();
     dial(peer, peer.where);
 }
 
@@ -190,11 +203,24 @@ void ElectionLinks::dialled(Sid to, Result<PeerStream> opened) {
                       Core::tr("cannot reach the election port of server %1: %2", to, why));
         peer.trouble = why;
         turn_.node().electionUndelivered(to);
+        // A server that is not running dials the others when it starts, and one that rejects us would do so
+        // again.
+        if (opened.error().code != boost::system::errc::connection_refused &&
+            opened.error().code != peerHandshakeFailed())
+            redialLater(peer, peer.dialledAt);
         return;
     }
     peer.trouble = {};
     // Otherwise the connection is closed. The peer has the larger ID, and now knows that it must dial back.
     if (election::afterDialling(self_, to) == election::Connection::Keep) adopt(to, std::move(*opened), true);
+}
+
+void ElectionLinks::redialLater(Peer& peer, Instant since) {
+    if (!peer.isMember || cuts_.has(peer.sid)) return;
+    peer.redial = std::make_unique<net::Timer>(loop_);
+    peer.redial->at(since + kRedialInterval, [this, sid = peer.sid] {
+        if (turn_.node().state() == trace::ServerState::Looking) dial(sid);
+    });
 }
 
 void ElectionLinks::accepted(PeerStream opened) {
@@ -234,6 +260,7 @@ void ElectionLinks::adopt(Sid sid, PeerStream opened, bool dialledByUs) {
     Peer& peer = peers_.at(sid);
     replace(peer);
     peer.dial.reset();
+    opened.stream->limitRetransmission(std::max(connectPatience_, kLeastAcknowledgementTimeout));
     if (keepAlive_) opened.stream->keepAlive();
     peer.connection = std::make_unique<Connection>(*this, peer, std::move(opened.stream), dialledByUs);
     Connection& connection = *peer.connection;

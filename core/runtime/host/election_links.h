@@ -2,6 +2,10 @@
 // "Connections"). The server with the larger id keeps the connection that it opened; the other one's is
 // closed, and dialled back. For each peer one message waits at most, and the latest wins; a new connection
 // starts with the last message where none waits.
+//
+// After a network partition, TCP would resend a vote only when its retransmission timer fires, which can take
+// minutes. So a connection fails once a message has not been acknowledged for a few seconds, and a server
+// without a leader keeps dialling the members that it cannot reach.
 #pragma once
 
 #include "host/peer_gate.h"
@@ -37,6 +41,7 @@ class ElectionLinks {
     void dial(Sid to);
     void dial(Peer& peer, const config::Endpoint& where);
     void dialled(Sid to, Result<PeerStream> opened);
+    void redialLater(Peer& peer, Instant since);
     void accepted(PeerStream opened);
     void adopt(Sid sid, PeerStream opened, bool dialledByUs);
     void drop(Peer& peer);

@@ -11,7 +11,6 @@ namespace {
 
 constexpr Duration kConnectPatience = std::chrono::seconds(5);
 constexpr std::size_t kLinkLimit = 512; // learners, and connections that have not said who they are
-constexpr std::size_t kPeerOutputLimit = 512 * 1024 * 1024; // bytes for one link that does not read
 
 } // namespace
 
@@ -45,8 +44,8 @@ struct QuorumLinks::Link : net::StreamUser {
     }
     // Pauses or resumes reading. Precondition: this server opened the connection.
     void steer() {
-        const bool waits =
-            owner.cuts_.unheard.contains(*dialled) || delayedIn.bytes() > kDelayedPeerInputLimit;
+        const bool waits = owner.paused_ == id || owner.cuts_.unheard.contains(*dialled) ||
+                           delayedIn.bytes() > kDelayedPeerInputLimit;
         waits ? stream->pause() : stream->resume();
     }
     void drained() override {
@@ -171,14 +170,11 @@ void QuorumLinks::finish(server::Ready& ready) {
             out += one.bytes;
         written.insert(one.link);
     }
-    for (const server::LinkId id : written) {
-        const auto found = links_.find(id);
-        if (found == links_.end()) continue;
-        if (found->second->output().size() + found->second->delayedOut.bytes() > kPeerOutputLimit)
-            lose(id, Core::tr("the peer is not reading the data sent to it"));
-        else
-            found->second->flush();
-    }
+    for (const server::LinkId id : written)
+        if (const auto found = links_.find(id); found != links_.end()) found->second->flush();
+    if (const server::LinkId before = std::exchange(paused_, ready.pausedLink); before != paused_)
+        for (const server::LinkId id : {before, paused_})
+            if (const auto found = links_.find(id); found != links_.end()) found->second->steer();
     for (const server::LinkId id : ready.hangUp) {
         dials_.erase(id);
         const auto found = links_.find(id);

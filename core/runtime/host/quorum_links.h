@@ -45,6 +45,7 @@ class QuorumLinks {
     std::map<Sid, config::Endpoint> peers_;
     std::unique_ptr<net::Listener> listener_;
     server::LinkId lastIncoming_ = std::uint64_t{1} << 63;
+    server::LinkId paused_ = 0; // The link that the node does not want to read, or 0.
     std::map<server::LinkId, std::unique_ptr<Link>> links_;
     std::map<server::LinkId, std::unique_ptr<PeerHandshake>> dials_;
     std::vector<std::unique_ptr<Link>> gone_; // until the end of the turn: their calls may still be under way

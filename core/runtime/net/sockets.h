@@ -86,6 +86,9 @@ class StreamUser {
     virtual void handshakeFailed(TlsFault) {}
     // Everything that stood in `out` has been written.
     virtual void drained() {}
+    // The socket was full, and has room again because the peer has read. It must not close or destroy the
+    // stream.
+    virtual void progressed() {}
     // The connection is gone, also where closeWhenWritten() has finished; the last call. Who has only closed
     // its half of it is written what stands in `out` first.
     virtual void lost(const Sentence& why) = 0;
@@ -112,6 +115,7 @@ class Stream {
     void secure(Security security);
     // Reads from here on. `out` holds what is to be written, in order; flush() takes it away from the front
     // as the socket takes it. Both outlive the stream or its close().
+    // While `out` is not empty, it may start with bytes that were already sent, so only append to it.
     // Once any TLS handshake is complete and `out` is empty, another call hands the stream to a new user.
     void start(StreamUser& user, std::string& out);
     // One non-blocking write; what the socket does not take follows as soon as it can.
@@ -130,6 +134,12 @@ class Stream {
     const TlsSession* tls() const;
     // SO_KEEPALIVE: the system asks a silent peer whether it is there.
     void keepAlive();
+    // Makes the connection fail if the peer's system does not acknowledge sent data within this time.
+    // Otherwise TCP retries for minutes, at growing intervals. It does nothing if the system lacks this
+    // option.
+    void limitRetransmission(Duration timeout);
+    // Returns the number of bytes in `out` that have not been sent yet.
+    std::size_t unsent() const;
 
     const std::string& address() const; // the peer's, "127.0.0.1"
     std::uint16_t port() const;

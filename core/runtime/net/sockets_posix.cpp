@@ -2,7 +2,12 @@
 
 #include <boost/asio/local/stream_protocol.hpp>
 
+#include <algorithm>
+#include <climits>
+
 #include <fcntl.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 
 namespace zk::net {
 
@@ -28,6 +33,17 @@ Sentence withNoRouteAdvice(const Sentence& cause) {
 }
 
 void reportRefusalAtOnce(Stream::Impl::tcp::socket&) {}
+
+void setRetransmissionTimeout([[maybe_unused]] Stream::Impl::tcp::socket& socket,
+                              [[maybe_unused]] std::chrono::seconds timeout) {
+#if defined(TCP_USER_TIMEOUT)
+    const auto ms = static_cast<int>(std::min<std::int64_t>(timeout.count() * 1000, INT_MAX));
+    ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &ms, sizeof ms);
+#elif defined(TCP_RXT_CONNDROPTIME)
+    const auto seconds = static_cast<int>(timeout.count());
+    ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_RXT_CONNDROPTIME, &seconds, sizeof seconds);
+#endif
+}
 
 void keepFromChildren(Stream::Impl::tcp::socket::native_handle_type socket) {
     ::fcntl(socket, F_SETFD, FD_CLOEXEC);

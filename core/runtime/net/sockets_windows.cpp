@@ -29,6 +29,13 @@ void reportRefusalAtOnce(Stream::Impl::tcp::socket& socket) {
              nullptr, nullptr);
 }
 
+void setRetransmissionTimeout(Stream::Impl::tcp::socket& socket, std::chrono::seconds timeout) {
+    constexpr int maxRetransmissionTime = 5; // TCP_MAXRT, which older MinGW headers lack.
+    const auto seconds = static_cast<DWORD>(timeout.count());
+    ::setsockopt(socket.native_handle(), IPPROTO_TCP, maxRetransmissionTime,
+                 reinterpret_cast<const char*>(&seconds), sizeof seconds);
+}
+
 void keepFromChildren(Stream::Impl::tcp::socket::native_handle_type socket) {
     SetHandleInformation(reinterpret_cast<HANDLE>(static_cast<SOCKET>(socket)), HANDLE_FLAG_INHERIT, 0);
 }

@@ -14,6 +14,9 @@ using boost::system::error_code;
 namespace {
 
 constexpr std::size_t kKeepCapacity = 256 * 1024; // an idle `out` keeps no more memory than this
+// Sent bytes stay in `out` until they exceed both this size and the unsent bytes. A smaller buffer is
+// therefore never moved, and moving a larger one costs less than sending it.
+constexpr std::size_t kKeepSentBytes = 2 * 1024 * 1024;
 // How long the other side may take to accept what stands in `out` after it has closed its own half.
 constexpr Duration kHalfOpenPatience = std::chrono::seconds(5);
 constexpr std::size_t kTlsRecordBytes = 16 * 1024;          // The most plain text that a TLS record holds.
@@ -170,26 +173,26 @@ void Stream::Impl::write() {
     if (user == nullptr || waiting || out->empty()) return settle();
     if (guarded) return writeGuarded();
     error_code error;
-    const std::size_t size = socket.write_some(asio::buffer(*out), error);
+    const std::size_t size = socket.write_some(asio::buffer(*out) + sent, error);
     if (error && error != asio::error::would_block) return end(sentence(error));
     written(size);
 }
 
 void Stream::Impl::writeGuarded() {
     if (phase != Phase::Open) return;
-    if (out->size() > kTlsRecordBytes || !batch_.empty()) return writeBatches();
+    if (out->size() - sent > kTlsRecordBytes || !batch_.empty()) return writeBatches();
     std::size_t size = 0;
-    const TlsSession::Step step = session->write(*out, size);
+    const TlsSession::Step step = session->write(std::string_view(*out).substr(sent), size);
     if (step == TlsSession::Step::Closed || step == TlsSession::Step::Failed) return end(session->fault());
     written(size);
 }
 
 // OpenSSL would make one system call for each record. This function collects several records first.
 void Stream::Impl::writeBatches() {
-    std::size_t sent = 0;
-    while (sent < out->size()) {
+    std::size_t size = 0;
+    while (sent + size < out->size()) {
         if (batch_.empty()) {
-            const std::string_view plain = std::string_view(*out).substr(sent, kTlsBatchBytes);
+            const std::string_view plain = std::string_view(*out).substr(sent + size, kTlsBatchBytes);
             batch_.reserve(plain.size() + kTlsBatchOverhead);
             batching_ = true;
             const TlsSession::Step step = session->write(plain, batchCovers_);
@@ -200,27 +203,30 @@ void Stream::Impl::writeBatches() {
         batch_.erase(0, socket.write_some(asio::buffer(batch_), error));
         if (error && error != asio::error::would_block) return end(sentence(error));
         if (!batch_.empty()) break;
-        sent += batchCovers_;
+        size += batchCovers_;
     }
     if (batch_.empty()) batch_.shrink_to_fit();
-    written(sent);
+    written(size);
 }
 
 // So much of `out` has gone.
 void Stream::Impl::written(std::size_t size) {
-    if (size == out->size()) {
+    sent += size;
+    if (sent == out->size()) {
+        sent = 0;
         out->clear();
         if (out->capacity() > kKeepCapacity) out->shrink_to_fit();
         user->drained();
         return settle();
     }
-    out->erase(0, size);
+    if (sent > kKeepSentBytes && sent > out->size() - sent) out->erase(0, std::exchange(sent, 0));
     waiting = true;
     awaitWritable(&Impl::writable);
 }
 
 void Stream::Impl::writable() {
     waiting = false;
+    user->progressed();
     write();
 }
 
@@ -344,6 +350,14 @@ void Stream::close() {
 void Stream::keepAlive() {
     error_code ignored;
     impl_->socket.set_option(asio::socket_base::keep_alive(true), ignored);
+}
+
+void Stream::limitRetransmission(Duration timeout) {
+    setRetransmissionTimeout(impl_->socket, std::chrono::ceil<std::chrono::seconds>(timeout));
+}
+
+std::size_t Stream::unsent() const {
+    return impl_->out != nullptr ? impl_->out->size() - impl_->sent : 0;
 }
 
 bool Stream::isOpen() const {

@@ -43,6 +43,7 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
     Timer deadline; // of the handshake, then of a close
     StreamUser* user = nullptr;
     std::string* out = nullptr;
+    std::size_t sent = 0; // This many bytes at the start of `out` have been sent but not yet removed.
     std::string address;
     std::uint16_t port = 0;
     bool reading = false, waiting = false, paused = false, closing = false;
@@ -68,7 +69,7 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
     void settle();
     void end(const Sentence& why);
 
-    // TLS records that the socket has not yet accepted. The first `batchCovers_` bytes of `out` are their
+    // TLS records that the socket has not yet accepted. The next `batchCovers_` bytes of `out` are their
     // plain text, which stays in `out` until the whole batch has been sent.
     std::string batch_;
     std::size_t batchCovers_ = 0;
@@ -89,6 +90,8 @@ Sentence deniedPortAdvice();
 // Call before connecting to a loopback address. Otherwise Windows retries a refused connection for two
 // seconds.
 void reportRefusalAtOnce(Stream::Impl::tcp::socket& socket);
+// Implements Stream::limitRetransmission().
+void setRetransmissionTimeout(Stream::Impl::tcp::socket& socket, std::chrono::seconds timeout);
 // Makes `socket` a connection to the Unix socket at `path`. Errors: operation_not_supported, and the
 // system's.
 boost::system::error_code connectLocally(Stream::Impl::tcp::socket& socket, const std::string& path);

@@ -20,6 +20,7 @@ constexpr Promise kPromises[] = {
     {"reads never go back in time", readsNeverGoBack},
     {"watch events arrive before the changed data", aWatchComesBeforeTheReply},
     {"valid requests are not rejected", nothingIsRefusedWithoutReason},
+    {"queues stay within their limits", queuesStayWithinTheirLimits},
 };
 
 } // namespace

@@ -76,5 +76,6 @@ std::unique_ptr<Checker> aSessionIsServedInOrder();
 std::unique_ptr<Checker> readsNeverGoBack();
 std::unique_ptr<Checker> aWatchComesBeforeTheReply();
 std::unique_ptr<Checker> nothingIsRefusedWithoutReason();
+std::unique_ptr<Checker> queuesStayWithinTheirLimits();
 
 } // namespace zk::sim

@@ -34,6 +34,7 @@ struct World::Machine : trace::Sink {
     std::vector<server::StoreDuty> batch;                   // on its way to the disk
     std::uint64_t batchNumber = 0;                          // of that one, or of the last
     bool diskHeld = false;                                  // the disk does nothing unless by workDisk()
+    server::LinkId pausedLink = 0;                          // The server does not read from this link.
     Instant wakeAt = kNever;
     std::uint64_t nextLink = 1ULL << 63;
 };

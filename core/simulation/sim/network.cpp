@@ -6,8 +6,17 @@
 
 namespace zk::sim {
 
+namespace {
+
+constexpr std::size_t kSegmentBytes =
+    1460; // A connection with limited bandwidth delivers pieces of this size.
+// A real socket is writable while data is in flight. So a sender is also notified after this many bytes.
+constexpr std::size_t kSocketBufferBytes = std::size_t{512} * 1024;
+
+} // namespace
+
 Network::Network(NetworkOptions options, Scheduler& scheduler, Rng rng, NetworkEnds& ends)
-    : options_(options), scheduler_(scheduler), rng_(rng), ends_(ends) {}
+    : options_(std::move(options)), scheduler_(scheduler), rng_(rng), ends_(ends) {}
 
 Duration Network::delay() {
     const auto span = static_cast<std::uint64_t>((options_.delayMax - options_.delayMin).count());
@@ -32,6 +41,10 @@ void Network::dial(Sid from, std::uint64_t link, Sid to) {
 void Network::push(const PipePtr& pipe, int to, Chunk chunk) {
     Direction& direction = pipe->ends[to].inbound;
     direction.last = std::max(direction.last, scheduler_.now() + delay());
+    if (const auto rate = options_.bandwidthTo.find(pipe->ends[to].sid); rate != options_.bandwidthTo.end())
+        direction.last += Duration(std::chrono::seconds(1)) * static_cast<std::int64_t>(chunk.bytes.size()) /
+                          static_cast<std::int64_t>(rate->second);
+    direction.bytes += chunk.bytes.size();
     if (!chunk.close)
         tell({.from = pipe->ends[1 - to].sid,
               .to = pipe->ends[to].sid,
@@ -50,9 +63,12 @@ void Network::pump(const PipePtr& pipe, int to) {
     End& sender = pipe->ends[1 - to];
     Direction& direction = receiver.inbound;
     while (direction.due > 0 && !direction.chunks.empty() && !isCut(sender.sid, receiver.sid)) {
+        if (receiver.open && !at(receiver.sid).isReading(receiver.sid, receiver.link)) return;
         --direction.due;
         Chunk chunk = std::move(direction.chunks.front());
         direction.chunks.pop_front();
+        direction.bytes -= chunk.bytes.size();
+        direction.unreported += chunk.bytes.size();
         if (!receiver.open) continue;
         if (chunk.close) {
             receiver.open = false;
@@ -61,7 +77,9 @@ void Network::pump(const PipePtr& pipe, int to) {
         } else {
             if (tamper_) tamper_(sender.sid, receiver.sid, chunk.bytes);
             at(receiver.sid).received(receiver.sid, receiver.link, std::move(chunk.bytes));
-            if (direction.chunks.empty() && sender.open) at(sender.sid).writable(sender.sid, sender.link);
+            if (!direction.chunks.empty() && direction.unreported < kSocketBufferBytes) continue;
+            direction.unreported = 0;
+            if (sender.open) at(sender.sid).writable(sender.sid, sender.link);
         }
     }
 }
@@ -70,7 +88,22 @@ void Network::send(Sid from, std::uint64_t link, std::string bytes) {
     const auto found = pipes_.find({from, link});
     if (found == pipes_.end()) return; // it has just broken; the node learns of it by closed()
     const auto [pipe, end] = found->second;
-    push(pipe, 1 - end, {std::move(bytes), false});
+    if (!options_.bandwidthTo.contains(pipe->ends[1 - end].sid))
+        return push(pipe, 1 - end, {std::move(bytes), false});
+    for (std::size_t offset = 0; offset < bytes.size(); offset += kSegmentBytes)
+        push(pipe, 1 - end, {bytes.substr(offset, kSegmentBytes), false});
+}
+
+void Network::readOn() {
+    for (auto [key, value] : std::map(pipes_))
+        pump(value.first, value.second);
+}
+
+std::size_t Network::mostInFlight(Sid from) const {
+    std::size_t most = 0;
+    for (const auto& [key, value] : pipes_)
+        if (key.first == from) most = std::max(most, value.first->ends[1 - value.second].inbound.bytes);
+    return most;
 }
 
 void Network::hangUp(Sid from, std::uint64_t link) {
@@ -160,8 +193,7 @@ void Network::partition(const std::set<Sid>& side) {
 // Where a cut is mended, what waited arrives, and the connection between the election ports is a new one.
 void Network::setCuts(Cuts cuts) {
     const Cuts before = std::exchange(cuts_, std::move(cuts));
-    for (auto [key, value] : std::map(pipes_))
-        pump(value.first, value.second);
+    readOn();
     for (const auto& [pair, courier] : couriers_)
         if (before.contains(pair) || before.contains({pair.second, pair.first}))
             connectElection(pair.first, pair.second);

@@ -24,6 +24,8 @@ namespace zk::sim {
 struct NetworkOptions {
     Duration delayMin = std::chrono::microseconds(100), delayMax = std::chrono::milliseconds(3);
     double electionLoss = 0.02; // the chance that an election message is lost
+    // The bandwidth of each quorum connection to these servers, in bytes per second. Others are unlimited.
+    std::map<Sid, std::size_t> bandwidthTo = {};
 };
 
 // A message that a server sends another, told as it leaves.
@@ -47,6 +49,8 @@ class NetworkEnds {
     virtual bool canAddress(Sid /*from*/, Sid /*to*/, trace::Port /*port*/) const { return true; }
     // A connection reached this server; the id that it has there.
     virtual std::uint64_t accepted(Sid at, Sid from) = 0;
+    // Returns false while the server does not read from the link. Call Network::readOn() when that ends.
+    virtual bool isReading(Sid /*at*/, std::uint64_t /*link*/) const { return true; }
     virtual void connected(Sid at, std::uint64_t link) = 0;
     virtual void received(Sid at, std::uint64_t link, std::string bytes) = 0;
     virtual void writable(Sid at, std::uint64_t link) = 0;
@@ -64,6 +68,11 @@ class Network {
     void send(Sid from, std::uint64_t link, std::string bytes);
     void hangUp(Sid from, std::uint64_t link);
     void sendElection(Sid from, Sid to, std::string payload);
+    // Delivers the bytes that have been waiting for a server to read them.
+    void readOn();
+    // Returns the largest number of bytes that the server has sent on one connection and that have not
+    // arrived.
+    std::size_t mostInFlight(Sid from) const;
 
     // The server is gone, with its connections.
     void crashed(Sid sid);
@@ -101,6 +110,8 @@ class Network {
         std::deque<Chunk> chunks;
         std::size_t due = 0; // chunks whose delay is over; more than none only while a partition holds them
         Instant last{};      // when the latest chunk arrives
+        std::size_t bytes = 0;      // The size of `chunks`.
+        std::size_t unreported = 0; // The bytes delivered since the sender was last told that it can write.
     };
     struct End {
         Sid sid = 0;

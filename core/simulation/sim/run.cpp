@@ -18,6 +18,29 @@ namespace zk::sim {
 
 namespace {
 
+bool hasTinyLimits(std::uint64_t seed) {
+    return seed % 13 == 6 || seed % 13 == 12;
+}
+
+// Makes each queue hold at most a few large values, and gives the servers different bandwidths.
+void applyTinyLimits(WorldOptions& world) {
+    Rng rng(world.seed ^ 0xB17E5);
+    const auto upTo = [&rng](std::size_t values) {
+        return static_cast<std::size_t>(1 + rng.below(values * SimClient::kLargestValue));
+    };
+    config::BufferLimits& limits = world.buffers;
+    limits.clientRequests = upTo(6);
+    limits.clientOutput = upTo(2);
+    limits.writes = upTo(3);
+    limits.diskBacklog = upTo(3);
+    limits.diskBatch = 2 * SimClient::kLargestValue + upTo(2);
+    limits.committedLog = upTo(3);
+    limits.learnerOutput = SimClient::kLargestValue / 2 + upTo(2);
+    limits.learnerQueue = upTo(4);
+    for (Sid sid = 1; sid <= world.servers + world.observers + world.spares + world.joiners; ++sid)
+        world.network.bandwidthTo[sid] = rng.chance(0.4) ? 60'000 : 2'000'000;
+}
+
 WorldOptions worldOf(const RunOptions& options) {
     WorldOptions world;
     world.seed = options.seed;
@@ -34,6 +57,7 @@ WorldOptions worldOf(const RunOptions& options) {
     world.configure = [kind = options.seed % 11](config::ServerConfig& config) {
         config.offersTruncation = kind >= 6 || (kind >= 3 && config.self.value_or(1) % 2 == 0);
     };
+    if (hasTinyLimits(options.seed)) applyTinyLimits(world);
     if (options.shape) options.shape(world);
     return world;
 }
@@ -85,8 +109,9 @@ class Users {
   public:
     Users(World& world, Witness& witness, const RunOptions& options, bool readOnly, Rng& rng) {
         for (int number = 0; number < options.clients; ++number)
-            clients_.push_back(
-                std::make_unique<SimClient>(world, witness, number, options.clients, rng.fork()));
+            clients_.push_back(std::make_unique<SimClient>(
+                world, witness, number, options.clients, rng.fork(),
+                hasTinyLimits(options.seed) && number < SimClient::kHeavyClients));
         for (int number = 0; readOnly && number < kReaders; ++number)
             readers_.push_back(std::make_unique<SimReader>(world, number, rng.fork()));
     }
@@ -106,6 +131,17 @@ class Users {
         for (const auto& reader : readers_)
             reader->stop();
         if (reconfigurer_) reconfigurer_->stop();
+    }
+    // Lets each client send one more pipeline. Returns what went wrong, or an empty string.
+    std::string runLastPipelines(World& world) {
+        for (const auto& client : clients_)
+            client->startLastPipeline();
+        const auto allDone = [this] { return std::ranges::all_of(clients_, &SimClient::isDone); };
+        const bool done = world.runUntil(allDone, std::chrono::seconds(60));
+        stop();
+        if (std::ranges::any_of(clients_, &SimClient::wasDisconnected))
+            return "a client was disconnected although it was reading its responses";
+        return done || !world.faults().empty() ? "" : "requests were not answered within a minute";
     }
     void report(const World& world, bool recovered, Outcome& outcome) const {
         for (const auto& client : clients_)
@@ -127,6 +163,15 @@ class Users {
     std::optional<Reconfigurer> reconfigurer_;
 };
 
+// Loads an ensemble that has recovered. Without faults, every request must be answered and no link may close.
+// `lostLink` is where the run's listener records the last quorum link that went down.
+void checkProgress(World& world, Users& users, std::string& lostLink, Outcome& outcome) {
+    lostLink.clear();
+    const std::string problem = users.runLastPipelines(world);
+    for (const std::string& violation : {problem, lostLink})
+        if (!violation.empty()) outcome.violations.push_back("load alone causes no outage: " + violation);
+}
+
 } // namespace
 
 Outcome run(const RunOptions& options) {
@@ -139,9 +184,12 @@ Outcome run(const RunOptions& options) {
     Checkers checkers(world);
     TraceHash hash;
     Zxid newest;
+    std::string lostLink;
     world.onEvent([&](const trace::Event& event) {
         checkers.event(event);
         if (options.hashesTrace) hash.add(event);
+        if (const auto* const down = event.as<trace::LinkDown>(); down && down->port == trace::Port::Quorum)
+            lostLink = "server " + std::to_string(event.server) + ": " + trace::sentence(event).english();
         if (event.is<trace::ElectionDecided>()) ++outcome.elections;
         if (const auto* const committed = event.as<trace::Committed>();
             committed && committed->zxid > newest) {
@@ -172,7 +220,14 @@ Outcome run(const RunOptions& options) {
     nemesis.makePeace();
     world.runFor(std::chrono::seconds(2));
     users.stop();
-    const bool recovered = world.runUntil([&] { return isCalm(world); }, std::chrono::seconds(120));
+    const auto recovers = [&] {
+        return world.runUntil([&] { return isCalm(world); }, std::chrono::seconds(120));
+    };
+    bool recovered = recovers();
+    if (recovered && hasTinyLimits(options.seed)) {
+        checkProgress(world, users, lostLink, outcome);
+        recovered = recovers();
+    }
     if (recovered)
         checkers.calm();
     else if (world.faults().empty())

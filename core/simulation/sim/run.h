@@ -32,7 +32,8 @@ struct Outcome {
 
 // Three servers, or by the seed five, or three and an observer, or three to five that join and leave, or
 // three that serve readers while they have no quorum: then what goes wrong lasts longer. A quarter of the
-// seeds have five servers whose membership changes through reconfig requests.
+// seeds have five servers whose membership changes through reconfig requests. In two seeds of thirteen, the
+// queues have tiny limits, the bandwidth is limited, and two clients are heavy (see sim/workload.h).
 Outcome run(const RunOptions& options);
 
 } // namespace zk::sim

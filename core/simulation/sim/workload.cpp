@@ -15,15 +15,14 @@ namespace {
 constexpr Duration kThinkTime = milliseconds(60);             // between the last answer and the next requests
 constexpr Duration kAnswerWait = SimClient::kSession * 2 / 3; // with a server that says nothing
 constexpr std::size_t kEphemerals = 6;                        // that a client keeps an eye on
+constexpr Duration kHeavyThinkTime = milliseconds(400);
+constexpr Duration kReadTimePerByte = std::chrono::microseconds(5); // Of a heavy client.
+constexpr std::uint64_t kLongestPipeline = 40;
 
 std::string frame(const std::string& payload) {
     std::string bytes;
     jute::Writer(bytes).bytes(payload);
     return bytes;
-}
-
-std::string value(std::int64_t number) {
-    return "value-" + std::to_string(number);
 }
 
 bool isWrite(OpCode op) {
@@ -40,9 +39,23 @@ std::int64_t numberIn(std::string_view data) {
     return number;
 }
 
-SimClient::SimClient(World& world, Witness& witness, int number, int clients, Rng rng)
+SimClient::SimClient(World& world, Witness& witness, int number, int clients, Rng rng, bool heavy)
     : world_(world), witness_(witness), number_(number), clients_(clients), rng_(rng),
-      path_(registerOf(number)) {}
+      path_(registerOf(number)), heavy_(heavy) {}
+
+std::string SimClient::valueOf(std::int64_t number) {
+    std::string value = "value-" + std::to_string(number);
+    if (heavy_) value.resize(kLargestValue - rng_.below(kLargestValue / 8), ' ');
+    return value;
+}
+
+void SimClient::startLastPipeline() {
+    stopped_ = false;
+    last_ = true;
+    forgetSession();
+    connect();
+    ping();
+}
 
 void SimClient::stop() {
     stopped_ = true;
@@ -80,6 +93,7 @@ void SimClient::connect() {
 }
 
 void SimClient::disconnected() {
+    if (last_ && greeted_ && !done_) disconnectedInLast_ = true;
     connection_ = 0;
     const bool late = session_ != 0 && rng_.chance(0.05);
     next(late ? kSession * (80 + rng_.below(50)) / 100 : Duration(milliseconds(20 + rng_.below(60))),
@@ -91,6 +105,28 @@ void SimClient::leave() {
     disconnected();
 }
 
+// Keeps the session alive while the responses to the last pipeline are delayed.
+void SimClient::ping() {
+    if (stopped_) return;
+    const jute::RequestHeader header{jute::kXidPing, static_cast<std::int32_t>(OpCode::Ping)};
+    if (greeted_ && connection_ != 0) world_.sendClient(connection_, frame(jute::encode(header)));
+    world_.scheduler().after(kSession / 8, [this] { ping(); });
+}
+
+void SimClient::awaitResponse() {
+    if (last_)
+        ++step_;
+    else
+        next(kAnswerWait, &SimClient::leave);
+}
+
+// Stops reading for as long as a slow network would need for these bytes.
+void SimClient::readSlowly(std::size_t bytes) {
+    world_.letClientRead(connection_, false);
+    world_.scheduler().after(kReadTimePerByte * static_cast<std::int64_t>(bytes),
+                             [this, connection = connection_] { world_.letClientRead(connection, true); });
+}
+
 void SimClient::forgetSession() {
     session_ = 0;
     password_.assign(jute::kPasswordSize, '\0');
@@ -99,6 +135,7 @@ void SimClient::forgetSession() {
 
 void SimClient::received(std::string_view bytes) {
     inbox_ += bytes;
+    if (heavy_) readSlowly(bytes.size());
     while (connection_ != 0) {
         const auto payload = takeFrame(inbox_);
         if (!payload) return;
@@ -132,7 +169,9 @@ void SimClient::handshake(std::string_view payload) {
 
 void SimClient::ask() {
     if (!made_) {
-        put(OpCode::Create, path_, jute::encode(jute::CreateRequest{path_, value(-1), jute::openAcl(), 0}));
+        put(OpCode::Create, path_, jute::encode(jute::CreateRequest{path_, valueOf(-1), jute::openAcl(), 0}));
+    } else if (heavy_) {
+        askPipeline();
     } else {
         for (std::uint64_t count = 1 + rng_.below(3); count > 0; --count) {
             askSomething();
@@ -140,7 +179,25 @@ void SimClient::ask() {
         }
     }
     world_.sendClient(connection_, std::exchange(outbox_, {}));
-    next(kAnswerWait, &SimClient::leave);
+    awaitResponse();
+}
+
+// Mixes writes and reads of the client's own register in a random proportion, with one request of any kind.
+void SimClient::askPipeline() {
+    const double writeShare = 0.1 * static_cast<double>(rng_.below(8));
+    const std::uint64_t count = 1 + rng_.below(kLongestPipeline), other = rng_.below(count);
+    for (std::uint64_t index = 0; index < count; ++index) {
+        if (index == other && !last_) {
+            askSomething();
+            if (asked_.back().op == OpCode::CloseSession) return;
+        } else if (rng_.chance(writeShare)) {
+            ++sent_;
+            put(OpCode::SetData, path_, jute::encode(jute::SetDataRequest{path_, valueOf(sent_), -1}));
+        } else {
+            const bool watch = rng_.chance(0.2);
+            put(OpCode::GetData, path_, jute::encode(jute::ReadRequest{path_, watch}), watch);
+        }
+    }
 }
 
 void SimClient::put(OpCode op, const std::string& path, const std::string& body, bool watch) {
@@ -164,7 +221,7 @@ void SimClient::askSomething() {
     case 2:
     case 3:
         ++sent_;
-        return put(OpCode::SetData, path_, jute::encode(jute::SetDataRequest{path_, value(sent_), -1}));
+        return put(OpCode::SetData, path_, jute::encode(jute::SetDataRequest{path_, valueOf(sent_), -1}));
     case 4:
     case 5:
     case 6: {
@@ -222,7 +279,7 @@ void SimClient::answered(std::string_view payload) {
     jute::Reader in(payload);
     jute::ReplyHeader header;
     read(in, header);
-    if (header.xid == jute::kXidSetWatches) return;
+    if (header.xid == jute::kXidSetWatches || (last_ && header.xid == jute::kXidPing)) return;
     if (header.xid == jute::kXidNotification) {
         jute::WatcherEvent event;
         read(in, event);
@@ -245,7 +302,14 @@ void SimClient::answered(std::string_view payload) {
     witness_.answered(number_, request, answer);
     if (answer.error == ErrorCode::SessionExpired) return leave(); // the next handshake says so, too
     remember(request, answer);
-    if (connection_ != 0 && asked_.empty()) next(kThinkTime, &SimClient::ask);
+    if (connection_ == 0) return;
+    if (!asked_.empty()) {
+        if (heavy_) awaitResponse();
+    } else if (last_ && made_) {
+        done_ = true;
+    } else {
+        next(heavy_ ? kHeavyThinkTime : kThinkTime, &SimClient::ask);
+    }
 }
 
 void SimClient::remember(const Request& request, const Answer& answer) {

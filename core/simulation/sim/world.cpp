@@ -56,6 +56,7 @@ config::ServerConfig World::configOf(const Machine& at) const {
     config.syncLimit = options_.syncLimit;
     config.snapCount = options_.snapCount;
     config.commitLogCount = options_.commitLogCount;
+    config.buffers = options_.buffers;
     config.preallocateKilobytes = 16;
     config.maxClientCnxns = 0;
     config.extendedTypes = true;
@@ -214,6 +215,7 @@ void World::resume(Sid sid) {
     at.paused = false;
     for (auto& input : std::exchange(at.putOff, {}))
         turn(sid, std::move(input));
+    if (options_.network.bandwidthTo.contains(sid)) network_.readOn();
 }
 
 void World::turn(Sid sid, std::function<void(server::Node&)> input) {
@@ -289,6 +291,9 @@ void World::perform(Machine& at, server::Ready ready) {
         network_.send(at.sid, bytes.link, std::move(bytes.bytes));
     for (const auto link : ready.hangUp)
         network_.hangUp(at.sid, link);
+    if (const auto before = std::exchange(at.pausedLink, ready.pausedLink);
+        before != 0 && before != at.pausedLink)
+        scheduler_.after(Duration(0), [this] { network_.readOn(); });
     performClients(at, ready);
     wake(at, ready.again ? scheduler_.now() : ready.wakeAt);
 }
@@ -351,6 +356,12 @@ std::uint64_t World::accepted(Sid at, Sid from) {
         node.quorumAccepted(link, "127.0.0." + std::to_string(from) + ":40000");
     });
     return link;
+}
+
+// If the bandwidth is unlimited, so are the socket buffers, which then accept the input of a paused process.
+bool World::isReading(Sid at, std::uint64_t link) const {
+    const Machine& reader = machine(at);
+    return reader.pausedLink != link && !(reader.paused && options_.network.bandwidthTo.contains(at));
 }
 
 void World::connected(Sid at, std::uint64_t link) {

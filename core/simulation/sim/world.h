@@ -39,6 +39,7 @@ struct WorldOptions {
     std::uint64_t snapCount = 60;     // small: snapshots and log rolls are part of every run
     std::size_t commitLogCount = 500; // few: who was away gets a snapshot
     bool readOnlyMode = false;        // servers without a quorum serve those who only read
+    config::BufferLimits buffers;
     config::ElectionWay electionWay = config::ElectionWay::Prompt;
     std::function<void(config::ServerConfig&)> configure; // has the last word on each server's configuration
     bool losesUnsynced = false; // at a crash: all of it, instead of what chance decides
@@ -75,6 +76,8 @@ class World : public ClientSide, private NetworkEnds {
     explicit World(WorldOptions options);
     ~World() override;
 
+    const WorldOptions& options() const { return options_; }
+
     // --- Servers ---
     std::vector<Sid> servers() const override;
     bool isUp(Sid sid) const override;
@@ -108,6 +111,7 @@ class World : public ClientSide, private NetworkEnds {
     // On the disk of a machine on which no server runs.
     Result<server::DataEnd> workAtRest(Sid sid, server::AtRest what);
     Network& network() { return network_; }
+    const Network& network() const { return network_; }
     bool canAddress(Sid from, Sid to, trace::Port port) const override;
 
     // --- For tests of one server ---
@@ -179,6 +183,7 @@ class World : public ClientSide, private NetworkEnds {
     void forgetClients(Sid sid);
 
     std::uint64_t accepted(Sid at, Sid from) override;
+    bool isReading(Sid at, std::uint64_t link) const override;
     void connected(Sid at, std::uint64_t link) override;
     void received(Sid at, std::uint64_t link, std::string bytes) override;
     void writable(Sid at, std::uint64_t link) override;

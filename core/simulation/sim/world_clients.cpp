@@ -144,7 +144,7 @@ void World::takeWritten(ClientPipe& pipe) {
     }
     if (link.closing)
         endClient(link.id);
-    else if (!pipe.inbox.empty())
+    else if (!pipe.inbox.empty() || link.listing)
         scheduler_.after(Duration(0), [this, id = link.id] { offerClientBytes(id); });
 }
 

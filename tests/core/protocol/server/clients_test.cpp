@@ -19,6 +19,7 @@ class Noting : public Requests {
     }
     void sync(const WriteRequest& request, const Origin& origin) override { write(request, origin); }
     void closeReader(SessionId) override {}
+    std::size_t writeBytes() const override { return 0; }
 
     Clients* clients = nullptr;
     ErrorCode standing = ErrorCode::Ok;

@@ -206,7 +206,8 @@ class World {
         server.learner.reset();
         server.disk.clear();
         pipes.erase(server.link);
-        if (leading().leader) leading().leader->closed(now, server.link);
+        if (leading().leader)
+            leading().leader->closed(now, server.link, Core::tr("the connection was closed"));
     }
     Server& leading() { return (*this)[leaderSid]; }
 
@@ -324,7 +325,8 @@ inline bool World::takeLearner(Server& server) {
     server.revalidated.insert(server.revalidated.end(), ready.revalidated.begin(), ready.revalidated.end());
     if (!ready.failed.empty()) {
         server.ended = ready.failed;
-        if (pipes.erase(server.link) > 0) leading().leader->closed(now, server.link);
+        if (pipes.erase(server.link) > 0)
+            leading().leader->closed(now, server.link, Core::tr("the connection was closed"));
     }
     return work || !ready.sendNow.empty() || !ready.failed.empty() || !ready.committed.empty();
 }

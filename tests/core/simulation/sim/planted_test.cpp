@@ -265,6 +265,26 @@ void acknowledgeWhatIsRefused(RunOptions& options) {
     });
 }
 
+// --- Bugs in back-pressure ---
+
+// The servers keep their default limit, although the run has set a tiny one.
+template <std::size_t config::BufferLimits::* Limit>
+void ignoreLimit(RunOptions& options) {
+    options.seed = 13 * options.seed + 6; // These seeds have tiny limits.
+    options.shape = [](WorldOptions& world) {
+        world.configure = [](config::ServerConfig& config) {
+            config.buffers.*Limit = config::BufferLimits().*Limit;
+        };
+    };
+}
+
+void disconnectSlowReaders(RunOptions& options) {
+    options.seed = 13 * options.seed + 6;
+    options.shape = [](WorldOptions& world) { world.buffers.clientUnread = world.buffers.clientOutput; };
+}
+
+constexpr std::string_view kWithinLimits = "queues stay within their limits";
+
 constexpr Bug kBugs[] = {
     {"LieAboutSyncs", "acknowledged writes are never lost", lieAboutSyncs},
     {"BreakAPromise", "servers never fail on their own", breakAPromise},
@@ -293,6 +313,13 @@ constexpr Bug kBugs[] = {
     {"ForgetThatItIsEphemeral", "ephemeral znodes last as long as their session", forgetThatItIsEphemeral},
     {"SetPoorAcls", "valid requests are not rejected", setPoorAcls},
     {"AcknowledgeWhatIsRefused", "read-only servers never write", acknowledgeWhatIsRefused},
+    {"UnlimitedRequests", kWithinLimits, ignoreLimit<&config::BufferLimits::clientRequests>},
+    {"UnlimitedClientOutput", kWithinLimits, ignoreLimit<&config::BufferLimits::clientOutput>},
+    {"UnlimitedWrites", kWithinLimits, ignoreLimit<&config::BufferLimits::writes>},
+    {"UnlimitedCommittedLog", kWithinLimits, ignoreLimit<&config::BufferLimits::committedLog>},
+    {"UnlimitedLearnerOutput", kWithinLimits, ignoreLimit<&config::BufferLimits::learnerOutput>},
+    {"UnlimitedLearnerQueue", kWithinLimits, ignoreLimit<&config::BufferLimits::learnerQueue>},
+    {"DisconnectSlowReaders", "load alone causes no outage", disconnectSlowReaders},
 };
 
 class Planted : public testing::TestWithParam<Bug> {};

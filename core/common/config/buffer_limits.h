@@ -1,0 +1,37 @@
+// The limits, in bytes, of the queues between a server's sockets and its log. They are not keys of zoo.cfg.
+// Only tests and the simulator change them.
+//
+// A queue accepts another item while it is below its limit, so one item of any size always fits. "Memory and
+// back-pressure" in protocol.md describes what happens at each limit.
+#pragma once
+
+#include <cstddef>
+
+namespace zk::config {
+
+struct BufferLimits {
+    static constexpr std::size_t kMiB = std::size_t{1} << 20;
+
+    // The requests in progress on one client connection, plus the expected sizes of their responses.
+    std::size_t clientRequests = 8 * kMiB;
+    // The unsent output of one client connection, at which the server stops producing responses.
+    std::size_t clientOutput = 4 * kMiB;
+    // The unsent output at which a client is disconnected. Only output that cannot wait reaches this limit.
+    std::size_t clientUnread = 64 * kMiB;
+    // The uncommitted writes of all clients of one server.
+    std::size_t writes = 16 * kMiB;
+    // The transactions that wait for the disk although other servers have already committed or sent them.
+    std::size_t diskBacklog = 32 * kMiB;
+    // The transactions in one write to the log.
+    std::size_t diskBatch = 8 * kMiB;
+    // The recent transactions that are kept for a DIFF. commitLogCount also limits them.
+    std::size_t committedLog = 32 * kMiB;
+    // The encoded packets that a leader has not yet written to one learner's socket.
+    std::size_t learnerOutput = 1 * kMiB;
+    // The transactions that a leader keeps in memory for one learner that is behind.
+    std::size_t learnerQueue = 64 * kMiB;
+
+    bool operator==(const BufferLimits&) const = default;
+};
+
+} // namespace zk::config

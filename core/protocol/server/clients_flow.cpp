@@ -1,0 +1,162 @@
+// Decides when a client's requests and responses have to wait, so that their memory stays within
+// config::BufferLimits.
+//
+// A request that has to wait stays unread, and its connection is paused. A read that was already accepted can
+// wait for room in the output, but only until a later write of its session is committed, because it must not
+// see that write. A connection is therefore paused as soon as the expected responses of its reads reach the
+// limit.
+#include "server/clients.h"
+
+#include <algorithm>
+
+namespace zk::server {
+
+using jute::OpCode;
+
+namespace {
+
+// A resumed connection is expected to submit at least this many bytes, which is one read from its socket.
+constexpr std::size_t kResumedBytes = std::size_t{64} * 1024;
+
+} // namespace
+
+// --- The limits of the server ---
+
+std::size_t Clients::writeRoom() const {
+    const std::size_t limit = common_.config.buffers.writes;
+    return limit - std::min(limit, requests_.writeBytes());
+}
+
+// Returns true if the request completes asynchronously, or must wait for one that does.
+bool Clients::entersPipeline(const Connection& connection, OpCode op) const {
+    if (service_ == Service::Readers) return false;
+    return !connection.pending.empty() || connection.listing || isWrite(op) || op == OpCode::Sync;
+}
+
+// Returns true if the request can be processed now. Otherwise leaves it unread: a session request waits for a
+// leader, and a throttled request waits until readOn() finds room for it in the pipeline.
+bool Clients::admit(Connection& connection, std::string_view payload) {
+    if (connection.stage == Connection::Stage::New && service_ == Service::Nobody &&
+        common_.now < turnsAwayAt_) {
+        early_.push_back(connection.link.id);
+        pause(connection);
+        return false;
+    }
+    if (connection.stage != Connection::Stage::Open) return true;
+    const std::optional<Instant> since = std::exchange(connection.throttledSince, std::nullopt);
+    if (since) pipeline_.giveBackPlace();
+    jute::Reader header(payload);
+    header.i32();
+    const auto op = static_cast<OpCode>(header.i32());
+    const bool counted = pipeline_.throttles() && entersPipeline(connection, op);
+    const config::RequestThrottle& rules = common_.config.limits.requests;
+    if (counted && since && rules.dropStale && rules.staleLatencyCheck &&
+        common_.now - *since > std::chrono::milliseconds(connection.timeoutMs)) {
+        ++common_.counters[Counter::StaleRequestsDropped];
+        refuse(connection, Core::tr("a request was queued for longer than the session timeout"));
+        return false;
+    }
+    const bool hasPlace = !counted || since || (throttled_.empty() && pipeline_.hasRoom());
+    if (hasPlace && (!isWrite(op) || writeRoom() > 0)) {
+        if (since) common_.measures.add(Summary::RequestThrottleQueueTime, common_.now - *since);
+        return true;
+    }
+    if (!since) ++common_.counters[Counter::RequestThrottleWaitCount];
+    // A connection keeps its position if others have used the room for which it was resumed.
+    throttled_.insert(since ? throttled_.begin() : throttled_.end(), connection.link.id);
+    connection.throttledSince = since.value_or(common_.now);
+    connection.throttledSize = payload.size();
+    pause(connection);
+    return false;
+}
+
+void Clients::readOn() {
+    for (std::size_t expected = 0; mayReadOn() && expected < writeRoom();) {
+        Connection& first = *find(throttled_.front());
+        throttled_.pop_front();
+        pipeline_.keepPlace();
+        expected += std::max(first.throttledSize, kResumedBytes);
+        resume(first);
+    }
+}
+
+// --- The limits of a connection ---
+
+Pending& Clients::enqueue(Connection& connection, std::int32_t xid, OpCode op, Pending::Kind kind,
+                          std::size_t size, std::size_t responseSize) {
+    const std::size_t limit = common_.config.buffers.clientRequests;
+    Pending& pending = connection.pending.emplace_back();
+    pending.number = ++connection.lastNumber;
+    pending.xid = xid;
+    pending.op = op;
+    pending.kind = kind;
+    pending.since = common_.now;
+    pending.size = size;
+    pending.responseSize = responseSize;
+    // Reads of the value of a smaller write reach kPauseAt before they reach the limit in bytes.
+    pending.isLargeWrite = size > limit / kPauseAt && isWrite(op);
+    if (pending.isLargeWrite) connection.largestWrite = std::max(connection.largestWrite, size);
+    connection.pendingBytes += size + responseSize;
+    pipeline_.enter(size);
+    common_.measures[Summary::RequestsInSessionQueue].add(
+        static_cast<std::int64_t>(connection.pending.size()));
+    if (connection.pending.size() >= kPauseAt || connection.heldBytes() >= limit || isOverLimit())
+        pause(connection);
+    return pending;
+}
+
+Pending Clients::dequeue(Connection& connection) {
+    Pending first = std::move(connection.pending.front());
+    connection.pending.pop_front();
+    connection.pendingBytes -= first.size + first.responseSize;
+    pipeline_.leave(first.size);
+    if (first.isLargeWrite && first.size == connection.largestWrite) {
+        connection.largestWrite = 0;
+        for (const Pending& later : connection.pending) {
+            if (later.isLargeWrite) connection.largestWrite = std::max(connection.largestWrite, later.size);
+            if (connection.largestWrite == first.size) break;
+        }
+    }
+    return first;
+}
+
+// Called when a paused connection has received responses. Its pings are not being read, so the responses
+// renew its session instead.
+void Clients::resumeIfDrained(Connection& connection) {
+    if (connection.stage != Connection::Stage::Open) return;
+    outputRead(connection.link);
+    const bool hasRoom =
+        connection.heldBytes() <= common_.config.buffers.clientRequests / 2 &&
+        (connection.pending.empty() || (connection.pending.size() <= kResumeAt && !isOverLimit()));
+    if (hasRoom && !connection.throttledSince) resume(connection);
+}
+
+void Clients::outputRead(ClientLink& link) {
+    const Connection* const connection = find(link.id);
+    if (connection != nullptr && connection->stage == Connection::Stage::Open &&
+        !connection->mustAuthenticate)
+        (void)requests_.touch(connection->session, connection->timeoutMs);
+}
+
+// Makes continueListings() return to the connection when its client has read more.
+void Clients::awaitOutput(Connection& connection) {
+    if (!std::exchange(connection.link.listing, true)) listings_.push_back(connection.link.id);
+}
+
+void Clients::executeEarlierReads(SessionId session) {
+    Connection* const connection = connectionOf(session);
+    if (connection == nullptr || !connection->link.listing) return;
+    const auto isInFlight = [](const Pending& pending) { return pending.kind == Pending::Kind::OnItsWay; };
+    if (std::ranges::any_of(connection->pending, isInFlight)) drain(*connection, false);
+}
+
+Buffered Clients::buffered() const {
+    Buffered most;
+    for (const auto& [id, connection] : connections_) {
+        most.clientRequests = std::max(most.clientRequests, connection.pendingBytes);
+        most.clientOutput = std::max(most.clientOutput, connection.unsent());
+    }
+    return most;
+}
+
+} // namespace zk::server
