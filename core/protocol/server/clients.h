@@ -93,7 +93,7 @@ class Clients {
     void opened(std::uint64_t connection, bool valid);
     // Called before a transaction of this session is applied. Executes the reads that must not see it.
     void committing(SessionId session) {
-        if (!listings_.empty()) executeEarlierReads(session);
+        if (!listings_.empty()) executeEarlierReads(connectionOf(session));
     }
     // Sends the watch events for a transaction, then the response to the client that requested it. `origin`
     // is empty if the request did not come from a client of this server.
@@ -156,7 +156,7 @@ class Clients {
     Pending dequeue(Connection& connection);
     void resumeIfDrained(Connection& connection);
     void awaitOutput(Connection& connection);
-    void executeEarlierReads(SessionId session);
+    void executeEarlierReads(Connection* connection);
 
     // --- clients_requests.cpp: requests and responses ---
     static bool isWrite(jute::OpCode op);

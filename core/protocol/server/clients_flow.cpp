@@ -143,8 +143,9 @@ void Clients::awaitOutput(Connection& connection) {
     if (!std::exchange(connection.link.listing, true)) listings_.push_back(connection.link.id);
 }
 
-void Clients::executeEarlierReads(SessionId session) {
-    Connection* const connection = connectionOf(session);
+// Called before a write or a sync completes. Its response must not show an older state than an earlier
+// read's.
+void Clients::executeEarlierReads(Connection* connection) {
     if (connection == nullptr || !connection->link.listing) return;
     const auto isInFlight = [](const Pending& pending) { return pending.kind == Pending::Kind::OnItsWay; };
     if (std::ranges::any_of(connection->pending, isInFlight)) drain(*connection, false);

@@ -268,6 +268,7 @@ void Clients::drain(Connection& connection, bool mayWait) {
 }
 
 void Clients::synced(const Origin& origin) {
+    executeEarlierReads(find(origin.connection));
     answer(origin, [&](std::string& out, const Pending& pending) {
         const Connection& connection = *find(origin.connection);
         const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);

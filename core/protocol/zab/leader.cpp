@@ -129,6 +129,16 @@ void Leader::Impl::dropSilent() {
     }
 }
 
+// Logs once if commits have been waiting for this server's disk for a whole tick.
+void Leader::Impl::warnOfStalledDisk() {
+    if (unsyncedBytes < options.unsyncedLimit || ++ticksWithoutSync != 2) return;
+    tracer.log(
+        trace::Severity::Warning,
+        Core::tr("writes are waiting because the leader's disk has not logged transaction %1 yet; check "
+                 "the disk, or stop this server so that another one is elected",
+                 hex(unsynced.front().first)));
+}
+
 void Leader::Impl::tick() {
     if (phase == Phase::Over) return;
     if (now >= phaseEnds) {
@@ -150,6 +160,7 @@ void Leader::Impl::tick() {
     if (now >= nextCheck) {
         nextCheck = now + options.tick;
         if (phase != Phase::Established) return;
+        warnOfStalledDisk();
         std::set<Sid> alive{options.self};
         for (const auto& [id, link] : links)
             if (link.step != Step::Unknown && !link.observer) alive.insert(link.sid);
@@ -243,6 +254,7 @@ void Leader::epochStored(Instant now) {
 void Leader::synced(Instant now, Zxid upTo) {
     impl_->now = now;
     impl_->durable = std::max(impl_->durable, upTo);
+    impl_->ticksWithoutSync = 0;
     for (auto& left = impl_->unsynced; !left.empty() && left.front().first <= upTo; left.pop_front())
         impl_->unsyncedBytes -= left.front().second;
     if (impl_->phase != Phase::Established) return;

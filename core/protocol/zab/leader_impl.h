@@ -22,7 +22,7 @@ enum class Step {
     Announced,
     Offered,
     EpochTaken,
-    AskingLog, // does the log on the disk lead on from where it is?
+    AskingLog, // The server is checking whether its log has what the learner lacks.
     Synchronising,
     Synced
 };
@@ -95,6 +95,7 @@ struct Leader::Impl {
     void tick();
     void pingAll();
     void dropSilent();
+    void warnOfStalledDisk();
     void enter(Phase phase);
     Duration ticks(int count) const { return options.tick * count; }
     Zxid newLeaderZxid() const { return Zxid(epoch, 0); }
@@ -177,6 +178,7 @@ struct Leader::Impl {
     // The zxids and sizes of the transactions that were committed before this server's disk had them.
     std::deque<std::pair<Zxid, std::size_t>> unsynced;
     std::size_t unsyncedBytes = 0;
+    std::int64_t ticksWithoutSync = 0; // Counted while unsyncedBytes is at its limit.
     Sentence quorumLoss; // The reason to report if the quorum is lost, unless the last follower timed out.
     struct WaitingSync {
         Zxid after;

@@ -239,7 +239,7 @@ void ClientLinks::written(Connection& connection) {
     if (connection.gone) return;
     if (connection.closing) {
         if (!connection.faulty) connection.stream->closeWhenWritten(kClosePatience);
-    } else if (connection.unsent() > kUnreadLimit) {
+    } else if (connection.unsent() > kUnreadLimit + frameLimit_) { // The largest value must fit too.
         turn_.log(trace::Severity::Warning,
                   Core::tr("disconnected client %1: it is not reading its responses",
                            hostAndPort(connection.address, connection.port)));

@@ -187,7 +187,7 @@ void SimClient::askPipeline() {
     const double writeShare = 0.1 * static_cast<double>(rng_.below(8));
     const std::uint64_t count = 1 + rng_.below(kLongestPipeline), other = rng_.below(count);
     for (std::uint64_t index = 0; index < count; ++index) {
-        if (index == other && !last_) {
+        if (index == other) {
             askSomething();
             if (asked_.back().op == OpCode::CloseSession) return;
         } else if (rng_.chance(writeShare)) {
@@ -235,7 +235,7 @@ void SimClient::askSomething() {
     case 9: return askForEphemeral();
     case 10: return askOther();
     default:
-        if (rng_.chance(0.1)) return put(OpCode::CloseSession, "", "");
+        if (rng_.chance(0.1) && !last_) return put(OpCode::CloseSession, "", "");
         return put(OpCode::Sync, path_, jute::encode(jute::PathRecord{path_}));
     }
 }

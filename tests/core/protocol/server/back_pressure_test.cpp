@@ -114,6 +114,17 @@ TEST_F(ClientBackPressure, AWaitingReadDoesNotSeeALaterWrite) {
     EXPECT_EQ(valueIn(client.frames[3]), largeValue('a'));
 }
 
+TEST_F(ClientBackPressure, AWaitingReadIsNotNewerThanALaterSync) {
+    client.reads(false);
+    writeSmall();
+    sendReads(client, 3);
+    client.send(OpCode::Sync, jute::PathRecord{"/"});
+    other.set("/large", "later");
+    other.set("/large", "latest");
+    readAll();
+    expectResponses(client, 5);
+}
+
 TEST_F(ClientBackPressure, ASlowReaderKeepsItsSession) {
     client.reads(false);
     sendReads(client, 2);
@@ -245,6 +256,8 @@ TEST_F(PeerBackPressure, CommitsWaitForALeaderWithASlowDisk) {
     world.settle();
     EXPECT_FALSE(remote.frames.empty()) << "the followers form a quorum up to the limit";
     EXPECT_LT(world.node(leader).buffered().diskBacklog, 2 * kOverSmallLimit);
+    world.pass(world.server(leader).config.tickTime * 2);
+    EXPECT_TRUE(world.trace(leader).says<trace::Log>("the leader's disk"));
     world.releaseDisk(leader);
     expectResponses(remote, kBurst);
     EXPECT_EQ(world.node(fast).buffered().writes, 0U);
@@ -273,6 +286,7 @@ TEST_F(PeerBackPressure, TheLogNamesTheRealReason) {
     sendWrites(*client);
     world.pass(world.server(slow).config.tickTime * (world.server(slow).config.syncLimit + 1));
     EXPECT_TRUE(world.trace(slow).says<trace::LinkDown>("this server's disk"));
+    world.crash(slow);
     world.crash(fast);
     world.pass(world.server(leader).config.tickTime * 2);
     EXPECT_TRUE(world.trace(leader).says<trace::StateChanged>("link to server " + std::to_string(fast) +

@@ -68,7 +68,7 @@ TEST_F(Listings, WhatIsAskedBehindItIsAnsweredBehindItAndEventsStandBehindItToo)
     other.send(OpCode::Create, jute::CreateRequest{"/p/late", "", jute::openAcl(), 0});
     world.settle();
     EXPECT_EQ(xids(client),
-              (std::vector<std::int32_t>{list, jute::kXidNotification, ping, write, again, last}));
+              (std::vector<std::int32_t>{list, ping, write, jute::kXidNotification, again, last}));
     const auto first = jute::decode<jute::GetChildren2Response>(client.frames[0].body);
     ASSERT_TRUE(first);
     EXPECT_EQ(first->stat, stat);

@@ -259,7 +259,7 @@ std::string requestOf(std::int32_t xid, jute::OpCode op, const std::string& body
 }
 
 TEST(Host, WhoDoesNotReadYetMaySendTheLargestRequest) {
-    constexpr std::size_t size = 1'000'000, count = 30, lastPart = 20'000, pings = 4000;
+    constexpr std::size_t size = 1'000'000, count = 8, lastPart = 20'000, pings = 4000;
     Directory directory;
     Server server(standalone(directory));
     server.config.flushDelay =
@@ -284,12 +284,13 @@ TEST(Host, WhoDoesNotReadYetMaySendTheLargestRequest) {
         jute::encode(jute::SetDataRequest{"/a", std::string(server.config.jutemaxbuffer - 22, 'y'), -1}));
     ASSERT_EQ(largest.size(), server.config.jutemaxbuffer + 4);
     ASSERT_TRUE(raw.sendDeaf(asked + largest.substr(0, largest.size() - lastPart)));
+    constexpr std::int64_t belowLimit =
+        2 + server::kOutputLimit / size; // The handshake and create count too.
     ASSERT_TRUE(eventually([&] {
         std::promise<bool> answered;
         server.host.status([&](const std::optional<admin::NodeStatus>& status) {
-            answered.set_value(
-                std::any_of(status->connections.begin(), status->connections.end(),
-                            [](const auto& one) { return one.sent > static_cast<std::int64_t>(count); }));
+            answered.set_value(std::any_of(status->connections.begin(), status->connections.end(),
+                                           [](const auto& one) { return one.sent > belowLimit; }));
         });
         return answered.get_future().get();
     }));
