@@ -2710,10 +2710,6 @@
         <translation>服务器 %1 正在运行。请先停止它。</translation>
     </message>
     <message>
-        <source>the peer is not reading the data sent to it</source>
-        <translation>对端不读取发给它的数据</translation>
-    </message>
-    <message>
         <source>%1. Each server needs its own dataDir</source>
         <translation>%1。每台服务器都需要独立的 dataDir</translation>
     </message>
@@ -9666,6 +9662,18 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the connection was lost, and the server did not apply the request. Try again.</source>
         <translation>连接中断，服务器没有执行该请求。请重试。</translation>
+    </message>
+    <message>
+        <source>the leader lost its quorum when the link to server %1 went down: %2</source>
+        <translation>与服务器 %1 的链路断开后，Leader 失去法定人数：%2</translation>
+    </message>
+    <message>
+        <source>writes are waiting because the leader&apos;s disk has not logged transaction %1 yet; check the disk, or stop this server so that another one is elected</source>
+        <translation>Leader 的磁盘尚未记录事务 %1，写入正在等待；请检查磁盘，或停止本服务器以选出另一台服务器</translation>
+    </message>
+    <message>
+        <source>timed out waiting for this server&apos;s disk to log the leader&apos;s proposals</source>
+        <translation>等待本服务器的磁盘记录 Leader 的提案超时</translation>
     </message>
 </context>
 <context>
