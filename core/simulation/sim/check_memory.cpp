@@ -23,8 +23,9 @@ class QueuesStayWithinTheirLimits : public Checker {
         const server::Buffered used = node.buffered();
         const auto check = [&](std::string_view queue, std::size_t bytes, std::size_t allowed) {
             if (bytes > allowed)
-                wrong("server " + std::to_string(server) + " holds " + std::to_string(bytes) + " bytes of " +
-                      std::string(queue) + ", but at most " + std::to_string(allowed) + " are allowed");
+                wrong("server " + std::to_string(server) + " exceeds its limit for " + std::string(queue) +
+                      " (bytes used: " + std::to_string(bytes) + ", allowed: " + std::to_string(allowed) +
+                      ")");
         };
         const std::size_t requests = limits.clientRequests + kLargestItem;
         check("requests of one client", used.clientRequests, requests);
