@@ -113,6 +113,14 @@ std::vector<Key> limitKeys() {
                  Core::tr("the value must be a positive number of bytes, or -1 to disable the check for "
                           "large requests")}),
          Core::tr("Size above which a request counts towards largeRequestMaxBytes.")},
+        {"multiRead.maxOps", "1000; none here",
+         number(ZK_AT(limits.multiRead.maxOps),
+                {0, kMost, Core::tr("reads; 0 means no limit"), kDecoded, kRaised}),
+         Core::tr("Maximum number of reads in one multiRead request.")},
+        {"multiRead.maxResponseBytes", "67108864",
+         number(ZK_AT(limits.multiRead.maxResponseBytes),
+                {0, INT64_MAX, Core::tr("bytes; 0 means no limit"), kDecoded, kRaised}),
+         Core::tr("Maximum size of the response to a multiRead request, not counting its last read.")},
     };
 }
 

@@ -31,6 +31,13 @@ struct RequestThrottle {
     bool operator==(const RequestThrottle&) const = default;
 };
 
+// The limits of one multiRead request, which Apache ZooKeeper added in 3.9.7. 0 means no limit.
+struct MultiReadLimits {
+    int maxOps = 0; // Apache's default is 1000, which would reject requests that earlier versions accept.
+    std::int64_t maxResponseBytes = std::int64_t{64} * 1024 * 1024;
+    bool operator==(const MultiReadLimits&) const = default;
+};
+
 struct Limits {
     int maxCnxns = 0;               // in all; 0: no limit
     int outstandingHandshakes = -1; // TLS handshakes under way at once; below 1: no limit
@@ -38,6 +45,7 @@ struct Limits {
     std::int64_t largeRequestThreshold = -1; // bytes above which a request is large; -1: none is
     ConnectionThrottle connections;
     RequestThrottle requests;
+    MultiReadLimits multiRead;
     bool operator==(const Limits&) const = default;
 };
 

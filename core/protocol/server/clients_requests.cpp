@@ -214,7 +214,8 @@ void Clients::answerRead(Connection& connection, std::string& out, std::int32_t 
                               connection.session,
                               connection.identities,
                               common_.config.skipAcl,
-                              mayList ? &listed : nullptr};
+                              mayList ? &listed : nullptr,
+                              common_.config.limits.multiRead};
     ErrorCode err = ErrorCode::Ok;
     if (way == Way::SetWatches) {
         err = setWatches(context, op, body, [&](jute::EventType type, const std::string& path) {

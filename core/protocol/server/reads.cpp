@@ -3,6 +3,7 @@
 #include "tree/acl.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::server {
 
@@ -126,13 +127,16 @@ ErrorCode multiRead(const ReadContext& context, std::string_view body, jute::Wri
     const auto isChange = [](const jute::MultiOp& op) { return !isRead(op.type); };
     const auto changes = static_cast<std::size_t>(std::count_if(ops->begin(), ops->end(), isChange));
     if (changes > 0 && changes < ops->size()) return ErrorCode::MarshallingError;
+    const config::MultiReadLimits& limits = context.multiRead;
+    if (limits.maxOps > 0 && std::ssize(*ops) > limits.maxOps) return ErrorCode::BadArguments;
     const std::size_t start = out.out().size();
     for (const jute::MultiOp& op : *ops) {
         if (changes > 0) break;
         const std::size_t partStart = out.out().size();
-        if (partStart - start > kMultiReadMax) {
+        // The last read is not counted, because the client could send it as a request of its own.
+        if (limits.maxResponseBytes > 0 && std::cmp_greater(partStart - start, limits.maxResponseBytes)) {
             out.out().resize(start);
-            return ErrorCode::MarshallingError;
+            return ErrorCode::BadArguments;
         }
         jute::write(out, jute::MultiHeader{static_cast<std::int32_t>(op.type), false, 0});
         // It sets no watch: the flag is not looked at.

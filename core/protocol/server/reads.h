@@ -3,6 +3,7 @@
 // and "Watches".
 #pragma once
 
+#include "config/limits.h"
 #include "tree/data_tree.h"
 #include "tree/watches.h"
 
@@ -18,10 +19,8 @@ struct ReadContext {
     const std::vector<jute::Id>& identities;
     bool skipAcl = false;                 // everybody may do everything
     const tree::Znode** listed = nullptr; // null: children are listed in one go, however many they are
+    config::MultiReadLimits multiRead = {}; // A multiRead that exceeds them fails with BadArguments.
 };
-
-// The answer to a multiRead may grow to this size; one that would be larger is refused with MarshallingError.
-inline constexpr std::size_t kMultiReadMax = 64 * 1024 * 1024;
 
 // Is this an operation of the kind that read() answers?
 bool isRead(jute::OpCode op);

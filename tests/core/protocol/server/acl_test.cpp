@@ -110,6 +110,47 @@ TEST_F(AccessControl, RestoredWatchesReportOnlyReadableZnodes) {
     }
 }
 
+TEST_F(AccessControl, NoKindOfWatchReportsAnUnreadableZnode) {
+    const auto secret = acl(jute::kPermAll, "auth", "");
+    for (const auto mode : {jute::AddWatchMode::Persistent, jute::AddWatchMode::PersistentRecursive})
+        for (const char* const path : {"/secret", "/secret/child"})
+            for (TestClient* const client : {&owner, &stranger})
+                client->call(OpCode::AddWatch, jute::AddWatchRequest{path, static_cast<std::int32_t>(mode)});
+    stranger.exists("/secret", true);
+    owner.create("/secret", "", 0, secret);
+    owner.create("/secret/child", "", 0, secret);
+    owner.call(OpCode::Multi,
+               jute::encodeMulti({{OpCode::SetData, jute::encode(jute::SetDataRequest{"/secret", "x", -1})},
+                                  {OpCode::Delete, jute::encode(jute::DeleteRequest{"/secret/child", -1})}}));
+    EXPECT_EQ(owner.events().size(), 6U);
+    owner.create("/secret/child", "", 1, secret); // The end of the session deletes this ephemeral znode.
+    owner.call(OpCode::CloseSession);
+    EXPECT_EQ(stranger.exists("/secret/child").err, ErrorCode::NoNode);
+    EXPECT_TRUE(stranger.events().empty());
+}
+
+TEST_F(AccessControl, ARevocationAppliesBeforeItIsCommitted) {
+    owner.create("/a");
+    world.server().diskHeld = true;
+    owner.send(OpCode::SetAcl, jute::SetAclRequest{"/a", acl(jute::kPermAll, "auth", ""), -1});
+    world.settle();
+    const auto xids = {stranger.send(OpCode::SetData, jute::SetDataRequest{"/a", "", -1}),
+                       stranger.send(OpCode::Create, jute::CreateRequest{"/a/b", "", jute::openAcl(), 0}),
+                       stranger.send(OpCode::SetAcl, jute::SetAclRequest{"/a", jute::openAcl(), -1})};
+    world.settle();
+    world.releaseDisk(1);
+    for (const std::int32_t xid : xids)
+        EXPECT_EQ(stranger.take(xid).value().err, ErrorCode::NoAuth);
+}
+
+TEST_F(AccessControl, AnAuthPacketCannotForgeALogLine) {
+    EXPECT_EQ(stranger.auth("ensemble", "x\nforged").err, ErrorCode::AuthFailed);
+    EXPECT_EQ(owner.auth("x\r\nforged", "x").err, ErrorCode::AuthFailed);
+    EXPECT_TRUE(world.trace().says<trace::Log>("forged"));
+    for (const trace::Event& event : world.trace().events)
+        EXPECT_EQ(sentence(event).english().find_first_of("\r\n"), std::string::npos);
+}
+
 TEST_F(AccessControl, AnAuthPacketWithoutASecretFails) {
     EXPECT_EQ(
         stranger.call(OpCode::Auth, jute::encode(jute::AuthPacket{0, "digest", std::nullopt}), jute::kXidAuth)

@@ -355,6 +355,12 @@ TEST(Admin, SnapshotsAreForTheSuperUserAndComeSeldom) {
     EXPECT_TRUE(ask("digest super:root").snapshot);
 }
 
+TEST(Admin, WatchesAreNotListedByDefault) {
+    World world{0, [](config::ServerConfig& config) { config.whitelist = config::ServerConfig().whitelist; }};
+    for (const char* const listing : {"wchc", "wchp"})
+        EXPECT_NE(word(world, listing).find("not in the whitelist"), std::string::npos) << listing;
+}
+
 TEST(Admin, NobodyIsToldAPassword) {
     World world{0, [](config::ServerConfig& config) {
                     config.text = "clientPort=2181\nssl.keyStore.password=s3cret\n";

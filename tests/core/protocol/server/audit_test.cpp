@@ -76,6 +76,13 @@ TEST_F(AuditLines, AUserNameCannotForgeOrHideAnother) {
     EXPECT_EQ(users(), longest + ",ann,...");
 }
 
+TEST_F(AuditLines, ATabInAUserNameOrAnAclCannotForgeAField) {
+    connection.identities = {{"digest", "a\tresult=success:HASH"}};
+    EXPECT_EQ(users(), R"(a\x09result\x3dsuccess)");
+    const jute::SetAclRequest request{"/a", {{31, {"digest", "b\tznode=/forged:HASH"}}}, -1};
+    EXPECT_EQ(field("acl", jute::OpCode::SetAcl, request), R"(digest:b\x09znode\x3d/forged:x:cdrwa)");
+}
+
 TEST_F(AuditLines, AnAclShowsNoPasswordOrHash) {
     const jute::SetAclRequest request{
         "/a", {{31, {"digest", "ann:HASH"}}, {1, {"auth", "bob:password"}}, {6, {"ip", "::1"}}}, -1};

@@ -1,8 +1,11 @@
 // SASL logins and the enforcement of authentication. tests/interop/sasl_server_test.py covers Kerberos.
+#include "base/bytes.h"
 #include "driver.h"
 #include "sasl/exchange.h"
 #include "server/connection.h"
 #include "tree/acl.h"
+
+#include <openssl/evp.h>
 
 namespace zk::server::testing {
 
@@ -232,6 +235,30 @@ TEST_F(SaslLogins, ATemporaryFailureClosesTheConnectionWithoutAnError) {
     world.settle();
     EXPECT_TRUE(client.frames.empty());
     EXPECT_FALSE(client.open);
+}
+
+TEST_F(SaslLogins, TheNameThatAClientRequestsIsNotItsIdentity) {
+    const auto md5 = [](const std::string& text) {
+        std::string sum(16, '\0');
+        EVP_Digest(text.data(), text.size(), reinterpret_cast<unsigned char*>(sum.data()), nullptr, EVP_md5(),
+                   nullptr);
+        return sum;
+    };
+    TestClient eve{world, 1};
+    ASSERT_TRUE(eve.connect());
+    const std::string challenge = saslTokenOf(eve.call(OpCode::Sasl, saslBody("")));
+    const std::size_t start = challenge.find("nonce=\"") + 7;
+    const std::string nonce = challenge.substr(start, challenge.find('"', start) - start);
+    // Our client never requests another name, so this is the response of RFC 2831. No rule maps this user.
+    const std::string secret = md5(std::string("eve@ABROAD:zk-sasl-md5:") + kSaslPassword);
+    const std::string proof = md5(toHex(md5(secret + ":" + nonce + ":C:root")) + ":" + nonce +
+                                  ":00000001:C:auth:" + toHex(md5("AUTHENTICATE:zookeeper/zk-sasl-md5")));
+    const std::string response =
+        R"(username="eve@ABROAD",authzid="root",realm="zk-sasl-md5",cnonce="C",nc=00000001,)"
+        R"(qop=auth,digest-uri="zookeeper/zk-sasl-md5",nonce=")" +
+        nonce + "\",response=" + toHex(proof);
+    ASSERT_EQ(eve.call(OpCode::Sasl, saslBody(response)).err, ErrorCode::Ok);
+    EXPECT_EQ(identitiesSeenBy(eve), "(sasl:eve@ABROAD)");
 }
 
 TEST_F(SaslLogins, NamesAreMappedOrElseUsedUnchanged) {

@@ -379,4 +379,27 @@ TEST(Limits, VotesAreSaidAgainAsOftenAsConfigured) {
     EXPECT_GT(said[0], 4 * said[1]);
 }
 
+TEST(DeepTree, SurvivesASnapshotAndARestart) {
+    constexpr int kDepth = 4000; // Apache ZooKeeper 3.8.0 cannot write a snapshot of this tree.
+    World world{0, [](config::ServerConfig& config) { config.snapCount = kDepth; }};
+    std::string path;
+    {
+        TestClient client{world, 1};
+        ASSERT_TRUE(client.connect());
+        for (int depth = 0; depth < kDepth; ++depth)
+            ASSERT_EQ(client.create(path += "/a").err, ErrorCode::Ok);
+        const std::size_t earlier = world.trace().count<trace::SnapshotTaken>();
+        for (int count = 0; count < 3 * kDepth && world.trace().count<trace::SnapshotTaken>() < earlier + 2;
+             ++count)
+            client.set("/a", "");
+        ASSERT_GE(world.trace().count<trace::SnapshotTaken>(),
+                  earlier + 2); // The first may have begun earlier.
+    }
+    world.crash(1);
+    world.start(1);
+    TestClient client{world, 1};
+    ASSERT_TRUE(world.awaitServing(1) && client.connect());
+    EXPECT_EQ(client.exists(path).err, ErrorCode::Ok);
+}
+
 } // namespace zk::server::testing

@@ -121,11 +121,28 @@ TEST_F(Reads, AMultiHoldsNoRead) {
 
 TEST_F(Reads, AMultiReadsAnswerHasALimit) {
     client.create("/big", std::string(1'000'000, 'x'));
-    const std::size_t fits = kMultiReadMax / 1'000'000;
+    const std::size_t fits = 64 * 1024 * 1024 / 1'000'000 + 1; // The last read is not counted.
     EXPECT_EQ(multiRead(std::vector(fits, part(OpCode::GetData, "/big"))).err, ErrorCode::Ok);
-    const Frame frame = multiRead(std::vector(fits + 2, part(OpCode::GetData, "/big")));
-    EXPECT_EQ(frame.err, ErrorCode::MarshallingError);
+    const Frame frame = multiRead(std::vector(fits + 1, part(OpCode::GetData, "/big")));
+    EXPECT_EQ(frame.err, ErrorCode::BadArguments);
     EXPECT_EQ(frame.body, "");
+}
+
+TEST(MultiReadLimits, ApplyOnlyIfTheyAreSet) {
+    const auto read = [](config::MultiReadLimits limits, std::size_t count) {
+        World world{0, [limits](config::ServerConfig& config) { config.limits.multiRead = limits; }};
+        TestClient client{world, 1};
+        EXPECT_TRUE(client.connect());
+        client.create("/a", std::string(19, 'x')); // Each result then has 100 bytes.
+        const jute::MultiOp op{OpCode::GetData, jute::encode(jute::ReadRequest{"/a", false})};
+        return client.call(OpCode::MultiRead, jute::encodeMulti(std::vector(count, op))).err;
+    };
+    EXPECT_EQ(read({}, 2000), ErrorCode::Ok);
+    EXPECT_EQ(read({.maxOps = 3}, 3), ErrorCode::Ok);
+    EXPECT_EQ(read({.maxOps = 3}, 4), ErrorCode::BadArguments);
+    EXPECT_EQ(read({.maxResponseBytes = 200}, 3), ErrorCode::Ok);
+    EXPECT_EQ(read({.maxResponseBytes = 199}, 3), ErrorCode::BadArguments);
+    EXPECT_EQ(read({.maxResponseBytes = 0}, 3), ErrorCode::Ok);
 }
 
 TEST_F(Reads, WhoAmITellsEveryIdentityByItsName) {

@@ -159,6 +159,22 @@ void withSuperUser(config::ServerConfig& config) {
     config.superDigest = tree::digestId("super:root");
 }
 
+TEST_F(AdminServerTest, AForwardedAddressIsNoIdentity) {
+    start();
+    BlockingSession session(optionsFor({host_.view().clientPort}));
+    const auto restoreWithRootFor = [&](const std::string& address) {
+        const std::vector<jute::Acl> acl{{jute::kPermAll, {"ip", address}},
+                                         {jute::kPermAdmin, {"world", "anyone"}}};
+        const auto setAcl = [&](client::Client& client, auto done) { client.setAcl("/", acl, -1, done); };
+        EXPECT_TRUE(session.ask<jute::Stat>(setAcl, kPatience).has_value());
+        return statusLine(
+            ask("POST /commands/restore HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
+                "Authorization: ip\r\nX-Forwarded-For: 192.0.2.1\r\nContent-Length: 0\r\n\r\n"));
+    };
+    EXPECT_EQ(restoreWithRootFor("192.0.2.1"), "HTTP/1.1 403 Forbidden");
+    EXPECT_EQ(restoreWithRootFor("127.0.0.1"), "HTTP/1.1 501 Not Implemented");
+}
+
 TEST_F(AdminServerTest, SnapshotIsStreamed) {
     start(withSuperUser);
     EXPECT_EQ(statusLine(get("/commands/snapshot")), "HTTP/1.1 401 Unauthorized");
