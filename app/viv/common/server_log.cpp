@@ -39,8 +39,7 @@ void ServerLog::event(const trace::Event& event) {
 
 void ServerLog::event(const trace::Event& event, const std::string& prefix) {
     if (!trace::isOfLog(event)) return;
-    const auto* const log = event.as<trace::Log>();
-    say(log != nullptr ? log->severity : trace::Severity::Info, prefix + trace::sentence(event).english());
+    say(trace::severityOf(event), prefix + trace::sentence(event).english());
 }
 
 void ServerLog::say(trace::Severity severity, const std::string& text) {

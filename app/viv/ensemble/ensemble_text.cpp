@@ -130,8 +130,7 @@ boost::json::array labsJson(const std::vector<ensemble::SavedLab>& labs) {
 }
 
 std::string eventLine(const trace::Event& event) {
-    const auto* const log = event.as<trace::Log>();
-    const bool warns = log != nullptr && log->severity != trace::Severity::Info;
+    const bool warns = trace::severityOf(event) != trace::Severity::Info;
     if (!warns && !event.is<trace::StateChanged, trace::Serving>()) return {};
     const auto seconds = static_cast<std::time_t>(event.wall.ms / 1000);
     return fmt::format("{:%H:%M:%S}.{:03} server {}: {}\n", shell::localTime(seconds), event.wall.ms % 1000,

@@ -174,6 +174,11 @@ Sentence sentence(const Event& event) {
     return tamed(std::visit([](const auto& what) { return words(what); }, event.what));
 }
 
+Severity severityOf(const Event& event) {
+    if (const auto* const log = event.as<Log>()) return log->severity;
+    return event.is<DigestMismatch>() ? Severity::Error : Severity::Info;
+}
+
 bool isOfTransaction(const PacketSent& packet) {
     return goesWithTransactions(packet.type, packet.zxid);
 }

@@ -209,6 +209,8 @@ struct Event {
 
 // One line for a log file: "LEADING at 0x100000005, epoch 1".
 Sentence sentence(const Event& event);
+// Returns the level at which a log shows the event.
+Severity severityOf(const Event& event);
 
 // The number of the message that an event tells of, a vote or a packet: the same with the server that sent it
 // and with the one that received it, so that a picture can join the two. It is made of what is told of the

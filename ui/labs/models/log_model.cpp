@@ -28,8 +28,7 @@ void LogModel::append(const std::vector<Event>& events) {
     std::vector<std::uint64_t> passing;
     for (const Event& event : events) {
         if (!zk::trace::isOfLog(event)) continue;
-        const auto* const log = event.as<zk::trace::Log>();
-        const Severity severity = log != nullptr ? log->severity : Severity::Info;
+        const Severity severity = zk::trace::severityOf(event);
         lines_.push_back({event.wall.ms, event.server, severity, isOfElection(event),
                           fromCore(zk::trace::sentence(event))});
         if (passes(lines_.back())) passing.push_back(firstLine_ + lines_.size() - 1);

@@ -16,6 +16,12 @@ TEST(Sentence, IsOneLineWhateverAClientSays) {
         << "a phrase may be what another program has sent";
 }
 
+TEST(EventSeverity, ADigestMismatchIsAnError) {
+    EXPECT_EQ(severityOf({{}, {}, 1, DigestMismatch{}}), Severity::Error);
+    EXPECT_EQ(severityOf({{}, {}, 1, Log{Severity::Warning, {}}}), Severity::Warning);
+    EXPECT_EQ(severityOf({{}, {}, 1, Serving{1}}), Severity::Info);
+}
+
 class Kept : public Sink {
   public:
     void event(const Event& event) override { events.push_back(event); }
