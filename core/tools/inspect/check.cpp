@@ -114,8 +114,9 @@ bool mayHideTransactions(const DataDirectory& directory, const Damage& damage, Z
 }
 
 Sentence resynchroniseOrRepair() {
-    return Core::tr("If the rest of the ensemble has a quorum, move version-2 aside and let the server "
-                    "resynchronise. Otherwise restore a backup, or repair the directory into a copy.");
+    return Core::tr(
+        "If the rest of the ensemble has a quorum, stop this server, move its version-2 directories aside, "
+        "and let it resynchronise. Otherwise restore a backup, or repair the directory into a copy.");
 }
 
 Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, const OnProgress& progress) {
@@ -175,6 +176,8 @@ std::string_view name(Finding::Kind kind) {
     case Finding::Kind::FuzzySnapshot: return "fuzzy-snapshot";
     case Finding::Kind::Digest: return "digest";
     case Finding::Kind::Epoch: return "epoch";
+    case Finding::Kind::Quota: return "quota";
+    case Finding::Kind::Depth: return "depth";
     case Finding::Kind::Layout: break;
     }
     return "layout";

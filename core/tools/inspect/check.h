@@ -36,6 +36,8 @@ struct Finding {
         Digest,
         Epoch,
         Layout,
+        Quota,
+        Depth,
     };
     Severity severity = Severity::Note;
     Kind kind = Kind::Unreadable;
@@ -80,6 +82,7 @@ struct Recoverable {
     std::size_t znodes = 0;
     std::vector<std::string> oversized; // The znodes whose values Apache ZooKeeper cannot load.
     std::vector<Sentence> doubts;       // The reasons why the tree may not be exact.
+    std::vector<Sentence> defects;      // The parts of the tree that can stop Apache ZooKeeper.
 };
 
 // The maximum number of findings that are listed for each combination of kind and severity.

@@ -2,6 +2,7 @@
 #include "inspect/check_run.h"
 
 #include "base/checksum.h"
+#include "inspect/check_defects.h"
 #include "storage/snapshot_file.h"
 
 #include <algorithm>
@@ -82,6 +83,7 @@ class CheckedSnapshotTaker : public storage::SnapshotTaker {
 // What a walk through a tree finds.
 struct TreeSurvey {
     Zxid newestChange;
+    std::string deepest;                                          // The path with the most levels.
     std::vector<std::pair<std::string, std::size_t>> largeValues; // Those above jute.maxbuffer, with sizes.
 };
 
@@ -89,6 +91,7 @@ Result<TreeSurvey> surveyCheckedTree(const CheckRun& run, const tree::DataTree& 
     const Sentence stage = Core::tr("Checking the znodes");
     TreeSurvey survey;
     std::size_t visited = 0;
+    std::ptrdiff_t mostLevels = 0;
     for (std::vector<std::string> pending{"/"}; !pending.empty();) {
         if (visited++ % 16384 == 0 && run.progress && !run.progress({stage, visited, tree.znodeCount()}))
             return cancelled();
@@ -101,6 +104,11 @@ Result<TreeSurvey> surveyCheckedTree(const CheckRun& run, const tree::DataTree& 
             survey.newestChange = std::max({survey.newestChange, stat.czxid, stat.mzxid, stat.pzxid});
         if (const std::size_t bytes = znode->data().value_or("").size(); bytes > run.report.options.maxBuffer)
             survey.largeValues.emplace_back(path, bytes);
+        if (const auto levels = znode->childCount() == 0 ? std::ranges::count(path, '/') : 0;
+            levels > mostLevels) {
+            mostLevels = levels;
+            survey.deepest = path;
+        }
         for (const std::string_view child : znode->children())
             pending.push_back(tree::join(path, child));
     }
@@ -132,8 +140,8 @@ class SnapshotChecker {
     Result<std::optional<Candidate>> replaceFuzzy(Candidate fuzzy, Recoverable& state);
     // Takes the tree out of `candidate`, and releases it before it returns.
     Result<void> recoverFrom(std::optional<Candidate>& candidate);
-    Result<void> replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state);
-    Result<void> findLargeValues(const tree::DataTree& tree, Recoverable& state);
+    Result<void> replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state, DefectFinder& defects);
+    void reportLargeValues(const tree::DataTree& tree, const TreeSurvey& survey, Recoverable& state);
     Result<void> chooseForApache(std::size_t newest, std::size_t largestValue);
     void reportDamage(std::size_t index);
     void reportNoSnapshot();
@@ -172,7 +180,8 @@ Zxid SnapshotChecker::reachOf(Zxid snapshot) const {
 
 // While a fuzzy snapshot is replayed, the digests differ for a while even in a healthy directory. A mismatch
 // therefore counts only if it lasts until the last digest.
-Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state) {
+Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, Recoverable& state,
+                                     DefectFinder& defects) {
     tree::DataTree& tree = *loaded.tree;
     std::optional<Finding> mismatch;
     const auto compare = [&](std::uint64_t expected, std::optional<Position> position) {
@@ -190,6 +199,7 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
     if (loaded.digest && loaded.digestZxid == fuzzyUntil && fuzzyUntil == tree.lastZxid())
         compare(*loaded.digest, std::nullopt);
     const auto apply = [&](Position position, const jute::Txn& txn) {
+        defects.checkTransaction(position, txn);
         tree.apply(txn, false);
         if (txn.digest && txn.digest->version == 2 && txn.header.zxid >= fuzzyUntil)
             compare(static_cast<std::uint64_t>(txn.digest->digest), position);
@@ -202,17 +212,17 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
                  hex(mismatch->zxid.value_or(Zxid())));
     mismatch->consequence = Core::tr("A server that starts on these files has a different tree than the "
                                      "leader had. Transactions are missing, or this member has diverged.");
-    mismatch->remedy = Core::tr("Compare this directory with those of the other members. Then move version-2 "
-                                "aside on the member that differs, and let it resynchronise.");
+    mismatch->remedy = Core::tr(
+        "Compare this directory with those of the other members. If the members with the correct data have a "
+        "quorum, stop the one that differs, move its version-2 directories aside, and let it resynchronise.");
     state.doubts.push_back(mismatch->problem);
     if (state.snapshot) run_.add(std::move(*mismatch));
     return {};
 }
 
-Result<void> SnapshotChecker::findLargeValues(const tree::DataTree& tree, Recoverable& state) {
-    const auto survey = surveyCheckedTree(run_, tree);
-    if (!survey) return survey.error();
-    for (const auto& [path, bytes] : survey->largeValues) {
+void SnapshotChecker::reportLargeValues(const tree::DataTree& tree, const TreeSurvey& survey,
+                                        Recoverable& state) {
+    for (const auto& [path, bytes] : survey.largeValues) {
         if (bytes > run_.apacheLimit()) state.oversized.push_back(path);
         const tree::Znode* const znode = tree.find(path);
         Finding finding{
@@ -231,7 +241,6 @@ Result<void> SnapshotChecker::findLargeValues(const tree::DataTree& tree, Recove
         }
         run_.add(std::move(finding));
     }
-    return {};
 }
 
 // Reports that the logs end before the last change in the newest snapshot. Returns an older snapshot from
@@ -283,14 +292,19 @@ Result<void> SnapshotChecker::recoverFrom(std::optional<Candidate>& candidate) {
     CheckedSnapshot loaded =
         candidate ? std::move(candidate->loaded) : std::move(*loadCheckedSnapshot(std::nullopt, {}));
     state.first = directory_.countUpTo(loaded.tree->lastZxid());
-    if (const auto done = replay(loaded, candidate ? candidate->fuzzyUntil : Zxid(), state); !done)
+    DefectFinder defects(run_, *loaded.tree, state);
+    defects.checkSnapshot();
+    if (const auto done = replay(loaded, candidate ? candidate->fuzzyUntil : Zxid(), state, defects); !done)
         return done;
     if (!candidate && !state.doubts.empty()) return {}; // The logs do not start at an empty tree.
     if (!candidate && run_.report.digestsCompared == 0 && directory_.zxidAt(0).epoch() > 1)
         state.doubts.push_back(Core::tr("There is no snapshot, and the logs start in epoch %1. Any changes "
                                         "of earlier epochs are missing.",
                                         directory_.zxidAt(0).epoch()));
-    if (const auto done = findLargeValues(*loaded.tree, state); !done) return done;
+    const auto survey = surveyCheckedTree(run_, *loaded.tree);
+    if (!survey) return survey.error();
+    reportLargeValues(*loaded.tree, *survey, state);
+    defects.checkResult(survey->deepest);
     state.znodes = loaded.tree->znodeCount() - 1; // The root is counted twice.
     run_.report.recoverable = std::move(state);
     return {};

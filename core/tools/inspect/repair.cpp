@@ -102,6 +102,8 @@ void describeRepair(const DataDirectory& directory, RepairPlan& plan) {
                                       "so it must replace the data of all members."));
     for (const Sentence& doubt : plan.state.doubts)
         plan.notes.push_back(Core::tr("%1 %2", doubt, Core::tr("The repair cannot correct this.")));
+    for (const Sentence& defect : plan.state.defects)
+        plan.notes.push_back(Core::tr("%1 %2", defect, Core::tr("The repair cannot correct this.")));
     plan.notes.push_back(Core::tr("The logs and older snapshots are not copied. Keep the original for its "
                                   "history, and start the server with an empty dataLogDir if it has one."));
 }

@@ -3,6 +3,7 @@
 #include "inspect/repair.h"
 
 #include "base/text_file.h"
+#include "inspect/check_defects.h"
 #include "server/recovery.h"
 #include "tests/core/tools/inspect/directory_builder.h"
 
@@ -125,6 +126,56 @@ TEST_F(DirectoryCheck, ABadChecksumStopsEveryServerAndTheRepairCutsThere) {
 #ifndef _WIN32
     EXPECT_EQ(fs::status(copy()).permissions(), fs::perms::owner_all);
 #endif
+}
+
+TEST_F(DirectoryCheck, AWriteAfterInvalidQuotaUsageStopsApacheUntilASnapshotCoversIt) {
+    const std::string stats = tree::quotaStatsPath("/n1");
+    builder.create(tree::quotaPath("/n1"));
+    builder.create(tree::quotaLimitsPath("/n1"), "count=9,bytes=-1");
+    builder.create(stats, "count=0,bytes=0");
+    builder.setData(stats, "junk");
+    builder.setData(stats, "count=1,bytes=5");
+    builder.create("/n1/a");
+    EXPECT_TRUE(report().sound());
+
+    builder.setData(stats, "count=0,bytes=0 ");
+    builder.create("/n2/outside");
+    EXPECT_EQ(outcomes(report()), "SSSSSS");
+    EXPECT_EQ(report().findings.at(0).severity, Finding::Severity::Warning);
+
+    const Zxid fatal = builder.create("/n1/b");
+    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    EXPECT_EQ(report().findings.at(0).zxid, fatal);
+    EXPECT_TRUE(plan().losses.empty());
+    EXPECT_TRUE(repaired().sound());
+    builder.snapshot();
+    EXPECT_TRUE(report().sound());
+}
+
+TEST_F(DirectoryCheck, AMisplacedQuotaZnodeStopsApacheInALogAndInASnapshot) {
+    builder.create("/zookeeper/quota/zookeeper_limits", "count=1,bytes=1");
+    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    builder.snapshot();
+    EXPECT_EQ(outcomes(report()), "FFFFSS");
+    EXPECT_TRUE(plan().notes.at(0).english().ends_with("The repair cannot correct this."));
+    builder.remove("/zookeeper/quota/zookeeper_limits");
+    EXPECT_TRUE(repaired().sound());
+}
+
+TEST_F(DirectoryCheck, AVeryDeepTreeStopsApache) {
+    builder.setLogging(false);
+    std::string path;
+    const auto reportAt = [&](std::size_t depth) {
+        while (path.size() < 2 * depth)
+            builder.create(path += "/a");
+        builder.snapshot();
+        return report();
+    };
+    EXPECT_TRUE(reportAt(kDoubtfulDepth - 1).sound());
+    const CheckReport doubtful = reportAt(kDoubtfulDepth);
+    EXPECT_EQ(outcomes(doubtful), "SSSSSS");
+    EXPECT_EQ(doubtful.findings.at(0).kind, Finding::Kind::Depth);
+    EXPECT_EQ(outcomes(reportAt(kFatalDepth)), "FFFFSS");
 }
 
 TEST_F(DirectoryCheck, DamageAtTheEndOfAnEpochIsALossOfUnknownSize) {
