@@ -60,9 +60,10 @@ Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, c
 }
 
 Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options) {
-    if (!options || (arguments.trust.empty() && arguments.own.empty())) return {};
+    if (!options || (options->trustStore.location.empty() && arguments.own.empty())) return {};
     const auto context = net::TlsContext::make(*options, net::TlsContext::Side::Client);
-    if (context) return {};
+    if (context && (*context)->warning()) std::cerr << "Warning: " << (*context)->warning() << "\n";
+    if (context || (arguments.trust.empty() && arguments.own.empty())) return {};
     // Loading each store by itself shows which option is at fault.
     TlsOptions trustOnly, keyOnly;
     trustOnly.trustStore = options->trustStore;

@@ -26,6 +26,7 @@ void addTlsOptions(CLI::App& command, TlsArguments& to);
 Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, const std::string& jaasFile);
 
 // Fails if the file of --trust or --cert cannot be used. The error names the option that the user typed.
+// A warning about the trust store goes to standard error.
 Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options);
 
 } // namespace zk::viv

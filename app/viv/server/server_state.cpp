@@ -104,14 +104,15 @@ std::uint16_t portOf(const host::RunningServer& server) {
 }
 
 // Opens the key stores and keytabs that the server would open at startup.
-Result<void> checkCredentials(const config::ServerConfig& config) {
+Result<void> checkCredentials(const config::ServerConfig& config, std::vector<Sentence>& warnings) {
     const bool peersUseTls = !config.standalone() && (config.peers.useTls || config.peers.portUnification);
     for (const auto& [isUsed, options] :
          {std::pair(config.secureClient || config.portUnification, &config.tls),
           std::pair(peersUseTls, &config.peers.tls)}) {
         if (!isUsed) continue;
-        if (const auto tls = net::TlsContext::make(*options, net::TlsContext::Side::Server); !tls)
-            return tls.error();
+        const auto tls = net::TlsContext::make(*options, net::TlsContext::Side::Server);
+        if (!tls) return tls.error();
+        if ((*tls)->warning()) warnings.push_back((*tls)->warning());
     }
     for (const auto* const login : {&config.sasl.login, &config.peers.serverLogin})
         if (login->has_value())
@@ -168,7 +169,7 @@ int checkConfig(const ServerArguments& arguments) {
     auto parsed = readConfig(arguments);
     if (!parsed) return noConfig(parsed.error());
     config::ServerConfig& config = parsed->config;
-    const Result<void> credentials = checkCredentials(config);
+    const Result<void> credentials = checkCredentials(config, parsed->warnings);
     for (std::string* const password :
          {&config.tls.keyStore.password, &config.tls.trustStore.password, &config.peers.tls.keyStore.password,
           &config.peers.tls.trustStore.password, &config.sasl.superPassword})

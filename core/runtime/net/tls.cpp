@@ -45,7 +45,7 @@ Result<void> useKey(SSL_CTX* context, const TlsOptions& options, TlsContext::Sid
 }
 
 Result<void> useTrust(SSL_CTX* context, const TlsOptions& options, TlsContext::Side side,
-                      const std::string& keyPrefix) {
+                      const std::string& keyPrefix, Sentence& warning) {
     if (options.trustStore.location.empty()) {
         if (side == TlsContext::Side::Server) return {};
         trustSystem(context);
@@ -56,6 +56,7 @@ Result<void> useTrust(SSL_CTX* context, const TlsOptions& options, TlsContext::S
     if (!store) return store.error();
     if (store->certificates.empty())
         return refusal(Core::tr("the trust store %1 contains no certificates", options.trustStore.location));
+    warning = store->warning;
     X509_STORE* const trusted = SSL_CTX_get_cert_store(context);
     // Whom it holds is trusted, also where that is no authority of its own, as Java does.
     X509_STORE_set_flags(trusted, X509_V_FLAG_PARTIAL_CHAIN);
@@ -133,6 +134,9 @@ const TlsOptions& TlsContext::options() const {
 TlsContext::Side TlsContext::side() const {
     return impl_->side;
 }
+const Sentence& TlsContext::warning() const {
+    return impl_->warning;
+}
 
 Result<std::shared_ptr<const TlsContext>> TlsContext::make(const TlsOptions& options, Side side,
                                                            const std::string& keyPrefix) {
@@ -146,7 +150,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::make(const TlsOptions& opt
         return refusal(Core::tr("cannot create an OpenSSL context: %1", takeOpensslError()));
     if (auto done = useProtocols(context, options, keyPrefix); !done) return done.error();
     if (auto done = useKey(context, options, side, keyPrefix); !done) return done.error();
-    if (auto done = useTrust(context, options, side, keyPrefix); !done) return done.error();
+    if (auto done = useTrust(context, options, side, keyPrefix, impl->warning); !done) return done.error();
     SSL_CTX_set_verify(context, verification(options, side), nullptr);
     SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER |
                                   SSL_MODE_RELEASE_BUFFERS);
@@ -186,6 +190,7 @@ TlsSource::Stamp TlsSource::stamp() const {
 }
 
 std::shared_ptr<const TlsContext> TlsSource::context(Sentence& trouble, Sentence& news) {
+    if (!std::exchange(isUsed_, true)) trouble = context_->warning();
     if (!options_.reload) return context_;
     Stamp stamp = this->stamp();
     if (stamp == stamp_) return context_;
@@ -193,6 +198,7 @@ std::shared_ptr<const TlsContext> TlsSource::context(Sentence& trouble, Sentence
     auto made = TlsContext::make(options_, side_, context_->impl().keyPrefix);
     if (made) {
         context_ = std::move(*made);
+        trouble = context_->warning();
         news = Core::tr("reloaded the key store and trust store after a file changed");
     } else {
         trouble = Core::tr("%1; the previously loaded certificates remain in use", made.error());

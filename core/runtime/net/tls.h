@@ -31,6 +31,8 @@ class TlsContext {
 
     const TlsOptions& options() const;
     Side side() const;
+    // Returns a warning if Java could not use the trust store, or else an empty message.
+    const Sentence& warning() const;
 
     struct Impl;
     explicit TlsContext(std::unique_ptr<Impl> impl);
@@ -48,7 +50,8 @@ class TlsSource {
     static Result<std::unique_ptr<TlsSource>> open(const TlsOptions& options, TlsContext::Side side,
                                                    const std::string& keyPrefix = "ssl");
     // The context for the next connection. Where new files cannot be used the last good ones count on, and
-    // `trouble` says so, once for each change of the files; where they can, `news` says that.
+    // `trouble` says so, once for each change of the files; where they can, `news` says that. `trouble` also
+    // receives the warning of each context, when it is first used.
     std::shared_ptr<const TlsContext> context(Sentence& trouble, Sentence& news);
 
   private:
@@ -60,6 +63,7 @@ class TlsSource {
     const TlsContext::Side side_;
     Stamp stamp_;
     std::shared_ptr<const TlsContext> context_;
+    bool isUsed_ = false;
 };
 
 // Who is at the other end of a TLS connection.

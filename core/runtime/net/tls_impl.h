@@ -11,6 +11,7 @@ struct TlsContext::Impl {
     std::string keyPrefix;
     Side side = Side::Server;
     Owned<SSL_CTX> context;
+    Sentence warning;
 };
 
 } // namespace zk::net

@@ -199,10 +199,19 @@ Result<Store> choosePkcs12Key(Pkcs12Contents contents, TlsContext::Side side) {
 }
 
 // Returns the trusted certificate entries and each key's own certificate. An empty purpose gets all of them.
-Result<Store> choosePkcs12Certificates(Pkcs12Contents contents, const std::string& purpose) {
+Result<Store> choosePkcs12Certificates(Pkcs12Contents contents, const std::string& purpose,
+                                       const std::string& file) {
+    // "openssl pkcs12 -export -nokeys" writes such a file. Its certificates cannot be the chain of a key.
+    const bool isPlainList = contents.keys.empty() && !contents.hasUnreadableKey &&
+                             std::ranges::none_of(contents.certificates, &Pkcs12Certificate::isTrusted);
     Store store;
+    if (isPlainList && !purpose.empty())
+        store.warning = Core::tr("Java would ignore the certificates in the trust store %1, because none is "
+                                 "marked as trusted; to use them with Apache ZooKeeper, add them with "
+                                 "\"keytool -importcert\", or use a PEM file",
+                                 file);
     for (Pkcs12Certificate& one : contents.certificates)
-        if (purpose.empty() || one.isTrusted ||
+        if (purpose.empty() || isPlainList || one.isTrusted ||
             std::ranges::any_of(contents.keys, [&](const auto& key) { return belongsTo(one, key); }))
             store.certificates.push_back(std::move(one.certificate));
     if (store.certificates.empty() && !contents.certificates.empty())
@@ -230,8 +239,9 @@ Result<Store> readPkcs12(const KeyStore& from, const std::string& bytes, const s
     }
     auto contents = unpackPkcs12(*file, password);
     if (!contents) return refusal(purpose, from.location, contents.error().sentence());
-    auto store = purpose.ends_with("keyStore") ? choosePkcs12Key(std::move(*contents), side)
-                                               : choosePkcs12Certificates(std::move(*contents), purpose);
+    auto store = purpose.ends_with("keyStore")
+                     ? choosePkcs12Key(std::move(*contents), side)
+                     : choosePkcs12Certificates(std::move(*contents), purpose, from.location);
     ERR_clear_error();
     if (!store) return refusal(purpose, from.location, store.error().sentence());
     return store;

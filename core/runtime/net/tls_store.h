@@ -28,6 +28,7 @@ using Owned = std::unique_ptr<T, Free>;
 struct Store {
     Owned<EVP_PKEY> key;                   // null where there is none
     std::vector<Owned<X509>> certificates; // where there is a key, its own is the first
+    Sentence warning = {};                 // Set if Vivarium can use the store, but Java cannot.
 };
 
 // Reads the store. `purpose` is the configuration key that errors name, such as "ssl.keyStore". It is empty
@@ -36,7 +37,8 @@ struct Store {
 // The purpose also selects entries from a JKS or PKCS12 file. A key that ends in "keyStore" gets the private
 // key that is most suitable for `side`, with its chain. Any other key gets the trusted certificate entries
 // and the first certificate of each key entry. An empty purpose gets all certificates. For a JKS file, only
-// the first of these needs a password.
+// the first of these needs a password. If a PKCS12 file has neither keys nor trusted certificate entries, all
+// its certificates are trusted, with a warning.
 Result<Store> readStore(const KeyStore& store, const std::string& purpose,
                         TlsContext::Side side = TlsContext::Side::Server);
 

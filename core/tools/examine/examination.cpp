@@ -145,6 +145,7 @@ class Walk {
                 return skipServer(Core::tr("the TLS files could not be loaded"), Step::Word);
             }
             tls = *made;
+            tlsWarning_ = tls->warning();
         }
         begin();
         probe(tls, [this](const Probe::Outcome& seen) { probed(seen); });
@@ -180,6 +181,10 @@ class Walk {
 
     void secured(const Probe::Outcome& seen, const Probe::Outcome* plainly) {
         Finding made = ofTls(seen, plainly, options_);
+        if (made.outcome == Outcome::Fine && tlsWarning_) {
+            made.outcome = Outcome::Doubtful;
+            made.advice = Core::tr("%1.", tlsWarning_);
+        }
         made.took = seen.secured.value_or(seen.answered);
         tell(made);
     }
@@ -336,6 +341,7 @@ class Walk {
     const std::function<void()> done_;
     std::shared_ptr<net::Route> route_;
     std::size_t at_ = 0; // of the server
+    Sentence tlsWarning_;
     std::string host_;   // where it is dialled
     std::uint16_t port_ = 0;
     Instant since_;

@@ -102,9 +102,19 @@ TEST_F(Jks, APkcs12FileIsReadLikeAJksFile) {
               (Subjects{"CN=client", "CN=expired", "CN=modern", "CN=self-signed", "CN=server"}));
 }
 
-TEST_F(Jks, Pkcs12CertificatesWithoutJavasMarkAreNotTrusted) {
+TEST_F(Jks, APkcs12FileWithOnlyUnmarkedCertificatesIsTrustedWithAWarning) {
     const KeyStore store = written("unmarked.p12", pkcs12({"", Authority().certificate()}, "changeit"));
-    expectError(store, "ssl.trustStore", "none of its certificates is marked as trusted");
+    EXPECT_EQ(trusted(store), Subjects{"CN=Test authority"});
+    TlsOptions options;
+    options.trustStore = store;
+    const auto source = TlsSource::open(options, Side::Client).value();
+    Sentence first, second, news;
+    source->context(first, news);
+    source->context(second, news);
+    EXPECT_TRUE(first.english().starts_with("Java would ignore the certificates in the trust store " +
+                                            store.location));
+    EXPECT_FALSE(second);
+    EXPECT_FALSE(readStore(stored("several.p12"), "ssl.trustStore").value().warning);
     EXPECT_EQ(subjects(store, ""), Subjects{"CN=Test authority"});
 }
 
