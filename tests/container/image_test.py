@@ -1,5 +1,6 @@
 """Builds the container image, and runs it as the common Compose files, Helm charts and our own manifest do."""
 import gzip
+import json
 import pathlib
 import sys
 import unittest
@@ -133,6 +134,13 @@ class Deployments(unittest.TestCase):
         container.start("/docker-entrypoint.sh", "viv", "server", "run", "/conf/zoo.cfg").output("viv shell ls /")
         self.assertEqual(container.user_id(), 1000)
         self.assertEqual(container.stop(), 0)
+
+    def test_the_image_for_run_as_non_root_starts_as_user_1000(self):
+        buildah(self.image.folder, "build", "--quiet", "--format=docker", "--tag=nonroot", "--file", RECIPE / "Dockerfile.nonroot",
+                f"--build-arg=IMAGE=docker-archive:{self.image.archive}", RECIPE)
+        config = json.loads(buildah(self.image.folder, "inspect", "--type=image", "nonroot"))["Docker"]["config"]
+        self.assertEqual((config["User"], config["Entrypoint"]), ("1000", self.image.config["Entrypoint"]))
+        Container(self, user=(1000, 1000)).start().await_line().output("zkCli.sh create /kept value")
 
     def test_protection_is_refused_if_the_server_would_read_another_file(self):
         container = Container(self, {"ZOOCFG": "zoo_sample.cfg", "ZOO_CFG_audit_enable": "true"}).start()

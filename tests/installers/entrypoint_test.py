@@ -48,6 +48,23 @@ class EntryPoint(unittest.TestCase):
         self.assertEqual(done.returncode, 1, f"{variables}\n{done.stderr}")
         self.assertIn(cause, done.stderr)
 
+    def test_a_server_without_the_script_gets_its_own_directory_and_no_passwords(self):
+        self.folder.chmod(0o755)
+        program, config, data = self.folder / "viv", self.folder / "own.cfg", self.folder / "own"
+        program.write_text(f"#!/bin/sh\ntouch {data}/written && env\n")
+        program.chmod(0o755)
+        data.mkdir()
+        config.write_text(f"dataDir={data}\n")
+        folders = {f"ZOO_{name}_DIR": str(self.folder / name.lower()) for name in ("CONF", "DATA", "DATA_LOG", "LOG")}
+        (self.folder / "conf").mkdir()
+        (self.folder / "conf").chmod(0o777)
+        done = subprocess.run([os.environ["VIV"], "container-entry-point", program, "server", "run", "--log-file", "x", config],
+                              env={"PATH": PATH, **folders, "ZOO_ENABLE_AUTH": "no", "ZOO_SERVER_PASSWORDS": "hunter2"},
+                              capture_output=True, text=True, cwd=self.folder, timeout=120)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertNotIn("hunter2", done.stdout)
+        self.assertEqual(sorted(file.name for file in data.iterdir()), ["myid", "written"])
+
     def test_no_variable_is_required(self):
         self.assertEqual(self.assert_applied({}, "clientPort=2181", "tickTime=2000", "admin.enableServer=true"), "")
 

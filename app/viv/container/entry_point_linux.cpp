@@ -87,7 +87,7 @@ class EntryPoint {
     }
 
   private:
-    bool runsServer() const { return program_ == "zkServer.sh"; }
+    bool runsServer() const { return program_ == "zkServer.sh" || runsServerDirectly(); }
 
     // Returns true if the command is `viv server run`, which starts a server without the script.
     bool runsServerDirectly() const {
@@ -95,9 +95,20 @@ class EntryPoint {
                command_[2] != nullptr && command_[2] == std::string_view("run");
     }
 
-    // Returns the file that the command reads, by the rules of zkServer.sh.
+    // Returns the file that `viv server run` reads, which is its only argument that belongs to no option.
+    std::string directConfig() const {
+        for (char** word = command_ + 3; *word != nullptr; ++word) {
+            const std::string_view text = *word;
+            if (!text.starts_with('-')) return *word;
+            if ((text == "-D" || text == "--jaas" || text == "--log-file") && word[1] != nullptr) ++word;
+        }
+        return confDir_ + "/zoo.cfg";
+    }
+
+    // Returns the file that the command reads, by the rules of viv or of zkServer.sh.
     std::string commandConfig() const {
         if (!runsServer()) return confDir_ + "/zoo.cfg";
+        if (runsServerDirectly()) return directConfig();
         std::string directory = confDir_, file = config::processVariable("ZOOCFG");
         char** words = command_ + 1;
         if (words[0] != nullptr && words[1] != nullptr && words[0] == std::string_view("--config")) {
@@ -150,8 +161,8 @@ class EntryPoint {
     }
 
     void prepareVolumes() {
-        if (::geteuid() == 0 && (runsServer() || runsServerDirectly())) dropPrivileges();
         if (!runsServer()) return;
+        if (::geteuid() == 0) dropPrivileges();
         for (const std::string& directory : {context_.directories.data, context_.directories.dataLog}) {
             const std::string files = directory + "/version-2";
             if (!directory.empty() &&
