@@ -83,14 +83,18 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         }
     }
     Printer printer(std::cout, std::cerr, terminals());
+    const auto lookupStart = std::chrono::steady_clock::now();
     if (const auto found = launch::completeTarget(options->connect, *launch::makeFinder()); !found) {
         const auto outcome = shell::notConnected(options->connect, found.error().sentence(), arguments.json);
         printer.print(outcome.out, outcome.err);
         return outcome.status;
     }
+    const auto lookupTime = std::chrono::steady_clock::now() - lookupStart;
     const auto dialer = net::makeDialer(launch::makeContainerTunnels());
+    // The session runs kubectl twice, and each run may start a login plug-in that is as slow as before.
+    const auto patience = shell::kConnectPatience + 3 * std::chrono::floor<std::chrono::seconds>(lookupTime);
     ShellLoop loop(
-        *dialer, *options, arguments.json, printer, shell::kConnectPatience,
+        *dialer, *options, arguments.json, printer, patience,
         [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
     loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
     loop.setDecoder(launch::consoleDecoder());

@@ -1,9 +1,11 @@
 #include "launch/containers.h"
 
 #include "base/bytes.h"
+#include "base/characters.h"
 #include "base/join.h"
 #include "base/parse.h"
 #include "launch/listings.h"
+#include "launch/login_shell.h"
 #include "launch/program.h"
 
 #include <boost/json/parse.hpp>
@@ -41,6 +43,28 @@ Sentence nothingFound(const Target& scope) {
     return Core::tr("no ZooKeeper or ClickHouse Keeper pods were found in namespace %1. Choose another "
                     "namespace or context",
                     scope.space);
+}
+
+// "inspect" fails if a container has been removed since "ps", but it still describes all the others.
+bool onlyLacksContainers(const ProgramOutput& output) {
+    const std::string printed = lowered(output.err);
+    return trimmed(output.out).starts_with('[') && (printed.find("no such container") != printed.npos ||
+                                                    printed.find("no such object") != printed.npos);
+}
+
+// Returns the login plug-in that kubectl could not find, or an empty name. kubectl follows this error with
+// several lines of advice.
+std::string_view missingPlugin(std::string_view printed) {
+    using Phrase = std::pair<std::string_view, std::string_view>;
+    for (const std::string_view line : listItems(printed, '\n'))
+        for (const auto& [before, after] :
+             {Phrase("getting credentials: exec: executable ", " not found"),
+              Phrase("getting credentials: exec: fork/exec ", ": no such file")}) {
+            const std::size_t start = line.find(before), end = line.find(after, start);
+            if (end != line.npos && end > start + before.size())
+                return line.substr(start + before.size(), end - start - before.size());
+        }
+    return {};
 }
 
 class ProgramFinder : public ensemble::DeploymentFinder {
@@ -81,9 +105,10 @@ class ProgramFinder : public ensemble::DeploymentFinder {
     using Words = std::vector<std::string>;
 
     Result<std::string> run(const Target& scope, const Words& arguments, const Proceed& proceed) const {
-        auto output = runProgram(directory_ + programOf(scope), arguments, kListingTimeout, proceed);
+        auto output =
+            runProgram(directory_ + programOf(scope), arguments, kListingTimeout, proceed, loginVariables());
         if (!output) return explainStartFailure(scope, output.error());
-        if (output->status != 0) return explainFailure(scope, output->err);
+        if (output->status != 0 && !onlyLacksContainers(*output)) return explainFailure(scope, output->err);
         return std::move(output->out);
     }
 
@@ -190,6 +215,10 @@ Error explainFailure(const Target& scope, std::string_view printed) {
         return net::noAccess(
             Core::tr("%1 failed (%2). Check that its service is running and that you may use it",
                      programOf(scope), cause));
+    if (const std::string_view plugin = missingPlugin(printed); !plugin.empty())
+        return net::noAccess(Core::tr("the login plug-in %1 for context %2 was not found. Install it, or add "
+                                      "its directory to PATH",
+                                      withoutControls(shortened(plugin, 300)), scope.context));
     if (has("must be logged in") || has("Unauthorized") || has("provide credentials") ||
         has("getting credentials"))
         return net::noAccess(Core::tr(

@@ -3,6 +3,7 @@
 
 #include "base/parse.h"
 #include "launch/listings.h"
+#include "launch/login_shell.h"
 #include "launch/program.h"
 #include "launch/tunnel.h"
 #include "net/clock.h"
@@ -22,6 +23,8 @@ constexpr std::chrono::seconds kForwardTimeout{30};
 constexpr std::chrono::seconds kMissingMemberKept{60}; // After this, the ensemble counts as scaled down.
 // The pauses before a program is run again. Each attempt without access may start a login plug-in.
 constexpr std::chrono::seconds kRerunPause{2}, kNoAccessPause{10};
+// While connections work, a listing is used for this long.
+constexpr std::chrono::seconds kListingKept{60};
 
 Instant nextRunAfter(const std::optional<Error>& error) {
     return net::now() + (error && net::isNoAccess(*error) ? kNoAccessPause : kRerunPause);
@@ -72,7 +75,8 @@ class PortForward {
                            {"port-forward", "--context=" + target_.context, "--namespace=" + target_.space,
                             "--address=127.0.0.1", "pod/" + pod_, ":" + std::to_string(port_)},
                            {[this](std::string_view bytes) { readOut(bytes); },
-                            [this](std::string_view bytes) { readErr(bytes); }, [this](int) { ended(); }});
+                            [this](std::string_view bytes) { readErr(bytes); }, [this](int) { ended(); }},
+                           loginVariables());
         if (!started) return fail(explainStartFailure(target_, started.error()));
         program_ = std::move(*started);
         timeout_.at(net::now() + kForwardTimeout, [this] { ended(); });
@@ -139,10 +143,11 @@ class ContainerRoute : public net::Route {
         : loop_(loop), directory_(std::move(directory)), target_(std::move(target)) {}
     ~ContainerRoute() override { *alive_ = false; }
 
-    // A pod's forward does not wait for a new list. A container's port may belong to another one by now.
+    // A pod's forward does not wait for a new list. A container's port may belong to another one by now,
+    // unless the list is recent and no connection has failed since.
     void find(const client::Address& server, Found found) override {
         const Instance* instance = instanceAt(server);
-        if (instance != nullptr && !instance->problem && isKubernetes())
+        if (instance != nullptr && !instance->problem && (isKubernetes() || net::now() < outdatedAt_))
             return reach(server, std::move(found));
         refresh([this, server, then = std::move(found)](const Sentence& problem) {
             problem ? then(*failure_) : reach(server, then);
@@ -150,6 +155,7 @@ class ContainerRoute : public net::Route {
     }
 
     Sentence trouble(const client::Address& server) override {
+        outdatedAt_ = {};
         const Instance* instance = instanceAt(server);
         return instance != nullptr && isKubernetes() ? forwardTo(*instance, server.port).trouble()
                                                      : Sentence();
@@ -183,8 +189,11 @@ class ContainerRoute : public net::Route {
         if (instance == nullptr)
             return found(net::noAccess(Core::tr("%1 is not a member of %2", server.host, toString(target_))));
         if (instance->problem) return found(*instance->problem);
-        listIfDue();
-        if (isKubernetes()) return forwardTo(*instance, server.port).find(std::move(found));
+        if (isKubernetes()) {
+            PortForward& forward = forwardTo(*instance, server.port);
+            if (net::now() >= outdatedAt_ || forward.trouble()) listIfDue();
+            return forward.find(std::move(found));
+        }
         if (!instance->published.contains(server.port))
             return found(unpublishedPort(instance->name, server.port));
         found(instance->published.at(server.port));
@@ -192,6 +201,7 @@ class ContainerRoute : public net::Route {
 
     void listIfDue() {
         if (net::now() < listAt_ || std::exchange(listing_, true)) return;
+        listedSince_ = net::now();
         thread_.post([this, selector = known_ ? known_->selector : ""] {
             const auto found =
                 makeFinder(directory_)->find(target_, selector, [this] { return alive_->load(); });
@@ -204,7 +214,10 @@ class ContainerRoute : public net::Route {
     void listed(const Result<std::vector<Deployment>>& found) {
         listing_ = false;
         failure_ = found ? std::nullopt : std::optional(found.error());
-        listAt_ = nextRunAfter(failure_);
+        // A slow program gets a longer pause. The limit is for one that has waited for the user to log in.
+        const Duration took = std::min<Duration>(net::now() - listedSince_, kNoAccessPause);
+        listAt_ = std::max(nextRunAfter(failure_), net::now() + took);
+        outdatedAt_ = found ? net::now() + kListingKept : Instant();
         if (found) update(found->front());
         waiting_.notify(failure_ ? failure_->detail : Sentence());
     }
@@ -236,7 +249,7 @@ class ContainerRoute : public net::Route {
     std::optional<Deployment> known_;
     std::optional<Error> failure_; // Of the latest listing.
     bool listing_ = false;
-    Instant listAt_{}, completeAt_{};
+    Instant listedSince_{}, listAt_{}, outdatedAt_{}, completeAt_{};
     Waiters<Sentence> waiting_;
     std::map<std::string, std::map<std::uint16_t, PortForward>> forwards_; // By the pod's UID and port.
     const std::shared_ptr<std::atomic<bool>> alive_ = std::make_shared<std::atomic<bool>>(true);

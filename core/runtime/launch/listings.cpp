@@ -66,9 +66,10 @@ std::string podLabel(const Json& pod, std::string name) {
     return textAt(pod, "/metadata/labels/" + name);
 }
 
-// Altinity's and Stackable's operators spread one ensemble over several StatefulSets.
+// The operators of Altinity, ClickHouse and Stackable spread one ensemble over several StatefulSets.
 std::string ensembleNameOf(const Json& pod) {
     if (auto name = podLabel(pod, "clickhouse-keeper.altinity.com/chk"); !name.empty()) return name;
+    if (!podLabel(pod, "clickhouse.com/keeper-replica-id").empty()) return podLabel(pod, "app");
     if (!podLabel(pod, "app.kubernetes.io/role-group").empty())
         return podLabel(pod, "app.kubernetes.io/instance");
     const std::string owner = textAt(pod, "/metadata/ownerReferences/0/name");
@@ -104,7 +105,7 @@ std::optional<Instance> serverIn(const Json& pod, const Json& container) {
     for (const Json& declared : itemsAt(container, "/ports")) {
         const std::string name = textAt(declared, "/name");
         const std::uint16_t port = portAt(declared, "/containerPort");
-        if (named && isOneOf(name, {"client-tls", "secure-client", "zk-secure"}))
+        if (named && isOneOf(name, {"client-tls", "secure-client", "zk-secure", "keeper-secure"}))
             instance.tlsPort = port;
         else if (port == 2181 || (named && (port == 9181 || isOneOf(name, {"client", "zk"}))))
             instance.port = port;
@@ -183,11 +184,32 @@ void readContainerPorts(const Json& container, const std::string& engine, Instan
         instance.problem = unpublishedPort(instance.name, instance.port);
 }
 
+std::string composeLabel(const Json& container, const std::string& key) {
+    return textAt(container, "/Config/Labels/com.docker.compose." + key);
+}
+
+// Returns true for a container that has finished a job, such as creating znodes with the server's image. A
+// server can exit with 0 too, but it has published ports, or the same command as a running container.
+bool isFinishedJob(const Json& container, const Json& all) {
+    if (textAt(container, "/State/Status") != "exited" || textAt(container, "/State/ExitCode") != "0")
+        return false;
+    boost::system::error_code error;
+    const Json* const ports = container.find_pointer("/HostConfig/PortBindings", error);
+    if (ports != nullptr && ports->is_object() && !ports->get_object().empty()) return false;
+    return std::ranges::none_of(itemsAt(all, ""), [&container](const Json& other) {
+        return textAt(other, "/State/Status") == "running" &&
+               composeLabel(other, "project") == composeLabel(container, "project") &&
+               textAt(other, "/Path") == textAt(container, "/Path") &&
+               std::ranges::equal(itemsAt(other, "/Args"), itemsAt(container, "/Args"));
+    });
+}
+
 } // namespace
 
 Error unpublishedPort(const std::string& container, std::uint16_t port) {
     return net::noAccess(Core::tr("container %1 does not publish port %2. Add \"127.0.0.1::%2\" to its ports "
-                                  "in the Compose file, or run it with -p 127.0.0.1::%2",
+                                  "in the Compose file, or run it with -p 127.0.0.1::%2. That recreates the "
+                                  "container, so first make sure that its data is in a named volume",
                                   container, port));
 }
 
@@ -228,13 +250,11 @@ std::vector<Deployment> ensemblesInContainers(const Json& containers, client::Ta
     std::vector<Deployment> all;
     std::set<std::string> running;
     for (const Json& container : itemsAt(containers, "")) {
-        const auto compose = [&](const std::string& key) {
-            return textAt(container, "/Config/Labels/com.docker.compose." + key);
-        };
+        const auto compose = [&](const std::string& key) { return composeLabel(container, key); };
         const bool isServer = namesServer(textAt(container, "/Config/Image")) ||
                               compose("service") == "zookeeper" ||
                               !itemsAt(container, "/HostConfig/PortBindings/2181~1tcp").empty();
-        if (!isServer || compose("oneoff") == "True") continue;
+        if (!isServer || compose("oneoff") == "True" || isFinishedJob(container, containers)) continue;
         Instance instance;
         instance.name = textAt(container, "/Name");
         if (instance.name.starts_with('/')) instance.name.erase(0, 1);

@@ -18,8 +18,11 @@ class ProcessGroup {
     ~ProcessGroup();
 
     process::child& child() { return child_; }
-    // Returns the path of an installed program, or an empty string.
-    static std::string locate(const std::string& name);
+    // Kills only the program, and waits for its end. Its children then outlive this object.
+    void killProgram();
+    // Returns the path of an installed program, or an empty string. Windows ignores the PATH in
+    // `environment`, and uses that of this process.
+    static std::string locate(const std::string& name, const process::environment& environment);
 
   private:
     struct Guard;

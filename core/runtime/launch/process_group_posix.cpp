@@ -4,6 +4,8 @@
 
 #include "base/parse.h"
 
+#include <algorithm>
+
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/ioctl.h>
@@ -17,7 +19,9 @@ namespace {
 // Makes a child join the group of `leader`, or a new one if that is 0. The child must not keep our sockets
 // and pipes open.
 auto joiningGroup(pid_t leader) {
-    return process::extend::on_exec_setup = [leader, limit = ::sysconf(_SC_OPEN_MAX)](auto&) {
+    // The limit on open files can be "unlimited". On macOS, getdtablesize() returns the real one.
+    const int limit = std::min(::getdtablesize(), 1 << 20);
+    return process::extend::on_exec_setup = [leader, limit](auto&) {
         ::setpgid(0, leader);
         // A prompt on the terminal would stop a background group, so the child gives up the terminal.
         if (const int terminal = ::open("/dev/tty", O_RDWR); terminal >= 0) ::ioctl(terminal, TIOCNOTTY);
@@ -33,7 +37,8 @@ auto joiningGroup(pid_t leader) {
 std::string programSearchPath(process::environment environment) {
     std::string path = environment.count("PATH") != 0 ? environment["PATH"].to_string() : "/usr/bin:/bin";
 #ifdef __APPLE__
-    path += ":/usr/local/bin:/opt/homebrew/bin"; // The Finder starts programs without the shell's PATH.
+    // The Finder starts programs without the shell's PATH.
+    path += ":/usr/local/bin:/opt/homebrew/bin:/opt/podman/bin";
 #endif
     return path;
 }
@@ -70,8 +75,15 @@ ProcessGroup::~ProcessGroup() {
     }
 }
 
-std::string ProcessGroup::locate(const std::string& name) {
-    const std::string path = programSearchPath(boost::this_process::environment());
+void ProcessGroup::killProgram() {
+    std::error_code ignored;
+    if (!child_.running(ignored)) return;
+    ::kill(child_.id(), SIGKILL);
+    child_.wait(ignored);
+}
+
+std::string ProcessGroup::locate(const std::string& name, const process::environment& environment) {
+    const std::string path = programSearchPath(environment);
     const auto directories = listItems(path, ':');
     return process::search_path(name, {directories.begin(), directories.end()}).string();
 }

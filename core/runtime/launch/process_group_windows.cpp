@@ -33,7 +33,14 @@ ProcessGroup::~ProcessGroup() {
     if (!child_.running(ignored)) guard_->setLimits(0); // A browser that a login has opened stays open.
 }
 
-std::string ProcessGroup::locate(const std::string& name) {
+void ProcessGroup::killProgram() {
+    std::error_code ignored;
+    if (!child_.running(ignored)) return;
+    ::TerminateProcess(child_.native_handle(), 1);
+    child_.wait(ignored);
+}
+
+std::string ProcessGroup::locate(const std::string& name, const process::environment&) {
     return process::search_path(name).string();
 }
 

@@ -5,6 +5,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include <algorithm>
 #include <array>
 #include <mutex>
 #include <optional>
@@ -15,7 +16,9 @@ namespace {
 
 namespace errc = boost::system::errc;
 
-constexpr std::chrono::milliseconds kProgramPoll{10};
+constexpr std::chrono::milliseconds kProgramPoll{10}, kSlowestProgramPoll{1000};
+// If a child keeps the pipes open, they are read for this many more polls after the program's exit.
+constexpr int kPollsAfterExit = 10;
 
 struct RunningProgram : Program, std::enable_shared_from_this<RunningProgram> {
     RunningProgram(net::Loop& loop, Events given)
@@ -27,25 +30,36 @@ struct RunningProgram : Program, std::enable_shared_from_this<RunningProgram> {
                                                             &pipe](const auto& error, std::size_t size) {
             const auto held = weak.lock();
             if (!held) return;
-            if (error && --openPipes == 0) awaitExit();
-            if (error) return;
+            if (!events.ended) return;
+            if (error) {
+                --openPipes;
+                return awaitExit(kProgramPoll);
+            }
             read(pipe);
             (&pipe == &out ? events.out : events.err)({buffer->data(), size});
         });
     }
 
-    void awaitExit() {
+    // A closed pipe suggests that the exit is near. Otherwise the polls become rare.
+    void awaitExit(std::chrono::milliseconds pause) {
         std::error_code ignored;
-        if (group->child().running(ignored))
-            return timer.at(net::now() + kProgramPoll, [this] { awaitExit(); });
-        std::exchange(events.ended, nullptr)(group->child().exit_code());
+        if (!group->child().running(ignored)) {
+            if (openPipes == 0 || ++pollsAfterExit > kPollsAfterExit) {
+                timer.cancel();
+                return std::exchange(events.ended, nullptr)(group->child().exit_code());
+            }
+            pause = kProgramPoll;
+        }
+        timer.at(net::now() + pause, [this, pause] { awaitExit(std::min(2 * pause, kSlowestProgramPoll)); });
     }
+
+    void killSparingChildren() override { group->killProgram(); }
 
     Events events;
     process::async_pipe out, err;
     net::Timer timer;
     std::optional<ProcessGroup> group;
-    int openPipes = 2;
+    int openPipes = 2, pollsAfterExit = 0;
 };
 
 } // namespace
@@ -56,11 +70,12 @@ Result<std::shared_ptr<Program>> Program::start(net::Loop& loop, const std::stri
     // On Windows, a child would inherit the pipes of another one that starts at the same time.
     static std::mutex starting;
     const std::lock_guard lock(starting);
-    const std::string path = name.find('/') == std::string::npos ? ProcessGroup::locate(name) : name;
-    if (path.empty()) return Error{make_error_code(errc::no_such_file_or_directory), {}};
     process::environment environment = boost::this_process::environment();
     for (const auto& [variable, value] : variables)
         environment[variable] = value;
+    const std::string path =
+        name.find('/') == std::string::npos ? ProcessGroup::locate(name, environment) : name;
+    if (path.empty()) return Error{make_error_code(errc::no_such_file_or_directory), {}};
     std::error_code error;
     std::shared_ptr<RunningProgram> program;
     try {
@@ -72,6 +87,8 @@ Result<std::shared_ptr<Program>> Program::start(net::Loop& loop, const std::stri
     if (error) return Error{{error.value(), boost::system::system_category()}, {}};
     program->read(program->out);
     program->read(program->err);
+    program->timer.at(net::now() + kSlowestProgramPoll,
+                      [running = program.get()] { running->awaitExit(kSlowestProgramPoll); });
     return std::shared_ptr<Program>(program);
 }
 
@@ -81,19 +98,25 @@ void appendTail(std::string& text, std::string_view bytes) {
 }
 
 Result<ProgramOutput> runProgram(const std::string& name, const std::vector<std::string>& arguments,
-                                 Duration timeout, const std::function<bool()>& proceed) {
+                                 Duration timeout, const std::function<bool()>& proceed,
+                                 const std::map<std::string, std::string>& variables) {
     net::Loop loop;
     std::string out, err;
     std::optional<int> status;
     const auto program = Program::start(loop, name, arguments,
                                         {[&](std::string_view bytes) { out += bytes; },
                                          [&](std::string_view bytes) { appendTail(err, bytes); },
-                                         [&](int code) { status = code; }});
+                                         [&](int code) { status = code; }},
+                                        variables);
     if (!program) return program.error();
+    const auto giveUp = [&program](errc::errc_t code) {
+        (*program)->killSparingChildren();
+        return Error{make_error_code(code), {}};
+    };
     for (const Instant deadline = net::now() + timeout; !status; loop.turn(net::now() + kProgramPoll)) {
-        if (proceed && !proceed()) return Error{make_error_code(errc::operation_canceled), {}};
-        if (net::now() > deadline) return Error{make_error_code(errc::timed_out), {}};
-        if (out.size() > kOutputMax) return Error{make_error_code(errc::value_too_large), {}};
+        if (proceed && !proceed()) return giveUp(errc::operation_canceled);
+        if (net::now() > deadline) return giveUp(errc::timed_out);
+        if (out.size() > kOutputMax) return giveUp(errc::value_too_large);
     }
     return ProgramOutput{std::move(out), std::move(err), *status};
 }

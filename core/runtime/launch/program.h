@@ -13,7 +13,8 @@ class Program {
     // All three callbacks must be set. Each of them may destroy the program.
     struct Events {
         std::function<void(std::string_view)> out, err;
-        std::function<void(int status)> ended; // Called after the last output.
+        // Called after the last output, even if a child of the program keeps the pipes open.
+        std::function<void(int status)> ended;
     };
 
     // Starts the program with additional environment variables. A name without a slash is looked up in PATH.
@@ -22,6 +23,8 @@ class Program {
                                                   const std::vector<std::string>& arguments, Events events,
                                                   const std::map<std::string, std::string>& variables = {});
     virtual ~Program() = default;
+    // Kills the program, but not its children, such as a browser that a login has opened.
+    virtual void killSparingChildren() = 0;
 };
 
 struct ProgramOutput {
@@ -34,8 +37,10 @@ inline constexpr std::size_t kPrintedMax = 16 * 1024;        // appendTail() kee
 // Appends the bytes, and keeps only the last kPrintedMax of the text.
 void appendTail(std::string& text, std::string_view bytes);
 // Runs a program to its end, on any thread. Fails like Program::start(), with timed_out, with
-// value_too_large, or with operation_canceled if `proceed` returns false.
+// value_too_large, or with operation_canceled if `proceed` returns false. It then kills the program, but not
+// its children.
 Result<ProgramOutput> runProgram(const std::string& name, const std::vector<std::string>& arguments,
-                                 Duration timeout, const std::function<bool()>& proceed = {});
+                                 Duration timeout, const std::function<bool()>& proceed = {},
+                                 const std::map<std::string, std::string>& variables = {});
 
 } // namespace zk::launch

@@ -4,6 +4,7 @@
 
 #include "examine/examination.h"
 #include "launch/containers.h"
+#include "launch/login_shell.h"
 #include "launch/program.h"
 #include "net/clock.h"
 
@@ -108,12 +109,68 @@ TEST_F(ContainersTest, EachFailureHasItsOwnMessage) {
              {"echo {}", "pods were found in namespace shop"},
              {"echo hello", "not valid JSON"},
              {"echo getting credentials: exec failed >&2; exit 1", "Log in to the cluster again"},
+             {"echo getting credentials: exec: executable kubelogin not found >&2; echo See the guide >&2; "
+              "exit 1",
+              "the login plug-in kubelogin for context c was not found"},
+             {"echo getting credentials: exec: fork/exec /opt/login: no such file or directory >&2; exit 1",
+              "the login plug-in /opt/login for context c was not found"},
              {"[ $1 = get ] && exec cat pods; echo forbidden: pods/portforward >&2",
               "get and create on pods/portforward"}}) {
         programs.script("kubectl", script);
         dial(kPods);
         expectError(message);
     }
+}
+
+TEST_F(ContainersTest, AContainerThatIsRemovedDuringAListingIsIgnored) {
+    programs.setContainer(server.view().clientPort);
+    const auto find = [this](const std::string& error) {
+        programs.script("docker", "case $1 in ps) echo 0123 ;; container) cat containers; echo " + error +
+                                      " >&2; exit 1 ;; esac");
+        return makeFinder(programs.directory())->find({client::Target::Platform::Docker, "shop"}, {}, {});
+    };
+    EXPECT_TRUE(find("Error: No such container: 4567"));
+    EXPECT_FALSE(find("dial unix /run/docker.sock: no such file or directory"));
+}
+
+TEST_F(ContainersTest, AListingIsReusedUntilAConnectionFails) {
+    programs.setContainer(1);
+    const auto servers = client::parseServers("docker:shop").value().servers;
+    const auto quiet = tunnels(loop, {}, servers), failing = tunnels(loop, {}, servers);
+    const client::Address member{"zoo1", 2181};
+    const auto port = [&](net::Route& route) {
+        std::optional<std::uint16_t> found;
+        route.find(member, [&](const Result<client::Address>& at) { found = at.value().port; });
+        EXPECT_TRUE(until([&] { return found.has_value(); }));
+        return found.value();
+    };
+    ASSERT_EQ(port(*quiet), 1);
+    ASSERT_EQ(port(*failing), 1);
+    programs.setContainer(2);
+    failing->trouble(member);
+    EXPECT_TRUE(until([&] { return port(*failing) == 2; }));
+    EXPECT_EQ(port(*quiet), 1);
+}
+
+TEST_F(ContainersTest, ABrowserOfALoginNeitherDelaysAProgramNorEndsWithIt) {
+    for (const bool cancelled : {false, true}) {
+        programs.script("login", std::string("sleep 600 & echo $! >>forwards; echo done") +
+                                     (cancelled ? "; wait" : ""));
+        const std::size_t earlier = forwards().size();
+        const auto output = runProgram(programs.directory() + "login", {}, host::kPatience,
+                                       [&] { return !cancelled || forwards().size() == earlier; });
+        EXPECT_EQ(output ? output->out : "", cancelled ? "" : "done\n");
+        EXPECT_FALSE(hasEnded(forwards().at(earlier)));
+        ::kill(forwards().at(earlier), SIGKILL);
+    }
+}
+
+TEST_F(ContainersTest, ProgramsAreFoundWithThePathOfTheLoginShell) {
+    programs.script("shell", "echo PATH=/greeting; export PATH=$PWD KUBECONFIG=/a=b; exec /bin/sh -c \"$4\"");
+    programs.script("plug-in", "echo $KUBECONFIG");
+    const auto variables = readLoginVariables(programs.directory() + "shell");
+    EXPECT_EQ(runProgram("plug-in", {}, host::kPatience, {}, variables).value().out, "/a=b\n");
+    EXPECT_TRUE(readLoginVariables(programs.directory() + "missing").empty());
 }
 
 TEST_F(ContainersTest, TheDiagnosisExaminesEachMember) {

@@ -63,6 +63,11 @@ TEST(Listings, RecogniseCommonChartsAndOperators) {
         "ports": [{"name": "client", "containerPort": 2000}, {"name": "client-tls", "containerPort": 3181},
                   {"name": "http-admin", "containerPort": 8080}])"),
         "set-1 p.s.n.svc.corp:2000 3181 8080");
+    EXPECT_EQ(
+        recognisePod(
+            R"("clickhouse.com/keeper-replica-id": "1", "app": "a-keeper")",
+            R"("name": "clickhouse-keeper", "ports": [{"name": "keeper-secure", "containerPort": 2281}])"),
+        "a-keeper p.s.n.svc.cluster.local:2281 2281 0");
     EXPECT_EQ(recognisePod("", R"("image": "pravega/zookeeper-operator")"), "");
     EXPECT_EQ(recognisePod("", R"("name": "etcd", "ports": [{"name": "client", "containerPort": 2379}])"),
               "");
@@ -89,6 +94,22 @@ TEST(Listings, GroupContainersByProjectAndFindTheirPorts) {
         EXPECT_EQ(all[0].instances[1].problem.value().message(),
                   "container shop_b_1 is not running (exited)");
     }
+}
+
+TEST(Listings, AFinishedJobIsNoMemberButAStoppedServerIs) {
+    const auto members = [](const std::string& status, const std::string& command, const std::string& ports) {
+        const std::string config =
+            R"("Config": {"Image": "zookeeper", "Labels": {"com.docker.compose.project": "shop"}})";
+        const auto json = boost::json::parse(
+            R"([{"Name": "a", "State": {"Status": "running"}, "Path": "zkServer.sh", )" + config +
+            R"(}, {"Name": "b", "State": {"Status": "exited", "ExitCode": )" + status + R"(}, "Path": ")" +
+            command + R"(", "HostConfig": {"PortBindings": {)" + ports + "}}, " + config + "}]");
+        return ensemblesInContainers(json, client::Target::Platform::Docker, "").at(0).instances.size();
+    };
+    EXPECT_EQ(members("0", "zkCli.sh", ""), 1U);
+    EXPECT_EQ(members("0", "zkServer.sh", ""), 2U);
+    EXPECT_EQ(members("0", "start-2.sh", R"("2181/tcp": [{"HostPort": ""}])"), 2U);
+    EXPECT_EQ(members("143", "start-2.sh", ""), 2U);
 }
 
 } // namespace
