@@ -4658,40 +4658,12 @@
         <translation>意外的响应：%1</translation>
     </message>
     <message>
-        <source>Start the stopped voters. If a majority is running, check that the servers can resolve each other&apos;s names and reach the quorum and election ports, and that their server lists are identical.</source>
-        <translation>请启动已停止的投票成员。如果多数成员已在运行，请检查各服务器能否解析彼此的名称、能否访问同步端口和选举端口，以及服务器列表是否一致。</translation>
-    </message>
-    <message>
-        <source>Check that all addresses belong to one ensemble, and that the servers&apos; configurations list the same members. If the ensemble has split, stop the side with the wrong data, back up and empty its data directories, and let its servers rejoin one at a time.</source>
-        <translation>请检查所有地址是否属于同一个集群，以及各服务器配置中的成员是否相同。如果集群已经分裂，请停止数据有误的一方，备份并清空其数据目录，再让这些服务器逐台重新加入。</translation>
-    </message>
-    <message>
-        <source>Decide which servers have the correct data. Stop the other one, move its version-2 directories aside, and start it so that it copies the leader&apos;s data.</source>
-        <translation>请先确定哪些服务器的数据正确。停止另一台服务器，移走它的 version-2 目录，再启动它，使它复制 Leader 的数据。</translation>
-    </message>
-    <message>
-        <source>Check the machine for a paused process, long garbage collections, swapping or a blocked disk, and check the network. If the server does not recover, take a thread dump and restart it.</source>
-        <translation>请检查该机器上是否有进程被暂停、长时间垃圾回收、内存交换或磁盘阻塞，并检查网络。如果服务器没有恢复，请保存线程转储后重启它。</translation>
-    </message>
-    <message>
         <source>Read the end of the server&apos;s log, fix the cause, and start the server. If it is running, check its address, the firewall, the TLS settings and maxClientCnxns.</source>
         <translation>请查看该服务器日志的末尾，排除原因后启动服务器。如果它正在运行，请检查其地址、防火墙、TLS 设置和 maxClientCnxns。</translation>
     </message>
     <message>
-        <source>Check that it can reach the leader&apos;s quorum and election ports, and that its server list matches the leader&apos;s. If copying a large snapshot times out, raise initLimit.</source>
-        <translation>请检查它能否访问 Leader 的同步端口和选举端口，以及它的服务器列表是否与 Leader 的一致。如果复制大快照时超时，请调大 initLimit。</translation>
-    </message>
-    <message>
-        <source>Put the transaction log on a disk of its own (dataLogDir), and look for other processes or volume limits that slow the disk down. If this server leads, restart it so that another one takes over.</source>
-        <translation>请把事务日志放在独立的磁盘上（dataLogDir），并排查拖慢磁盘的其他进程或存储卷限额。如果这台服务器是 Leader，请重启它，让另一台服务器接替。</translation>
-    </message>
-    <message>
         <source>Check the server&apos;s disk, CPU and garbage collection, and its network connection to the leader. Clients that must not read stale data should call sync first.</source>
         <translation>请检查该服务器的磁盘、CPU 和垃圾回收，以及它与 Leader 之间的网络。不能读到旧数据的客户端应先调用 sync。</translation>
-    </message>
-    <message>
-        <source>Find the application behind the busiest session, and stop or throttle it. Then delete the znodes that it no longer needs.</source>
-        <translation>请找出最繁忙的会话所属的应用，停止它或限制其速率，然后删除它不再需要的节点。</translation>
     </message>
     <message>
         <source>Bring the missing voters back before you restart or change any other server.</source>
@@ -4700,10 +4672,6 @@
     <message>
         <source>Unless you are restarting the servers, find in the former leaders&apos; logs why they stepped down. Typical causes are long garbage collections, a slow disk, packet loss and a syncLimit that is too low.</source>
         <translation>如果您并未在重启服务器，请在历任 Leader 的日志中查找其退位的原因。常见原因有长时间垃圾回收、磁盘缓慢、网络丢包和 syncLimit 过小。</translation>
-    </message>
-    <message>
-        <source>If the sessions belong to one host, look for pauses or network faults there. If they belong to many, check the servers&apos; disks and garbage collection. Consider a longer session timeout, which maxSessionTimeout limits.</source>
-        <translation>如果这些会话来自同一台主机，请排查该主机的停顿或网络故障。如果来自多台主机，请检查服务器的磁盘和垃圾回收。可以考虑延长会话超时，其上限由 maxSessionTimeout 决定。</translation>
     </message>
     <message>
         <source>Find the client that sets the watches, and make it watch or cache a smaller subtree. If many clients are starting, start them in stages. Do not send wchc or wchp now, because they can stall the server.</source>
@@ -4728,18 +4696,6 @@
     <message>
         <source>Find the growing subtree in Space, and let its application delete what it no longer needs. The whole tree must fit into memory, and a larger tree takes longer to copy to a follower.</source>
         <translation>请在“空间”页中找出正在增长的子树，让其所属应用删除不再需要的数据。整棵树必须能放入内存，而且树越大，复制到 Follower 所需的时间越长。</translation>
-    </message>
-    <message>
-        <source>Check the free disk space. Set autopurge.purgeInterval=1, or run zkCleanup.sh. Do not delete logs by hand, because the server needs the log that begins before its oldest snapshot.</source>
-        <translation>请检查磁盘剩余空间。设置 autopurge.purgeInterval=1，或运行 zkCleanup.sh。不要手动删除日志，因为服务器需要早于其最旧快照开始的那个日志。</translation>
-    </message>
-    <message>
-        <source>Stop the application, delete and recreate the parent znode, and start the application again. Its sequence numbers then restart at 0.</source>
-        <translation>请停止应用，删除并重新创建父节点，再启动应用。此后序号将从 0 重新开始。</translation>
-    </message>
-    <message>
-        <source>Restart the leader at a quiet time. The election starts a new epoch, whose counter begins at 0.</source>
-        <translation>请在业务空闲时重启 Leader。选举会开始新的纪元，其计数器从 0 开始。</translation>
     </message>
     <message>
         <source>This is fine for development. In production, use three or five voters on separate machines.</source>
@@ -5122,20 +5078,8 @@
         <translation>服务器 %1</translation>
     </message>
     <message>
-        <source>Add these commands to four_letter_word_white_list in the keeper_server section, and restart the servers one at a time.</source>
-        <translation>请把这些命令加入 keeper_server 部分的 four_letter_word_white_list，然后逐台重启服务器。</translation>
-    </message>
-    <message>
-        <source>Add these commands to 4lw.commands.whitelist in zoo.cfg and restart the servers one at a time, or specify the AdminServer port.</source>
-        <translation>请把这些命令加入 zoo.cfg 的 4lw.commands.whitelist 并逐台重启服务器，或者指定 AdminServer 端口。</translation>
-    </message>
-    <message>
         <source>The zxid and lag are missing for %1, because srvr is not allowed.</source>
         <translation>%1 不允许 srvr，因此缺少 zxid 和落后量。</translation>
-    </message>
-    <message>
-        <source>Disk, watch and expiry metrics are missing for %1, because mntr is not allowed.</source>
-        <translation>%1 不允许 mntr，因此缺少磁盘、监听和会话过期指标。</translation>
     </message>
     <message>
         <source>Sessions are missing for %1, because cons is not allowed.</source>
@@ -6862,10 +6806,6 @@
         <translation>Apache ZooKeeper 会记录错误“%1”。</translation>
     </message>
     <message>
-        <source>If the rest of the ensemble has a quorum, move version-2 aside and let the server resynchronise. Otherwise restore a backup, or repair the directory into a copy.</source>
-        <translation>如果集群的其余成员仍构成法定人数，请移走 version-2，让服务器重新同步。否则请从备份恢复，或将目录修复到副本。</translation>
-    </message>
-    <message>
         <source>The file is sound.</source>
         <translation>文件完好。</translation>
     </message>
@@ -7044,10 +6984,6 @@
     <message>
         <source>A server that starts on these files has a different tree than the leader had. Transactions are missing, or this member has diverged.</source>
         <translation>用这些文件启动的服务器，其数据树与 Leader 当时的不同。原因是缺少事务，或该成员已出现分歧。</translation>
-    </message>
-    <message>
-        <source>Compare this directory with those of the other members. Then move version-2 aside on the member that differs, and let it resynchronise.</source>
-        <translation>请将此目录与其他成员的目录进行比较，然后在存在差异的成员上移走 version-2，让它重新同步。</translation>
     </message>
     <message>
         <source>The value of %1 has %2 bytes, which exceeds jute.maxbuffer (%3).</source>
@@ -8598,10 +8534,6 @@
         <translation>请指定 AdminServer 端口。</translation>
     </message>
     <message>
-        <source>%1 leads to several servers in turn, so their metrics are missing and their sessions are incomplete.</source>
-        <translation>%1 轮流指向多台服务器，因此缺少这些服务器的指标，会话列表也不完整。</translation>
-    </message>
-    <message>
         <source>%1 is probably a second address of the leader, because both report the same zxids. It is not counted as a voter.</source>
         <translation>%1 很可能是 Leader 的另一个地址，因为两者报告的 zxid 相同。它不计为投票成员。</translation>
     </message>
@@ -9112,10 +9044,6 @@
     <message>
         <source>pod %1 is not running (%2)</source>
         <translation>Pod %1 未在运行（%2）</translation>
-    </message>
-    <message>
-        <source>container %1 does not publish port %2. Add &quot;127.0.0.1::%2&quot; to its ports in the Compose file, or run it with -p 127.0.0.1::%2</source>
-        <translation>容器 %1 未发布端口 %2。请在 Compose 文件的 ports 中添加“127.0.0.1::%2”，或使用 -p 127.0.0.1::%2 运行它</translation>
     </message>
     <message>
         <source>container %1 is not running (%2)</source>
@@ -9666,6 +9594,158 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>the connection was lost, and the server did not apply the request. Try again.</source>
         <translation>连接中断，服务器没有执行该请求。请重试。</translation>
+    </message>
+    <message>
+        <source>reads; 0 means no limit</source>
+        <translation>读操作数；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Maximum number of reads in one multiRead request.</source>
+        <translation>一个 multiRead 请求中读操作数量的上限。</translation>
+    </message>
+    <message>
+        <source>bytes; 0 means no limit</source>
+        <translation>字节；0 表示不限</translation>
+    </message>
+    <message>
+        <source>Maximum size of the response to a multiRead request, not counting its last read.</source>
+        <translation>multiRead 请求的响应大小上限，不计其中最后一个读操作。</translation>
+    </message>
+    <message>
+        <source>the login plug-in %1 for context %2 was not found. Install it, or add its directory to PATH</source>
+        <translation>找不到上下文 %2 的登录插件 %1。请安装它，或将其目录加入 PATH</translation>
+    </message>
+    <message>
+        <source>container %1 does not publish port %2. Add &quot;127.0.0.1::%2&quot; to its ports in the Compose file, or run it with -p 127.0.0.1::%2. That recreates the container, so first make sure that its data is in a named volume</source>
+        <translation>容器 %1 未发布端口 %2。请在 Compose 文件的 ports 中添加“127.0.0.1::%2”，或使用 -p 127.0.0.1::%2 运行它。这会重新创建容器，所以请先确认其数据保存在命名卷中</translation>
+    </message>
+    <message>
+        <source>Java would ignore the certificates in the trust store %1, because none is marked as trusted; to use them with Apache ZooKeeper, add them with &quot;keytool -importcert&quot;, or use a PEM file</source>
+        <translation>信任库 %1 中没有任何证书被标记为受信任，因此 Java 会忽略这些证书；要在 Apache ZooKeeper 中使用它们，请用“keytool -importcert”添加，或改用 PEM 文件</translation>
+    </message>
+    <message>
+        <source>Start the stopped voters with their existing data. If a majority is running, check that the servers can resolve each other&apos;s names and reach the quorum and election ports, and that their server lists are identical.</source>
+        <translation>请使用原有数据启动已停止的投票成员。如果多数成员已在运行，请检查各服务器能否解析彼此的名称、能否访问同步端口和选举端口，以及服务器列表是否一致。</translation>
+    </message>
+    <message>
+        <source>Check that all addresses belong to one ensemble, and that the servers&apos; configurations list the same members. If the ensemble has split, stop the side with the wrong data and correct its configuration. While the other side has a quorum, let the stopped servers rejoin one at a time, each with its version-2 directories moved aside. Keep those directories, because they may hold the only copy of some writes.</source>
+        <translation>请检查所有地址是否属于同一个集群，以及各服务器配置中的成员是否相同。如果集群已经分裂，请停止数据有误的一方并改正其配置。在另一方满足法定人数的前提下，移走已停止的服务器的 version-2 目录，再让它们逐台重新加入。请保留这些目录，因为某些写入可能只保存在其中。</translation>
+    </message>
+    <message>
+        <source>Decide which servers have the correct data. The leader&apos;s data can be wrong too. Only if the correct servers form a quorum, stop the other one, move its version-2 directories aside and keep them. When the rest have a leader, start it so that it copies the leader&apos;s data.</source>
+        <translation>请先确定哪些服务器的数据正确，Leader 的数据也可能有误。只有数据正确的服务器满足法定人数时，才停止另一台服务器，移走并保留它的 version-2 目录。等其余服务器选出 Leader 后再启动它，使它复制 Leader 的数据。</translation>
+    </message>
+    <message>
+        <source>Check the machine for a paused process, long garbage collections, swapping or a blocked disk, and check the network. If the server does not recover and the other voters form a quorum, take a thread dump and restart it.</source>
+        <translation>请检查该机器上是否有进程被暂停、长时间垃圾回收、内存交换或磁盘阻塞，并检查网络。如果服务器没有恢复，且其他投票成员满足法定人数，请保存线程转储后重启它。</translation>
+    </message>
+    <message>
+        <source>Check that it can reach the leader&apos;s quorum and election ports, and that its server list matches the leader&apos;s. If copying a large snapshot times out, raise initLimit on all servers.</source>
+        <translation>请检查它能否访问 Leader 的同步端口和选举端口，以及它的服务器列表是否与 Leader 的一致。如果复制大快照时超时，请在所有服务器上调大 initLimit。</translation>
+    </message>
+    <message>
+        <source>Look for other processes or volume limits that slow the disk down. To give the transaction log a disk of its own, stop the server, set dataLogDir, and move the log files into the version-2 directory there. Restarting a slow leader lets another server take over, but disconnects all clients. Stop a server only while all other voters are serving.</source>
+        <translation>请排查拖慢磁盘的其他进程或存储卷限额。要把事务日志放在独立的磁盘上，请停止服务器，设置 dataLogDir，并把日志文件移到其中的 version-2 目录。重启缓慢的 Leader 可以让另一台服务器接替，但会断开所有客户端。只有其他投票成员都在提供服务时，才可以停止一台服务器。</translation>
+    </message>
+    <message>
+        <source>Find the application behind the busiest session. If the load is not intended, throttle or stop that application, and let it delete the znodes that it no longer needs.</source>
+        <translation>请找出最繁忙的会话所属的应用。如果这些负载不在预期之内，请限制其速率或停止它，并让它删除不再需要的节点。</translation>
+    </message>
+    <message>
+        <source>If the sessions belong to one host, look for pauses or network faults there. If they belong to many, check the servers&apos; disks and garbage collection. A longer session timeout, which maxSessionTimeout limits, also helps, but a failed client then keeps its locks for longer.</source>
+        <translation>如果这些会话来自同一台主机，请排查该主机的停顿或网络故障。如果来自多台主机，请检查服务器的磁盘和垃圾回收。延长会话超时（上限由 maxSessionTimeout 决定）也有帮助，但故障客户端持有锁的时间也会变长。</translation>
+    </message>
+    <message>
+        <source>Check the free disk space, and copy any old files that you may need for a recovery. Then set autopurge.purgeInterval=1, and restart one server at a time. Do not delete logs by hand, because the server needs the log that begins before its oldest snapshot.</source>
+        <translation>请检查磁盘剩余空间，并复制恢复数据时可能用到的旧文件。然后设置 autopurge.purgeInterval=1，并逐台重启服务器。不要手动删除日志，因为服务器需要早于其最旧快照开始的那个日志。</translation>
+    </message>
+    <message>
+        <source>Move the application to a new parent znode, whose sequence numbers start at 0. Stop all its clients first, and let them finish any queued items. Check that nothing relies on rising numbers, as fencing tokens do.</source>
+        <translation>请把应用迁移到新的父节点，其序号从 0 开始。请先让该应用的所有客户端处理完队列中的条目，再停止它们。请确认没有任何功能（例如 fencing token）依赖序号递增。</translation>
+    </message>
+    <message>
+        <source>Restart the leader at a quiet time, while all other voters are serving. The election disconnects all clients, and starts a new epoch whose counter begins at 0.</source>
+        <translation>请在业务空闲且其他投票成员都在提供服务时重启 Leader。选举会断开所有客户端，并开始新的纪元，其计数器从 0 开始。</translation>
+    </message>
+    <message>
+        <source>Check whether your distribution has fixed these defects. Otherwise plan an upgrade to Apache ZooKeeper 3.8.8, 3.9.7 or later, and read its upgrade notes first. Until then, let only trusted clients reach the servers.</source>
+        <translation>请确认您使用的发行版是否已修复这些缺陷。否则请先阅读升级说明，再计划升级到 Apache ZooKeeper 3.8.8、3.9.7 或更高版本。在此之前，只允许受信任的客户端访问服务器。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper %1 has known defects that can lose or expose data</source>
+        <translation>Apache ZooKeeper %1 存在可能丢失或泄露数据的已知缺陷</translation>
+    </message>
+    <message>
+        <source>Defects known on %1: %2. Some apply only to certain configurations. Distributions often backport fixes without changing the version number.</source>
+        <translation>截至 %1 的已知缺陷：%2。其中一些只影响特定配置。发行版常常会向后移植修复，而不改变版本号。</translation>
+    </message>
+    <message>
+        <source>Add these commands to four_letter_word_white_list in the keeper_server section. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin.</source>
+        <translation>请把这些命令加入 keeper_server 部分的 four_letter_word_white_list。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。</translation>
+    </message>
+    <message>
+        <source>Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin. Anyone who can reach the client port can then send these commands. Alternatively, specify the AdminServer port.</source>
+        <translation>请把这些命令加入 zoo.cfg 的 4lw.commands.whitelist。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。此后，任何能访问客户端端口的人都可以发送这些命令。也可以改为指定 AdminServer 端口。</translation>
+    </message>
+    <message>
+        <source>Disk, watch and expiry metrics are missing for %1, and digests were not checked, because mntr is not allowed.</source>
+        <translation>%1 不允许 mntr，因此缺少磁盘、监听和会话过期指标，也未检查摘要。</translation>
+    </message>
+    <message>
+        <source>Digests were not checked for %1, because mntr does not count mismatches there. Different data on the servers can go unnoticed.</source>
+        <translation>%1 的 mntr 不统计摘要不一致的次数，因此未检查摘要。服务器之间的数据差异可能无法被发现。</translation>
+    </message>
+    <message>
+        <source>This check requires ZooKeeper 3.6 or later.</source>
+        <translation>此项检查需要 ZooKeeper 3.6 或更高版本。</translation>
+    </message>
+    <message>
+        <source>%1 leads to several servers in turn, so their metrics are missing, their digests were not checked, and their sessions are incomplete.</source>
+        <translation>%1 轮流指向多台服务器，因此缺少这些服务器的指标，未检查摘要，会话列表也不完整。</translation>
+    </message>
+    <message>
+        <source>If the rest of the ensemble has a quorum, stop this server, move its version-2 directories aside, and let it resynchronise. Otherwise restore a backup, or repair the directory into a copy.</source>
+        <translation>如果集群的其余成员仍构成法定人数，请停止这台服务器，移走它的 version-2 目录，让它重新同步。否则请从备份恢复，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>Start Vivarium on a copy of the directory, and correct or delete the znodes. Then repair that copy into a new directory.</source>
+        <translation>请在该目录的副本上启动 Vivarium，改正或删除这些节点，再将该副本修复到新目录。</translation>
+    </message>
+    <message>
+        <source>The snapshot contains the misplaced quota znode %1, which stops Apache ZooKeeper before 3.8.8 and 3.9.7 (CVE-2026-100300).</source>
+        <translation>快照包含位置错误的配额节点 %1，它会使 3.8.8 和 3.9.7 之前的 Apache ZooKeeper 无法启动（CVE-2026-100300）。</translation>
+    </message>
+    <message>
+        <source>Apache ZooKeeper before 3.8.8 and 3.9.7 cannot apply transaction %1, because the quota znode %2 is invalid (CVE-2026-100300).</source>
+        <translation>配额节点 %2 无效，因此 3.8.8 和 3.9.7 之前的 Apache ZooKeeper 无法应用事务 %1（CVE-2026-100300）。</translation>
+    </message>
+    <message>
+        <source>Repair the directory into a copy, which keeps this transaction.</source>
+        <translation>请将目录修复到副本，副本会保留此事务。</translation>
+    </message>
+    <message>
+        <source>The quota znode %1 has an invalid location or value.</source>
+        <translation>配额节点 %1 的位置或值无效。</translation>
+    </message>
+    <message>
+        <source>A write or a restart can stop Apache ZooKeeper before 3.8.8 and 3.9.7 (CVE-2026-100300).</source>
+        <translation>一次写入或重启就可能使 3.8.8 和 3.9.7 之前的 Apache ZooKeeper 停止运行（CVE-2026-100300）。</translation>
+    </message>
+    <message>
+        <source>The subtree %1 is %2 levels deep, which can overflow the stack of Apache ZooKeeper before 3.8.8 and 3.9.7 when it writes a snapshot (CVE-2026-115448).</source>
+        <translation>子树 %1 深达 %2 层，3.8.8 和 3.9.7 之前的 Apache ZooKeeper 写快照时可能发生栈溢出（CVE-2026-115448）。</translation>
+    </message>
+    <message>
+        <source>Whether Apache ZooKeeper starts depends on the stack size of its JVM (-Xss).</source>
+        <translation>Apache ZooKeeper 能否启动取决于其 JVM 的栈大小（-Xss）。</translation>
+    </message>
+    <message>
+        <source>Start Apache ZooKeeper with a larger stack, such as -Xss64m. Then delete the deep znodes.</source>
+        <translation>请用更大的栈（例如 -Xss64m）启动 Apache ZooKeeper，然后删除层级过深的节点。</translation>
+    </message>
+    <message>
+        <source>Compare this directory with those of the other members. If the members with the correct data have a quorum, stop the one that differs, move its version-2 directories aside, and let it resynchronise.</source>
+        <translation>请将此目录与其他成员的目录进行比较。如果数据正确的成员满足法定人数，请停止存在差异的成员，移走它的 version-2 目录，让它重新同步。</translation>
     </message>
 </context>
 <context>

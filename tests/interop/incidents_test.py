@@ -264,13 +264,15 @@ class Standalone(Incidents):
         delete_queue(client, name)
         watch.clears("tree-growing", "large-child-list")
 
-    @covers("data-directory-growing", "two-leaders", "small-ensemble")
+    @covers("data-directory-growing", "two-leaders", "small-ensemble", "known-defects")
     def test_a_second_server_that_never_purges(self):
         with peers.Ensemble(["apache"], extra="preAllocSize=1048576\nsnapCount=10\n") as other:
             server = other.start()
             watch = self.watch(self.server, server, interval=0.1)
             watch.appears("two-leaders", server.address, severity="critical")
             watch.appears("small-ensemble", severity="info")
+            if peers.APACHE < (3, 8, 8):
+                watch.appears("known-defects", severity="info")
             client = self.connect(server)
             while len(logs := sorted(server.data.glob("version-2/log.*"), key=lambda log: int(log.suffix[1:], 16))) < 25:
                 client.set("/", b"")
@@ -314,8 +316,9 @@ class Replicated(Incidents):
         with concurrent.futures.ThreadPoolExecutor(len(clients)) as pool, self.looping(send_round):
             time.sleep(float(os.environ.get("HEALTHY_SECONDS", 10)))  # This is the duration of the load, not a wait.
             status, findings = self.check_once(*self.ensemble.servers)
-        self.assertEqual(status, 4 if findings else 0)
+        self.assertEqual(status, 4 if findings.keys() - {"known-defects"} else 0)
         findings.update({each["id"]: each for report in watch.reports for each in report["findings"]})
+        findings.pop("known-defects", None)
         # Every round waits for every server, so a server lags by at most two rounds. On an overloaded machine, that can be the
         # 2 s from which the finding is true.
         longest_lag = max(end - start for start, end in zip(ends, ends[2:]))

@@ -146,7 +146,8 @@ int runHealth(const HealthArguments& arguments) {
     ReportQueue queue;
     std::optional<host::EndSignals> signals;
     if (arguments.watch) signals.emplace([&queue](int) { queue.put(nullptr); });
-    const auto started = std::chrono::steady_clock::now();
+    const bool isTarget = client::targetOf(options->connection.connect.servers).has_value();
+    auto started = std::chrono::steady_clock::now();
     const auto service = monitor::makeService(launch::makeContainerTunnels());
     const auto running =
         service->start(*options, [&queue](SharedReport report) { queue.put(std::move(report)); });
@@ -157,6 +158,8 @@ int runHealth(const HealthArguments& arguments) {
         return arguments.reportFile.empty() || saveHtmlReport(arguments.reportFile, page);
     };
     while (const SharedReport report = queue.take()) {
+        // The time that kubectl takes to open its forwards does not count.
+        if (isTarget && report->rounds == 0) started = std::chrono::steady_clock::now();
         page.report = *report;
         page.events.insert(page.events.begin(), report->events.rbegin(), report->events.rend());
         page.events.resize(std::min(page.events.size(), kReportedEvents));

@@ -230,19 +230,6 @@ std::vector<RequestRow> sessionRequestRows() {
     };
 }
 
-// Returns the version of Apache ZooKeeper whose defects the server may have.
-RequestRow::Version apacheVersionOf(Product product, std::string_view text) {
-    if (product == Product::Vivarium) return kCurrentVersion;
-    if (product != Product::Apache) return kUnknownVersion;
-    RequestRow::Version version{};
-    for (int& part : version) {
-        const auto number = parseInteger<std::uint16_t>(takeUntil(text, '.'));
-        if (!number) return kUnknownVersion;
-        part = *number;
-    }
-    return version;
-}
-
 bool rowHasCommand(const RequestRow& row, const Command& command) {
     const bool isWord = command.kind == Command::Kind::Word;
     if (row.route != RequestRoute::Command &&
@@ -264,6 +251,18 @@ const RequestRow* rowOfCommand(const Command& command, const RequestRow::Version
 }
 
 } // namespace
+
+RequestRow::Version apacheVersionOf(Product product, std::string_view text) {
+    if (product == Product::Vivarium) return kCurrentVersion;
+    if (product != Product::Apache) return kUnknownVersion;
+    RequestRow::Version version{};
+    for (int& part : version) {
+        const auto number = parseInteger<std::uint16_t>(takeUntil(text, '.'));
+        if (!number) return kUnknownVersion;
+        part = *number;
+    }
+    return version;
+}
 
 std::span<const RequestRow> requestTable() {
     static const std::vector<RequestRow> table = [] {

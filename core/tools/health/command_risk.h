@@ -35,6 +35,10 @@ struct RequestRow {
     Sentence refusal = {}; // The reason and the alternative, if the risk is Refused.
 };
 
+// Returns the version of Apache ZooKeeper whose defects the server may have. `text` is Sample::version. The
+// result is 0.0.0 if the version is unknown, and above all releases for Vivarium.
+RequestRow::Version apacheVersionOf(Product product, std::string_view text);
+
 // Returns the table. The first row that matches a request and a server applies.
 std::span<const RequestRow> requestTable();
 

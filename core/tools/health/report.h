@@ -126,9 +126,11 @@ struct Report {
     SessionList sessions;                   // Never null in a report from a Tracker.
 
     // Returns true if there is no finding, and all members are known to be in a quorum. An empty list of
-    // findings alone may only mean that the servers cannot be seen.
+    // findings alone may only mean that the servers cannot be seen. Known defects do not count, because they
+    // describe the software and not its state.
     bool foundNoProblems() const {
-        return findings.empty() && quorum.exists && std::ranges::all_of(members, isServing, &Member::state);
+        return std::ranges::count(findings, "known-defects", &Finding::id) == std::ssize(findings) &&
+               quorum.exists && std::ranges::all_of(members, isServing, &Member::state);
     }
 };
 

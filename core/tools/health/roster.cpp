@@ -124,8 +124,10 @@ void Roster::setConfiguration(std::vector<ConfiguredServer> servers, const clien
     fromZnode_ = true;
     if (servers != servers_) source_ = source;
     servers_ = std::move(servers);
-    if (creator && std::ranges::find(servers_, *creator, &ConfiguredServer::id) != servers_.end())
-        facts_[rosterKey(source)].sessionId = creator;
+    if (!creator || std::ranges::find(servers_, *creator, &ConfiguredServer::id) == servers_.end()) return;
+    Facts& facts = facts_[rosterKey(source)];
+    facts.sessionId = creator;
+    facts.sessionIsOld = false;
 }
 
 std::vector<client::Address> Roster::givenAddresses() const {
@@ -173,6 +175,8 @@ bool Roster::take(const client::Address& address, const Sample& sample, const st
     facts.standalone = sample.state == State::Standalone;
     facts.hasZxid = facts.hasZxid || sample.zxid;
     facts.shared = sightings_[key].sharedPolls > 0;
+    facts.singleServer = sample.singleServer || (facts.singleServer && !sample.otherServer);
+    facts.sessionIsOld = facts.sessionIsOld || sample.otherServer;
     facts.reportedId = facts.shared ? std::nullopt : reportedId;
     facts.fingerprint = facts.reportedId ? fingerprintOf(sample.settings, id->second) : std::string();
     const bool matched = compareZxids(key, sample);
@@ -263,13 +267,19 @@ std::vector<Roster::Candidate> Roster::givenCandidates(const std::vector<Candida
         for (const auto& id :
              {given.facts->reportedId, namedId, given.facts->sessionId, given.facts->matchedId})
             if (!given.info.id && !given.info.shared) given.info.id = id;
+        const Facts& facts = *given.facts;
+        given.idIsCertain = podsOnly_ || given.info.id == namedId || given.info.id == facts.matchedId ||
+                            (facts.singleServer && (facts.reportedId || !facts.sessionIsOld));
         const auto twin =
             std::ranges::find_if(distinct, [&](const auto& other) { return given.isSameAs(other); });
         if (twin == distinct.end()) {
             distinct.push_back(std::move(given));
             continue;
         }
-        if (!twin->info.id) twin->info.id = given.info.id;
+        if (!twin->info.id) {
+            twin->info.id = given.info.id;
+            twin->idIsCertain = given.idIsCertain;
+        }
         if (twin->key != given.key) probes.push_back(address);
     }
     return distinct;
@@ -329,6 +339,7 @@ Roster::Plan Roster::plan() {
             made.probes.push_back(member.info.address);
             continue;
         }
+        if (!member.idIsCertain) member.info.id.reset();
         for (const ConfiguredServer& server : servers_) {
             if (member.info.id != server.id) continue;
             member.info.inConfiguration = true;

@@ -1,13 +1,15 @@
 // Roster decides which addresses are the members of an ensemble. It combines the addresses that the user
 // gave, the ensemble's configuration, and what polls have revealed. It performs no I/O. Use it on one thread.
 //
-// It follows three rules, which prevent false alarms:
+// It follows four rules, which prevent false alarms:
 // - A server is listed once, however many names it has. If `conf` is allowed, two addresses are the same
 //   server if it reports the same id, ports and directory for both. Otherwise they must lead to the same IP
 //   address and port.
 // - An address from the configuration is listed only if there is evidence that it leads from this machine to
 //   this ensemble. Behind NAT or a tunnel, it may lead nowhere or to an unrelated server.
 // - An address that leads to several servers in turn is listed only if no other address responds.
+// - A member has an ID only if the configuration names its address, or if it has passed an AddressCheck.
+//   Otherwise the ID and the state may belong to different servers.
 #pragma once
 
 #include "health/responses.h"
@@ -57,11 +59,13 @@ class Roster {
     // Facts holds what is known about the server at one address.
     struct Facts {
         bool polled = false, responded = false, standalone = false;
-        bool hasZxid = false;    // True once the server has reported a zxid.
-        bool inStep = false;     // True once its zxid has matched that of an address from the user.
-        bool shared = false;     // See MemberInfo::shared.
-        std::string endpoint;    // The IP address and port of the last connection.
-        std::string fingerprint; // The settings that identify the server.
+        bool hasZxid = false;      // True once the server has reported a zxid.
+        bool inStep = false;       // True once its zxid has matched that of an address from the user.
+        bool shared = false;       // See MemberInfo::shared.
+        bool singleServer = false; // True if the address has passed an AddressCheck since it last changed.
+        bool sessionIsOld = false; // True if the server may have changed since `sessionId` was set.
+        std::string endpoint;      // The IP address and port of the last connection.
+        std::string fingerprint;   // The settings that identify the server.
         // The server's ID comes from `conf`, from a session ID, or from a matching configured server.
         std::optional<Sid> reportedId, sessionId, matchedId;
         bool operator==(const Facts&) const = default;
@@ -81,7 +85,8 @@ class Roster {
         MemberInfo info;
         std::string key;
         Facts* facts = nullptr;
-        bool guessed = false; // True if the configuration does not state the host or the port.
+        bool guessed = false;    // True if the configuration does not state the host or the port.
+        bool idIsCertain = true; // If false, `info.id` only serves to find duplicates, and is not reported.
 
         bool hasAddressOf(const Candidate& other) const;
         bool isSameAs(const Candidate& other) const;

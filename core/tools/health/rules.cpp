@@ -12,9 +12,9 @@ const std::vector<Rule> kRules{
     {"no-quorum", Severity::Critical, 0, Page::Commands, checkQuorum, "`srvr`",
      "So many voters are LOOKING that no majority remains. If a majority is either LOOKING or unreachable, "
      "the finding is limited to the reachable servers.",
-     Core::tr("Start the stopped voters. If a majority is running, check that the servers can resolve each "
-              "other's names and reach the quorum and election ports, and that their server lists are "
-              "identical.")},
+     Core::tr("Start the stopped voters with their existing data. If a majority is running, check that the "
+              "servers can resolve each other's names and reach the quorum and election ports, and that "
+              "their server lists are identical.")},
     {"quorum-unknown", Severity::Critical, 0, Page::Commands, checkVisibility, "`srvr`",
      "No monitored server is serving, but servers that cannot be reached or are not monitored may form a "
      "quorum.",
@@ -24,16 +24,20 @@ const std::vector<Rule> kRules{
      "Two servers are leading or standalone in two consecutive polls, and their zxids or settings show that "
      "they are different servers.",
      Core::tr("Check that all addresses belong to one ensemble, and that the servers' configurations list "
-              "the same members. If the ensemble has split, stop the side with the wrong data, back up and "
-              "empty its data directories, and let its servers rejoin one at a time.")},
+              "the same members. If the ensemble has split, stop the side with the wrong data and correct "
+              "its configuration. While the other side has a quorum, let the stopped servers rejoin one at a "
+              "time, each with its version-2 directories moved aside. Keep those directories, because they "
+              "may hold the only copy of some writes.")},
     {"members-disagree", Severity::Critical, 2, Page::Commands, checkAgreement, "`srvr`, `mntr` for digests",
      "A server has a different znode count than the leader at the same zxid, or counts digest mismatches. It "
      "is a warning if the mismatches are not recent.",
-     Core::tr("Decide which servers have the correct data. Stop the other one, move its version-2 "
-              "directories aside, and start it so that it copies the leader's data.")},
+     Core::tr("Decide which servers have the correct data. The leader's data can be wrong too. Only if the "
+              "correct servers form a quorum, stop the other one, move its version-2 directories aside and "
+              "keep them. When the rest have a leader, start it so that it copies the leader's data.")},
     {"member-hung", Severity::Warning, 2, Page::None, checkHung, "`srvr`", "A poll of the server times out.",
      Core::tr("Check the machine for a paused process, long garbage collections, swapping or a blocked disk, "
-              "and check the network. If the server does not recover, take a thread dump and restart it.")},
+              "and check the network. If the server does not recover and the other voters form a quorum, "
+              "take a thread dump and restart it.")},
     {"member-down", Severity::Warning, 0, Page::None, checkDown, "`srvr`, `mntr` of the leader to confirm",
      "The connection to a server fails, or the leader misses a voter that is not monitored. A server is "
      "called down only if the leader misses it too. It is information if the server has never responded but "
@@ -43,8 +47,9 @@ const std::vector<Rule> kRules{
     {"member-looking", Severity::Warning, 0, Page::Commands, checkLooking, "`srvr`",
      "A server is LOOKING in two consecutive polls while another one is serving. If the leader cannot be "
      "seen, the finding states that this server may be the leader with `leaderServes=no`.",
-     Core::tr("Check that it can reach the leader's quorum and election ports, and that its server list "
-              "matches the leader's. If copying a large snapshot times out, raise initLimit.")},
+     Core::tr(
+         "Check that it can reach the leader's quorum and election ports, and that its server list matches "
+         "the leader's. If copying a large snapshot times out, raise initLimit on all servers.")},
     {"login-rejected", Severity::Warning, 0, Page::None, checkLogin, "A session",
      "The servers reject the connection's credentials.",
      Core::tr("Correct the user name and the password, or renew the Kerberos ticket, and connect again.")},
@@ -52,9 +57,10 @@ const std::vector<Rule> kRules{
      "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
      "another server, or at least 250 ms. It is critical from 500 ms. Before ZooKeeper 3.6: two syncs in 12 "
      "polls exceed the server's warning threshold.",
-     Core::tr(
-         "Put the transaction log on a disk of its own (dataLogDir), and look for other processes or volume "
-         "limits that slow the disk down. If this server leads, restart it so that another one takes over.")},
+     Core::tr("Look for other processes or volume limits that slow the disk down. To give the transaction "
+              "log a disk of its own, stop the server, set dataLogDir, and move the log files into the "
+              "version-2 directory there. Restarting a slow leader lets another server take over, but "
+              "disconnects all clients. Stop a server only while all other voters are serving.")},
     {"member-lagging", Severity::Warning, 3, Page::Sessions, checkLag, "`srvr`",
      "A server is at least 2 s and 20 transactions behind the leader.",
      Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
@@ -66,8 +72,8 @@ const std::vector<Rule> kRules{
      "have added 5,000 znodes. "
      "It is information if one session sends most of 10 or more writes per second, or if the visible "
      "sessions do not explain 50 or more.",
-     Core::tr("Find the application behind the busiest session, and stop or throttle it. Then delete the "
-              "znodes that it no longer needs.")},
+     Core::tr("Find the application behind the busiest session. If the load is not intended, throttle or "
+              "stop that application, and let it delete the znodes that it no longer needs.")},
     {"no-failure-tolerated", Severity::Warning, 2, Page::None, checkTolerance, "`srvr`, the number of voters",
      "So many voters have failed that the remaining ones are a bare majority. If the leader does not confirm "
      "the failures, the finding states that they are possible.",
@@ -81,8 +87,8 @@ const std::vector<Rule> kRules{
      "`mntr` of the leader (ZooKeeper 3.6 or later)",
      "At least 5 sessions, and 5% of all, expired within 12 polls.",
      Core::tr("If the sessions belong to one host, look for pauses or network faults there. If they belong "
-              "to many, check the servers' disks and garbage collection. Consider a longer session timeout, "
-              "which maxSessionTimeout limits.")},
+              "to many, check the servers' disks and garbage collection. A longer session timeout, which "
+              "maxSessionTimeout limits, also helps, but a failed client then keeps its locks for longer.")},
     {"watch-flood", Severity::Warning, 3, Page::Sessions, checkWatches, "`mntr`, `cons` for the client",
      "The servers hold 10,000 more watches than usual, and the number has doubled or rises by 1,000 per "
      "second. The usual number is the median of 60 polls.",
@@ -116,20 +122,28 @@ const std::vector<Rule> kRules{
     {"data-directory-growing", Severity::Warning, 3, Page::Commands, checkDirectory, "`dirs`, `mntr`",
      "The snapshots and logs take 20 GB and 100 times the size of the tree, or grew steadily by a fifth and "
      "by 1 GB over 34,560 polls.",
-     Core::tr("Check the free disk space. Set autopurge.purgeInterval=1, or run zkCleanup.sh. Do not delete "
-              "logs by hand, because the server needs the log that begins before its oldest snapshot.")},
+     Core::tr("Check the free disk space, and copy any old files that you may need for a recovery. Then set "
+              "autopurge.purgeInterval=1, and restart one server at a time. Do not delete logs by hand, "
+              "because the server needs the log that begins before its oldest snapshot.")},
     {"sequence-overflow", Severity::Warning, 6, Page::Space, checkSequences, "Survey",
      "A znode has used 90% of its sequence numbers, or has used half and will run out within four weeks. It "
      "is critical at the limit.",
-     Core::tr("Stop the application, delete and recreate the parent znode, and start the application again. "
-              "Its sequence numbers then restart at 0.")},
+     Core::tr("Move the application to a new parent znode, whose sequence numbers start at 0. Stop all its "
+              "clients first, and let them finish any queued items. Check that nothing relies on rising "
+              "numbers, as fencing tokens do.")},
     {"zxid-overflow", Severity::Warning, 3, Page::None, checkZxid, "`srvr`",
      "The zxid counter has reached 95% of its range, or has reached half and will overflow within a week.",
-     Core::tr(
-         "Restart the leader at a quiet time. The election starts a new epoch, whose counter begins at 0.")},
+     Core::tr("Restart the leader at a quiet time, while all other voters are serving. The election "
+              "disconnects all clients, and starts a new epoch whose counter begins at 0.")},
     {"small-ensemble", Severity::Info, 0, Page::None, checkEnsembleSize, "`srvr`",
      "The server is standalone, or the ensemble has fewer than three voters.",
      Core::tr("This is fine for development. In production, use three or five voters on separate machines.")},
+    {"known-defects", Severity::Info, 0, Page::None, checkVersions, "`srvr`",
+     "A server reports a version of Apache ZooKeeper with known defects that can lose or expose data. The "
+     "finding names the defects and the date of its list.",
+     Core::tr("Check whether your distribution has fixed these defects. Otherwise plan an upgrade to Apache "
+              "ZooKeeper 3.8.8, 3.9.7 or later, and read its upgrade notes first. Until then, let only "
+              "trusted clients reach the servers.")},
 };
 
 } // namespace

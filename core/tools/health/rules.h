@@ -97,4 +97,7 @@ void checkChildLists(const Situation& situation, Alarm& alarm);
 void checkZxid(const Situation& situation, Alarm& alarm);
 void checkSequences(const Situation& situation, Alarm& alarm);
 
+// This is defined in rules_versions.cpp.
+void checkVersions(const Situation& situation, Alarm& alarm);
+
 } // namespace zk::health::rules

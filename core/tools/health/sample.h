@@ -72,7 +72,10 @@ struct Sample {
     std::string version; // The product's own version, such as "3.9.3". Empty if it is unknown.
     std::optional<Zxid> zxid;
     Sources sources;
-    bool mixed = false; // True if the responses cannot all have come from one server.
+    bool mixed = false;        // True if the responses cannot all have come from one server.
+    bool singleServer = false; // True if this poll has passed an AddressCheck.
+    // True if the previous poll may have reached another server. A restart or an election looks the same.
+    bool otherServer = false;
     // The metrics that responses.cpp lists, under the names that `mntr` uses, without the prefix "zk_". The
     // figures of `srvr` and `dirs` are stored under these names too: avg_latency, packets_received,
     // packets_sent, num_alive_connections, outstanding_requests, znode_count, datadir_size and logdir_size.

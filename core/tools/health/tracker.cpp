@@ -12,6 +12,39 @@ namespace zk::health {
 
 using rules::MemberTrend;
 
+namespace {
+
+// On Linux, the steady clock stops while the machine is suspended, but the servers' counters do not. This
+// class adds the missing time, which shows as a jump of the wall clock.
+class SuspendedTime {
+  public:
+    // Corrects Sample::at. Returns true if this is the first sample after a suspend.
+    bool correct(Sample& sample) {
+        constexpr std::int64_t kShortestMs = 1000;
+        const std::int64_t lead =
+            sample.time.ms - sample.at.time_since_epoch() / std::chrono::milliseconds(1);
+        const std::int64_t jump = lead - lead_.value_or(lead);
+        const bool isLatest = !lead_ || sample.at >= latest_, resumed = isLatest && jump >= kShortestMs;
+        if (isLatest) {
+            lead_ = lead;
+            latest_ = sample.at;
+        }
+        if (resumed) total_ += std::chrono::milliseconds(jump);
+        sample.at += total_;
+        // A slow poll may have begun before the suspend, and end after the polls that followed it.
+        if (!isLatest && jump <= -kShortestMs) sample.at += std::chrono::milliseconds(jump);
+        return resumed;
+    }
+    Duration total() const { return total_; }
+
+  private:
+    std::optional<std::int64_t> lead_; // The wall clock minus the steady clock, in milliseconds.
+    Instant latest_;
+    Duration total_{};
+};
+
+} // namespace
+
 class Tracker::Impl {
   public:
     Impl(Duration interval, std::int64_t packetLimit) : situation(interval, packetLimit) {
@@ -60,6 +93,10 @@ class Tracker::Impl {
 
     void take(MemberTrend& trend, Sample sample) {
         start(sample.time);
+        // What the servers have counted during a suspend is not recent.
+        if (suspended_.correct(sample))
+            for (MemberTrend& each : situation.members)
+                each.interrupt();
         situation.now = std::max(situation.now, sample.at);
         situation.time = sample.time;
         if (situation.votersSettleAt == kNever) situation.votersSettleAt = sample.at + situation.interval / 2;
@@ -86,6 +123,7 @@ class Tracker::Impl {
     }
 
     void take(std::vector<ZnodeSize> sizes, Instant now) {
+        now += suspended_.total();
         std::map<std::string, rules::ZnodeTrend> znodes;
         for (ZnodeSize& size : sizes) {
             auto known = situation.znodes.extract(size.path);
@@ -236,6 +274,7 @@ class Tracker::Impl {
     std::vector<rules::Alarm> alarms_;
     std::vector<Event> events_;
     bool started_ = false;
+    SuspendedTime suspended_;
     std::optional<Instant> surveyedAt_;
     std::optional<std::int64_t> epoch_; // The current epoch, and its leader if that is known.
     std::optional<MemberInfo> leader_;

@@ -22,15 +22,20 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
     const bool keeper = std::ranges::any_of(
         situation.members, [](const auto& each) { return each.member.product == Product::Keeper; });
     const auto add = [&](Sentence missing, bool affectsSessions = false) {
+        // Liveness probes send ruok, so a line without it would make Kubernetes restart the servers.
+        const std::string words = "srvr,mntr,cons,conf,dirs,ruok";
         gaps.push_back({std::move(missing),
-                        keeper
-                            ? Core::tr("Add these commands to four_letter_word_white_list in the "
-                                       "keeper_server section, and restart the servers one at a time.")
-                            : Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg and restart "
-                                       "the servers one at a time, or specify the AdminServer port."),
-                        keeper ? "<four_letter_word_white_list>srvr,mntr,cons,conf,dirs"
-                                 "</four_letter_word_white_list>"
-                               : "4lw.commands.whitelist=srvr,mntr,cons,conf,dirs",
+                        keeper ? Core::tr("Add these commands to four_letter_word_white_list in the "
+                                          "keeper_server section. Keep the commands that are allowed now, "
+                                          "because probes may need them. Restart one server at a time, and "
+                                          "wait for it to rejoin.")
+                               : Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the "
+                                          "commands that are allowed now, because probes may need them. "
+                                          "Restart one server at a time, and wait for it to rejoin. Anyone "
+                                          "who can reach the client port can then send these commands. "
+                                          "Alternatively, specify the AdminServer port."),
+                        keeper ? "<four_letter_word_white_list>" + words + "</four_letter_word_white_list>"
+                               : "4lw.commands.whitelist=" + words,
                         affectsSessions});
     };
     const auto servingThat = [&](auto lacks) {
@@ -47,7 +52,9 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
         add(Core::tr("The zxid and lag are missing for %1, because srvr is not allowed.", who));
     if (const auto who =
             servingThat([&](const auto& each) { return always(each, each.pollsWithoutMetrics); }))
-        add(Core::tr("Disk, watch and expiry metrics are missing for %1, because mntr is not allowed.", who));
+        add(Core::tr("Disk, watch and expiry metrics are missing for %1, and digests were not checked, "
+                     "because mntr is not allowed.",
+                     who));
     if (const auto who =
             servingThat([&](const auto& each) { return always(each, each.pollsWithoutClients); }))
         add(Core::tr("Sessions are missing for %1, because cons is not allowed.", who), true);
@@ -63,6 +70,16 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
 std::vector<Gap> Situation::gaps() const {
     std::vector<Gap> all;
     addRefusedCommands(*this, all);
+    if (const auto who = serversThat(*this, [](const auto& each) {
+            return each.member.state != State::Standalone && each.metric("watch_count") &&
+                   !each.metric("digest_mismatches_count");
+        }))
+        all.push_back({Core::tr("Digests were not checked for %1, because mntr does not count mismatches "
+                                "there. Different data on the servers can go unnoticed.",
+                                who),
+                       Core::tr("This check requires ZooKeeper 3.6 or later."),
+                       {},
+                       false});
     if (const auto who =
             serversThat(*this, [](const auto& each) { return each.serves() && each.hasUnlistedClients(); }))
         all.push_back(
@@ -85,8 +102,8 @@ std::vector<Gap> Situation::gaps() const {
                  false});
         else if (each.member.shared)
             all.push_back(
-                {Core::tr("%1 leads to several servers in turn, so their metrics are missing and their "
-                          "sessions are incomplete.",
+                {Core::tr("%1 leads to several servers in turn, so their metrics are missing, their "
+                          "digests were not checked, and their sessions are incomplete.",
                           client::toString(each.member.address)),
                  Core::tr("Add the client address of every server to the connect string."),
                  {},

@@ -41,6 +41,8 @@ class MemberTrend {
 
     explicit MemberTrend(Duration interval) : directory(interval, 576), interval_(interval) {}
     void take(Sample sample);
+    // Prevents the next reading from being compared with the previous one.
+    void interrupt() { interrupted_ = true; }
 
     bool serves() const { return isServing(member.state); }
     bool fails() const { return member.state == State::Down || member.state == State::NotResponding; }

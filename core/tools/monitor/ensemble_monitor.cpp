@@ -8,7 +8,7 @@ namespace zk::monitor {
 
 namespace {
 
-constexpr std::uint64_t kSurveyPeriod = 6, kProbePeriod = 12; // In ticks.
+constexpr std::uint64_t kSurveyPeriod = 6, kListingPeriod = 6, kProbePeriod = 12; // In ticks.
 // A report and the discovery wait this long for silent members.
 constexpr Duration kStragglerWait = std::chrono::seconds(1);
 
@@ -80,6 +80,16 @@ void EnsembleMonitor::listPods() {
     });
 }
 
+// A listing may start a login plug-in, so only a failure justifies one for each poll.
+bool EnsembleMonitor::hasFailedPod() const {
+    const ensemble::Deployment* deployment = access_->route()->deployment();
+    return podsProblem_ || deployment == nullptr ||
+           !std::ranges::all_of(deployment->instances, &ensemble::Instance::ready) ||
+           std::ranges::any_of(targets_, [](const auto& each) {
+               return each.second.state && !health::isServing(*each.second.state);
+           });
+}
+
 // Until a target can be listed, it is its own only member, and its polls report the cause.
 void EnsembleMonitor::updateRoster() {
     const bool tls = options_.connection.tls.has_value();
@@ -123,13 +133,21 @@ void EnsembleMonitor::updateAccess(std::optional<std::uint16_t> adminPort) {
     updateSession();
 }
 
+// Only an address from the user can be a load balancer. All others name one server.
+bool EnsembleMonitor::mayBeShared(const client::Address& address) const {
+    return !options_.membership && (std::ranges::count(options_.connection.connect.servers, address) != 0 ||
+                                    std::ranges::count(options_.addedMembers, address) != 0);
+}
+
 void EnsembleMonitor::updateTargets() {
     std::map<std::string, Target> old = std::exchange(targets_, {});
     const auto keep = [&](const client::Address& address, bool isMember) {
         const std::string name = client::toString(address);
         if (targets_.contains(name)) return;
         Target& target = targets_[name] = std::move(old[name]);
-        if (!target.poller) target.poller = std::make_unique<Poller>(access_, address, options_.adminPort);
+        if (!target.poller)
+            target.poller =
+                std::make_unique<Poller>(access_, address, options_.adminPort, mayBeShared(address));
         target.address = address;
         target.isMember = isMember;
         if (!isMember) target.state.reset();
@@ -172,7 +190,7 @@ void EnsembleMonitor::tick() {
         roundOpen_ = false;
         return reportBy(now);
     }
-    if (followsPods()) listPods();
+    if (followsPods() && (ticks_ % kListingPeriod == kListingPeriod - 1 || hasFailedPod())) listPods();
     for (auto& [name, target] : targets_)
         if (target.isMember || ticks_ % kProbePeriod == 0) poll(target);
     if (ticks_ % kSurveyPeriod == 0) survey();

@@ -37,10 +37,12 @@ class EnsembleMonitor {
     bool followsPods() const { return access_->isTarget() && access_->route() && !options_.membership; }
     void beginDiscovery();
     void listPods();
+    bool hasFailedPod() const;
     void updateRoster();
     void describePods(health::Report& report) const;
     void applyPlan();
     void updateAccess(std::optional<std::uint16_t> adminPort);
+    bool mayBeShared(const client::Address& address) const;
     void updateTargets();
     void updateSession();
     void tick();

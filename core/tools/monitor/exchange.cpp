@@ -11,6 +11,8 @@ namespace {
 constexpr int kTimeoutsPerExchange = 8;
 // ssh closes a forwarded connection first, and prints the reason afterwards.
 constexpr std::chrono::milliseconds kTunnelReasonDelay{100};
+// kubectl and docker have their own, shorter timeouts, whose errors name the cause.
+constexpr std::chrono::seconds kTargetRouteTimeout{120};
 
 } // namespace
 
@@ -44,9 +46,11 @@ Exchange::Exchange(Access& access, client::Address server, const health::AdminTr
 }
 
 void Exchange::findRoute() {
+    if (access_.isTarget()) timer_.at(net::now() + kTargetRouteTimeout, [this] { timedOut(); });
     route_->find(server_, [this, alive = std::weak_ptr(alive_)](const Result<client::Address>& at) {
         if (alive.expired()) return;
         // The time to open the tunnel does not count against the server.
+        giveUpAt_ = net::now() + kTimeoutsPerExchange * access_.timeout;
         timer_.at(net::now() + access_.timeout, [this] { timedOut(); });
         if (at) return dial(*at, {}, false);
         response_.noAccess = net::isNoAccess(at.error());

@@ -52,7 +52,7 @@ class Exchange : private net::StreamUser {
     Access& access_;
     const client::Address server_;
     const std::shared_ptr<net::Route> route_;
-    const Instant giveUpAt_; // The exchange times out at this time, even if data is still arriving.
+    Instant giveUpAt_; // The exchange times out at this time, even if data is still arriving.
     Done done_;
     const Sink sink_;
     std::shared_ptr<const net::TlsContext> tls_;

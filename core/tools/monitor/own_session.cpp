@@ -10,6 +10,8 @@ namespace {
 
 // A client waits for a silent server for its share of this time, so a long timeout would delay the discovery.
 constexpr std::chrono::seconds kOwnSessionTimeout{10};
+// That share also has to cover the start of kubectl, which can take several seconds.
+constexpr std::chrono::seconds kTargetSessionTimeout{40};
 constexpr Duration kCloseTimeout = std::chrono::seconds(1);
 constexpr Duration kFirstReopenDelay = std::chrono::milliseconds(250),
                    kLongestReopenDelay = std::chrono::minutes(1);
@@ -53,7 +55,7 @@ OwnSession::~OwnSession() {
 void OwnSession::open() {
     client::Options options = access_.connection();
     survey_ = std::make_unique<health::Survey>(std::exchange(options.connect.chroot, {}));
-    options.sessionTimeout = kOwnSessionTimeout;
+    options.sessionTimeout = access_.isTarget() ? kTargetSessionTimeout : kOwnSessionTimeout;
     options.readOnly = options.acceptReadOnly = true;
     options.expiresByItself = true; // Servers that lost their data would refuse the old session for ever.
     alive_ = std::make_shared<bool>(true);
@@ -85,6 +87,7 @@ void OwnSession::statusChanged(const client::Status& status) {
         return readConfiguration();
     }
     interrupted_ = true;
+    creator_ = {}; // Behind a load balancer, the same address may lead to another server next time.
     if (status.state == client::SessionState::Connecting) {
         if (status.failedAttempts < access_.connection().connect.servers.size()) return;
     } else {

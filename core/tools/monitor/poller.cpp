@@ -25,8 +25,10 @@ Sentence unexpectedResponse(const client::Address& member, std::string_view text
 
 } // namespace
 
-Poller::Poller(std::shared_ptr<Access> access, client::Address member, std::optional<std::uint16_t> adminPort)
-    : member_(std::move(member)), adminPort_(adminPort), channel_(std::move(access), member_) {}
+Poller::Poller(std::shared_ptr<Access> access, client::Address member, std::optional<std::uint16_t> adminPort,
+               bool mayBeShared)
+    : member_(std::move(member)), adminPort_(adminPort), mayBeShared_(mayBeShared),
+      channel_(std::move(access), member_) {}
 
 void Poller::poll(Depth depth, Done done) {
     depth_ = depth;
@@ -53,6 +55,11 @@ void Poller::statusReceived(const Response& response) {
     case Response::Outcome::NoTunnel: return finish();
     }
     const Parsed parsed = health::parseWordResponse(Topic::Status, response.text, sample_);
+    if (mayBeShared_) addressCheck_.takeStatus(sample_);
+    if (sample_.otherServer) { // What earlier polls learned may belong to another server.
+        topicDue_ = {};
+        remembered_ = {};
+    }
     if (parsed == Parsed::Refused) {
         sample_.problem = Core::tr("%1 does not allow srvr; add it to 4lw.commands.whitelist in zoo.cfg",
                                    client::toString(member_));
@@ -73,13 +80,21 @@ void Poller::statusReceived(const Response& response) {
 
 void Poller::continueAfter(Topic topic) {
     if (notServing_ && sample_.state == State::Unknown) sample_.state = State::Looking;
-    if (depth_ == Depth::Status) return finish();
+    if (depth_ == Depth::Status) return checkAddress();
     // If srvr did not reveal the state, mntr may.
     if (topic == Topic::Status && sample_.state == State::Unknown) return ask(Topic::Metrics);
     if (!health::isServing(sample_.state)) return finish();
     for (std::size_t next = indexOf(topic) + 1; next < health::kTopics; ++next)
         if (isDue(static_cast<Topic>(next))) return ask(static_cast<Topic>(next));
-    finish();
+    checkAddress();
+}
+
+void Poller::checkAddress() {
+    if (!addressCheck_.needsRepeat(sample_)) return finish();
+    channel_.sendWord(health::wordOf(Topic::Status), [this](const Response& response) {
+        addressCheck_.takeRepeat(response.text, sample_);
+        checkAddress();
+    });
 }
 
 bool Poller::isDue(Topic topic) const {

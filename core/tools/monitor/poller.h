@@ -3,6 +3,7 @@
 // and rarely tries the word again. Use it on the loop's thread. Destroying it cancels the poll.
 #pragma once
 
+#include "health/address_check.h"
 #include "health/responses.h"
 #include "monitor/channel.h"
 
@@ -25,7 +26,9 @@ class Poller {
     // Receives the sample, and the IP address of the connection if it is known. It may destroy the poller.
     using Done = std::function<void(health::Sample, const std::string& ip)>;
 
-    Poller(std::shared_ptr<Access> access, client::Address member, std::optional<std::uint16_t> adminPort);
+    // If `mayBeShared` is true, the address could be a load balancer, and must pass a health::AddressCheck.
+    Poller(std::shared_ptr<Access> access, client::Address member, std::optional<std::uint16_t> adminPort,
+           bool mayBeShared);
 
     // Starts a poll. The poller must not be busy.
     void poll(Depth depth, Done done);
@@ -41,12 +44,15 @@ class Poller {
     void askAdmin(health::Topic topic);
     void adminReceived(health::Topic topic, const Response& response);
     void continueAfter(health::Topic topic);
+    void checkAddress();
     void completeSample();
     void finish();
 
     const client::Address member_;
     const std::optional<std::uint16_t> adminPort_;
+    const bool mayBeShared_;
     Channel channel_;
+    health::AddressCheck addressCheck_;
     Depth depth_ = Depth::Full;
     Done done_;
     health::Sample sample_;

@@ -65,7 +65,7 @@ class InventedEnsemble {
         made.time = time();
         made.state = id == (elected ? 3 : 1) ? zk::health::State::Leading : zk::health::State::Following;
         made.product = zk::health::Product::Apache;
-        made.version = "3.9.3";
+        made.version = "3.9.7";
         const int commits = elected ? 400 * (poll_ - electionAt) : 90'000 + 400 * poll_;
         made.zxid = zk::Zxid(elected ? 7 : 6, std::uint32_t(commits));
         made.sources = {true, true, id != 3, false};

@@ -14,6 +14,7 @@ class ModelledEnsemble {
 
     struct Server {
         State state = State::Following;
+        std::string version = "3.9.7";
         std::int64_t behind = 0; // The server lags by this many transactions.
         double extraZnodes = 0, fsyncMs = 2;
         Duration delay{}; // The server is polled this long after the start of a round.
@@ -93,7 +94,9 @@ class ModelledEnsemble {
         return texts;
     }
 
-    WallTime wallTime() const { return {now.time_since_epoch() / std::chrono::milliseconds(1)}; }
+    WallTime wallTime() const {
+        return {(now.time_since_epoch() + suspended) / std::chrono::milliseconds(1)};
+    }
 
     std::vector<Server> servers = std::vector<Server>(3);
     Product product = Product::Apache;
@@ -108,6 +111,7 @@ class ModelledEnsemble {
 
     Tracker tracker{kInterval, kDefaultPacketLimit};
     Instant now;
+    Duration suspended{}; // The steady clock has missed this much time.
     Report report;
     std::vector<Event> events;
 
@@ -120,6 +124,7 @@ class ModelledEnsemble {
         if (server.state == State::Down) sample.problem = Sentence::data("connection refused");
         if (!isServing(server.state)) return sample;
         sample.product = product;
+        sample.version = server.version;
         sample.zxid =
             Zxid(zxid.value - server.behind + server.delay * writesPerSecond / std::chrono::seconds(1));
         if (!srvrOnly) {

@@ -45,6 +45,8 @@ class RosterTest : public testing::Test {
                 sample.state = server.state;
                 sample.settings = server.settings;
                 if (isServing(server.state)) sample.zxid = server.zxid;
+                sample.singleServer = isServing(server.state) && passesCheck;
+                sample.otherServer = address.host == "proxy" && std::exchange(changesServer, false);
                 changed |= roster.take(address, sample, server.ip);
             }
         }
@@ -62,6 +64,7 @@ class RosterTest : public testing::Test {
         Zxid zxid{1, 100};
     };
     std::map<std::string, Server> network;
+    bool passesCheck = true, changesServer = false;
     Roster roster;
     Roster::Plan plan;
 };
@@ -188,6 +191,19 @@ TEST_F(RosterTest, AnAddressThatChangesItsServerIsShared) {
         connect("lb,zk1", "");
         EXPECT_EQ(members(), (Listed{"?=zk1:2181"}));
     }
+}
+
+TEST_F(RosterTest, AnIdIsReportedOnlyWhileTheAddressIsKnownToLeadToThatServer) {
+    responds("proxy:2181", "10.96.0.1");
+    connect("proxy", kWithClientPorts, 2);
+    passesCheck = false;
+    EXPECT_EQ(members(), (Listed{"?=proxy:2181"}));
+    passesCheck = true;
+    EXPECT_EQ(members(), (Listed{"2=proxy:2181"}));
+    changesServer = true; // The proxy has failed over, so the session's ID no longer identifies its server.
+    EXPECT_EQ(members(), (Listed{"?=proxy:2181"}));
+    responds("proxy:2181", "10.96.0.1", "serverId=3\n");
+    EXPECT_EQ(members(), (Listed{"3=proxy:2181"}));
 }
 
 TEST_F(RosterTest, ServersBehindOneProxyAddressStayApart) {

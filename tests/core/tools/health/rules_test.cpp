@@ -80,6 +80,9 @@ const ModelledIncident kModelledIncidents[] = {
      "may stop the ensemble. Only 2 of 3 voters are known to be serving, which is the minimum for a quorum. Not responding: 2 (zk2:2181)."},
     {"small-ensemble", Severity::Info, 1, [](Model& m) { m.monitor({2}, {}), m.servers[2].state = State::Standalone; },
      [](Model& m) { restoreServers(m), m.monitor({0, 1, 2}, 3); }, "A standalone server tolerates no failure."},
+    {"known-defects", Severity::Info, 1, [](Model& m) { m.servers[0].version = "3.9.6"; }, restoreServers,
+     "Apache ZooKeeper 3.9.6 has known defects that can lose or expose data. Defects known on 2026-11-04: CVE-2026-100235, "
+     "CVE-2026-100252, CVE-2026-100300, CVE-2026-115448. Some apply only to certain configurations. Distributions often backport"},
     {"slow-disk", Severity::Critical, 4,
      [](Model& m) { m.writesPerSecond = 50, m.servers[1].fsyncMs = 840, m.servers[1].behind = 52; },
      [](Model& m) { m.servers[1].fsyncMs = 2, m.servers[1].behind = 0; },
@@ -447,6 +450,24 @@ TEST(Rules, ADirectoryThatIsNotPurgedForTwoDaysIsReported) {
     EXPECT_FALSE(model.finding("data-directory-growing"));
     model.poll();
     EXPECT_TRUE(model.finding("data-directory-growing"));
+}
+
+TEST(Rules, ADefectIsKnownFromItsFirstReleaseToTheFixOfEachSeries) {
+    const auto names = [](const char* version, std::string_view defect, Product product = Product::Apache) {
+        Model model;
+        model.product = product;
+        model.servers[0].version = version;
+        EXPECT_TRUE(model.poll(2).foundNoProblems());
+        const Finding* finding = model.finding("known-defects");
+        return finding != nullptr && finding->evidence.english().find(defect) != std::string::npos;
+    };
+    for (const char* version : {"3.6.0", "3.7.2", "3.8.3", "3.9.0", "3.9.1"})
+        EXPECT_TRUE(names(version, "CVE-2024-23944")) << version;
+    for (const char* version : {"3.5.10", "3.8.4", "3.8.10", "3.9.2"})
+        EXPECT_FALSE(names(version, "CVE-2024-23944")) << version;
+    for (const char* version : {"3.8.8", "3.9.7", "3.10.0", "4.0.0", "", "3"})
+        EXPECT_FALSE(names(version, "")) << version;
+    EXPECT_FALSE(names("3.9.3", "", Product::Vivarium) || names("3.9.3", "", Product::Keeper));
 }
 
 TEST(Rules, EveryRuleHasAnIncident) {

@@ -2,6 +2,7 @@
 // and passes the responses through the real parser, Roster and Tracker, as tools/monitor does with sockets.
 #pragma once
 
+#include "health/address_check.h"
 #include "health/roster.h"
 #include "health/tracker.h"
 #include "sim/session.h"
@@ -17,7 +18,7 @@ class SimulatedMonitor {
     static client::Address balancer() { return {"balancer", 2181}; }
 
     SimulatedMonitor(sim::World& world, std::vector<client::Address> connectString, std::uint64_t seed)
-        : world_(world), connectString_(std::move(connectString)), rng_(seed) {
+        : world_(world), connectString_(std::move(connectString)), rng_(seed), checkRng_(~seed) {
         roster_.setAddresses(connectString_, {}, false);
     }
 
@@ -44,11 +45,12 @@ class SimulatedMonitor {
     std::function<void()> onResponse = [] {}; // The monitor calls this after each four-letter word.
 
   private:
-    Sid serverBehind(const client::Address& address) {
+    Sid serverBehind(const client::Address& address) { return serverBehind(address, rng_); }
+    Sid serverBehind(const client::Address& address, Rng& rng) {
         if (address != balancer()) return sim::serverAt(address);
         std::vector<Sid> running = world_.servers();
         std::erase_if(running, [this](Sid sid) { return !world_.isUp(sid) || hidden.contains(sid); });
-        return running.empty() ? 0 : running[rng_.below(running.size())];
+        return running.empty() ? 0 : running[rng.below(running.size())];
     }
 
     // Returns the response, or an empty string if the server is silent.
@@ -76,6 +78,11 @@ class SimulatedMonitor {
             const std::string response = send(sid, wordOf(topic));
             if (response.empty() && topic == Topic::Status) sample.state = State::NotResponding;
             if (response.empty() || parseWordResponse(topic, response, sample) == Parsed::NotServing) break;
+            if (topic == Topic::Status && address == balancer()) check_.takeStatus(sample);
+        }
+        while (address == balancer() && check_.needsRepeat(sample)) {
+            const Sid sid = serverBehind(address, checkRng_);
+            check_.takeRepeat(sid == 0 ? std::string() : send(sid, wordOf(Topic::Status)), sample);
         }
         return sample;
     }
@@ -102,7 +109,8 @@ class SimulatedMonitor {
 
     sim::World& world_;
     const std::vector<client::Address> connectString_;
-    Rng rng_;
+    Rng rng_, checkRng_; // The second one keeps the polls of a seed independent of the address check.
+    AddressCheck check_;
     Roster roster_;
     Tracker tracker_{kInterval, kDefaultPacketLimit};
     bool configurationRead_ = false;

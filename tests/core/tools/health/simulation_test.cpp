@@ -212,7 +212,13 @@ class MonitoredScenario {
         if (summary == "No quorum")
             expectTrue(held([&](const auto& state) { return !hasQuorum(state); }), summary);
         for (const Member& member : report_.members) {
-            const Sid sid = sim::serverAt(member.address);
+            // The state of a load balancer is a claim about the server whose ID it shows.
+            const Sid sid = member.address == SimulatedMonitor::balancer() ? member.id.value_or(0)
+                                                                           : sim::serverAt(member.address);
+            if (member.address == SimulatedMonitor::balancer() && sid != 0 &&
+                member.state == State::Following)
+                expectTrue(held([&](const auto& state) { return !state.leaders.contains(sid); }),
+                           "the leader follows");
             const std::string claim = member.address.host + " is " + std::string(name(member.state));
             if (sid != 0 && member.state == State::Leading)
                 expectTrue(held([&](const auto& state) { return state.leaders.contains(sid); }), claim);

@@ -199,9 +199,37 @@ TEST(Tracker, GapsNameTheServersAndTheSetting) {
     EXPECT_EQ(model.report.gaps[1].missing,
               "Sessions are missing for servers 1, 2, 3, because cons is not allowed.");
     EXPECT_TRUE(model.report.gaps[1].affectsSessions);
-    EXPECT_EQ(model.report.gaps[1].setting, "4lw.commands.whitelist=srvr,mntr,cons,conf,dirs");
+    EXPECT_EQ(model.report.gaps[1].setting, "4lw.commands.whitelist=srvr,mntr,cons,conf,dirs,ruok");
+    EXPECT_NE(model.report.gaps[1].remedy.english().find("Keep the commands"), std::string::npos);
     model.product = Product::Keeper;
     EXPECT_TRUE(model.poll().gaps[0].setting.starts_with("<four_letter_word_white_list>"));
+}
+
+TEST(Tracker, AReportStatesThatDigestsWereNotChecked) {
+    ModelledEnsemble model;
+    model.servers[1].metrics.erase("digest_mismatches_count");
+    EXPECT_TRUE(
+        model.poll(3).gaps.at(0).missing.english().starts_with("Digests were not checked for server 2,"));
+    model.srvrOnly = true;
+    EXPECT_NE(model.poll(3).gaps.at(0).missing.english().find("digests were not checked"), std::string::npos);
+}
+
+TEST(Tracker, ASuspendInflatesNoRateAndRaisesNoFinding) {
+    ModelledEnsemble model;
+    model.writesPerSecond = 8;
+    model.connect(0, "10.0.0.9", "GETD", 20);
+    model.poll(5);
+    constexpr int kSeconds = 3600;
+    model.suspended = std::chrono::seconds(kSeconds);
+    model.zxid = Zxid(model.zxid.value + 8 * kSeconds);
+    model.servers[0].connections[0].received += 20 * kSeconds;
+    model.servers[2].metrics["stale_sessions_expired"] += 30;
+    for (const std::optional<double> writes : {std::optional<double>(), std::optional(8.0)}) {
+        const Report& report = model.poll();
+        EXPECT_EQ(report.members[2].value(Metric::Writes), writes);
+        EXPECT_EQ(report.sessions->at(0).requestsPerSecond, 20);
+        EXPECT_TRUE(report.findings.empty());
+    }
 }
 
 TEST(Tracker, NumbersAreReadable) {

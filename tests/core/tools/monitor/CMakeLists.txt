@@ -1,4 +1,4 @@
-set(sources monitor_test.cpp snapshot_download_test.cpp ../../runtime/net/certificates.cpp)
+set(sources load_balancer_test.cpp monitor_test.cpp snapshot_download_test.cpp ../../runtime/net/certificates.cpp)
 if(NOT WIN32)
   list(APPEND sources ../../runtime/launch/sshd.cpp)
 endif()

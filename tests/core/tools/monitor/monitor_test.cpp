@@ -313,7 +313,8 @@ TEST_F(MonitorTest, PollsThroughTheSocksProxy) {
                 access->proxies = [&] {
                     return net::ProxySettings{"socks=" + client::toString(proxy.address), ""};
                 };
-                poller = std::make_unique<Poller>(access, client::Address{"zk.test", 2181}, std::nullopt);
+                poller =
+                    std::make_unique<Poller>(access, client::Address{"zk.test", 2181}, std::nullopt, false);
             }
             poller->poll(Poller::Depth::Full, [&](health::Sample sample, const std::string& ip) {
                 polled.set_value({std::move(sample), ip});
