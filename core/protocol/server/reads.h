@@ -19,7 +19,8 @@ struct ReadContext {
     const std::vector<jute::Id>& identities;
     bool skipAcl = false;                 // everybody may do everything
     const tree::Znode** listed = nullptr; // null: children are listed in one go, however many they are
-    config::MultiReadLimits multiRead = {}; // A multiRead that exceeds them fails with BadArguments.
+    // A multiRead that exceeds these limits fails with BadArguments.
+    config::MultiReadLimits multiRead = {};
 };
 
 // Is this an operation of the kind that read() answers?

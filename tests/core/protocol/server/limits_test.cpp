@@ -389,11 +389,12 @@ TEST(DeepTree, SurvivesASnapshotAndARestart) {
         for (int depth = 0; depth < kDepth; ++depth)
             ASSERT_EQ(client.create(path += "/a").err, ErrorCode::Ok);
         const std::size_t earlier = world.trace().count<trace::SnapshotTaken>();
-        for (int count = 0; count < 3 * kDepth && world.trace().count<trace::SnapshotTaken>() < earlier + 2;
-             ++count)
-            client.set("/a", "");
-        ASSERT_GE(world.trace().count<trace::SnapshotTaken>(),
-                  earlier + 2); // The first may have begun earlier.
+        // The first of these snapshots may have begun before the tree was complete.
+        for (int round = 0; world.trace().count<trace::SnapshotTaken>() < earlier + 2; ++round) {
+            ASSERT_LT(round, 30);
+            for (int count = 0; count < kDepth / 10; ++count)
+                client.set("/a", "");
+        }
     }
     world.crash(1);
     world.start(1);
