@@ -379,4 +379,28 @@ TEST(Limits, VotesAreSaidAgainAsOftenAsConfigured) {
     EXPECT_GT(said[0], 4 * said[1]);
 }
 
+TEST(DeepTree, SurvivesASnapshotAndARestart) {
+    constexpr int kDepth = 4000; // Apache ZooKeeper 3.8.0 cannot write a snapshot of this tree.
+    World world{0, [](config::ServerConfig& config) { config.snapCount = kDepth; }};
+    std::string path;
+    {
+        TestClient client{world, 1};
+        ASSERT_TRUE(client.connect());
+        for (int depth = 0; depth < kDepth; ++depth)
+            ASSERT_EQ(client.create(path += "/a").err, ErrorCode::Ok);
+        const std::size_t earlier = world.trace().count<trace::SnapshotTaken>();
+        // The first of these snapshots may have begun before the tree was complete.
+        for (int round = 0; world.trace().count<trace::SnapshotTaken>() < earlier + 2; ++round) {
+            ASSERT_LT(round, 30);
+            for (int count = 0; count < kDepth / 10; ++count)
+                client.set("/a", "");
+        }
+    }
+    world.crash(1);
+    world.start(1);
+    TestClient client{world, 1};
+    ASSERT_TRUE(world.awaitServing(1) && client.connect());
+    EXPECT_EQ(client.exists(path).err, ErrorCode::Ok);
+}
+
 } // namespace zk::server::testing
