@@ -96,6 +96,7 @@ Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) 
 std::vector<Server> standaloneIfAlone(std::vector<Server> servers) {
     if (servers.size() != 1 || servers.front().config.servers.size() != 1) return servers;
     assignMembers(servers, {}); // The server keeps its id.
+    servers.front().config.standaloneEnabled = true;
     updatePeerProtection(servers.front().config);
     return servers;
 }

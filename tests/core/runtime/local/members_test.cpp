@@ -232,6 +232,15 @@ TEST_F(Members, AnObserverComesAndGoes) {
     ASSERT_TRUE(isUp(ensemble, 2));
 }
 
+TEST_F(Members, AStoppedServerIsStandaloneAgainWithoutItsObserver) {
+    ensemble::Ensemble& ensemble = start(1);
+    ASSERT_EQ(all(ensemble, Verb::Stop), "");
+    ASSERT_EQ(add(ensemble, true), "");
+    ASSERT_EQ(remove(ensemble, 2), "");
+    ASSERT_EQ(all(ensemble, Verb::Start), "");
+    EXPECT_EQ(ensemble.view().servers.at(0).state, ServerState::Standalone);
+}
+
 TEST_F(Members, AStoppedLabTakesAServerAndKeepsItsData) {
     ensemble::Ensemble& ensemble = start();
     {
