@@ -10,6 +10,7 @@
 #include <QFrame>
 #include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QResizeEvent>
 #include <QScopedValueRollback>
 #include <QScreen>
 #include <QTabBar>
@@ -348,6 +349,12 @@ void DockArea::showEvent(QShowEvent* event) {
 void DockArea::resizeEvent(QResizeEvent* event) {
     QMainWindow::resizeEvent(event);
     if (!arranging_ && shouldCollapse() != collapsed_) arrange();
+    // Qt would give all of the added height to the central widget.
+    Dock* const front = frontDock();
+    if (front == nullptr || !shown_ || !event->oldSize().isValid()) return;
+    const int growth = height() * kDockPercent / 100 - event->oldSize().height() * kDockPercent / 100;
+    const int least = std::min(front->height(), kUsefulDockHeight);
+    if (growth != 0) resizeDocks({front}, {std::max(front->height() + growth, least)}, Qt::Vertical);
 }
 
 // The tabs are in the title bars. Qt's own tab bars have no height (see the style sheet) and take no input.

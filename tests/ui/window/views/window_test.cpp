@@ -403,6 +403,9 @@ TEST_F(Window, ALabOpensWithATallChart) {
     startLab();
     ASSERT_TRUE(wait([&] { return !panel("zxids")->visibleRegion().isEmpty(); }));
     EXPECT_GE(panel("zxids")->panel()->height(), 230);
+    const int before = panel("zxids")->height();
+    console->window().resize(console->window().size() + QSize(0, 400));
+    EXPECT_TRUE(wait([&] { return panel("zxids")->height() >= before + 180; })) << "it grows with the window";
 }
 
 // A letter that slips, or was meant for a text, takes nothing away.
