@@ -6,22 +6,26 @@
 #include "ui/labs/views/zxid_chart.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace viv {
 
 static zk::health::ZxidRecorder replayedZxids(const Recording& recording) {
-    std::vector<zk::ensemble::ServerView> servers;
-    const ElectionScene scene = recording.contents(recording.start()).first;
-    for (const auto& [sid, first] : scene.servers) {
-        zk::ensemble::ServerView& server = servers.emplace_back();
-        server.sid = sid;
-        server.inferred = first.inferred;
-        server.state = first.state;
-        server.zxid = first.zxid;
-    }
     zk::health::ZxidRecorder recorder;
-    recorder.sample(servers, recording.start());
-    recorder.take(recording.events());
+    recorder.sample(serversOf(recording.contents(recording.start()).first), recording.start());
+    const auto& events = recording.events();
+    auto next = events.begin();
+    zk::ensemble::Links cuts;
+    for (const Recording::Link& link : recording.links()) {
+        const auto later = std::ranges::lower_bound(events, link.at, {}, &zk::trace::Event::at);
+        recorder.take({std::exchange(next, later), later});
+        if (link.cut)
+            cuts.insert({link.from, link.to});
+        else
+            cuts.erase({link.from, link.to});
+        recorder.sampleLinks(cuts, link.at);
+    }
+    recorder.take({next, events.end()});
     PolledServers::markGaps(recording, recorder);
     return recorder;
 }
