@@ -13,7 +13,7 @@ set(offline_sources ${sources})
 list(FILTER offline_sources INCLUDE REGEX ${offline})
 list(FILTER sources EXCLUDE REGEX ${offline})
 # The macros of Windows' headers must not reach other sources.
-set_source_files_properties(common/background_windows.cpp server/service_windows.cpp server/file_access_windows.cpp
+set_source_files_properties(common/background_windows.cpp common/foreground_windows.cpp server/service_windows.cpp server/file_access_windows.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 add_library(viv_shell STATIC ${offline_sources})

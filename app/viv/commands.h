@@ -2,6 +2,7 @@
 // then runs.
 #pragma once
 
+#include "base/result.h"
 #include "local/ask_and_wait.h"
 
 #include <CLI/CLI.hpp>
@@ -22,6 +23,11 @@ inline int fail(const std::string& sentence) {
     return 1;
 }
 
+// Prints a warning on standard error, unless it is empty.
+inline void printWarning(const Sentence& warning) {
+    if (warning) std::cerr << "Warning: " << warning << "\n";
+}
+
 // As net's, with the outcome in words for the terminal.
 template <class Request>
 std::string askAndWait(const Request& request) {
@@ -33,9 +39,14 @@ void addShellCommand(CLI::App& program, Action& chosen);
 void addHealthCommand(CLI::App& program, Action& chosen);
 void addInspectCommand(CLI::App& program, Action& chosen);
 void addBenchCommand(CLI::App& program, Action& chosen);
-void addEnsembleCommand(CLI::App& program, Action& chosen);
+// `words` are the program's arguments. The subcommand `run` takes its command from them unchanged.
+void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std::string>& words);
 void addSimulateCommand(CLI::App& program, Action& chosen);
 void addLessonCommand(CLI::App& program, Action& chosen);
+
+// Inside `viv ensemble run`, makes a parsed shell or health command without --server use that lab and its
+// credentials. Fails if the lab no longer runs.
+Result<void> defaultToEnclosingLab(CLI::App& program);
 
 // Adds the second dash to -server and -client-configuration if the words are a viv health command.
 std::vector<std::string> withLongHealthOptions(std::vector<std::string> words);

@@ -29,7 +29,9 @@ Exit status:
   4    the ensemble has a warning or a critical finding (viv health);
        the data directory has a problem (viv inspect check)
   127  unknown shell command (viv shell only)
-  130  the command was interrupted (viv shell only))";
+  130  the command was interrupted (viv shell only)
+
+viv ensemble run exits with the status of its command.)";
 
 // As CLI11 says it, but where a subcommand is missing, what stands in its place is named.
 std::string faultText(const CLI::App* program, const CLI::Error& error) {
@@ -74,7 +76,7 @@ int main(int count, char** arguments) {
         zk::viv::addShellCommand(program, chosen);
         zk::viv::addHealthCommand(program, chosen);
         zk::viv::addInspectCommand(program, chosen);
-        zk::viv::addEnsembleCommand(program, chosen);
+        zk::viv::addEnsembleCommand(program, chosen, {arguments + 1, arguments + count});
         zk::viv::addBenchCommand(program, chosen);
         zk::viv::addSimulateCommand(program, chosen);
         zk::viv::addLessonCommand(program, chosen);
@@ -89,6 +91,10 @@ int main(int count, char** arguments) {
         return program.exit(error) == 0 ? 0 : 2;
     }
     try {
+        if (const auto found = zk::viv::defaultToEnclosingLab(program); !found) {
+            std::cerr << found.error().message() << "\n";
+            return 3;
+        }
         return chosen();
     } catch (const std::exception& error) {
         std::cerr << "viv: " << error.what() << "\n";

@@ -84,6 +84,7 @@ void Ensemble::Impl::open(const EnsembleOptions& options) {
     wanted.clientPort = options.clientPort;
     wanted.tls = options.tls;
     wanted.sasl = options.sasl;
+    wanted.settings = options.settings;
     auto opened = zk::local::openLab(wanted);
     if (!opened) {
         const auto& code = opened.error().code;

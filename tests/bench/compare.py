@@ -7,6 +7,7 @@ Both peers run as processes of their own on the same disk, with fsync on, with t
 client (viv bench); rounds alternate between the two. Apache is warmed up first. What is measured:
 
   ready      three servers with empty directories, from the start of the processes until all of them serve
+  run        the whole time of `viv ensemble run -- true`, beside the time until three of the other servers are ready
   memory     resident memory of an idle server, five seconds after that
   reads      pipelined getData of 100 bytes: one server, then sessions on all three
   writes     pipelined setData of 100 bytes: one server, then sessions on all three
@@ -174,6 +175,19 @@ class Comparison:
                 finally:
                     team.stop()
 
+    def run_overhead(self):
+        for options in [], ["--memory"]:
+            what = " ".join(["overhead of viv ensemble run", *options]) + ", ms"
+            for number in range(1, self.arguments.rounds + 1):
+                team = self.team("other")
+                try:
+                    self.keep(what, "other", number, team.start() * 1000)
+                finally:
+                    team.stop()
+                begin = time.monotonic()
+                subprocess.run([self.arguments.viv, "ensemble", "run", *options, "--", "true"], check=True)
+                self.keep(what, "viv", number, (time.monotonic() - begin) * 1000)
+
     def loads(self, what, size, workload, shape=(), figure="median", settings=""):
         teams = {kind: self.team(kind, size, settings) for kind in KINDS}
         try:
@@ -276,6 +290,7 @@ def main():
     only.add_argument("--only-nodes", action="store_true", help="measure nothing else")
     only.add_argument("--only-quorum-tls", action="store_true", help="measure only the writes with TLS between the servers")
     only.add_argument("--only-sixteen", action="store_true", help="measure only 16 sessions with 16 requests in flight")
+    only.add_argument("--only-run", action="store_true", help="measure only the overhead of viv ensemble run")
     parser.add_argument("--quick", action="store_true", help="one short round of each: does it work at all?")
     arguments = parser.parse_args()
     arguments.viv = str(pathlib.Path(arguments.viv).resolve())
@@ -293,6 +308,9 @@ def main():
         comparison.quorum_tls()
     elif arguments.only_sixteen:
         comparison.sixteen()
+    elif arguments.only_run:
+        comparison.run_overhead()
+        arguments.nodes = 0
     elif not arguments.only_nodes:
         comparison.ceiling()
         comparison.readiness()

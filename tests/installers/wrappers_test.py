@@ -162,6 +162,24 @@ class Wrappers(unittest.TestCase):
         (conf / "zookeeper-env.sh").write_text("CLIENT_JVMFLAGS=-Djava.security.auth.login.config=$HOME/client.jaas")
         self.assertEqual(self.client("ls", "/").stdout, "[zookeeper]\n")
 
+    def test_start_prints_the_warnings(self):
+        self.configure("maxClientConnections=5")
+        self.start()
+        self.assertIn("unknown key maxClientConnections", self.last.stderr)
+        self.assertEqual(self.server("restart")[0], 0)
+        self.assertEqual(self.last.stderr.count("unknown key"), 1)
+
+    def test_stop_works_whatever_is_wrong_with_an_environment_file(self):
+        file = self.home / "conf/java.env"
+        location = "BASE=$HOME\nexport ZOOPIDFILE=$BASE/elsewhere.pid\n"
+        for text, encoding in [('JVMFLAGS="-Xmx1g\n' + location, "utf-8"), (location, "utf-16"), ("exit 1\n" + location, "utf-8"),
+                               ("set -u\nA=$UNSET\n" + location, "utf-8"), (location + "set -eu\n", "utf-8")]:
+            with self.subTest(text=text, encoding=encoding):
+                file.write_text(location)
+                self.start()
+                file.write_text(text, encoding=encoding)
+                self.assertEqual(self.server("stop"), (0, "Stopping zookeeper ... STOPPED\n"), self.last.stderr)
+
     def test_environment_files_from_other_systems(self):
         self.configure()
         file = self.home / "conf/zookeeper-env.sh"

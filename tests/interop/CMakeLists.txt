@@ -5,11 +5,12 @@ if(NOT TARGET viv)
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # These suites need no part of Apache ZooKeeper.
-foreach(suite files labs)
+foreach(suite files labs lab_setup lab_network)
   add_test(NAME interop.${suite} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(interop.${suite} PROPERTIES LABELS interop TIMEOUT 300
     ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
 endforeach()
+set_tests_properties(interop.lab_network PROPERTIES SKIP_RETURN_CODE 77)
 find_program(INTEROP_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 find_library(ZOOKEEPER_MT zookeeper_mt)
 find_path(ZOOKEEPER_MT_INCLUDE zookeeper/zookeeper.h)

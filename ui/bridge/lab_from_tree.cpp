@@ -18,7 +18,7 @@ std::function<zk::Result<void>(const zk::inspect::OnProgress&)>
 createLabFromTree(zk::ensemble::Stage& stage, zk::ensemble::LabOptions options,
                   std::shared_ptr<const zk::inspect::PastTree> tree) {
     const auto shared = std::make_shared<LabSeedingProgress>();
-    options.extendedTypes = tree->hasTtlZnodes();
+    if (tree->hasTtlZnodes()) options.settings["extendedTypesEnabled"] = "true";
     options.initialData = [source = std::move(tree),
                            wanted = std::weak_ptr(shared)](const std::string& dataDir) {
         return source->writeDataDirectory(dataDir, [&wanted](const zk::inspect::Progress& now) {

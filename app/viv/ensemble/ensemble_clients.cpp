@@ -14,33 +14,14 @@
 
 namespace zk::viv {
 
-namespace {
-
-// Returns the addresses and credentials of a lab from its files. An in-memory lab has none, so it is asked.
 Result<ensemble::EnsembleView> readClientView(const std::string& wanted) {
-    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
-    if (!directory) return directory.error();
-    const auto disk = storage::systemDisk();
-    const auto servers = lab::readLayout(*disk, *directory);
-    if (!servers) return servers.error();
-    if (servers->empty()) {
-        if (const auto inMemory = local::attachLab(*directory)) return (*inMemory)->view();
-        return Error{storage::Errc::Missing,
-                     Core::tr("There is no lab in %1. Specify its name or its directory.", *directory)};
-    }
-    const auto access = lab::readClientAccess(*disk, *servers);
-    if (!access) return access.error();
-    ensemble::EnsembleView view;
-    access->addTo(view);
-    for (const lab::Server& server : *servers) {
-        const config::Endpoint& endpoint = lab::clientEndpoint(server.config);
-        if (!view.connectString.empty()) view.connectString += ',';
-        view.connectString += client::toString(client::Address{endpoint.host, endpoint.port});
-    }
-    return view;
+    ensemble::LabOptions options;
+    options.directory = wanted;
+    options.attachOnly = true;
+    const auto opened = local::openLab(options);
+    if (!opened) return opened.error();
+    return opened->ensemble->view();
 }
-
-} // namespace
 
 // Opening the lab repeats this check, and reports any error that is ignored here.
 std::string refusedSecurityFlag(const ensemble::LabOptions& options) {
@@ -67,11 +48,12 @@ int printClientSettings(const std::string& directory, const std::string& user, c
     if (json)
         std::cout << boost::json::serialize(clientJson(*view, user)) << "\n";
     else if (client.empty())
-        std::cout << clientSettingsText(*view, user) << "Connect to " << view->connectString << "\n";
+        std::cout << clientSettingsText(*view, user) << composeText(*view, user) << connectLines(*view);
     else
-        std::cout << (client == "shell"  ? settings.shell
-                      : client == "java" ? settings.java
-                                         : settings.python)
+        std::cout << (client == "shell"     ? settings.shell
+                      : client == "java"    ? settings.java
+                      : client == "compose" ? settings.compose
+                                            : settings.python)
                   << "\n";
     return 0;
 }

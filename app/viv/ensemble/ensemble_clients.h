@@ -7,12 +7,16 @@
 
 namespace zk::viv {
 
+// Returns the addresses, credentials and settings of the lab in the directory `wanted`, which need not be
+// running. Fails if there is no lab, or if its files cannot be read.
+Result<ensemble::EnsembleView> readClientView(const std::string& wanted);
+
 // Returns an error that names the flag if --tls or --sasl was given for an existing lab that lacks it.
 // Otherwise returns an empty text.
 std::string refusedSecurityFlag(const ensemble::LabOptions& options);
 
-// Prints a user's settings for the lab in `directory`, which need not be running. `client` is "shell", "java"
-// or "python", or empty for all of them. Returns the exit status.
+// Prints a user's settings for the lab in `directory`, which need not be running. `client` is "shell",
+// "java", "python" or "compose", or empty for all of them. Returns the exit status.
 int printClientSettings(const std::string& directory, const std::string& user, const std::string& client,
                         bool json);
 

@@ -2,6 +2,7 @@
 
 #include "viv/ensemble/fault_text.h"
 
+#include "config/config.h"
 #include "shell/local_time.h"
 
 #include <fmt/chrono.h>
@@ -15,6 +16,24 @@ namespace {
 
 std::string_view securityFeatures(bool tls, bool sasl) {
     return tls && sasl ? "TLS and SASL" : tls ? "TLS" : sasl ? "SASL" : "";
+}
+
+std::string shownValue(const std::string& key, const std::string& value) {
+    return config::isSecret(key) ? "***" : value;
+}
+
+std::string listenText(const ensemble::LabSetup& setup) {
+    return setup.listenAddress.empty() ? "127.0.0.1" : setup.listenAddress;
+}
+
+boost::json::array remoteJson(const ensemble::EnsembleView& view) {
+    const std::vector<std::string> all = ensemble::remoteConnectStrings(view);
+    return boost::json::array(all.begin(), all.end());
+}
+
+// A lab that is not saved by name is known by its directory.
+const std::string& titleOfLab(const ensemble::SavedLab& lab) {
+    return lab.name.empty() ? lab.directory : lab.name;
 }
 
 } // namespace
@@ -58,6 +77,36 @@ boost::json::object viewJson(const ensemble::EnsembleView& view) {
             {"faults", activeFaultsJson(view.faults, view.cuts)}};
 }
 
+std::string remoteLines(const ensemble::EnsembleView& view) {
+    std::string text;
+    for (const std::string& hosts : ensemble::remoteConnectStrings(view))
+        text += "From containers and other machines: " + hosts + "\n";
+    return text;
+}
+
+std::string connectLines(const ensemble::EnsembleView& view) {
+    return remoteLines(view) + "Connect to " + view.connectString + "\n";
+}
+
+std::string setupText(const ensemble::EnsembleView& view) {
+    std::string text = "# The client ports listen on " + listenText(view.setup) + ".\n";
+    if (view.setup.settings.empty()) text += "# All settings have their defaults.\n";
+    for (const auto& [key, value] : view.setup.settings)
+        text += key + "=" + config::escapeValue(shownValue(key, value)) + "\n";
+    return text;
+}
+
+boost::json::object setupJson(const ensemble::EnsembleView& view) {
+    boost::json::array settings;
+    for (const auto& [key, value] : view.setup.settings)
+        settings.push_back(boost::json::object{{"key", key}, {"value", shownValue(key, value)}});
+    return {{"listenAddress", listenText(view.setup)}, {"settings", std::move(settings)}};
+}
+
+std::string composeText(const ensemble::EnsembleView& view, std::string_view user) {
+    return "# Compose file\n" + ensemble::clientSettings(view, user).compose + "\n\n";
+}
+
 std::string securityLine(const ensemble::EnsembleView& view) {
     const std::string_view features =
         securityFeatures(view.clientTls.has_value(), view.clientSasl.has_value());
@@ -92,17 +141,23 @@ boost::json::object clientJson(const ensemble::EnsembleView& view, std::string_v
             {"passwordFile", files.password},
             {"shell", settings.shell},
             {"java", settings.java},
-            {"python", settings.python}};
+            {"python", settings.python},
+            {"compose", settings.compose},
+            {"remoteConnectStrings", remoteJson(view)}};
 }
 
 std::string labsText(const std::vector<ensemble::SavedLab>& labs) {
     std::size_t width = 0;
     for (const ensemble::SavedLab& lab : labs)
-        width = std::max(width, lab.name.size());
+        width = std::max(width, titleOfLab(lab).size());
     std::string text;
     for (const ensemble::SavedLab& lab : labs) {
-        text += fmt::format("{:<{}}  voting servers: {}; observers: {}; client ports: {}", lab.name, width,
-                            lab.servers, lab.observers, fmt::join(lab.clientPorts, ", "));
+        text += fmt::format("{:<{}}  ", titleOfLab(lab), width);
+        if (lab.name.empty() && lab.servers == 0)
+            text += lab.problem.empty() ? "in memory" : "halted";
+        else
+            text += fmt::format("voting servers: {}; observers: {}; client ports: {}", lab.servers,
+                                lab.observers, fmt::join(lab.clientPorts, ", "));
         if (lab.tls || lab.sasl) text += fmt::format("; requires {}", securityFeatures(lab.tls, lab.sasl));
         if (lab.process != 0) text += fmt::format("; in use by process {}", lab.process);
         text += '\n';

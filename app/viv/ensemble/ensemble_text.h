@@ -16,11 +16,22 @@ namespace zk::viv {
 std::string viewText(const ensemble::EnsembleView& view);
 boost::json::object viewJson(const ensemble::EnsembleView& view);
 
+// Returns one line for each address at which other machines reach the lab.
+std::string remoteLines(const ensemble::EnsembleView& view);
+// Returns those lines, followed by "Connect to" and the connect string for this machine.
+std::string connectLines(const ensemble::EnsembleView& view);
+// These return the lab's address and the settings that differ from the defaults. Secrets are masked. The text
+// has the syntax of zoo.cfg.
+std::string setupText(const ensemble::EnsembleView& view);
+boost::json::object setupJson(const ensemble::EnsembleView& view);
+
 // Returns a line that says what a secured lab requires of clients, or an empty text for a plain lab.
 std::string securityLine(const ensemble::EnsembleView& view);
 // Returns a user's settings for each kind of client, under headings.
 std::string clientSettingsText(const ensemble::EnsembleView& view,
                                std::string_view user = ensemble::kLabUser);
+// Returns the lines of a Compose file, under a heading.
+std::string composeText(const ensemble::EnsembleView& view, std::string_view user);
 // Returns the same settings, with the paths of the user's files.
 boost::json::object clientJson(const ensemble::EnsembleView& view,
                                std::string_view user = ensemble::kLabUser);

@@ -4,6 +4,7 @@
 
 #include "viv/common/background.h"
 #include "viv/common/server_log.h"
+#include "viv/common/terminal.h"
 #include "viv/container/entry_point.h"
 #include "viv/server/server_config.h"
 #include "viv/server/server_readiness.h"
@@ -18,6 +19,7 @@
 #include "sasl/jaas.h"
 #include "storage/disk.h"
 
+#include <algorithm>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -101,8 +103,12 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit
 // Runs the server until SIGTERM, SIGINT or its own end.
 int serve(const ServerArguments& arguments, const config::Parsed& parsed, ServerLog& log,
           const Report& report) {
-    for (const Sentence& warning : parsed.warnings)
+    const bool isLogOnScreen = arguments.logFile.empty() && terminals().out && terminals().err;
+    const auto warn = [&](const Sentence& warning) {
+        if (!isLogOnScreen) printWarning(warning);
         log.say(trace::Severity::Warning, warning.english());
+    };
+    std::ranges::for_each(parsed.warnings, warn);
     host::Quit quit;
     const host::StopDeadline deadline(quit);
     const host::EndSignals signals([&](int number) {
@@ -114,6 +120,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         report("the server was stopped before its host name could be resolved");
         return 0;
     }
+    if (const Sentence warning = hostNameWarning(parsed.config)) warn(warning);
     ReadinessLog readiness(log, parsed.config);
     host::Host host(parsed.config.self.value_or(0), readiness, [&] {
         const host::HostView view = host.view();
@@ -181,6 +188,7 @@ int startServer(const ServerArguments& arguments) {
     if (!parsed) return noConfig(parsed.error());
     const config::ServerConfig& config = parsed->config;
     if (const auto process = runningServer(arguments, config)) return fail(whoRuns(config, *process));
+    std::ranges::for_each(parsed->warnings, printWarning);
     std::error_code problem;
     std::filesystem::create_directories(pathOf(config.dataDir), problem);
     if (problem) return fail("Cannot create the data directory " + config.dataDir + ": " + problem.message());
@@ -190,6 +198,7 @@ int startServer(const ServerArguments& arguments) {
     const std::string logFile = logFileOf(arguments, config);
     const auto process = runInBackground(
         [&](const Report& report) { return serveInBackground(arguments, *parsed, logFile, report); });
+    printWarning(hostNameWarning(config)); // A lookup starts a thread, which must not precede the fork.
     if (!process)
         return fail("Cannot start the server: " + process.error().message() + "\nSee the log: " + logFile);
     std::cout << "STARTED as process " << *process << ", log in " << logFile << "\n";
@@ -240,6 +249,8 @@ int installServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
     if (!parsed) return noConfig(parsed.error());
     const config::ServerConfig& config = parsed->config;
+    std::ranges::for_each(parsed->warnings, printWarning);
+    printWarning(hostNameWarning(config));
     const std::string file = wholePath(config.file), logFile = logFileOf(arguments, config);
     Service service{serviceName(arguments),
                     "ZooKeeper server configured by " + file,
@@ -264,8 +275,7 @@ int installServer(const ServerArguments& arguments) {
         const bool hasRun = done.error().code == boost::system::errc::operation_canceled;
         return fail(done.error().message() + (hasRun ? "\nSee the log: " + logFile : ""));
     }
-    for (const Sentence& warning : accessWarnings(service))
-        std::cerr << "Warning: " << warning << "\n";
+    std::ranges::for_each(accessWarnings(service), printWarning);
     std::cout << "STARTED as service " << service.name << ", log in " << logFile << "\n";
     return 0;
 }

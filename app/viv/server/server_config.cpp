@@ -5,6 +5,7 @@
 #include "base/text_file.h"
 #include "config/environment.h"
 #include "config/keys.h"
+#include "examine/ask.h"
 #include "host/config_file.h"
 #include "host/running_servers.h"
 #include "viv/container/translation.h"
@@ -155,6 +156,10 @@ Result<FoundServer> findServer(const ServerArguments& arguments) {
         config->secureClient = running->secureClient;
     }
     return FoundServer{std::move(*config), parsed ? std::nullopt : std::optional(parsed.error())};
+}
+
+Sentence hostNameWarning(const config::ServerConfig& config) {
+    return examine::loopbackNameWarning(config, std::chrono::seconds(2));
 }
 
 void warnIfInvalid(const FoundServer& server) {

@@ -41,6 +41,8 @@ struct FoundServer {
 // Finds the server that was started with the zoo.cfg, even if the file has since been changed, damaged or
 // deleted. Fails like readConfig(), but only if the server's data directory cannot be determined.
 Result<FoundServer> findServer(const ServerArguments& arguments);
+// Returns the warning of examine::loopbackNameWarning(). It looks up host names, so it may take some seconds.
+Sentence hostNameWarning(const config::ServerConfig& config);
 // Warns on standard error if the server could not start again with its zoo.cfg.
 void warnIfInvalid(const FoundServer& server);
 // Prints the error and returns the exit status: 2 if no zoo.cfg was given or found, otherwise 1.

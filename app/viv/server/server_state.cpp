@@ -1,7 +1,10 @@
 #include "viv/server/server_state.h"
 
+#include "viv/commands.h"
+
 #include "admin/status.h"
 #include "base/address.h"
+#include "base/path.h"
 #include "examine/ask.h"
 #include "host/config_file.h"
 #include "host/running_servers.h"
@@ -12,6 +15,7 @@
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
+#include <filesystem>
 #include <iostream>
 
 namespace zk::viv {
@@ -70,6 +74,11 @@ ModeResponse queryMode(const StatusEndpoint& endpoint) {
 // Explains why a server is not serving: "No leader yet: 1 of 3 voting servers reachable, quorum 2."
 std::string whyLooking(const config::ServerConfig& config) {
     if (config.standalone()) return "The server is still loading its data.";
+    std::error_code unknown;
+    for (const host::RunningServer& server : host::runningServers())
+        if (!server.mistake.empty() &&
+            std::filesystem::equivalent(pathOf(server.dataDir), pathOf(config.dataDir), unknown))
+            return "This server has not joined the ensemble. " + server.mistake;
     const std::set<Sid> reachable = examine::votersThere(config, kMemberTimeout);
     const Quorum quorum = config.quorum();
     std::string missing;
@@ -78,13 +87,17 @@ std::string whyLooking(const config::ServerConfig& config) {
             missing += (missing.empty() ? " Unreachable: " : ", ") + std::string("server ") +
                        std::to_string(sid) + " (" + server.election.host + ")";
     const std::size_t voters = quorum.voters().size();
+    // If a quorum is reachable, the other servers may have a leader that this one does not know about.
+    const bool hasQuorum = quorum.contains(reachable);
     std::string text =
-        Core::tr("No leader yet: %1 of %2 voting {server|servers} reachable", reachable.size(), voters)
-            .english();
+        (hasQuorum ? "This server has not found a leader: " : "No leader yet: ") +
+        Core::tr("%1 of %2 voting {server|servers} reachable", reachable.size(), voters).english();
     const bool plain = config.groups.empty() && config.weights.empty();
     if (plain) text += ", quorum " + std::to_string(voters / 2 + 1);
-    text += quorum.contains(reachable) ? ". An election is in progress." : ".";
-    return text + (missing.empty() ? "" : missing + ".");
+    text += missing.empty() ? "." : "." + missing + ".";
+    if (!hasQuorum) return text;
+    return text + " An election may be in progress. If this lasts, check that all servers have the same "
+                  "server.N lines, and that the other servers can connect to this one.";
 }
 
 std::string stateOf(const host::RunningServer& server) {
@@ -135,6 +148,7 @@ int printStatus(const ServerArguments& arguments) {
     if (!answer.mode.empty()) std::cout << "Mode: " << answer.mode << "\n" << std::flush;
     if (answer.mode.empty()) std::cerr << answer.problem << "\n";
     if (answer.mode == kLooking && !server->problem) std::cerr << whyLooking(config) << "\n";
+    if (!server->problem) printWarning(hostNameWarning(config));
     warnIfInvalid(*server);
     return answer.mode.empty() || answer.mode == kLooking ? 1 : 0;
 }
@@ -176,6 +190,7 @@ int checkConfig(const ServerArguments& arguments) {
     if (const auto colon = config.superDigest.find(':'); colon != std::string::npos)
         config.superDigest = config.superDigest.substr(0, colon + 1) + "***";
     std::cout << config::write(config) << std::flush;
+    if (Sentence warning = hostNameWarning(config)) parsed->warnings.push_back(std::move(warning));
     for (const Sentence& warning : parsed->warnings)
         std::cerr << "warning: " << warning.english() << "\n";
     if (credentials) return 0;

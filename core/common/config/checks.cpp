@@ -85,7 +85,7 @@ Parser::Done Parser::checkServers() {
         config.groups.clear();
         return {};
     }
-    if (participants % 2 == 0)
+    if (participants % 2 == 0 && advisesOnSize_)
         warn(serverKey(first), Core::tr("an ensemble of %1 participants tolerates no more failures than an "
                                         "ensemble of %2; use an odd number of participants",
                                         participants, participants - 1));
@@ -265,6 +265,7 @@ Parser::Done Parser::checkProtection() {
 }
 
 Result<Parsed> Parser::finish(const Outside& outside) {
+    advisesOnSize_ = outside.advisesOnSize;
     for (const auto check :
          {&Parser::checkServers, &Parser::checkRequired, &Parser::checkTimeouts, &Parser::checkGroups})
         if (auto done = (this->*check)(); !done) return done.error();

@@ -121,6 +121,8 @@ struct ServerConfig : Members {
     bool writesConfigFiles = true;
     std::optional<Members> pendingMembers; // From the file `file`.dynamic.next.
     PlantedBug plantedBug = PlantedBug::None;
+    // If true, the client ports also listen on 127.0.0.1 and ::1, as those of a lab do. Not a key of zoo.cfg.
+    bool listensOnLoopback = false;
     bool quorumListenOnAllIPs = false;
     int electionPortBindRetry =
         3; // how often this server looks for its own name at its start; 0: until it is known
@@ -217,6 +219,8 @@ struct Outside {
     std::map<std::string, std::string> javaProperties = {};
     // Explains each word that mentions a security setting without setting it. See config/misplaced.h.
     std::vector<Sentence> misplaced = {};
+    // If false, there is no warning about an even number of participants. A lab may have any size.
+    bool advisesOnSize = true;
 };
 
 // Parses the text of a zoo.cfg; `file` is its name in messages. `read` gives the text of the other files that

@@ -29,6 +29,12 @@ const Key* findKey(std::string_view name) {
     return nullptr;
 }
 
+std::string_view defaultOf(const Key& key) {
+    const std::size_t ours = key.usual.find("; ");
+    if (ours == std::string_view::npos) return key.usual;
+    return key.usual.substr(ours + 2, key.usual.rfind(" here") - ours - 2);
+}
+
 using LetterSet = std::bitset<26>;
 
 static LetterSet letterSetOf(std::string_view name) {

@@ -109,6 +109,8 @@ const std::vector<Key>& keys();
 std::vector<Key> securityKeys();
 std::vector<Key> unusedKeys();
 
+// Returns this server's default for a key, or an empty text if it has none.
+std::string_view defaultOf(const Key& key);
 // `name` without "zookeeper." in front of it. Null where Apache has no such key.
 const Key* findKey(std::string_view name);
 // Returns the key that an unknown `name` most resembles, such as dataDir for datadir, or null if there is

@@ -14,13 +14,6 @@ namespace {
 
 constexpr std::size_t kUnknownKeysReported = 100;
 
-// Returns this server's default for a key, or an empty text if it has none.
-std::string_view defaultOf(const Key& key) {
-    const std::size_t ours = key.usual.find("; ");
-    if (ours == std::string_view::npos) return key.usual;
-    return key.usual.substr(ours + 2, key.usual.rfind(" here") - ours - 2);
-}
-
 // Returns true if Apache ZooKeeper starts with this value of a strict key, although we cannot use it.
 bool apacheAccepts(const Key& key, const std::string& value) {
     const auto number = wholeNumber(value);
@@ -50,7 +43,7 @@ Protects requestedBy(const Property& property, std::string_view name, const Key*
 } // namespace
 
 Error Parser::bad(const Property& property, const Sentence& rest) const {
-    const std::string place = where(property) + ": " + property.key;
+    const std::string place = (file_.empty() ? "" : where(property) + ": ") + property.key;
     if (isSecret(property.key)) return {Errc::BadValue, Core::tr("%1: %2", place, rest)};
     const std::string setting = place + "=" + property.value;
     if (const auto sign = lookAlike(property.value))
@@ -249,6 +242,12 @@ Result<void> Parser::take(const std::vector<Property>& properties) {
         if (auto done = read(property, key); !done) return done;
     }
     return {};
+}
+
+Result<void> Parser::takeExactly(const Key& key, const Property& property) {
+    const Done done = std::visit([&](const auto& row) { return read(key, row, property); }, key.value);
+    if (!done || parsed_.warnings.empty()) return done;
+    return rejectedSetting(parsed_.warnings.front());
 }
 
 void Parser::define(const std::vector<Property>& definitions) {

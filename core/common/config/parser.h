@@ -20,6 +20,12 @@ inline bool isOfMembers(std::string_view key) {
     return key.starts_with("server.") || key.starts_with("group") || key.starts_with("weight");
 }
 
+// Returns the error for a setting that must not cause a warning, but does.
+inline Error rejectedSetting(const Sentence& warning) {
+    return {Errc::BadValue,
+            Core::tr("the setting is rejected, because it would cause this warning: %1", warning)};
+}
+
 class Parser {
   public:
     // What else lies on the disk, as parse() is given it.
@@ -32,6 +38,8 @@ class Parser {
 
     // Of two lines with one key the last counts.
     Result<void> take(const std::vector<Property>& properties);
+    // Reads one setting. Fails unless it has exactly the effect that it states, which take() tolerates.
+    Result<void> takeExactly(const Key& key, const Property& property);
     // The servers, groups and weights of the file that dynamicConfigFile names, where it does.
     Result<void> takeDynamicFile();
     // Applies the -D options whose keys the file does not set.
@@ -118,19 +126,23 @@ class Parser {
         if (property.line == 0) return property.file.empty() ? "-D" : property.file;
         return (property.file.empty() ? file_ : property.file) + ":" + std::to_string(property.line);
     }
+    // Puts the place before the message, unless the settings do not come from a file.
+    Sentence placed(const std::string& place, const Sentence& what) const {
+        return file_.empty() ? what : Core::tr("%1: %2", place, what);
+    }
     bool has(const std::string& key) const { return lines_.contains(key); }
     // `rest` says what is wrong with the value, unless a sign or a remark in it does. A secret is not
     // repeated.
     Error bad(const Property& property, const Sentence& rest) const;
     Error missing(const Sentence& what) const { return {Errc::Missing, Core::tr("%1: %2", file_, what)}; }
     Error contradiction(const std::string& key, const Sentence& what) const {
-        return {Errc::Contradiction, Core::tr("%1: %2", where(key), what)};
+        return {Errc::Contradiction, placed(where(key), what)};
     }
     void warn(const std::string& key, const Sentence& what) {
-        parsed_.warnings.push_back(Core::tr("%1: %2", where(key), what));
+        parsed_.warnings.push_back(placed(where(key), what));
     }
     void warn(const Property& property, const Sentence& what) {
-        parsed_.warnings.push_back(Core::tr("%1: %2", where(property), what));
+        parsed_.warnings.push_back(placed(where(property), what));
     }
     static std::string serverKey(Sid sid) { return "server." + std::to_string(sid); }
 
@@ -144,7 +156,7 @@ class Parser {
     std::optional<Error> repeatedServer_, misspeltDataDir_;
     std::optional<Role> peerType_;
     std::size_t unknownKeys_ = 0;
-    bool requiresSasl_ = false, enforcesAuth_ = false;
+    bool requiresSasl_ = false, enforcesAuth_ = false, advisesOnSize_ = true;
     std::vector<sasl::JaasSection> jaas_;
 };
 

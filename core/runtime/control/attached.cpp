@@ -18,8 +18,7 @@ Sentence cutOff() {
                     "Check whether the operation took effect.");
 }
 Sentence gone() {
-    return Core::tr("The process that was running this ensemble has exited. Reopen the ensemble to run it in "
-                    "this process.");
+    return Core::tr("The process that was running this ensemble has exited.");
 }
 constexpr Duration kRelinkPause = std::chrono::milliseconds(200);
 constexpr int kRelinkRefusals = 10; // in a row, by who takes the connection: it is another process by now
@@ -73,6 +72,9 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
         ask(requestOf(ControlOp::ActOnLink, packLink({from, to}), false, static_cast<std::int32_t>(verb)),
             done);
     }
+    void configure(ensemble::LabChange change, std::function<void(Sentence)> done) override {
+        ask(requestOf(ControlOp::Configure), done, encodeChange(change));
+    }
     void shutDown(std::function<void(Sentence)> done) override { ask(requestOf(ControlOp::ShutDown), done); }
 
     void status(Sid sid, std::function<void(std::optional<admin::NodeStatus>)> done) override {
@@ -121,8 +123,10 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
         return in.ok() && problem ? problem : Sentence::data(answer.text);
     }
 
-    void ask(const ControlRequest& request, std::function<void(Sentence)> done) {
-        send(request, [done = std::move(done)](const ControlMessage& answer) { done(problemOf(answer)); });
+    void ask(const ControlRequest& request, std::function<void(Sentence)> done, std::string rest = {}) {
+        send(
+            request, [done = std::move(done)](const ControlMessage& answer) { done(problemOf(answer)); },
+            std::move(rest));
     }
 
     // `rest` follows the request in the same frame.
@@ -248,6 +252,8 @@ class Attached : public AttachedEnsemble, private net::StreamUser {
             server.problem = gone();
         }
         last.faults = {};
+        last.cuts = {};
+        last.hostExited = true;
         show(std::move(last));
         held_.clear();
         failAll(gone());

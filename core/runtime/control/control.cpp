@@ -188,6 +188,10 @@ void ControlServer::carryOut(std::uint64_t connection, const ControlRequest& req
     case ControlOp::AddServer: return ensemble_.act(ensemble::Verb::AddServer, request.flag, done);
     case ControlOp::RemoveServer: return ensemble_.act(ensemble::Verb::RemoveServer, request.sid, done);
     case ControlOp::MoveClientPorts: return ensemble_.act(ensemble::Verb::MovePorts, request.sid, done);
+    case ControlOp::Configure: {
+        auto change = decodeChange(rest);
+        return change ? ensemble_.configure(std::move(*change), done) : done(change.error().sentence());
+    }
     case ControlOp::Status:
         return ensemble_.status(request.sid, [this, thread = thread_, connection, id = request.id](
                                                  const std::optional<admin::NodeStatus>& status) {

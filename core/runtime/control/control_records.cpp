@@ -65,6 +65,10 @@ void visitStatus(auto& archive, auto& status, std::map<std::string, std::int64_t
             status.environment);
 }
 
+void visitSetup(auto& archive, auto& setup) {
+    archive(setup.settings, setup.listenAddress, setup.remoteHosts, setup.authenticates);
+}
+
 } // namespace
 
 std::int64_t packLink(const ensemble::Link& link) {
@@ -91,7 +95,8 @@ std::string encodeView(const ensemble::EnsembleView& view) {
                server.silence == Duration(0) && server.configVersion == 0 && server.isMember;
     });
     const bool isSecured = view.clientTls || view.clientSasl;
-    if (view.cuts.empty() && view.faults.empty() && isPlain && !isSecured) return bytes;
+    const bool hasSetup = view.setup != ensemble::LabSetup();
+    if (view.cuts.empty() && view.faults.empty() && isPlain && !isSecured && !hasSetup) return bytes;
     out.each(view.servers, [&](const ServerView& one) { out(one.problem); });
     out.each(view.cuts, [&](const ensemble::Link& cut) { out(cut.from, cut.to); });
     out.each(view.servers, [&](const ServerView& one) {
@@ -101,7 +106,8 @@ std::string encodeView(const ensemble::EnsembleView& view) {
     out(accessOf(view));
     out.each(view.servers,
              [&](const ServerView& one) { out(static_cast<std::int64_t>(one.configVersion), one.isMember); });
-    if (!view.faults.empty()) out(encodeFaults(view.faults));
+    if (!view.faults.empty() || hasSetup) out(encodeFaults(view.faults));
+    if (hasSetup) visitSetup(out, view.setup);
     return bytes;
 }
 
@@ -137,9 +143,28 @@ Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
             in(one.isMember);
         });
     auto faults = in.left() > 0 ? decodeFaults(in.ustring()) : Result<ensemble::Faults>(ensemble::Faults());
+    if (in.left() > 0) visitSetup(in, view.setup);
     if (!in.ok() || !faults) return jute::malformed("EnsembleView", in.offset());
     view.faults = std::move(*faults);
     return view;
+}
+
+// An empty address and a negative port mean "unchanged".
+std::string encodeChange(const ensemble::LabChange& change) {
+    return encodeFields(change.settings, change.listenAddress.value_or(""),
+                        change.clientPort ? std::int32_t{*change.clientPort} : -1);
+}
+
+Result<ensemble::LabChange> decodeChange(std::string_view bytes) {
+    FieldReader in(bytes);
+    ensemble::LabChange change;
+    std::string address;
+    std::int32_t port = 0;
+    in(change.settings, address, port);
+    if (!in.ok() || port > UINT16_MAX) return jute::malformed("LabChange", in.offset());
+    if (!address.empty()) change.listenAddress = address;
+    if (port >= 0) change.clientPort = static_cast<std::uint16_t>(port);
+    return change;
 }
 
 std::string encodeStatus(const admin::NodeStatus& status) {

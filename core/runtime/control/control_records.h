@@ -28,7 +28,8 @@ enum class ControlOp : std::int32_t {
     RemoveServer = 7,
     MoveClientPorts = 8,
     ActOnLink = 9,
-    Fault = 10 // See control/fault_records.h.
+    Fault = 10,    // See control/fault_records.h.
+    Configure = 11 // The request is followed by encodeChange().
 };
 
 struct ControlRequest {
@@ -59,6 +60,8 @@ struct ControlMessage {
 
 std::string encodeView(const ensemble::EnsembleView& view);
 Result<ensemble::EnsembleView> decodeView(std::string_view bytes);
+std::string encodeChange(const ensemble::LabChange& change);
+Result<ensemble::LabChange> decodeChange(std::string_view bytes);
 std::string encodeStatus(const admin::NodeStatus& status);
 Result<admin::NodeStatus> decodeStatus(std::string_view bytes);
 // control_events.cpp. Errors: Errc::Malformed, also for a kind of event that is not known here.

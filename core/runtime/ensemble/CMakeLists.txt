@@ -1,4 +1,4 @@
 zk_module(ensemble
   SOURCES commands.cpp election_scene.cpp ensemble.cpp examiner.cpp faults.cpp group.cpp identity.cpp
-          lab_clients.cpp observers.cpp quorum_preview.cpp reconfiguration.cpp scene_log.cpp
+          lab_clients.cpp lab_settings.cpp observers.cpp quorum_preview.cpp reconfiguration.cpp scene_log.cpp
   DEPENDS server client)

@@ -11,6 +11,10 @@ bool sameButZxids(EnsembleView one, const EnsembleView& other) {
     return one == other;
 }
 
+void Ensemble::configure(LabChange, std::function<void(Sentence)> done) {
+    done(Core::tr("Only the settings of a lab can be changed."));
+}
+
 void Stage::openSimulation(SimulationOptions, std::function<void(Result<Opened>)> done) {
     done(Error{boost::system::errc::make_error_code(boost::system::errc::function_not_supported),
                Core::tr("This build does not support simulated ensembles.")});

@@ -70,6 +70,34 @@ struct Link {
 };
 using Links = std::set<Link>;
 
+// Maps keys of zoo.cfg to their values. See ensemble/lab_settings.h.
+using LabSettings = std::map<std::string, std::string>;
+
+// The configuration that all servers of a lab share.
+struct LabSetup {
+    LabSettings settings; // Only the settings that differ from those of a new lab.
+    // The address on which the client ports are open to other machines. It is empty if they are not.
+    std::string listenAddress;
+    // The addresses at which other machines reach the client ports. A secured lab's certificate covers them.
+    std::vector<std::string> remoteHosts;
+    bool authenticates = false; // True if the servers refuse clients that do not authenticate.
+
+    // Returns true if anyone who can reach this machine may use the lab.
+    bool isExposed() const { return !listenAddress.empty() && !authenticates; }
+    bool operator==(const LabSetup&) const = default;
+};
+
+// A change to all servers of a lab. What it does not mention remains as it is.
+struct LabChange {
+    LabSettings settings = {}; // An empty value restores the default.
+    // The IP address of the client ports: 127.0.0.1 for this machine only, or 0.0.0.0 for all addresses.
+    std::optional<std::string> listenAddress = {};
+    std::optional<std::uint16_t> clientPort =
+        {}; // The first server's port. The others use consecutive ports.
+
+    bool operator==(const LabChange&) const = default;
+};
+
 class FaultInjector; // See ensemble/fault_injector.h.
 
 struct EnsembleView {
@@ -83,6 +111,9 @@ struct EnsembleView {
     std::optional<SaslOptions> clientSasl = {};
     std::string credentialsDirectory = {}; // Holds the files of a secured lab. See ensemble/lab_clients.h.
     Faults faults = {};                    // The active faults, apart from the cut links.
+    LabSetup setup = {};
+    // True if the process that ran the lab has exited. Commands then fail until the lab is opened again.
+    bool hostExited = false;
 
     bool operator==(const EnsembleView&) const = default;
 };
@@ -123,6 +154,9 @@ class Ensemble {
     virtual Timeline* timeline() { return nullptr; }
     // Returns null unless this is a lab with real servers. The injector lives as long as the ensemble.
     virtual FaultInjector* faultInjector() { return nullptr; }
+    // Changes the configuration of a lab, and restarts its running servers: one at a time if the quorum
+    // allows that. `done` is called as for act(), or at once with an error if this is not a lab.
+    virtual void configure(LabChange change, std::function<void(Sentence)> done);
 };
 
 // What a local pseudo-distributed ensemble is to be.
@@ -136,6 +170,9 @@ struct LabOptions {
     std::string name;       // of a lab that is saved by name; empty: the first one, "lab". Of Kept only
     std::string directory;  // anywhere else instead; of Kept only
     bool mustExist = false; // false: it is made where there is none
+    // If true, this process never hosts the lab. If no other process does either, the result only describes
+    // the lab's files, and has EnsembleView::hostExited set.
+    bool attachOnly = false;
     // Of a new lab; one that exists keeps its own.
     int servers = 3, observers = 0;
     int tickTimeMs = 2000;
@@ -148,7 +185,9 @@ struct LabOptions {
     // These apply to a new lab. It gets its own certificates and users, and requires them of clients and
     // between its servers. An existing lab that lacks the requested protection is not opened or cloned.
     bool tls = false, sasl = false;
-    bool extendedTypes = false; // If true, the servers of a new lab support znodes with a TTL.
+    // These apply to a new lab, and to an existing one that is not running. See LabChange.
+    LabSettings settings = {};
+    std::optional<std::string> listenAddress = {};
     // Stage::createLab() calls this on its own thread for each server, to write a snapshot and the epochs
     // into a dataDir that holds only myid. If it fails, the lab is deleted. The servers ignore any member
     // list in that data.
@@ -225,6 +264,8 @@ class Stage {
     virtual void keepLabsIn(std::string directory) = 0;
     // The labs that are saved by name, as they are now, the first one first.
     virtual void listLabs(std::function<void(Result<std::vector<SavedLab>>)> done) = 0;
+    // Lists this user's running labs that are not saved by name. Their `name` is empty.
+    virtual void listUnsavedLabs(std::function<void(std::vector<SavedLab>)> done) { done({}); }
     // Proposes client ports for a lab of that many servers: the first of a row, `from` or some hundreds above
     // it, in which nobody listens and which no saved lab has. 0: there is none.
     virtual void findClientPorts(std::uint16_t from, int count, std::function<void(std::uint16_t)> done) = 0;

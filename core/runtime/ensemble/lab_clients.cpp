@@ -1,5 +1,6 @@
 #include "ensemble/lab_clients.h"
 
+#include "base/address.h"
 #include "base/bytes.h"
 
 #include <algorithm>
@@ -83,6 +84,44 @@ std::string kazooProgram(const EnsembleView& lab, const LabUserFiles& files, std
     return program + ")\nzk.start()";
 }
 
+std::string connectStringAt(const EnsembleView& lab, const std::string& host) {
+    std::string text;
+    for (const ServerView& server : lab.servers)
+        if (!server.inferred || lab.hostExited) // Skips the servers that a client has added.
+            text += (text.empty() ? "" : ",") + hostAndPort(host, server.clientPort);
+    return text;
+}
+
+// YAML's quoted strings have the same escapes as Python's. Compose also expands variables.
+std::string composeString(std::string_view text) {
+    std::string literal;
+    for (const char c : pythonString(text))
+        literal += c == '$' ? std::string("$$") : std::string(1, c);
+    return literal;
+}
+
+std::string composeFile(const EnsembleView& lab, const LabUserFiles& files) {
+    const std::string& address = lab.setup.listenAddress;
+    const bool usesGateway = !address.empty() && isWildcard(address);
+    std::string text = "services:\n  app:\n";
+    if (address.empty()) text += "    network_mode: host  # The lab admits only clients on this machine.\n";
+    if (usesGateway) text += "    extra_hosts:\n      - \"" + std::string(kDockerHost) + ":host-gateway\"\n";
+    text += "    environment:\n      " + std::string(kConnectVariable) + ": " +
+            composeString(usesGateway ? connectStringAt(lab, kDockerHost) : lab.connectString);
+    if (!lab.clientTls && !lab.clientSasl) return text;
+    const auto mounted = [](const std::string& path) { return "/run/lab" + path.substr(path.rfind('/')); };
+    LabUserFiles inside = files;
+    std::string volumes;
+    for (std::string* const path : {&inside.trustStore, &inside.keyStore, &inside.jaas, &inside.password}) {
+        if (path->empty()) continue;
+        volumes += "\n      - {type: bind, read_only: true, source: " + composeString(*path) +
+                   ", target: " + mounted(*path) + "}";
+        *path = mounted(*path);
+    }
+    return text + "\n      JAVA_TOOL_OPTIONS: " + composeString(jvmOptions(lab, inside)) +
+           "\n    volumes:  # Only root and your own user ID can read these files." + volumes;
+}
+
 } // namespace
 
 LabUserFiles userFilesIn(const std::string& directory, std::string_view user) {
@@ -97,9 +136,18 @@ LabUserFiles userFiles(const EnsembleView& lab, std::string_view user) {
     return files;
 }
 
+std::vector<std::string> remoteConnectStrings(const EnsembleView& lab) {
+    std::vector<std::string> all;
+    all.reserve(lab.setup.remoteHosts.size());
+    for (const std::string& host : lab.setup.remoteHosts)
+        all.push_back(connectStringAt(lab, host));
+    return all;
+}
+
 LabClientSettings clientSettings(const EnsembleView& lab, std::string_view user) {
     const LabUserFiles files = userFiles(lab, user);
-    return {shellCommand(lab, files), jvmOptions(lab, files), kazooProgram(lab, files, user)};
+    return {shellCommand(lab, files), jvmOptions(lab, files), kazooProgram(lab, files, user),
+            composeFile(lab, files)};
 }
 
 } // namespace zk::ensemble

@@ -28,10 +28,19 @@ LabUserFiles userFiles(const EnsembleView& lab, std::string_view user = kLabUser
 
 // Each text can be pasted as it is, and has no final line break. Commands are quoted for this system's shell.
 struct LabClientSettings {
-    std::string shell;  // A `viv shell` command, on one line.
-    std::string java;   // JVM options for Apache's client, on one line. A plain lab needs none.
-    std::string python; // A program that connects with kazoo and leaves the client in the variable `zk`.
+    std::string shell;   // A `viv shell` command, on one line.
+    std::string java;    // JVM options for Apache's client, on one line. A plain lab needs none.
+    std::string python;  // A program that connects with kazoo and leaves the client in the variable `zk`.
+    std::string compose; // The lines of a Compose file for an application in a container on this machine.
 };
+
+// The variable in which `viv ensemble run` and the Compose file pass the connect string.
+inline constexpr const char* kConnectVariable = "ZOOKEEPER_CONNECT";
+// The names under which the containers of Docker and Podman know the machine that runs them.
+inline constexpr const char *kDockerHost = "host.docker.internal", *kPodmanHost = "host.containers.internal";
+
+// Returns a connect string for other machines for each of LabSetup::remoteHosts.
+std::vector<std::string> remoteConnectStrings(const EnsembleView& lab);
 
 LabClientSettings clientSettings(const EnsembleView& lab, std::string_view user = kLabUser);
 

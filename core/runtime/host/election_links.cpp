@@ -1,5 +1,7 @@
 #include "host/election_links.h"
 
+#include "base/address.h"
+#include "config/server_line.h"
 #include "election/connection.h"
 #include "election/courier.h"
 #include "host/delay_line.h"
@@ -44,6 +46,7 @@ struct ElectionLinks::Connection : net::StreamUser {
     Peer& peer;
     std::unique_ptr<net::Stream> stream;
     const bool dialled; // by us
+    bool hasComparedIds = false;
     std::string in, out;
 };
 
@@ -265,6 +268,24 @@ void ElectionLinks::replace(Peer& peer) {
     turn_.log(trace::Severity::Info, Core::tr("server %1 reconnected to the election port", peer.sid));
 }
 
+// A vote contains its sender's list of servers. If that list has the address that we dialled under another
+// ID, this server cannot join, because it takes the votes of one server for those of another.
+void ElectionLinks::compareIds(const Peer& peer, std::string_view message) {
+    const auto vote = election::decodeNotification(message);
+    if (!vote || !peer.connection->dialled || peer.announced || peer.pending) return;
+    const auto theirs = config::parseMembers(vote->config);
+    if (!theirs) return;
+    const auto own = theirs->servers.find(peer.sid);
+    if (own != theirs->servers.end() && own->second.election == peer.where) return;
+    for (const auto& [sid, server] : theirs->servers)
+        if (server.election == peer.where && !isWildcard(server.election.host))
+            turn_.reportMistake(
+                Core::tr("The server lists differ: %1 is server.%2 in this server's configuration, but "
+                         "server.%3 in that of the server at this address. Use the same server.N lines on "
+                         "every server.",
+                         config::text(peer.where), peer.sid, sid));
+}
+
 void ElectionLinks::received(Peer& peer, std::string_view bytes) {
     Connection* const connection = peer.connection.get();
     connection->in.append(bytes);
@@ -279,7 +300,9 @@ void ElectionLinks::received(Peer& peer, std::string_view bytes) {
         }
         const auto size = static_cast<std::size_t>(length);
         if (connection->in.size() - taken - sizeof length < size) break;
-        deliver(peer, std::string_view(connection->in).substr(taken + sizeof length, size));
+        const std::string_view message = std::string_view(connection->in).substr(taken + sizeof length, size);
+        if (!std::exchange(connection->hasComparedIds, true)) compareIds(peer, message);
+        deliver(peer, message);
         taken += sizeof length + size;
     }
     connection->in.erase(0, taken);

@@ -44,6 +44,7 @@ class ElectionLinks {
     void replace(Peer& peer);
     void pump(Peer& peer);
     void received(Peer& peer, std::string_view bytes);
+    void compareIds(const Peer& peer, std::string_view message);
     void deliver(Peer& peer, std::string_view message);
 
     Turn& turn_;

@@ -7,6 +7,7 @@
 #include "sasl/exchange.h"
 #include "server/recovery.h"
 
+#include <algorithm>
 #include <future>
 #include <random>
 
@@ -25,10 +26,25 @@ storage::Compression compressionOf(const config::ServerConfig& config) {
     return storage::Compression::None;
 }
 
-Error storeProblem(Error problem) {
-    if (problem.code == storage::Errc::Locked)
-        problem.detail = Core::tr("%1. Each server needs its own dataDir", problem);
+Error storeProblem(Error problem, storage::Disk& disk, const config::ServerConfig& config) {
+    if (problem.code != storage::Errc::Locked) return problem;
+    const bool isLogDirectory = !config.dataLogDir.empty() && disk.lock(config.dataDir).has_value();
+    problem.detail = Core::tr("%1. Each server needs its own %2", problem,
+                              std::string_view(isLogDirectory ? "dataLogDir" : "dataDir"));
     return problem;
+}
+
+// Explains why the server cannot listen on `host`, the address in its own line.
+Sentence foreignAddressProblem(const config::ServerConfig& config, const std::string& host) {
+    const auto isLocal = [](const auto& member) { return net::portIsFree(member.second.election.host, 0); };
+    if (std::ranges::any_of(config.servers, isLocal))
+        return Core::tr("Server %1 is configured with the address %2, which does not belong to this "
+                        "machine. Check the server ID in %3/myid.",
+                        *config.self, host, config.dataDir);
+    return Core::tr("Server %1 is configured with the address %2, which does not belong to this machine. If "
+                    "that address is forwarded to this machine, like the public address of a cloud server, "
+                    "add quorumListenOnAllIPs=true to %4. Otherwise, check the server ID in %3/myid.",
+                    *config.self, host, config.dataDir, config.file);
 }
 
 // Fails if no client could log in, for example because the keytab lacks the server's key.
@@ -87,7 +103,7 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
     const LogPrefetch prefetch(options.prefillBytes > 0 ? logsToReplay(run->disk_, options)
                                                         : std::vector<std::string>());
     auto store = storage::Store::open(run->disk_, options);
-    if (!store) return storeProblem(store.error());
+    if (!store) return storeProblem(store.error(), run->disk_, run->config_);
     run->store_ = std::move(*store);
     if (const auto opened = run->openAuditLog(); !opened) return opened.error();
     if (const auto bound = run->bind(); !bound) return bound.error();
@@ -114,11 +130,19 @@ Sentence Run::ofThisServer(const Sentence& port) const {
 void Run::registerAsRunning() {
     sign_.reset();
     if (config_.keepsHistory)
-        sign_ = std::make_unique<RunningSign>(config_, clientPort(), secureClientPort());
+        sign_ = std::make_unique<RunningSign>(config_, clientPort(), secureClientPort(), mistake_.english());
+}
+
+void Run::reportMistake(Sentence mistake) {
+    if (mistake_) return;
+    mistake_ = mistake;
+    log(trace::Severity::Warning, std::move(mistake));
+    registerAsRunning();
 }
 
 Result<std::unique_ptr<net::Listener>> Run::bindClient(const config::Endpoint& at, const Sentence& port) {
-    return net::Listener::open(loop_, at.host, at.port, config_.clientPortListenBacklog, ofThisServer(port));
+    const auto open = config_.listensOnLoopback ? net::Listener::openWithLoopback : net::Listener::open;
+    return open(loop_, at.host, at.port, config_.clientPortListenBacklog, ofThisServer(port));
 }
 
 Result<void> Run::bindClients() {
@@ -151,10 +175,7 @@ Result<std::unique_ptr<net::Listener>> Run::bindOwn(const config::Endpoint& at, 
     auto listener = net::Listener::open(loop_, config_.quorumListenOnAllIPs ? std::string() : at.host,
                                         at.port, 0, ofThisServer(port));
     if (listener || listener.error().code != boost::system::errc::address_not_available) return listener;
-    return Error{listener.error().code,
-                 Core::tr("Server %1 is configured with the address %2, which does not belong to this "
-                          "machine. Check the server ID in %3/myid.",
-                          *config_.self, at.host, config_.dataDir)};
+    return Error{listener.error().code, foreignAddressProblem(config_, at.host)};
 }
 
 Result<void> Run::bind() {

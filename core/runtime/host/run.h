@@ -51,6 +51,7 @@ class Run : public Turn {
     void log(trace::Severity severity, Sentence text) override;
     void tell(trace::What what) override;
     void again() override;
+    void reportMistake(Sentence mistake) override;
 
   private:
     Run(net::Loop& loop, config::ServerConfig config, std::unique_ptr<storage::Disk> disk, trace::Sink& sink);
@@ -94,6 +95,7 @@ class Run : public Turn {
     bool inTurn_ = false, anotherTurn_ = false;
     net::Promptness sync_{net::kSyncAwake}; // of the disk's answer to a batch
     Sentence fault_;
+    Sentence mistake_; // The first argument of reportMistake().
 };
 
 } // namespace zk::host

@@ -41,6 +41,7 @@ std::optional<RunningServer> readSign(const fs::path& file) {
             server.secureClient = config::Endpoint{tree.get<std::string>("secureHost"), *port};
         server.dataDir = tree.get<std::string>("dataDir");
         server.configFile = tree.get<std::string>("config");
+        server.mistake = tree.get<std::string>("mistake", "");
         return server;
     } catch (const boost::property_tree::ptree_error&) {
         return std::nullopt;
@@ -70,7 +71,7 @@ std::vector<RunningServer> runningServers() {
 }
 
 RunningSign::RunningSign(const config::ServerConfig& config, std::uint16_t clientPort,
-                         std::uint16_t secureClientPort) {
+                         std::uint16_t secureClientPort, const std::string& mistake) {
     const std::string dataDir = wholePath(config.dataDir);
     ptree tree;
     tree.put("process", processId());
@@ -83,6 +84,7 @@ RunningSign::RunningSign(const config::ServerConfig& config, std::uint16_t clien
     }
     tree.put("dataDir", dataDir);
     tree.put("config", wholePath(config.file));
+    if (!mistake.empty()) tree.put("mistake", mistake);
     std::error_code failed;
     fs::create_directories(signs(), failed);
     // The file is named after the data directory, which only one server can use at a time.

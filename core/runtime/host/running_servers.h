@@ -15,6 +15,7 @@ struct RunningServer {
     config::Endpoint client;
     std::optional<config::Endpoint> secureClient; // The TLS client port, if there is one.
     std::string dataDir, configFile;              // Absolute paths. configFile is empty if no file was used.
+    std::string mistake; // A mistake that the server has found in its configuration, or an empty text.
 };
 
 // Returns the running servers, sorted by data directory.
@@ -24,7 +25,8 @@ std::vector<RunningServer> runningServers();
 class RunningSign {
   public:
     // Takes the ports that were actually bound. 0 means that the server has no such port.
-    RunningSign(const config::ServerConfig& config, std::uint16_t clientPort, std::uint16_t secureClientPort);
+    RunningSign(const config::ServerConfig& config, std::uint16_t clientPort, std::uint16_t secureClientPort,
+                const std::string& mistake);
     ~RunningSign();
     RunningSign(const RunningSign&) = delete;
     RunningSign& operator=(const RunningSign&) = delete;

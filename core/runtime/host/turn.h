@@ -39,6 +39,8 @@ class Turn {
     virtual void tell(trace::What what) = 0;
     // See to it that there is another turn, though nothing came in.
     virtual void again() = 0;
+    // Reports a mistake in the configuration that only became apparent from another server's messages.
+    virtual void reportMistake(Sentence mistake) { log(trace::Severity::Warning, std::move(mistake)); }
 };
 
 // How long a connection that we close may take to accept what we still have for it.

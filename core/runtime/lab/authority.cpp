@@ -1,5 +1,6 @@
 #include "lab/authority.h"
 
+#include "base/address.h"
 #include "lab/pass.h"
 
 #include <openssl/ec.h>
@@ -7,6 +8,7 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
 #include <cstring>
 #include <memory>
 #include <utility>
@@ -72,35 +74,85 @@ bool writePem(const KeyPair& pair, CertifiedKey& to) {
            take(to.key) && PEM_write_bio_X509(out.get(), pair.certificate.get()) == 1 && take(to.certificate);
 }
 
+// Reads what the texts contain. A missing part becomes null.
+void readPem(const CertifiedKey& from, KeyPair& to) {
+    const auto open = [](const std::string& text) {
+        return std::unique_ptr<BIO, decltype(&BIO_free)>(
+            BIO_new_mem_buf(text.data(), static_cast<int>(text.size())), &BIO_free);
+    };
+    std::string noPassword; // With a null password, OpenSSL would prompt for one.
+    to.key.reset(PEM_read_bio_PrivateKey(open(from.key).get(), nullptr, nullptr, noPassword.data()));
+    to.certificate.reset(PEM_read_bio_X509(open(from.certificate).get(), nullptr, nullptr, nullptr));
+    ERR_clear_error();
+}
+
+bool issueCertificate(const KeyPair& authority, const std::string& name, Extensions extensions,
+                      CertifiedKey& to) {
+    extensions.emplace_back(NID_basic_constraints, "critical,CA:FALSE");
+    extensions.emplace_back(NID_key_usage, "critical,digitalSignature");
+    const KeyPair subject;
+    return signCertificate(subject, authority, name, extensions) && writePem(subject, to);
+}
+
+std::string withoutZone(const std::string& address) {
+    return address.substr(0, address.find('%'));
+}
+
+bool issueForServers(const KeyPair& authority, const std::vector<std::string>& hosts, CertifiedKey& to) {
+    std::string names = "DNS:localhost,IP:127.0.0.1,IP:::1";
+    for (const std::string& host : hosts)
+        names += (parseIpAddress(host) ? ",IP:" : ",DNS:") + withoutZone(host);
+    return issueCertificate(
+        authority, "server",
+        {{NID_ext_key_usage, "serverAuth,clientAuth"}, {NID_subject_alt_name, names.c_str()}}, to);
+}
+
+Error certificateError() {
+    const char* const reason = ERR_reason_error_string(ERR_peek_last_error());
+    ERR_clear_error();
+    return {Errc::Malformed,
+            Core::tr("Cannot create the lab's certificates (%1). Check this system's OpenSSL configuration.",
+                     reason != nullptr ? reason : "OpenSSL")};
+}
+
 } // namespace
 
 Result<LabCertificates> createCertificates(const std::vector<std::string>& users) {
     LabCertificates all;
     const KeyPair authority;
-    const auto issue = [&](const std::string& name, Extensions extensions, CertifiedKey& to) {
-        extensions.emplace_back(NID_basic_constraints, "critical,CA:FALSE");
-        extensions.emplace_back(NID_key_usage, "critical,digitalSignature");
-        const KeyPair subject;
-        return signCertificate(subject, authority, name, extensions) && writePem(subject, to);
-    };
     // The name is unique, so that one trust store can hold the authorities of several labs.
     bool succeeded = signCertificate(authority, authority, "Vivarium lab CA " + newToken().substr(0, 8),
                                      {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
                                       {NID_key_usage, "critical,keyCertSign,cRLSign"}}) &&
-                     writePem(authority, all.authority) &&
-                     issue("server",
-                           {{NID_ext_key_usage, "serverAuth,clientAuth"},
-                            {NID_subject_alt_name, "DNS:localhost,IP:127.0.0.1,IP:::1"}},
-                           all.server);
+                     writePem(authority, all.authority) && issueForServers(authority, {}, all.server);
     for (const std::string& user : users)
-        succeeded = succeeded && issue(user, {{NID_ext_key_usage, "clientAuth"}}, all.users.emplace_back());
-    if (succeeded) return all;
-    const char* const reason = ERR_reason_error_string(ERR_peek_last_error());
-    ERR_clear_error();
-    return Error{
-        Errc::Malformed,
-        Core::tr("Cannot create the lab's certificates (%1). Check this system's OpenSSL configuration.",
-                 reason != nullptr ? reason : "OpenSSL")};
+        succeeded = succeeded && issueCertificate(authority, user, {{NID_ext_key_usage, "clientAuth"}},
+                                                  all.users.emplace_back());
+    if (!succeeded) return certificateError();
+    return all;
+}
+
+Result<std::optional<CertifiedKey>> reissueServerCertificate(const CertifiedKey& authority,
+                                                             const std::string& current,
+                                                             const std::vector<std::string>& hosts) {
+    KeyPair issuer, server;
+    readPem(authority, issuer);
+    readPem({{}, current}, server);
+    X509* const certificate = server.certificate.get();
+    const auto isCovered = [&](const std::string& host) {
+        return (parseIpAddress(host) ? X509_check_ip_asc(certificate, withoutZone(host).c_str(), 0)
+                                     : X509_check_host(certificate, host.c_str(), 0, 0, nullptr)) == 1;
+    };
+    if (certificate == nullptr || !issuer.certificate || std::ranges::all_of(hosts, isCovered) ||
+        X509_check_issued(issuer.certificate.get(), certificate) != X509_V_OK)
+        return std::nullopt;
+    if (!issuer.key)
+        return Error{Errc::Malformed,
+                     Core::tr("Cannot issue a certificate for the lab's addresses, because ca.key is missing "
+                              "or invalid. Restore the file, or let the lab listen on 127.0.0.1.")};
+    CertifiedKey reissued;
+    if (!issueForServers(issuer, hosts, reissued)) return certificateError();
+    return reissued;
 }
 
 } // namespace zk::lab

@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,5 +24,11 @@ struct LabCertificates {
 
 // Creates a new authority, and certificates that are valid for ten years. Fails only if OpenSSL does.
 Result<LabCertificates> createCertificates(const std::vector<std::string>& users);
+// Returns a new certificate for the servers that also covers these host names and IP addresses. Returns
+// nothing if `current`, in PEM format, already covers them, or if another authority has issued it. Fails with
+// Malformed if the authority's files are invalid.
+Result<std::optional<CertifiedKey>> reissueServerCertificate(const CertifiedKey& authority,
+                                                             const std::string& current,
+                                                             const std::vector<std::string>& hosts);
 
 } // namespace zk::lab

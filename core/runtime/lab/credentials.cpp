@@ -97,6 +97,23 @@ Result<void> createCredentials(storage::Disk& disk, const std::string& lab, Prot
     return saveCredentials(disk, lab, files);
 }
 
+Result<void> extendServerCertificate(storage::Disk& disk, const std::string& directory,
+                                     const std::vector<std::string>& hosts) {
+    if (hosts.empty()) return {};
+    const auto read = [&](const std::string& path) {
+        const auto text = storage::readFile(disk, path);
+        return text ? *text : std::string();
+    };
+    const CertifiedKey authority{read(pathIn(directory, kAuthorityKey)),
+                                 read(ensemble::userFilesIn(directory, ensemble::kLabUser).trustStore)};
+    const std::string keyStore = pathIn(directory, kServerKeyStore);
+    const auto reissued = reissueServerCertificate(authority, read(keyStore), hosts);
+    if (!reissued) return reissued.error();
+    if (!*reissued) return {};
+    return storage::replaceFile(disk, keyStore, (*reissued)->key + (*reissued)->certificate,
+                                storage::kPrivateFile);
+}
+
 Result<void> copyCredentials(storage::Disk& fromDisk, const std::string& fromLab, storage::Disk& toDisk,
                              const std::string& toLab) {
     const auto names = fromDisk.list(credentialsDirectory(fromLab));

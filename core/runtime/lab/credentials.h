@@ -33,6 +33,10 @@ std::string credentialsPathIn(const std::string& lab, const std::string& path);
 
 // Generates keys and random passwords, and writes the files that the features need.
 Result<void> createCredentials(storage::Disk& disk, const std::string& lab, Protection protection);
+// Replaces the servers' certificate in a credentials directory if it does not cover these hosts. Running
+// servers use the new one after a restart. A certificate from another authority is left unchanged.
+Result<void> extendServerCertificate(storage::Disk& disk, const std::string& directory,
+                                     const std::vector<std::string>& hosts);
 // Copies the credentials of a lab, if it has any. The two disks may be the same.
 Result<void> copyCredentials(storage::Disk& fromDisk, const std::string& fromLab, storage::Disk& toDisk,
                              const std::string& toLab);

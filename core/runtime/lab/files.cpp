@@ -88,6 +88,10 @@ Result<void> look(const fs::path& directory, Place place, Files& found) {
         const std::string path = each->path().generic_string(),
                           name = each->path().filename().generic_string();
         const fs::file_status status = each->symlink_status(error);
+        if (status.type() == fs::file_type::not_found) { // A running server has just renamed or deleted it.
+            error.clear();
+            continue;
+        }
         if (error) break;
         if (fs::is_directory(status) && isOwnDirectory(place, name)) {
             const auto next = name == kCredentialsName ? Place::Credentials

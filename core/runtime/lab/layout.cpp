@@ -1,9 +1,12 @@
 #include "lab/layout.h"
 
+#include "base/address.h"
 #include "base/parse.h"
+#include "ensemble/lab_settings.h"
 #include "lab/member_list.h"
 #include "lab/relocation.h"
 #include "lab/secured.h"
+#include "lab/setup.h"
 
 #include <algorithm>
 
@@ -12,7 +15,6 @@ namespace zk::lab {
 namespace {
 
 constexpr std::string_view kPrefix = "server"; // of a server's directory: server1, server2
-constexpr std::uint64_t kPreallocateKilobytes = 1024;
 
 std::string directoryOf(const std::string& lab, Sid sid) {
     return lab + "/" + std::string(kPrefix) + std::to_string(sid);
@@ -31,9 +33,10 @@ Result<Server> readServer(storage::Disk& disk, const std::string& directory, Sid
         return std::move(*read);
     };
     // Parse as for a start. Otherwise a security setting that cannot be applied would be lost in a rewrite.
-    auto parsed = config::parse(*text, server.configFile, named);
+    auto parsed = config::parse(*text, server.configFile, named, {.advisesOnSize = false});
     if (!parsed) return parsed.error();
     server.config = std::move(parsed->config);
+    server.warnings = std::move(parsed->warnings);
     server.config.self = server.config.self.value_or(sid);
     server.moved = relocation.isNeeded();
     if (const auto applied = relocation.apply(server.config); !applied) return applied.error();
@@ -54,7 +57,6 @@ std::vector<Server> made(const std::string& lab, const ensemble::LabOptions& opt
     }
     for (Server& server : servers) {
         if (count > 1) server.config.servers = all;
-        server.config.extendedTypes = options.extendedTypes;
         protect(server.config, lab, {options.tls, options.sasl});
     }
     return servers;
@@ -110,15 +112,19 @@ Server newServer(const std::string& lab, Sid sid, int tickTimeMs) {
     server.directory = directoryOf(lab, sid);
     server.configFile = server.directory + "/zoo.cfg";
     config::ServerConfig& config = server.config;
+    static const config::ServerConfig kDefaults = [] {
+        std::string text = "dataDir=data\nclientPort=0\n";
+        for (const auto& [key, value] : ensemble::labDefaults())
+            text += key + "=" + value + "\n";
+        return config::parse(text, {}, [](const std::string&) { return std::optional<std::string>(); })
+            ->config;
+    }();
+    config = kDefaults;
     config.file = server.configFile;
     config.self = sid;
     config.dataDir = dataDirectory(server.directory);
     config.client.host = kHost;
     config.tickTime = std::chrono::milliseconds(tickTimeMs);
-    config.whitelist = {"srvr", "stat", "ruok", "mntr", "conf", "cons",
-                        "isro", "wchs", "dump", "envi", "dirs", "wchc"};
-    config.preallocateKilobytes = kPreallocateKilobytes;
-    config.purgeInterval = std::chrono::hours(1);
     return server;
 }
 
@@ -133,7 +139,7 @@ ensemble::ServerView viewOf(const Server& server) {
     if (const auto group = config.groups.find(view.sid); group != config.groups.end())
         view.group = group->second;
     if (!config.standalone()) view.silence = config.tickTime * config.syncLimit;
-    view.host = clientEndpoint(config).host;
+    view.host = isWildcard(clientEndpoint(config).host) ? kHost : clientEndpoint(config).host;
     view.clientPort = clientEndpoint(config).port;
     if (const auto self = server.config.servers.find(view.sid); self != server.config.servers.end()) {
         view.quorumPort = self->second.quorum.port;
@@ -232,9 +238,13 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
     if (beyond(options.electionPort))
         return contradiction(
             Core::tr("The election ports would exceed %1. Choose a lower starting port.", kLastPort));
-    if (!isNew &&
-        std::any_of(servers.begin(), servers.end(), [&](const auto& one) { return isUsed(disk, one); }))
-        return servers;
+    const ensemble::LabChange change{options.settings, options.listenAddress};
+    if (!isNew && std::ranges::any_of(servers, [&](const auto& one) { return isUsed(disk, one); })) {
+        if (change == ensemble::LabChange()) return servers;
+        return contradiction(Core::tr("Cannot change the lab in %1, because another process runs one of its "
+                                      "servers. Stop that process first.",
+                                      directory));
+    }
     if (isNew)
         if (auto created = createCredentials(disk, directory, wanted); !created) return created.error();
     std::vector<std::string> before;
@@ -242,6 +252,9 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
         before.push_back(config::write(server.config));
     const config::Members members = membersOf(servers);
     choosePorts(servers, clientPort, options, isFree);
+    auto changed = withChange(disk, std::move(servers), change);
+    if (!changed) return changed.error();
+    servers = std::move(*changed);
     if (!isNew && membersOf(servers) != members) overrideStoredMembers(disk, servers);
     for (std::size_t index = 0; index < servers.size(); ++index) {
         if (!isNew && !servers[index].moved && before[index] == config::write(servers[index].config))

@@ -21,6 +21,7 @@ struct Server {
     config::ServerConfig config;
     bool moved = false; // the configuration on the disk names the place where the lab stood before
     bool isMember = true; // False if the ensemble's member list lacks it. See lab/member_list.h.
+    std::vector<Sentence> warnings = {}; // The parser's warnings about the file, as it was when it was read.
     Sid sid() const { return config.self.value_or(1); }
     // Returns true if the server does not vote.
     bool observer() const { return !isMember || config.role() == config::Role::Observer; }
@@ -52,9 +53,10 @@ Result<void> moveLayout(storage::Disk& disk, const std::string& at, const std::s
                         bool otherPorts = false);
 
 // Reads the servers that the directory holds, or makes those that the options ask for. What it holds wins
-// over `servers` and `observers`. Quorum and election ports that another program holds are replaced by free
-// ones; client ports are those asked for, free ones where that is 0. Errors: Missing, where there must be one
-// and is none. It also fails like checkProtection().
+// over `servers` and `observers`, but not over `settings` and `listenAddress`. Quorum and election ports that
+// another program holds are replaced by free ones; client ports are those asked for, free ones where that is
+// 0. Errors: Missing, where there must be one and is none. It also fails like checkProtection() and
+// withChange().
 Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& directory,
                                        const ensemble::LabOptions& options, const PortIsFree& isFree);
 

@@ -51,7 +51,8 @@ void assignMembers(std::vector<Server>& servers, config::Members members) {
         std::optional<config::Endpoint>& client = line->second.client;
         if (hasOnlySecurePort(server.config)) client.reset(); // It must not open a port without TLS.
         if (!client) continue;
-        if (isWildcard(client->host)) client->host = kHost;
+        if (isWildcard(client->host)) // A client's reconfiguration must not open the lab to other machines.
+            client->host = server.config.client.host.empty() ? "0.0.0.0" : server.config.client.host;
         server.config.client = *client;
         server.config.plainClients = true;
     }

@@ -5,6 +5,7 @@
 #include "storage/store.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::lab {
 
@@ -17,6 +18,18 @@ Error invalidChange(Sentence text) {
 config::Server memberOf(Sid sid, bool observer) {
     const auto role = observer ? config::Role::Observer : config::Role::Participant;
     return {sid, {kHost, 0}, {kHost, 0}, role, std::nullopt};
+}
+
+// Returns a new server that has all settings of `model` except its ID and its paths. The ports are copied.
+Server serverLike(const std::string& lab, Sid sid, const config::ServerConfig& model) {
+    Server server = newServer(lab, sid, 0);
+    const config::ServerConfig own = std::exchange(server.config, model);
+    server.config.file = own.file;
+    server.config.self = own.self;
+    server.config.dataDir = own.dataDir;
+    server.config.dataLogDir = own.dataLogDir;
+    server.config.audit.file = own.audit.file;
+    return server;
 }
 
 } // namespace
@@ -44,17 +57,17 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
         ports.keep(viewOf(server).quorumPort), ports.keep(viewOf(server).electionPort);
         if (server.config.secureClient) ports.keep(server.config.secureClient->port);
     }
-    Server added = newServer(lab, sid, static_cast<int>(first.tickTime.count()));
     const config::ServerConfig& previous = servers.back().config;
+    Server added = serverLike(lab, sid, previous);
     const bool wasStandalone = previous.standalone();
-    inheritProtection(added.config, previous);
-    added.config.extendedTypes = previous.extendedTypes;
-    added.config.reconfigEnabled = previous.reconfigEnabled;
-    if (added.config.plainClients)
-        added.config.client.port = ports.take(static_cast<std::uint16_t>(previous.client.port + 1));
-    if (added.config.secureClient)
-        added.config.secureClient->port =
-            ports.take(static_cast<std::uint16_t>(previous.secureClient->port + 1));
+    const auto takeNext = [&](config::Endpoint& at) {
+        at.port = ports.take(static_cast<std::uint16_t>(at.port + 1));
+    };
+    if (added.config.plainClients) takeNext(added.config.client);
+    if (added.config.secureClient) takeNext(*added.config.secureClient);
+    if (added.config.admin.enabled && added.config.admin.at.port != 0) takeNext(added.config.admin.at);
+    if (added.config.prometheus.enabled && added.config.prometheus.at.port != 0)
+        takeNext(added.config.prometheus.at);
     const ensemble::ServerView last = viewOf(servers.back());
     std::uint16_t quorum = last.quorumPort == 0 ? kQuorumPort - 1 : last.quorumPort,
                   election = last.electionPort == 0 ? kElectionPort - 1 : last.electionPort;

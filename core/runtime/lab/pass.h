@@ -13,6 +13,7 @@ struct Pass {
     int pid = 0;
     std::uint16_t port = 0;
     std::string token;
+    std::string directory = {}; // It is set only in the registry of lab/running_labs.h.
 };
 
 std::string passFile(const std::string& directory);

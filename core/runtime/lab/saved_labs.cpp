@@ -6,6 +6,7 @@
 #include "lab/member_list.h"
 #include "lab/members.h"
 #include "lab/pass.h"
+#include "lab/running_labs.h"
 #include "lab/secured.h"
 #include "lab/user_folder.h"
 #include "server/recovery.h"
@@ -190,6 +191,22 @@ Result<std::vector<ensemble::SavedLab>> SavedLabs::list() const {
     return labs;
 }
 
+std::vector<ensemble::SavedLab> SavedLabs::listUnsaved() const {
+    std::vector<ensemble::SavedLab> labs;
+    if (home_ != userFolder()) return labs; // Otherwise the default folder's labs would count as unsaved.
+    for (const Pass& pass : runningLabs()) {
+        const bool hasDirectory = ownsDirectory(pass);
+        const auto saved = placeOf({}, std::string(tree::nameOf(pass.directory)));
+        if (hasDirectory && saved && *saved == pass.directory) continue;
+        ensemble::SavedLab& lab =
+            labs.emplace_back(hasDirectory ? look({}, pass.directory) : ensemble::SavedLab());
+        lab.directory = pass.directory;
+        lab.process = pass.pid;
+        if (!hasDirectory) lab.problem = Core::tr("The lab's directory was deleted, moved or replaced.");
+    }
+    return labs;
+}
+
 ensemble::SavedLab SavedLabs::look(const std::string& name, const std::string& directory) const {
     ensemble::SavedLab lab;
     lab.name = name;
@@ -212,8 +229,7 @@ ensemble::SavedLab SavedLabs::look(const std::string& name, const std::string& d
     lab.sasl = protection.sasl;
     if (const auto place = checkPlace(*servers); !place) lab.problem = place.error().sentence();
     if (const auto pass = readPass(*disk_, directory)) { // by a process that lives?
-        const auto lock = disk_->lock(directory);
-        if (!lock && lock.error().code == storage::Errc::Locked) lab.process = pass->pid;
+        if (storage::lockOwner(directory)) lab.process = pass->pid;
     }
     return lab;
 }

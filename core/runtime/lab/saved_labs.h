@@ -27,6 +27,7 @@ class SavedLabs {
 
     Result<std::vector<ensemble::SavedLab>> list() const;
     // These are described at Stage.
+    std::vector<ensemble::SavedLab> listUnsaved() const;
     Result<ensemble::LabContents> read(const std::string& name) const;
     std::uint16_t findClientPorts(std::uint16_t from, int count) const;
     // The same options, but that a lab which is not there yet has client ports of its own.

@@ -48,19 +48,6 @@ void protect(config::ServerConfig& config, const std::string& lab, Protection pr
     updatePeerProtection(config);
 }
 
-void inheritProtection(config::ServerConfig& config, const config::ServerConfig& from) {
-    config.plainClients = !hasOnlySecurePort(from);
-    config.secureClient = from.secureClient;
-    config.portUnification = from.portUnification;
-    config.tls = from.tls;
-    config.x509Logins = from.x509Logins;
-    config.x509SuperUser = from.x509SuperUser;
-    config.sasl = from.sasl;
-    config.peers = from.peers;
-    config.jaasFile = from.jaasFile;
-    config.fipsMode = from.fipsMode;
-}
-
 // A standalone server would warn about these settings.
 void updatePeerProtection(config::ServerConfig& config) {
     const Protection protection = clientProtectionOf(config);

@@ -12,8 +12,6 @@ namespace zk::lab {
 
 // Secures the configuration of a new server, whose members must already be set.
 void protect(config::ServerConfig& config, const std::string& lab, Protection protection);
-// Gives a new server the security settings of an existing one, even if a user wrote them. Ports are copied.
-void inheritProtection(config::ServerConfig& config, const config::ServerConfig& from);
 // Updates the settings between servers after a standalone server has become a member, or the reverse.
 void updatePeerProtection(config::ServerConfig& config);
 // Makes the configuration refer to the credentials in `lab`, after the lab was moved or copied there.

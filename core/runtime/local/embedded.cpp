@@ -4,8 +4,10 @@
 #include "base/path.h"
 #include "config/server_line.h"
 #include "lab/member_list.h"
-#include "lab/members.h"
-#include "net/sockets.h"
+#include "lab/running_labs.h"
+#include "lab/setup.h"
+#include "net/clock.h"
+#include "net/interfaces.h"
 
 #include <filesystem>
 
@@ -14,6 +16,8 @@
 namespace zk::local {
 
 namespace {
+
+constexpr Duration kDirectoryCheckInterval = std::chrono::milliseconds(500);
 
 // The lab cannot tell whether such a member runs.
 ensemble::ServerView externalView(const config::Server& member) {
@@ -31,15 +35,6 @@ ensemble::ServerView externalView(const config::Server& member) {
     return view;
 }
 
-// Why nobody can listen there; empty where a server could.
-Sentence portProblem(const lab::Server& server) {
-    const config::Endpoint& client = lab::clientEndpoint(server.config);
-    net::Loop loop;
-    const auto opened = net::Listener::open(loop, client.host, client.port, 1,
-                                            Core::tr("client port of server %1", server.sid()));
-    return opened ? Sentence() : opened.error().sentence();
-}
-
 } // namespace
 
 EmbeddedEnsemble::EmbeddedEnsemble(std::string directory, const Servers& servers, lab::ClientAccess access,
@@ -55,6 +50,7 @@ EmbeddedEnsemble::~EmbeddedEnsemble() {
     rollout_.close();
     changes_.finish();
     worker_.finish();
+    (void)checkDirectory();
     end();
 }
 
@@ -62,11 +58,65 @@ ensemble::EnsembleView EmbeddedEnsemble::view() const {
     ensemble::EnsembleView whole = Group::view();
     access_.addTo(whole);
     whole.faults = faults_.active();
-    const std::lock_guard lock(externalMutex_);
+    const std::lock_guard lock(mutex_);
+    whole.setup = setup_;
+    if (directoryProblem_)
+        for (ensemble::ServerView& server : whole.servers)
+            server.problem = directoryProblem_;
     for (const ensemble::ServerView& server : external_)
         whole.servers.insert(
             std::ranges::upper_bound(whole.servers, server.sid, {}, &ensemble::ServerView::sid), server);
     return whole;
+}
+
+void EmbeddedEnsemble::act(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) {
+    if (const Sentence problem = checkDirectory()) return post([problem, done] { done(problem); });
+    Group::act(verb, operand, std::move(done));
+}
+
+void EmbeddedEnsemble::actOnAll(ensemble::Verb verb, std::function<void(Sentence)> done) {
+    if (const Sentence problem = checkDirectory()) return post([problem, done] { done(problem); });
+    Group::actOnAll(verb, std::move(done));
+}
+
+void EmbeddedEnsemble::guardDirectory(lab::Pass pass) {
+    if (!lab::ownsDirectory(pass)) return; // The file system does not support the check.
+    const std::lock_guard lock(mutex_);
+    guarded_ = std::move(pass);
+    post([this] { scheduleDirectoryCheck(); });
+}
+
+void EmbeddedEnsemble::scheduleDirectoryCheck() {
+    directoryTimer_.at(net::now() + kDirectoryCheckInterval, [this] {
+        (void)checkDirectory();
+        scheduleDirectoryCheck();
+    });
+}
+
+Sentence EmbeddedEnsemble::checkDirectory() {
+    std::unique_lock lock(mutex_);
+    const auto pass = guarded_;
+    lock.unlock();
+    Sentence problem;
+    if (pass && !lab::ownsDirectory(*pass))
+        problem =
+            Core::tr("The directory %1 was deleted, moved or replaced, so the lab's servers were halted. "
+                     "Stop the lab, and then start it again.",
+                     directory_);
+    lock.lock();
+    const bool hasChanged = std::exchange(directoryProblem_, problem) != problem;
+    lock.unlock();
+    if (problem) Group::actOnAll(ensemble::Verb::Crash, [](const Sentence&) {});
+    if (hasChanged) observers_.changed();
+    return problem;
+}
+
+void EmbeddedEnsemble::configure(ensemble::LabChange wanted, std::function<void(Sentence)> done) {
+    changes_.post([this, wanted = std::move(wanted), done = std::move(done)] {
+        if (rollout_.closed()) return done(Core::tr("The ensemble is shutting down."));
+        const Sentence problem = checkDirectory();
+        done(problem ? problem : change(wanted));
+    });
 }
 
 void EmbeddedEnsemble::changeLab(ensemble::Verb verb, std::int64_t operand,
@@ -76,7 +126,8 @@ void EmbeddedEnsemble::changeLab(ensemble::Verb verb, std::int64_t operand,
         switch (verb) {
         case ensemble::Verb::AddServer: return done(add(operand != 0));
         case ensemble::Verb::RemoveServer: return done(remove(operand));
-        case ensemble::Verb::MovePorts: return done(move(static_cast<std::uint16_t>(operand)));
+        case ensemble::Verb::MovePorts:
+            return done(change({.clientPort = static_cast<std::uint16_t>(operand)}));
         default: ZK_ASSERT(false);
         }
     });
@@ -112,46 +163,17 @@ void EmbeddedEnsemble::take(const Servers& servers) {
     }
     faults_.setServers(std::move(faultTargets));
     setMembers(std::move(members));
+    // An unchanged address keeps its hosts, because the certificate was issued for those.
+    ensemble::LabSetup setup = lab::setupOf(servers, net::interfaceAddresses());
     {
-        const std::lock_guard lock(externalMutex_);
+        const std::lock_guard lock(mutex_);
+        if (setup.listenAddress == setup_.listenAddress) setup.remoteHosts = setup_.remoteHosts;
+        setup_ = std::move(setup);
         external_.clear();
         for (const config::Server& member : lab::externalMembers(servers))
             external_.push_back(externalView(member));
     }
     changed();
-}
-
-// The files are written first, so that a server that is started in the meantime gets its new port.
-Sentence EmbeddedEnsemble::move(std::uint16_t first) {
-    if (Sentence paused = sleeper(); !paused.empty()) return paused;
-    follow();
-    const auto before = lab::readLayout(*disk_, directory_);
-    if (!before) return before.error().sentence();
-    const auto after = lab::withClientPorts(*before, first);
-    if (!after) return after.error().sentence();
-    std::map<std::uint16_t, Sid> bound;
-    for (const ensemble::ServerView& server : view().servers)
-        if (rollout_.running().contains(server.sid)) bound[server.clientPort] = server.sid;
-    std::set<Sid> moved;
-    bool crossing = false; // one gets the port that another has now
-    for (const lab::Server& server : *after) {
-        const std::uint16_t port = lab::clientEndpoint(server.config).port;
-        const auto has = bound.find(port);
-        if (has != bound.end() && has->second == server.sid()) continue;
-        moved.insert(server.sid());
-        crossing = crossing || has != bound.end();
-        if (has != bound.end()) continue;
-        if (Sentence problem = portProblem(server); !problem.empty()) return problem;
-    }
-    const Quorum quorum = lab::quorumOf(*after);
-    // If a client has put the ports into the member list, a running server would hand the old ones back.
-    if (lab::membersOf(*after) != lab::membersOf(*before)) {
-        const Sentence problem = rollout_.whileStopped([&] { return rewrite(*before, *after); });
-        return problem || !quorum.contains(rollout_.running()) ? problem : rollout_.awaitServing(moved);
-    }
-    if (const auto saved = lab::saveLayout(*disk_, *after); !saved) return saved.error().sentence();
-    take(*after);
-    return rollout_.renew(moved, quorum, crossing);
 }
 
 } // namespace zk::local

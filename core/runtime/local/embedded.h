@@ -27,15 +27,28 @@ class EmbeddedEnsemble : public ensemble::Group {
 
     ensemble::EnsembleView view() const override;
     ensemble::FaultInjector* faultInjector() override { return &faults_; }
+    void act(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override;
+    void actOnAll(ensemble::Verb verb, std::function<void(Sentence)> done) override;
+    void configure(ensemble::LabChange wanted, std::function<void(Sentence)> done) override;
+
+    // Makes the lab check its directory regularly, and before each command. If the directory has been
+    // deleted, moved or replaced, its paths may lead to another lab's files. The servers are then halted
+    // without another write, and commands fail. Call this function once, before any command.
+    void guardDirectory(lab::Pass pass);
+    // Performs that check now. Returns an error message if the directory is lost, or else an empty one.
+    Sentence checkDirectory();
 
   private:
     void post(std::function<void()> work) override { worker_.post(std::move(work)); }
     void changeLab(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override;
     void scheduleFollow();
+    void scheduleDirectoryCheck();
 
     // --- On the thread of changes_, which alone changes the members ---
     using Servers = std::vector<lab::Server>;
-    Sentence move(std::uint16_t first);
+    // These two are in embedded_setup.cpp.
+    Sentence change(const ensemble::LabChange& wanted);
+    Sentence restartWith(const Servers& before, const Servers& after);
     Sentence sleeper() const;
     void take(const Servers& servers);
     // These are in embedded_members.cpp. Those that return a Sentence return an error, or an empty message.
@@ -56,14 +69,23 @@ class EmbeddedEnsemble : public ensemble::Group {
     const std::optional<host::VolatileDisk> memory_;
     const std::unique_ptr<storage::Disk> disk_;
     const MakeMember makeMember_;
-    mutable std::mutex externalMutex_;
+    mutable std::mutex mutex_; // Guards the four fields below.
+    std::optional<lab::Pass> guarded_;
+    Sentence directoryProblem_;
+    ensemble::LabSetup setup_;
     std::vector<ensemble::ServerView> external_; // The members that have no directory in the lab.
     std::atomic<bool> followScheduled_ = false;
     std::uint64_t followedVersion_ = 0; // The version of the last member list that follow() has handled.
     Rollout rollout_{*this};
     net::LoopThread changes_; // of members and ports, one after another
     net::LoopThread worker_;  // for answers that come from no server
+    net::Timer directoryTimer_{worker_.loop()};
     LabFaults faults_{*this, worker_, [this] { observers_.changed(); }};
 };
+
+// Makes a secured lab's certificate cover the addresses at which it can now be reached.
+Result<void> certifyLab(const std::vector<lab::Server>& servers);
+// Fails with config::Errc::BadValue if an address is given that a lab on this machine cannot listen on.
+Result<void> checkListenAddress(const std::optional<std::string>& address);
 
 } // namespace zk::local

@@ -31,7 +31,7 @@ void EmbeddedEnsemble::follow() {
     for (const ServerView& server : view().servers)
         if (server.serving && ensemble::isAwake(server.state) && server.configVersion > newest.configVersion)
             newest = server;
-    if (newest.configVersion == 0 || newest.configVersion == followedVersion_) return;
+    if (newest.configVersion == 0 || newest.configVersion == followedVersion_ || checkDirectory()) return;
     const auto servers = lab::readLayout(*disk_, directory_);
     if (!servers) return;
     if (newest.configVersion > lab::membersOf(*servers).version) {

@@ -33,6 +33,7 @@ void HostedServer::start(Done done) {
         auto parsed = host::loadConfig(*openDisk(memory_), file);
         if (!parsed) return parsed;
         parsed->config.keepsHistory = !memory_;
+        parsed->config.listensOnLoopback = true;
         parsed->config.electionWay = election_;
         lab::allowReconfiguration(parsed->config, password_);
         ports_.release(parsed->config);

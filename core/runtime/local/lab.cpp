@@ -8,15 +8,18 @@
 #include "lab/layout.h"
 #include "lab/pass.h"
 #include "lab/relocation.h"
+#include "lab/running_labs.h"
 #include "lab/saved_labs.h"
 #include "lab/secured.h"
 #include "lab/temporary.h"
 #include "local/ask_and_wait.h"
 #include "local/embedded.h"
 #include "local/file_budget.h"
+#include "local/stopped_lab.h"
 #include "net/clock.h"
 #include "net/dialer.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <thread>
 
@@ -29,10 +32,12 @@ namespace fs = std::filesystem;
 constexpr Duration kAttachPatience = std::chrono::seconds(3);
 constexpr auto kAttachPause =
     std::chrono::milliseconds(50); // between two tries, while the other process is starting
+constexpr auto kShutDownPoll = std::chrono::milliseconds(10);
 
-// A lab that this process hosts. Its parts end in this order: control port, servers, ensemble.json, lock, and
-// the directory where that is temporary.
+// A lab that this process hosts. Its parts end in this order: control port, servers, ensemble.json, lock,
+// the directory if it is temporary, and the registration.
 struct Hosted {
+    std::optional<lab::Registration> registration;
     std::unique_ptr<storage::Disk> disk;
     std::string directory;
     bool temporary = false;
@@ -42,7 +47,9 @@ struct Hosted {
 
     ~Hosted() {
         control.reset();
+        const bool isLost = ensemble && ensemble->checkDirectory();
         ensemble.reset();
+        if (isLost) return; // The path may now lead to another lab.
         if (disk && lock) (void)disk->remove(lab::passFile(directory));
         if (temporary) (void)lab::removeLab(directory, std::move(lock));
     }
@@ -101,7 +108,29 @@ Result<void> openControlPort(Hosted& hosted, std::function<void()> onShutDown) {
     hosted.control = std::move(*control);
     if (onShutDown) hosted.control->onShutDown(std::move(onShutDown));
     pass.port = hosted.control->port();
-    return lab::writePass(*hosted.disk, hosted.directory, pass);
+    if (auto written = lab::writePass(*hosted.disk, hosted.directory, pass); !written) return written;
+    pass.directory = hosted.directory;
+    hosted.registration.emplace(pass);
+    if (!hosted.ensemble->view().directory.empty()) hosted.ensemble->guardDirectory(pass);
+    return {};
+}
+
+// Returns the running lab that was started in this directory, even if the directory no longer exists.
+std::optional<lab::Pass> findRegistered(const std::string& directory) {
+    for (const lab::Pass& pass : lab::runningLabs())
+        if (lab::isSameDirectory(pass.directory, directory)) return pass;
+    return std::nullopt;
+}
+
+// The caller has locked the directory, so a lab that was started in it has lost it. That lab must not write
+// to the new one's files, and should release its ports.
+void stopPredecessor(const std::string& directory) {
+    const auto pass = findRegistered(directory);
+    if (!pass) return;
+    if (const auto attached = control::attach(pass->port, pass->token, kAttachPatience)) {
+        (void)askAndWait([&](const auto& done) { (*attached)->actOnAll(ensemble::Verb::Crash, done); });
+        (void)shutDownLab(**attached, directory, kAttachPatience);
+    }
 }
 
 Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::DirectoryLock> lock,
@@ -114,6 +143,7 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     hosted->lock = std::move(lock);
     std::error_code ignored; // what older versions made could be read by everybody
     fs::permissions(pathOf(directory), fs::perms::others_all, fs::perm_options::remove, ignored);
+    stopPredecessor(directory);
     if (auto fits = checkFits(*hosted->disk, directory, options, makeMember != nullptr); !fits)
         return fits.error();
     auto ports = std::make_unique<HeldPorts>();
@@ -122,6 +152,7 @@ Result<OpenedLab> host(const std::string& directory, std::unique_ptr<storage::Di
     if (!servers) return servers.error();
     auto access = lab::readClientAccess(*hosted->disk, *servers);
     if (!access) return access.error();
+    if (auto certified = certifyLab(*servers); !certified) return certified.error();
     hosted->ensemble = std::make_unique<EmbeddedEnsemble>(directory, *servers, std::move(*access),
                                                           std::move(ports), makeMember);
     if (auto opened = openControlPort(*hosted, std::move(onShutDown)); !opened) return opened.error();
@@ -159,6 +190,7 @@ Result<OpenedLab> hostInMemory(const ensemble::LabOptions& options, const lab::S
             return copied.error();
     auto access = lab::readClientAccess(disk, *servers);
     if (!access) return access.error();
+    if (auto certified = certifyLab(*servers); !certified) return certified.error();
     const auto makeMember = [disk, election](lab::Server server, HeldPorts& held,
                                              ensemble::Observers& observers, std::function<void()> changed) {
         return std::make_shared<HostedServer>(std::move(server), held, disk, observers, std::move(changed),
@@ -185,6 +217,7 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
                             std::function<void()> onShutDown = {}, const MakeMember& makeMember = {}) {
     using Data = ensemble::LabOptions::Data;
     const auto disk = storage::privateDisk();
+    if (const auto local = checkListenAddress(options.listenAddress); !local) return local.error();
     if (options.data == Data::Memory &&
         (options.directory.empty() || lab::isTemporary(*disk, options.directory)))
         return hostInMemory(options, others, std::move(onShutDown));
@@ -196,6 +229,12 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
     auto directory = options.data == Data::Temporary ? lab::makeTemporary(*disk)
                                                      : others.placeOf(options.directory, options.name);
     if (!directory) return directory.error();
+    if (options.attachOnly) {
+        if (auto attached = attachLab(*directory)) return OpenedLab{*attached, *attached};
+        auto stopped = readStoppedLab(*directory);
+        if (!stopped) return stopped.error();
+        return OpenedLab{std::move(*stopped), nullptr};
+    }
     if (const auto there = disk->exists(*directory); options.mustExist && there && !*there)
         return Error{storage::Errc::Missing, Core::tr("The lab in %1 no longer exists.", *directory)};
     if (const auto made = disk->makeDirectories(*directory); !made) return made.error();
@@ -218,7 +257,8 @@ class LocalStage : public ensemble::Stage {
         thread_.post([this, options = std::move(options), done = std::move(done)]() mutable {
             auto opened = openAmong(*labs_, options);
             if (!opened) return done(opened.error());
-            done(Opened{std::move(opened->ensemble), opened->attached != nullptr, dialer_});
+            done(Opened{std::move(opened->ensemble), opened->attached != nullptr || options.attachOnly,
+                        dialer_});
         });
     }
     void openSimulation(ensemble::SimulationOptions options,
@@ -234,6 +274,9 @@ class LocalStage : public ensemble::Stage {
     void listLabs(std::function<void(Result<std::vector<ensemble::SavedLab>>)> done) override {
         thread_.post([this, done = std::move(done)] { done(labs_->list()); });
     }
+    void listUnsavedLabs(std::function<void(std::vector<ensemble::SavedLab>)> done) override {
+        thread_.post([this, done = std::move(done)] { done(labs_->listUnsaved()); });
+    }
     void readLab(std::string name, std::function<void(Result<ensemble::LabContents>)> done) override {
         thread_.post([this, name = std::move(name), done = std::move(done)] { done(labs_->read(name)); });
     }
@@ -241,8 +284,11 @@ class LocalStage : public ensemble::Stage {
         thread_.post([=, this, done = std::move(done)] { done(labs_->findClientPorts(from, count)); });
     }
     void createLab(ensemble::LabOptions options, Done done) override {
-        change([options = std::move(options)](const lab::SavedLabs& labs) { return labs.create(options); },
-               std::move(done));
+        const auto create = [options = std::move(options)](const lab::SavedLabs& labs) {
+            const auto local = checkListenAddress(options.listenAddress);
+            return local ? labs.create(options) : local;
+        };
+        change(create, std::move(done));
     }
     void renameLab(std::string name, std::string newName, Done done) override {
         change([=](const lab::SavedLabs& labs) { return labs.rename(name, newName); }, std::move(done));
@@ -302,13 +348,10 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
     if (!directory) return directory.error();
     return soon([&]() -> Result<std::shared_ptr<control::AttachedEnsemble>> {
-        const auto there = disk->exists(lab::passFile(*directory));
-        bool isHosted = there && *there;
-        if (isHosted) { // by a process that lives?
-            const auto lock = disk->lock(*directory);
-            isHosted = !lock && lock.error().code == storage::Errc::Locked;
-        }
-        if (isHosted) return attachTo(*disk, *directory);
+        if (lab::isThere(*disk, lab::passFile(*directory)) && storage::lockOwner(*directory))
+            return attachTo(*disk, *directory);
+        if (const auto pass = findRegistered(*directory))
+            if (auto attached = control::attach(pass->port, pass->token, kAttachPatience)) return attached;
         Sentence problem = Core::tr(
             "No ensemble is running in %1. Start it, or specify the directory in which it was started.",
             *directory);
@@ -320,6 +363,26 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
                          Core::tr("To use a running temporary or in-memory lab, add \"--dir %1\".", other));
         return Error{storage::Errc::Missing, problem};
     });
+}
+
+Result<void> shutDownLab(control::AttachedEnsemble& running, const std::string& wanted, Duration timeout) {
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
+    if (!directory) return directory.error();
+    const auto disk = storage::privateDisk();
+    const auto registered = findRegistered(*directory);
+    const auto pass = lab::readPass(*disk, *directory);
+    const bool isOwner = pass && storage::lockOwner(*directory) == pass->pid; // It may have moved here.
+    if (const Sentence problem = askAndWait([&](const auto& done) { running.shutDown(done); }))
+        return Error{storage::Errc::Locked, problem};
+    const auto isRunning = [&] {
+        if (isOwner && storage::lockOwner(*directory) == pass->pid) return true;
+        return registered && std::ranges::count(lab::runningLabs(), registered->token, &lab::Pass::token) > 0;
+    };
+    for (const Instant until = net::now() + timeout; isRunning(); std::this_thread::sleep_for(kShutDownPoll))
+        if (net::now() > until)
+            return Error{storage::Errc::Locked,
+                         Core::tr("Timed out waiting for the ensemble's process to exit.")};
+    return {};
 }
 
 Result<void>

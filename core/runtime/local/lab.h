@@ -37,8 +37,11 @@ Result<OpenedLab> openLab(const ensemble::LabOptions& options, std::function<voi
 // Real servers in place of simulated ones, with the same election: in memory, on free ports, not yet started.
 Result<ensemble::Stage::Opened> openReal(const ensemble::SimulationOptions& like);
 
-// Only attaches. Errors: nobody hosts it now.
+// Only attaches. It also finds a lab whose directory has been deleted. Errors: nobody hosts it now.
 Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& directory);
+// Stops the lab that attachLab() returned for the directory `wanted`, and waits until it has released its
+// ports and files. Fails if a console runs the lab, or after the timeout.
+Result<void> shutDownLab(control::AttachedEnsemble& running, const std::string& wanted, Duration timeout);
 
 // Hosts a lab, its servers started, until somebody requests the end, here or through the control port; then
 // stops it cleanly. `up` is told the ensemble and what could not be started, or an empty string; the

@@ -1,5 +1,6 @@
 // Rollout restarts the servers of a running lab and waits for them. A restart is needed for what a reconfig
-// request cannot do: to change the lab's client ports, and to give a standalone server its first peer.
+// request cannot do: to change the lab's settings or client ports, and to give a standalone server its first
+// peer.
 //
 // Its calls block until the servers respond. The owner must make them from a single thread.
 #pragma once

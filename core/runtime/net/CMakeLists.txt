@@ -1,10 +1,10 @@
 if(WIN32)
-  set(of_system open_files_windows.cpp port_holder_windows.cpp proxy_windows.cpp sockets_windows.cpp system_trust_windows.cpp)
+  set(of_system interfaces_windows.cpp open_files_windows.cpp port_holder_windows.cpp proxy_windows.cpp sockets_windows.cpp system_trust_windows.cpp)
   set(libraries_of_system crypt32 iphlpapi ws2_32 mswsock)
   # The macros of Windows' headers stay with them.
   set_source_files_properties(${of_system} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 else()
-  set(of_system open_files_posix.cpp proxy_posix.cpp sockets_posix.cpp system_trust_posix.cpp)
+  set(of_system interfaces_posix.cpp open_files_posix.cpp proxy_posix.cpp sockets_posix.cpp system_trust_posix.cpp)
   if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     list(APPEND of_system port_holder_linux.cpp)
   else()

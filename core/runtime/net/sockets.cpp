@@ -249,12 +249,32 @@ Result<std::unique_ptr<Listener>> Listener::open(Loop& loop, const std::string& 
     return std::make_unique<Listener>(std::move(impl));
 }
 
+Result<std::unique_ptr<Listener>> Listener::openWithLoopback(Loop& loop, const std::string& host,
+                                                             std::uint16_t port, int backlog,
+                                                             const Sentence& purpose) {
+    auto listener = open(loop, host, port, backlog, purpose);
+    if (!listener) return listener;
+    error_code ignored;
+    const asio::ip::address bound = (*listener)->impl_->acceptor.local_endpoint(ignored).address();
+    for (const char* const address : {"127.0.0.1", "::1"}) {
+        if (bound.is_unspecified() || bound.to_string() == address) continue;
+        auto other = open(loop, address, (*listener)->port(), backlog, purpose);
+        if (other)
+            (*listener)->loopback_.push_back(std::move(*other));
+        else if (other.error().code == asio::error::address_in_use)
+            return other;
+    }
+    return listener;
+}
+
 bool portIsFree(const std::string& host, std::uint16_t port) {
     asio::io_context context;
     tcp::acceptor acceptor(context);
     error_code error;
     const auto address = asio::ip::make_address(host, error);
-    return !error && !listenOn(acceptor, {address, port}, 1);
+    if (error || listenOn(acceptor, {address, port}, 1)) return false;
+    return port == 0 || host != "127.0.0.1" ||
+           listenOn(acceptor, {asio::ip::address_v6::loopback(), port}, 1) != asio::error::address_in_use;
 }
 
 Listener::Listener(std::shared_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -266,6 +286,8 @@ Listener::~Listener() {
 }
 
 void Listener::accept(Accepted accepted, Trouble trouble, Callers callers) {
+    for (const auto& other : loopback_)
+        other->accept(accepted, trouble, callers);
     impl_->callers = callers;
     impl_->accepted = std::move(accepted);
     impl_->trouble = std::move(trouble);

@@ -149,6 +149,11 @@ class Listener {
     // any free one. `purpose` names the port in the error's sentence: "client port of server 1".
     static Result<std::unique_ptr<Listener>> open(Loop& loop, const std::string& host, std::uint16_t port,
                                                   int backlog, const Sentence& purpose);
+    // Like open(), but also listens on the same port of 127.0.0.1 and ::1, so that "localhost" works however
+    // a client resolves it. Skips an address that this machine lacks, but fails if the port is in use there.
+    static Result<std::unique_ptr<Listener>> openWithLoopback(Loop& loop, const std::string& host,
+                                                              std::uint16_t port, int backlog,
+                                                              const Sentence& purpose);
     ~Listener(); // closes
     // Starts accepting. When the process nears its limit of open files (net/open_files.h), new connections
     // are closed at once: first those of clients, and last those of peers, which are other servers and our
@@ -162,6 +167,7 @@ class Listener {
 
   private:
     std::shared_ptr<Impl> impl_;
+    std::vector<std::unique_ptr<Listener>> loopback_; // See openWithLoopback().
 };
 
 // A path in place of a host names a Unix socket, which only those reach who may enter its directory.
@@ -203,7 +209,7 @@ class Lookup {
     std::shared_ptr<Impl> impl_;
 };
 
-// Could a server listen here now?
+// Could a server listen here now? For 127.0.0.1, the port must not be in use on ::1 either.
 bool portIsFree(const std::string& host, std::uint16_t port);
 
 // Returns the cause of "No route to host" with this system's advice added, if it has any. macOS reports that

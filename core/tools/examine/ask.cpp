@@ -1,6 +1,9 @@
 #include "examine/ask.h"
 
+#include "base/address.h"
 #include "net/clock.h"
+
+#include <algorithm>
 
 namespace zk::examine {
 
@@ -36,14 +39,40 @@ Sentence whyNoSession(const Probe::Outcome& outcome) {
     return {};
 }
 
-bool isKnownHost(const std::string& host, Duration timeout) {
+// The list is empty if the name cannot be resolved.
+static std::vector<std::string> addressesOfHost(const std::string& host, Duration timeout) {
     net::Loop loop;
-    std::optional<bool> known;
-    const net::Lookup lookup(loop, host, timeout,
-                             [&known](const auto& addresses) { known = bool(addresses); });
-    while (!known)
+    std::optional<std::vector<std::string>> found;
+    const net::Lookup lookup(loop, host, timeout, [&found](const auto& addresses) {
+        found = addresses ? *addresses : std::vector<std::string>();
+    });
+    while (!found)
         loop.turn(net::now() + timeout);
-    return *known;
+    return std::move(*found);
+}
+
+bool isKnownHost(const std::string& host, Duration timeout) {
+    return !addressesOfHost(host, timeout).empty();
+}
+
+Sentence loopbackNameWarning(const config::ServerConfig& config, Duration timeout) {
+    if (config.standalone() || config.quorumListenOnAllIPs || !config.self) return {};
+    const std::string& host = config.servers.at(*config.self).election.host;
+    if (parseIpAddress(host) || isLoopback(host)) return {};
+    const std::vector<std::string> own = addressesOfHost(host, timeout);
+    // A server listens on the first IPv4 address of its name.
+    const auto bound =
+        std::ranges::find_if(own, [](const auto& each) { return each.find(':') == std::string::npos; });
+    if (bound == own.end() || !isLoopback(*bound)) return {};
+    for (const auto& [sid, server] : config.servers)
+        if (sid != config.self &&
+            !std::ranges::all_of(addressesOfHost(server.election.host, timeout), isLoopback))
+            return Core::tr(
+                "%1: this server's host name %2 resolves to the loopback address %3, so servers on "
+                "other machines cannot connect to it; correct the entry in the hosts file "
+                "(/etc/hosts), or add quorumListenOnAllIPs=true",
+                config.file, host, *bound);
+    return {};
 }
 
 std::set<Sid> votersThere(const config::ServerConfig& config, Duration timeout) {

@@ -21,6 +21,10 @@ Sentence whyNoSession(const Probe::Outcome& outcome);
 // Returns true if `host` is an IP address or a name that this machine can resolve.
 bool isKnownHost(const std::string& host, Duration timeout);
 
+// Returns a warning if the server's own host name resolves only to loopback addresses, as Debian's /etc/hosts
+// makes it, although other members are on other machines. Otherwise the message is empty.
+Sentence loopbackNameWarning(const config::ServerConfig& config, Duration timeout);
+
 // Returns the voters whose election ports accept a connection. This server is always included.
 std::set<Sid> votersThere(const config::ServerConfig& config, Duration timeout);
 

@@ -2,6 +2,8 @@
 # Runs viv server with the arguments, output and exit statuses of Apache ZooKeeper's zkServer.sh. See help/servers.md.
 ZOOBINDIR=$(dirname "$(readlink -f "$0")")
 viv=
+# shellcheck disable=SC2034 # zkEnv.sh reads it.
+server_script=1
 # shellcheck source=/dev/null
 . "$ZOOBINDIR/zkEnv.sh"
 
@@ -30,6 +32,7 @@ start() {
   fi
   if output=$("$viv" server start "$@" "$config" 2>&1); then
     echo STARTED
+    printf '%s\n' "$output" | sed '/^STARTED as process /d' >&2
     return
   fi
   case $output in

@@ -267,6 +267,46 @@ TEST_F(ServerCommands, AnAddressThatIsNotOfThisMachineIsTheMyidsFault) {
         << unknown.err;
 }
 
+TEST_F(ServerCommands, AForwardedAddressIsNotBlamedOnMyidAlone) {
+    write("1/myid", "1");
+    const Ran ran = runViv({"server", "start",
+                            write("1.cfg", "initLimit=5\nsyncLimit=5\nclientPort=0\ndataDir=" + data("1") +
+                                               "\nserver.1=192.0.2.1:1:2\nserver.2=192.0.2.2:1:2\n")});
+    EXPECT_EQ(ran.status, 1);
+    EXPECT_TRUE(has(ran.err, "add quorumListenOnAllIPs=true")) << ran.err;
+}
+
+TEST_F(ServerCommands, ASharedDataLogDirIsNamed) {
+    const std::string shared = "dataLogDir=" + data("logs") + "\n";
+    ASSERT_EQ(start(alone("a", shared)).status, 0);
+    const Ran second = start(alone("b", shared));
+    EXPECT_TRUE(has(second.err, "Each server needs its own dataLogDir")) << second.err;
+}
+
+TEST_F(ServerCommands, StatusNamesSwappedServerIds) {
+    ASSERT_EQ(start(member(1)).status, 0);
+    ASSERT_EQ(start(member(2)).status, 0);
+    for (int tries = 0; runViv({"server", "status", data("1.cfg")}).status != 0; ++tries)
+        ASSERT_LT(tries, 10000);
+    for (const std::size_t first : {0U, 3U, 6U})
+        std::swap(ports[first], ports[first + 1]);
+    ASSERT_EQ(start(member(3)).status, 0);
+    Ran status;
+    for (int tries = 0; tries < 10000 && !has(status.err, "lists differ"); ++tries) {
+        status = runViv({"server", "status", data("3.cfg")});
+        ASSERT_FALSE(has(status.err, "No leader yet")) << status.err;
+    }
+    EXPECT_TRUE(has(status.err, "Use the same server.N lines on every server.")) << status.err;
+}
+
+TEST_F(ServerCommands, EveryWayToStartPrintsTheWarnings) {
+    const std::string file = alone("a", "maxClientConnections=5\n");
+    const char* const warning = "unknown key maxClientConnections";
+    EXPECT_TRUE(has(start(file).err, warning));
+    EXPECT_TRUE(has(runViv({"server", "restart", file}).err, warning));
+    EXPECT_TRUE(has(runViv({"server", "run", file}).err, warning)); // It then exits, because one is running.
+}
+
 TEST_F(ServerCommands, ADataDirIsForOneServerOnly) {
     const std::string file = alone("a");
     ASSERT_EQ(start(file).status, 0);

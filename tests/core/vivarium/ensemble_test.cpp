@@ -105,6 +105,21 @@ TEST(Ensemble, WhatCannotBeDoneIsSaid) {
     EXPECT_EQ(errorOf([] { const Ensemble none(0); }).code(), ErrorCode::BadArguments);
 }
 
+TEST(Ensemble, SettingsAreAppliedOrRejected) {
+    EnsembleOptions options;
+    options.settings = {{"jute.maxbuffer", "1000"}};
+    const Ensemble zookeeper(options);
+    Client client(zookeeper.connectString());
+    client.create("/small", std::string(100, 'x'));
+    EXPECT_THROW(client.create("/large", std::string(2000, 'x')), Error);
+    for (const char* const key : {"clientPort", "noSuchKey", "skipACL"}) {
+        options.settings = {{key, "1"}};
+        const Error error = errorOf([&] { const Ensemble refused(options); });
+        EXPECT_EQ(error.code(), ErrorCode::BadArguments);
+        EXPECT_TRUE(has(error.what(), key)) << error.what();
+    }
+}
+
 TEST(Ensemble, InvalidPortsAreBadArguments) {
     EnsembleOptions options;
     options.servers = 2;

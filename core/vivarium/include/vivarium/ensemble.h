@@ -1,5 +1,5 @@
 // A ZooKeeper ensemble that runs inside the calling process, for use in tests. The servers listen on
-// 127.0.0.1 and work with any ZooKeeper client. They keep their data in memory.
+// 127.0.0.1 and ::1, and work with any ZooKeeper client. They keep their data in memory.
 //
 // All member functions are thread-safe. They block until the operation is complete, and throw Error on
 // failure. Servers are numbered from 1.
@@ -11,6 +11,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -34,6 +35,10 @@ struct EnsembleOptions {
     // If true, the servers accept only TLS connections with a client certificate, and use TLS between each
     // other. The certificates are generated and stored like the SASL credentials.
     bool tls = false;
+    // Keys of zoo.cfg and their values, for all servers, such as {{"extendedTypesEnabled", "true"}}. The keys
+    // for ports, addresses, directories and the list of servers cannot be set. A tickTime here overrides the
+    // member above.
+    std::map<std::string, std::string> settings = {};
 
     static constexpr auto boundMembers() {
         using Self = EnsembleOptions;

@@ -149,6 +149,7 @@ TEST_F(SecuredLab, AnAttachedProcessGetsTheCredentials) {
     // An older program reads the start of the record, and ignores the rest.
     const std::string whole = control::encodeView(view);
     ClientAccess().addTo(view);
+    view.setup = {};
     EXPECT_TRUE(whole.starts_with(control::encodeView(view)));
     EXPECT_EQ(*control::decodeView(control::encodeView(view)), view);
 }

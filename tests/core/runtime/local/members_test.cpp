@@ -307,6 +307,31 @@ TEST_F(Members, ClientPortsMoveAndTheSessionsFollow) {
     EXPECT_NE(move(ensemble, 65534), "");
 }
 
+TEST(LabSettings, AChangeRestartsOneServerAtATime) {
+    const Directory directory;
+    const auto opened = openLab(options(directory));
+    ASSERT_TRUE(opened);
+    ensemble::Ensemble& lab = *opened->ensemble;
+    ASSERT_EQ(all(lab, Verb::Start), "");
+    ASSERT_TRUE(isUp(lab, 2));
+    Watching watching;
+    const ensemble::Subscription subscription = lab.subscribe(watching);
+    ensemble::LabChange change;
+    change.settings["maxClientCnxns"] = "0";
+    ASSERT_EQ(outcome([&](auto done) { lab.configure(change, done); }), "");
+    EXPECT_EQ(lab.view().setup.settings.at("maxClientCnxns"), "0");
+    std::set<Sid> restarted, absent;
+    EXPECT_FALSE(watching.record.has([&](const trace::Event& event) {
+        const auto* const changed = event.as<trace::StateChanged>();
+        if (changed == nullptr) return false;
+        if (changed->state == ServerState::Stopped) absent.insert(event.server);
+        if (changed->state == ServerState::Following || changed->state == ServerState::Leading)
+            if (absent.erase(event.server) > 0) restarted.insert(event.server);
+        return absent.size() > 1;
+    })) << watching.record.text();
+    EXPECT_EQ(restarted.size(), 3U) << watching.record.text();
+}
+
 TEST_F(Members, ALabWhosePortsAreTakenMovesToOthers) {
     Loop loop;
     auto with = options(directory);

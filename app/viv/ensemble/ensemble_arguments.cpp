@@ -1,0 +1,97 @@
+#include "viv/ensemble/ensemble_arguments.h"
+
+#include "viv/commands.h"
+#include "viv/ensemble/ensemble_text.h"
+
+#include "base/parse.h"
+#include "ensemble/lab_settings.h"
+#include "lab/layout.h"
+#include "lab/saved_labs.h"
+#include "net/clock.h"
+#include "net/sockets.h"
+
+#include <algorithm>
+#include <thread>
+
+namespace zk::viv {
+
+namespace {
+
+// Splits KEY=VALUE. The key may have the prefix of a system property, as in zoo.cfg.
+std::pair<std::string, std::string> splitSetting(std::string_view text) {
+    const std::size_t equals = text.find('=');
+    return {std::string(config::withoutPrefix(trimmed(text.substr(0, equals)))),
+            std::string(trimmed(text.substr(equals + 1)))};
+}
+
+std::string settingProblem(const std::string& text) {
+    if (text.find('=') == std::string::npos)
+        return "\"" + text + "\" is not of the form KEY=VALUE, such as maxClientCnxns=0";
+    const auto [key, value] = splitSetting(text);
+    const auto valid = ensemble::checkLabSetting(key, value);
+    return valid ? std::string() : valid.error().message();
+}
+
+} // namespace
+
+void addSetupOptions(CLI::App& command, EnsembleArguments& arguments) {
+    command
+        .add_option("--set", arguments.settings,
+                    "Set a key of zoo.cfg on all servers; KEY= restores the default. The lab keeps the "
+                    "setting. This option can be repeated")
+        ->type_name("KEY=VALUE")
+        ->allow_extra_args(false)
+        ->check(CLI::Validator(settingProblem, ""));
+    const auto addressProblem = [](const std::string& text) {
+        const auto address = ensemble::parseListenAddress(text);
+        return address ? std::string() : address.error().message();
+    };
+    command
+        .add_option("--listen", arguments.listen,
+                    "Also open the client ports on this IP address, or on all with 0.0.0.0, for containers "
+                    "and other machines. The lab keeps the address; 127.0.0.1 closes the ports again")
+        ->type_name("ADDRESS")
+        ->check(CLI::Validator(addressProblem, ""));
+}
+
+ensemble::LabChange requestedChange(const EnsembleArguments& arguments) {
+    ensemble::LabChange change{.listenAddress = arguments.listen};
+    for (const std::string& text : arguments.settings) {
+        auto [key, value] = splitSetting(text);
+        change.settings[key] = std::move(value);
+    }
+    return change;
+}
+
+void printConfigWarnings(const std::string& directory, std::optional<Sid> only) {
+    const auto place = lab::SavedLabs(net::portIsFree).placeOf(directory);
+    if (!place) return;
+    if (const auto servers = lab::readLayout(*storage::systemDisk(), *place))
+        for (const lab::Server& server : *servers)
+            if (!only || server.sid() == only) std::ranges::for_each(server.warnings, printWarning);
+}
+
+std::string awaitServing(const ensemble::Ensemble& lab, Duration timeout, std::optional<Sid> only) {
+    constexpr std::chrono::milliseconds kPollInterval{2};
+    const auto isAwaited = [&](const ensemble::ServerView& server) {
+        return only ? server.sid == only && !server.serving
+                    : ensemble::isRunning(server.state) && !server.serving;
+    };
+    for (const Instant until = net::now() + timeout;; std::this_thread::sleep_for(kPollInterval)) {
+        const ensemble::EnsembleView view = lab.view();
+        const auto late = std::ranges::find_if(view.servers, isAwaited);
+        if (late == view.servers.end()) return {};
+        const bool hasStopped = !ensemble::isRunning(late->state);
+        if (!hasStopped && net::now() < until) continue;
+        std::string status = viewText(view);
+        status.pop_back();
+        const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(timeout).count();
+        return "Server " + std::to_string(late->sid) +
+               (hasStopped ? " stopped before it served clients."
+                           : " is not serving clients after " + std::to_string(seconds) +
+                                 " seconds. It needs a quorum of running servers that it can reach.") +
+               "\n" + status;
+    }
+}
+
+} // namespace zk::viv

@@ -1,0 +1,47 @@
+// The options of the subcommands of viv ensemble, and the functions that several of them share.
+#pragma once
+
+#include "ensemble/lab_clients.h"
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace CLI { // NOLINT(readability-identifier-naming): this is the namespace of CLI11.
+class App;
+}
+
+namespace zk::viv {
+
+// The variable in which `viv ensemble run` passes the directory of its lab to its command.
+inline constexpr const char* kLabVariable = "VIV_LAB";
+
+struct EnsembleArguments {
+    ensemble::LabOptions lab;
+    std::string name; // The name of a saved lab, which determines its directory.
+    bool detach = false, json = false, memory = false, temporary = false;
+    bool processes = false;         // If true, each server has its own process.
+    bool shaped = false;            // True if --servers or --observers was given.
+    bool expectsUsualPorts = false; // The lab is new, and no client port was given.
+    bool wait = false, all = false;
+    std::vector<std::string> settings; // Each value of --set, as KEY=VALUE.
+    std::optional<std::string> listen;
+    std::int64_t operand = 0;                     // See ensemble::Operand.
+    std::string file;                             // The file of a recording.
+    int seconds = 0;                              // The duration of a recording.
+    std::string user{ensemble::kLabUser}, client; // These select the client settings to print.
+    std::vector<std::string> imports, command;    // These are the arguments of `run`.
+};
+
+// Adds --set and --listen. Their values are validated during parsing.
+void addSetupOptions(CLI::App& command, EnsembleArguments& arguments);
+// Returns the change that those options request.
+ensemble::LabChange requestedChange(const EnsembleArguments& arguments);
+
+// Prints the warnings about the zoo.cfg files in a lab's directory, or only about that of one server.
+void printConfigWarnings(const std::string& directory, std::optional<Sid> only = {});
+// Waits until every running server, or only one server, serves clients. Returns an error message after the
+// timeout or if that one server stops, and otherwise an empty text.
+std::string awaitServing(const ensemble::Ensemble& lab, Duration timeout, std::optional<Sid> only = {});
+
+} // namespace zk::viv

@@ -1,0 +1,273 @@
+#include "viv/ensemble/ensemble_up.h"
+
+#include "viv/commands.h"
+#include "viv/common/background.h"
+#include "viv/common/server_log.h"
+#include "viv/ensemble/ensemble_clients.h"
+#include "viv/ensemble/ensemble_text.h"
+#include "viv/ensemble/ensemble_watch.h"
+
+#include "base/path.h"
+#include "ensemble/lab_settings.h"
+#include "host/quit.h"
+#include "lab/layout.h"
+#include "lab/saved_labs.h"
+#include "lab/temporary.h"
+#include "launch/process_server.h"
+#include "local/lab.h"
+#include "net/sockets.h"
+
+#include <boost/json/serialize.hpp>
+
+#include <algorithm>
+#include <filesystem>
+#include <iostream>
+
+namespace zk::viv {
+
+namespace {
+
+constexpr std::chrono::seconds kDetachTimeout{5}; // After it, the status shows which servers are not serving.
+
+// Returns a notice if an existing lab has another number of servers than was requested, or else an empty
+// text.
+std::string shapeProblem(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
+    const auto observers = std::count_if(view.servers.begin(), view.servers.end(),
+                                         [](const ensemble::ServerView& server) { return server.observer; });
+    const auto voters = std::ssize(view.servers) - observers;
+    if (!arguments.shaped || (voters == arguments.lab.servers && observers == arguments.lab.observers))
+        return {};
+    return Core::tr("This lab already exists and keeps its %1 voting {server|servers} and %2 "
+                    "{observer|observers}.",
+                    voters, observers)
+               .english() +
+           " To resize it, use viv ensemble add-server or remove-server. To create another lab, pass a "
+           "different --name or --dir.\n";
+}
+
+// Returns a notice if a new lab did not get the usual client ports, or else an empty text.
+std::string movedNotice(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
+    if (!arguments.expectsUsualPorts || view.servers.empty() ||
+        view.servers.front().clientPort == lab::kClientPort)
+        return {};
+    return "The default client ports, starting at " + std::to_string(lab::kClientPort) +
+           ", are in use, so this lab uses " + view.connectString +
+           " instead. Use --client-port to choose the ports.\n";
+}
+
+// Returns the client settings of a secured lab, or an empty text for a plain lab.
+std::string settingsNotice(const ensemble::EnsembleView& view) {
+    return view.credentialsDirectory.empty() ? std::string() : clientSettingsText(view);
+}
+
+bool isNewLab(const ensemble::LabOptions& options) {
+    if (options.data != ensemble::LabOptions::Data::Kept) return true;
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(options.directory);
+    if (!directory) return false;
+    const auto servers = lab::readLayout(*storage::systemDisk(), *directory);
+    return servers && servers->empty();
+}
+
+bool runs(const ensemble::ServerView& server) {
+    return ensemble::isRunning(server.state);
+}
+
+// With --json, it prints one line with the lab's addresses and nothing else, so that a program can wait for
+// it.
+int upInForeground(const EnsembleArguments& arguments) {
+    host::Quit quit;
+    const host::StopDeadline deadline(quit);
+    const host::EndSignals signals([&quit](int) { quit.request(); });
+    EnsembleWatch watch([](const trace::Event& event) { std::cout << eventLine(event) << std::flush; });
+    bool failed = false;
+    const ensemble::LabOptions options = withControlDirectory(arguments.lab);
+    const auto hosted = local::hostLab(
+        options, quit,
+        [&](ensemble::Ensemble& ensemble, const Sentence& problem) -> ensemble::Subscription {
+            const ensemble::EnsembleView view = ensemble.view();
+            if (!problem.empty()) std::cerr << problem.english() << "\n";
+            failed = std::none_of(view.servers.begin(), view.servers.end(), runs);
+            if (failed) {
+                quit.request();
+                return {};
+            }
+            printLabNotices(arguments, view);
+            const std::string control = view.directory.empty() ? options.directory : view.directory;
+            if (arguments.json) {
+                auto line = viewJson(view);
+                line["controlDirectory"] = control;
+                std::cout << boost::json::serialize(line) << "\n" << std::flush;
+                return {};
+            }
+            if (options.data != ensemble::LabOptions::Data::Kept && !control.empty())
+                std::cout << "To control this lab, run viv ensemble with --dir " << control << "\n";
+            std::cout << viewText(view) << settingsNotice(view) << remoteLines(view) << "Connect to "
+                      << view.connectString << ". Data directory: "
+                      << (view.directory.empty() ? "none (in memory)" : view.directory)
+                      << ". Press Ctrl+C to stop.\n"
+                      << std::flush;
+            return ensemble.subscribe(watch);
+        },
+        makerOf(arguments));
+    if (!hosted) return fail(hosted.error().message());
+    if (!arguments.json) std::cout << "Stopped\n";
+    return failed ? 1 : 0;
+}
+
+int hostDetached(const EnsembleArguments& arguments, const Report& report) {
+    keepFilesPrivate();
+    host::Quit quit;
+    const host::StopDeadline deadline(quit);
+    const host::EndSignals signals([&quit](int) { quit.request(); });
+    std::unique_ptr<ServerLog> log;
+    std::unique_ptr<EnsembleWatch> watch;
+    bool failed = false;
+    const auto hosted = local::hostLab(
+        arguments.lab, quit,
+        [&](ensemble::Ensemble& ensemble, const Sentence& hindered) -> ensemble::Subscription {
+            std::string problem = hindered.english();
+            if (problem.empty()) {
+                auto file = ServerLog::toFile(ensemble.view().directory + "/viv-ensemble.log");
+                if (file)
+                    log = std::move(*file);
+                else
+                    problem = file.error().message();
+            }
+            failed = !problem.empty();
+            if (failed) {
+                report(problem);
+                quit.request();
+                return {};
+            }
+            watch = std::make_unique<EnsembleWatch>([&log](const trace::Event& event) {
+                log->event(event, "server " + std::to_string(event.server) + ": ");
+            });
+            auto watching = ensemble.subscribe(*watch);
+            report({});
+            return watching;
+        },
+        makerOf(arguments));
+    if (!hosted) report(hosted.error().message());
+    return hosted && !failed ? 0 : 1;
+}
+
+} // namespace
+
+local::MakeMember makerOf(const EnsembleArguments& arguments) {
+    return arguments.processes ? launch::inProcesses() : local::MakeMember();
+}
+
+ensemble::LabOptions withControlDirectory(ensemble::LabOptions options) {
+    if (options.data != ensemble::LabOptions::Data::Memory || !options.directory.empty()) return options;
+    const auto made = lab::makeTemporary(*storage::privateDisk());
+    if (made)
+        options.directory = *made;
+    else
+        std::cerr << "Warning: Other commands cannot control this lab. " << made.error().message() << "\n";
+    return options;
+}
+
+void printLabNotices(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
+    std::cerr << shapeProblem(arguments, view) << movedNotice(arguments, view);
+    printWarning(ensemble::exposureWarning(view.setup));
+}
+
+int printLabStatus(const EnsembleArguments& arguments, bool hasJustStarted) {
+    const auto attached = local::attachLab(arguments.lab.directory);
+    if (!attached) return fail(attached.error().message());
+    const ensemble::EnsembleView view = (*attached)->view();
+    if (hasJustStarted) printLabNotices(arguments, view);
+    if (arguments.json)
+        std::cout << boost::json::serialize(viewJson(view)) << "\n";
+    else
+        std::cout << viewText(view) << (hasJustStarted ? settingsNotice(view) : securityLine(view))
+                  << connectLines(view);
+    return 0;
+}
+
+std::string prepareLab(EnsembleArguments& arguments, const CLI::App& parsed) {
+    using Data = ensemble::LabOptions::Data;
+    ensemble::LabOptions& lab = arguments.lab;
+    lab.data = arguments.memory ? Data::Memory : arguments.temporary ? Data::Temporary : Data::Kept;
+    const ensemble::LabChange change = requestedChange(arguments);
+    lab.settings = change.settings;
+    lab.listenAddress = change.listenAddress;
+    if (parsed.count("--tick-time") > 0 &&
+        !lab.settings.emplace("tickTime", std::to_string(lab.tickTimeMs)).second)
+        return "--tick-time and --set tickTime set the same key. Remove one of them.";
+    if (std::string refused = refusedSecurityFlag(lab); !refused.empty()) return refused;
+    arguments.shaped = parsed.count("--servers") + parsed.count("--observers") > 0;
+    const bool isNew = isNewLab(lab);
+    arguments.expectsUsualPorts = !lab.clientPort && isNew;
+    if (isNew) return {};
+    printConfigWarnings(lab.directory);
+    for (const char* const option : {"--quorum-port", "--election-port"})
+        if (parsed.count(option) > 0)
+            std::cerr << "Warning: " << option << " is ignored, because it applies only to a new lab.\n";
+    return {};
+}
+
+int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
+    if (const std::string problem = prepareLab(arguments, parsed); !problem.empty()) return fail(problem);
+    if (!arguments.detach) return upInForeground(arguments);
+    if (std::string& directory = arguments.lab.directory; !directory.empty())
+        directory = std::filesystem::absolute(pathOf(directory)).generic_string();
+    const auto process =
+        runInBackground([&](const Report& report) { return hostDetached(arguments, report); });
+    if (!process) return fail("Cannot start the ensemble: " + process.error().message());
+    if (!arguments.json) std::cout << "Started as process " << *process << "\n" << std::flush;
+    if (const auto attached = local::attachLab(arguments.lab.directory))
+        (void)awaitServing(**attached, kDetachTimeout);
+    return printLabStatus(arguments, true);
+}
+
+void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetach) {
+    command.add_option("--servers", arguments.lab.servers, "Number of voting servers in a new lab")
+        ->check(CLI::Range(1, 99))
+        ->capture_default_str();
+    command
+        .add_option("--observers", arguments.lab.observers,
+                    "Number of observers (non-voting servers) in a new lab")
+        ->check(CLI::Range(0, 98))
+        ->capture_default_str();
+    command.add_option(
+        "--client-port", arguments.lab.clientPort,
+        std::string("Client port of the first server; the others use consecutive ports. 0 picks "
+                    "free ports. By default, an existing lab keeps its ports, and a new lab ") +
+            (canDetach ? "starts at 2181 (or at 2281, 2381 and so on, if the ports are in use)"
+                       : "gets free ports"));
+    command.add_option("--quorum-port", arguments.lab.quorumPort,
+                       "Quorum port of the first server in a new lab; the others use consecutive ports. "
+                       "Default: 2888, if free");
+    command.add_option("--election-port", arguments.lab.electionPort,
+                       "Election port of the first server in a new lab; the others use consecutive ports. "
+                       "Default: 3888, if free");
+    command.add_option("--tick-time", arguments.lab.tickTimeMs, "The servers' tickTime, in milliseconds")
+        ->check(CLI::Range(10, 60000))
+        ->capture_default_str();
+    addSetupOptions(command, arguments);
+    command.add_flag("--tls", arguments.lab.tls,
+                     "Generate certificates for a new lab, and require TLS of clients and between servers");
+    command.add_flag(
+        "--sasl", arguments.lab.sasl,
+        "Generate users for a new lab, and require SASL (DIGEST-MD5) of clients and between servers");
+    CLI::Option* const detach =
+        canDetach ? command.add_flag("--detach", arguments.detach, "Run the ensemble in the background")
+                  : nullptr;
+    CLI::Option* const memory = command.add_flag(
+        "--memory", arguments.memory,
+        "Keep all data in memory. Only a control file and any credentials are written, to a temporary "
+        "directory");
+    CLI::Option* const temporary =
+        command
+            .add_flag("--temporary", arguments.temporary,
+                      "Keep the data in a temporary directory that is deleted when the ensemble stops")
+            ->excludes(memory);
+    if (canDetach) detach->excludes(temporary)->excludes(memory);
+    command
+        .add_flag("--processes", arguments.processes,
+                  "Run each server in its own process, so that viv ensemble kill performs a real kill -9")
+        ->excludes(memory);
+}
+
+} // namespace zk::viv

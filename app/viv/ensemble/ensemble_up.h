@@ -1,0 +1,30 @@
+// The subcommands of viv ensemble that start a lab: `up`, and `run`, which also runs a command with it.
+#pragma once
+
+#include "viv/ensemble/ensemble_arguments.h"
+
+#include "local/lab_member.h"
+
+namespace zk::viv {
+
+// Adds the options that describe a lab. Only `up` can detach.
+void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetach);
+// These two run the subcommand that `parsed` represents, and return the exit status.
+int labUp(EnsembleArguments arguments, const CLI::App& parsed);
+int runWithLab(EnsembleArguments arguments, const CLI::App& parsed);
+// Prints the state of each server of the lab. If `hasJustStarted` is true, it also prints the lab's notices
+// and the settings of its clients. Returns the exit status.
+int printLabStatus(const EnsembleArguments& arguments, bool hasJustStarted = false);
+
+// Completes `arguments.lab` from the other options, and warns about the lab's files and about options that do
+// not apply. Returns an error message if the lab must not start, and otherwise an empty text.
+std::string prepareLab(EnsembleArguments& arguments, const CLI::App& parsed);
+// Prints on standard error how a lab that has just started differs from what the user may expect.
+void printLabNotices(const EnsembleArguments& arguments, const ensemble::EnsembleView& view);
+// Returns the factory for the lab's servers.
+local::MakeMember makerOf(const EnsembleArguments& arguments);
+// Gives an in-memory lab the temporary directory through which the other subcommands reach it. If that cannot
+// be created, as on a read-only system, the lab still runs.
+ensemble::LabOptions withControlDirectory(ensemble::LabOptions options);
+
+} // namespace zk::viv
