@@ -9,12 +9,14 @@
 #include "ui/labs/models/sample_znodes.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_dialog.h"
+#include "ui/labs/views/lab_list.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/lab_removal_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "vivarium/console.h"
 
+#include <QCoreApplication>
 #include <QDateTime>
 
 #include <algorithm>
@@ -29,16 +31,47 @@ using zk::ensemble::SavedLab;
 namespace {
 
 constexpr std::uint16_t kFirstPort = 2181;
+constexpr std::chrono::seconds kLabsPollInterval{2};
 constexpr std::size_t kOfTheServer =
     5; // znodes, as servers count: the root twice, and /zookeeper with its two
 
 } // namespace
 
-LabDesk::LabDesk(Console& console, zk::ensemble::Stage& stage) : console_(console), stage_(stage) {}
+LabDesk::LabDesk(Console& console, zk::ensemble::Stage& stage) : console_(console), stage_(stage) {
+    connect(&poll_, &QTimer::timeout, this, &LabDesk::followOtherPrograms);
+    poll_.setSingleShot(true);
+    poll_.start(kLabsPollInterval);
+}
+
+// Other programs create, start and stop labs at any time. The list in the dialog is only replaced if that has
+// happened, because replacing it also removes the dialog's message.
+void LabDesk::followOtherPrograms() {
+    if (!list_ && !console_.window().ensemblePanel().isVisible()) return poll_.start();
+    stage_.listLabs(guarded(this, [this](const zk::Result<std::vector<SavedLab>>& labs) {
+        poll_.start();
+        if (!labs) return;
+        const auto summary = [](const SavedLab& lab) {
+            return std::tie(lab.name, lab.process, lab.clientPorts);
+        };
+        if (!std::ranges::equal(*labs, labs_.labs(), {}, summary, summary)) return refresh();
+        listInSidebar();
+    }));
+}
+
+void LabDesk::listInSidebar() {
+    stage_.listUnsavedLabs(guarded(this, [this](const std::vector<SavedLab>& unsaved) {
+        std::vector<SavedLab> all = labs_.labs();
+        std::ranges::copy_if(unsaved, std::back_inserter(all), [](const SavedLab& lab) {
+            return lab.process != QCoreApplication::applicationPid();
+        });
+        console_.window().ensemblePanel().list().setKnownLabs(std::move(all));
+    }));
+}
 
 void LabDesk::join(ConsoleWindow& window) {
     connect(&window.ensemblePanel().menu(), &LabMenu::newLabAsked, this, &LabDesk::showNew);
     connect(&window.ensemblePanel().menu(), &LabMenu::labsAsked, this, &LabDesk::showLabs);
+    connect(&window.ensemblePanel().list(), &LabList::openRequested, this, &LabDesk::open);
     connect(&window, &MainWindow::searchOpening, this, [this](std::vector<Command>& all) {
         for (int row = 0; row < labs_.rowCount(); ++row)
             if (const SavedLab& lab = labs_.at(row); !labs_.isOpenHere(row))
@@ -84,6 +117,7 @@ void LabDesk::refresh(std::function<void()> then) {
         for (const SavedLab& lab : *labs)
             if (openHere(lab) != nullptr) open.insert(lab.directory);
         labs_.setLabs(std::move(*labs), std::move(open), QDateTime::currentMSecsSinceEpoch());
+        listInSidebar();
         if (then) then();
     }));
 }

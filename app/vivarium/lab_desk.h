@@ -9,6 +9,7 @@
 
 #include <QObject>
 #include <QPointer>
+#include <QTimer>
 
 #include <functional>
 
@@ -47,6 +48,8 @@ class LabDesk : public QObject {
     // Wraps `done`: if the operation succeeded, StoredHistories::moveLab() is called first.
     zk::ensemble::Stage::Done movingHistory(const std::string& from, const std::string& to,
                                             zk::ensemble::Stage::Done done);
+    void followOtherPrograms();
+    void listInSidebar();
     void clone(const SavedLab& lab);
     void rename(const SavedLab& lab);
     void remove(const SavedLab& lab, bool whole);
@@ -65,6 +68,7 @@ class LabDesk : public QObject {
     zk::ensemble::Stage& stage_;
     LabsModel labs_;
     QPointer<LabsDialog> list_;
+    QTimer poll_;
 };
 
 } // namespace viv

@@ -69,6 +69,7 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
         if (there->isKept() && there->asked().directory.empty()) remember(there->name());
         window_->perform(Workspace::Request::ShowConnection);
         browse(*there);
+        if (there->isUnhosted() && when == OpenLab::When::Always) there->open();
         return there;
     }
     open_.push_back(std::make_unique<OpenLab>(stage_, lab));
@@ -117,6 +118,7 @@ QString OpenLabs::labProblem(const LabOptions& lab, const QString& why) const {
 
 void OpenLabs::onOpened(OpenLab& lab) {
     if (console_.isClosing()) return;
+    if (lab.wasReplaced()) return Q_EMIT changed(); // This must not take the user away from their tab.
     if (lab.isKept() && lab.asked().directory.empty()) remember(lab.name());
     browse(lab);
     reportDifferences(lab);
@@ -145,9 +147,10 @@ void OpenLabs::reportDifferences(OpenLab& lab) {
                 .arg(choices.lab.servers),
             lab.session());
     else if (lab.ensemble()->attached())
-        window_->notices().say(
-            tr("This lab runs in another process, so it keeps running when you close this window."),
-            lab.session());
+        window_->notices()
+            .say(tr("This lab runs in another process, so it keeps running when you close this window."),
+                 lab.session())
+            ->until(&lab, &OpenLab::changed, [&lab] { return !lab.runsElsewhere(); });
 }
 
 void OpenLabs::close(OpenLab& lab, Tab tab, std::function<void()> next) {

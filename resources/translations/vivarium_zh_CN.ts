@@ -2302,10 +2302,6 @@
         <translation>与运行此集群的进程之间的连接已中断，正在恢复。请检查该操作是否已生效。</translation>
     </message>
     <message>
-        <source>The process that was running this ensemble has exited. Reopen the ensemble to run it in this process.</source>
-        <translation>运行此集群的进程已退出。请重新打开集群，以便在当前进程中运行。</translation>
-    </message>
-    <message>
         <source>the control port rejected the token in ensemble.json and closed the connection</source>
         <translation>控制端口拒绝了 ensemble.json 中的令牌并关闭了连接</translation>
     </message>
@@ -2712,10 +2708,6 @@
     <message>
         <source>the peer is not reading the data sent to it</source>
         <translation>对端不读取发给它的数据</translation>
-    </message>
-    <message>
-        <source>%1. Each server needs its own dataDir</source>
-        <translation>%1。每台服务器都需要独立的 dataDir</translation>
     </message>
     <message>
         <source>Server %1 is configured with the address %2, which does not belong to this machine. Check the server ID in %3/myid.</source>
@@ -9667,6 +9659,102 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>the connection was lost, and the server did not apply the request. Try again.</source>
         <translation>连接中断，服务器没有执行该请求。请重试。</translation>
     </message>
+    <message>
+        <source>the setting is rejected, because it would cause this warning: %1</source>
+        <translation>该设置被拒绝，因为它会引起以下警告：%1</translation>
+    </message>
+    <message>
+        <source>unknown key %1</source>
+        <translation>未知的配置项 %1</translation>
+    </message>
+    <message>
+        <source>unknown key %1 (did you mean %2?)</source>
+        <translation>未知的配置项 %1（是否想写 %2？）</translation>
+    </message>
+    <message>
+        <source>The process that was running this ensemble has exited.</source>
+        <translation>运行此集群的进程已退出。</translation>
+    </message>
+    <message>
+        <source>Only the settings of a lab can be changed.</source>
+        <translation>只有实验集群的设置可以更改。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be set, because a lab manages its own servers, addresses, ports and directories</source>
+        <translation>不能设置 %1，因为实验集群自行管理其服务器、地址、端口和目录</translation>
+    </message>
+    <message>
+        <source>%1=%2: the path must be absolute</source>
+        <translation>%1=%2：必须使用绝对路径</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not an IP address. Specify an address of this machine, 0.0.0.0 for all of them, or 127.0.0.1 to admit only local clients.</source>
+        <translation>“%1”不是 IP 地址。请指定本机的某个地址；0.0.0.0 表示全部地址，127.0.0.1 表示只允许本机客户端。</translation>
+    </message>
+    <message>
+        <source>This lab listens on %1 without authentication. Anyone who can reach this machine can read and change its data.</source>
+        <translation>此实验集群监听 %1，且不要求认证。任何能访问本机的人都可以读取和修改其数据。</translation>
+    </message>
+    <message>
+        <source>The server lists differ: %1 is server.%2 in this server&apos;s configuration, but server.%3 in that of the server at this address. Use the same server.N lines on every server.</source>
+        <translation>服务器列表不一致：%1 在本服务器的配置中是 server.%2，而在该地址上的服务器的配置中是 server.%3。请在所有服务器上使用相同的 server.N 行。</translation>
+    </message>
+    <message>
+        <source>%1. Each server needs its own %2</source>
+        <translation>%1。每台服务器都需要独立的 %2</translation>
+    </message>
+    <message>
+        <source>Server %1 is configured with the address %2, which does not belong to this machine. If that address is forwarded to this machine, like the public address of a cloud server, add quorumListenOnAllIPs=true to %4. Otherwise, check the server ID in %3/myid.</source>
+        <translation>服务器 %1 配置的地址 %2 不属于本机。如果该地址是转发到本机的，例如云服务器的公网地址，请在 %4 中添加 quorumListenOnAllIPs=true。否则请检查 %3/myid 中的服务器 ID。</translation>
+    </message>
+    <message>
+        <source>Cannot issue a certificate for the lab&apos;s addresses, because ca.key is missing or invalid. Restore the file, or let the lab listen on 127.0.0.1.</source>
+        <translation>ca.key 缺失或无效，无法为实验集群的地址签发证书。请恢复该文件，或让实验集群监听 127.0.0.1。</translation>
+    </message>
+    <message>
+        <source>Cannot change the lab in %1, because another process runs one of its servers. Stop that process first.</source>
+        <translation>无法更改 %1 中的实验集群，因为另一个进程正在运行其中的服务器。请先停止该进程。</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s directory was deleted, moved or replaced.</source>
+        <translation>实验集群的目录已被删除、移动或替换。</translation>
+    </message>
+    <message>
+        <source>The HTTP ports would exceed %1. Choose a lower starting port.</source>
+        <translation>HTTP 端口将超过 %1。请选择更小的起始端口。</translation>
+    </message>
+    <message>
+        <source>These settings would change the lab&apos;s TLS or SASL protection, which the lab manages itself. Create another lab instead.</source>
+        <translation>这些设置会改变实验集群自行管理的 TLS 或 SASL 保护。请另建一个实验集群。</translation>
+    </message>
+    <message>
+        <source>The directory %1 was deleted, moved or replaced, so the lab&apos;s servers were halted. Stop the lab, and then start it again.</source>
+        <translation>目录 %1 已被删除、移动或替换，因此实验集群的服务器已中止。请先停止该集群，再重新启动。</translation>
+    </message>
+    <message>
+        <source>%1 is not an address of this machine. To listen on all of its addresses, specify 0.0.0.0.</source>
+        <translation>%1 不是本机的地址。要监听本机的全部地址，请指定 0.0.0.0。</translation>
+    </message>
+    <message>
+        <source>The previous configuration was restored.</source>
+        <translation>已恢复原来的配置。</translation>
+    </message>
+    <message>
+        <source>Timed out waiting for the ensemble&apos;s process to exit.</source>
+        <translation>等待集群进程退出超时。</translation>
+    </message>
+    <message>
+        <source>The lab is not running. Start it first.</source>
+        <translation>实验集群未在运行。请先启动它。</translation>
+    </message>
+    <message>
+        <source>There is no lab in %1. Specify its name or its directory.</source>
+        <translation>%1 中没有实验集群。请指定其名称或目录。</translation>
+    </message>
+    <message>
+        <source>%1: this server&apos;s host name %2 resolves to the loopback address %3, so servers on other machines cannot connect to it; correct the entry in the hosts file (/etc/hosts), or add quorumListenOnAllIPs=true</source>
+        <translation>%1：本服务器的主机名 %2 被解析为回环地址 %3，其他机器上的服务器无法连接它；请改正 hosts 文件（/etc/hosts）中的条目，或添加 quorumListenOnAllIPs=true</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -13562,6 +13650,22 @@ The rest of the value cannot be shown. %1</source>
         <source>C&amp;opy</source>
         <translation>复制(&amp;O)</translation>
     </message>
+    <message>
+        <source>Co&amp;mpose</source>
+        <translation>Co&amp;mpose</translation>
+    </message>
+    <message>
+        <source>Add these lines to a Compose file. For a container with its own network, open the lab&apos;s ports in Lab settings.</source>
+        <translation>把这些内容加入 Compose 文件。如果容器使用独立的网络，请在实验集群设置中开放端口。</translation>
+    </message>
+    <message>
+        <source>Add these lines to the Compose file of a container on this machine.</source>
+        <translation>把这些内容加入本机容器的 Compose 文件。</translation>
+    </message>
+    <message>
+        <source>From other machines</source>
+        <translation>从其他机器连接</translation>
+    </message>
 </context>
 <context>
     <name>viv::CodeEditor</name>
@@ -15761,10 +15865,6 @@ What to do: %2</source>
         <translation>已保存的实验集群…</translation>
     </message>
     <message>
-        <source>Show %1</source>
-        <translation>显示 %1</translation>
-    </message>
-    <message>
         <source>LABS</source>
         <translation>实验集群</translation>
     </message>
@@ -15857,6 +15957,10 @@ This lab runs in another process.</source>
     <message>
         <source>Stop the load</source>
         <translation>停止负载</translation>
+    </message>
+    <message>
+        <source>Open to other machines without authentication</source>
+        <translation>已向其他机器开放，且不要求认证</translation>
     </message>
 </context>
 <context>
@@ -17052,6 +17156,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <source>Generates users with passwords (DIGEST-MD5) for clients and for the servers</source>
         <translation>为客户端和服务器生成带密码的用户（DIGEST-MD5）</translation>
     </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
 </context>
 <context>
     <name>viv::LabFromDialog</name>
@@ -17120,6 +17228,33 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
+    <name>viv::LabList</name>
+    <message>
+        <source>Other labs</source>
+        <translation>其他实验集群</translation>
+    </message>
+    <message>
+        <source>Show this lab</source>
+        <translation>显示此实验集群</translation>
+    </message>
+    <message>
+        <source>Show this lab, which process %1 runs</source>
+        <translation>显示此实验集群，它由进程 %1 运行</translation>
+    </message>
+    <message>
+        <source>Start this lab</source>
+        <translation>启动此实验集群</translation>
+    </message>
+    <message>
+        <source>In another process</source>
+        <translation>在其他进程中运行</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+</context>
+<context>
     <name>viv::LabMenu</name>
     <message>
         <source>Add a server…</source>
@@ -17180,6 +17315,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Ensemble</source>
         <translation>集群</translation>
+    </message>
+    <message>
+        <source>Lab settings and ports…</source>
+        <translation>实验集群设置和端口…</translation>
     </message>
 </context>
 <context>
@@ -17300,6 +17439,84 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Status</source>
         <translation>状态</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabSettingsDialog</name>
+    <message>
+        <source>Server settings</source>
+        <translation>服务器设置</translation>
+    </message>
+    <message>
+        <source>Settings of lab “%1”</source>
+        <translation>实验集群“%1”的设置</translation>
+    </message>
+    <message>
+        <source>Search the settings</source>
+        <translation>搜索设置</translation>
+    </message>
+    <message>
+        <source>Search the keys of zoo.cfg and their descriptions</source>
+        <translation>搜索 zoo.cfg 的配置项及其说明</translation>
+    </message>
+    <message>
+        <source>No setting matches. The lab manages its own directories and list of servers.</source>
+        <translation>没有匹配的设置。目录和服务器列表由实验集群自行管理。</translation>
+    </message>
+    <message>
+        <source>&amp;Apply changes</source>
+        <translation>应用更改(&amp;A)</translation>
+    </message>
+    <message>
+        <source>First client &amp;port</source>
+        <translation>起始客户端端口(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>&amp;Value</source>
+        <translation>值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Restore default</source>
+        <translation>恢复默认值(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>未设置</translation>
+    </message>
+    <message>
+        <source>Client ports: %1</source>
+        <translation>客户端端口：%1</translation>
+    </message>
+    <message>
+        <source>Applying the changes…</source>
+        <translation>正在应用更改…</translation>
+    </message>
+    <message>
+        <source>Applying changes restarts the running servers, one at a time if the quorum allows it.</source>
+        <translation>应用更改会重启运行中的服务器；法定人数允许时逐台进行。</translation>
+    </message>
+    <message>
+        <source>The changes take effect when the servers start.</source>
+        <translation>更改将在服务器启动时生效。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabSettingsModel</name>
+    <message>
+        <source>Key</source>
+        <translation>配置项</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>默认值</translation>
     </message>
 </context>
 <context>
@@ -17914,6 +18131,33 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Connecting to %1 (attempt %2).</source>
         <translation>正在连接 %1（第 %2 次尝试）。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ListenField</name>
+    <message>
+        <source>Admit &amp;containers and other machines on</source>
+        <translation>允许容器和其他机器连接(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Address of the client ports</source>
+        <translation>客户端端口的地址</translation>
+    </message>
+    <message>
+        <source>An IP address of this machine, or 0.0.0.0 for all of them</source>
+        <translation>本机的某个 IP 地址；0.0.0.0 表示全部地址</translation>
+    </message>
+    <message>
+        <source>This lab does not authenticate its clients. Anyone who can reach this machine will be able to read and change its data.</source>
+        <translation>此实验集群不认证客户端。任何能访问本机的人都将可以读取和修改其数据。</translation>
+    </message>
+    <message>
+        <source>Clients on other machines need the lab&apos;s credentials.</source>
+        <translation>其他机器上的客户端需要此实验集群的凭据。</translation>
+    </message>
+    <message>
+        <source>Only programs on this machine can connect.</source>
+        <translation>只有本机的程序能连接。</translation>
     </message>
 </context>
 <context>
@@ -23495,6 +23739,21 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>All values in this subtree are empty.</source>
         <translation>此子树中的所有值均为空。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TtlOffer</name>
+    <message>
+        <source>TTL znodes are disabled in this lab. Enabling them restarts its servers.</source>
+        <translation>此实验集群未启用 TTL 节点。启用后服务器会重启。</translation>
+    </message>
+    <message>
+        <source>Enable TTL znodes</source>
+        <translation>启用 TTL 节点</translation>
+    </message>
+    <message>
+        <source>Restarting the lab&apos;s servers…</source>
+        <translation>正在重启实验集群的服务器…</translation>
     </message>
 </context>
 <context>

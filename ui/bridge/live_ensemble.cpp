@@ -20,6 +20,11 @@ bool isUrgent(const Event& event) {
     using namespace zk::trace;
     return event.is<StateChanged, ElectionDecided, EpochAgreed, Serving>();
 }
+
+// Returns true if the command makes sense for a lab whose servers are all stopped.
+bool appliesToStoppedLab(Verb verb) {
+    return verb != Verb::Stop && verb != Verb::Crash && verb != Verb::Pause && verb != Verb::Resume;
+}
 } // namespace
 
 // Lives on the servers' side: puts events into the mailbox and wakes the GUI thread, once for many.
@@ -82,11 +87,27 @@ std::function<void(zk::Sentence)> LiveEnsemble::reporter(Done done) {
 }
 
 void LiveEnsemble::act(Verb verb, std::int64_t operand, Done done) {
-    if (ensemble_) ensemble_->act(verb, operand, reporter(std::move(done)));
+    if (view_.hostExited && appliesToStoppedLab(verb))
+        Q_EMIT hostNeeded([=](LiveEnsemble& reopened) { reopened.act(verb, operand, done); });
+    else if (ensemble_)
+        ensemble_->act(verb, operand, reporter(std::move(done)));
 }
 
 void LiveEnsemble::actOnAll(Verb verb, Done done) {
-    if (ensemble_) ensemble_->actOnAll(verb, reporter(std::move(done)));
+    if (view_.hostExited && appliesToStoppedLab(verb))
+        Q_EMIT hostNeeded([=](LiveEnsemble& reopened) { reopened.actOnAll(verb, done); });
+    else if (ensemble_)
+        ensemble_->actOnAll(verb, reporter(std::move(done)));
+}
+
+void LiveEnsemble::configure(zk::ensemble::LabChange change, std::function<void(const QString&)> done) {
+    if (view_.hostExited)
+        Q_EMIT hostNeeded([=](LiveEnsemble& reopened) { reopened.configure(change, done); });
+    else if (ensemble_)
+        ensemble_->configure(std::move(change), guarded(this, [this, done](const zk::Sentence& problem) {
+                                 look();
+                                 done(fromCore(problem));
+                             }));
 }
 
 void LiveEnsemble::actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to, Done done) {

@@ -41,6 +41,8 @@ class LiveEnsemble : public QObject {
     void act(zk::ensemble::Verb verb, std::int64_t operand, Done done = {});
     void actOnAll(zk::ensemble::Verb verb, Done done = {});
     void actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to, Done done = {});
+    // Calls Ensemble::configure(). `done` receives the error message, which is empty on success.
+    void configure(zk::ensemble::LabChange change, std::function<void(const QString& problem)> done);
     // Returns null unless this is a lab with real servers that has not been shut down.
     zk::ensemble::FaultInjector* faultInjector() const {
         return ensemble_ ? ensemble_->faultInjector() : nullptr;
@@ -61,7 +63,12 @@ class LiveEnsemble : public QObject {
     // Until it is gone, told() has the events of single transactions, too: servers tell them only for that.
     [[nodiscard]] zk::ensemble::Subscription listenToTransactions();
 
+    using Request = std::function<void(LiveEnsemble&)>;
+
   Q_SIGNALS:
+    // Emitted instead of performing a request that starts or changes a lab whose process has exited. The
+    // receiver opens the lab again, and passes the new ensemble to `request`.
+    void hostNeeded(const viv::LiveEnsemble::Request& request);
     void viewChanged();
     // In the order in which they came; the view is already up to date.
     void told(const std::vector<zk::trace::Event>& events);

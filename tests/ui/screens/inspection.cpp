@@ -189,6 +189,9 @@ QStringList paintedBy(QWidget& widget) {
     if (within != nullptr && within->objectName() == QLatin1String("zoo.cfg")) return {};
     if (within != nullptr && within->objectName().startsWith(QLatin1String("clientSettings")))
         return {}; // Code.
+    if (within != nullptr && within->objectName() == QLatin1String("labSettings") &&
+        !widget.inherits("QHeaderView"))
+        return {}; // The keys and values of zoo.cfg.
     // The names and details of operations are the same in every language, as in the filter and in exports.
     if (within != nullptr && within->inherits("viv::TransactionTable") && !widget.inherits("QHeaderView"))
         return {};

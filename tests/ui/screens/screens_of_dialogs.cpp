@@ -23,6 +23,7 @@
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/lab_removal_dialog.h"
+#include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
 #include "ui/labs/views/leave_dialog.h"
 #include "ui/labs/views/server_card.h"
@@ -42,6 +43,7 @@
 #include "ui/znode/views/owned_dialog.h"
 #include "ui/znode/views/write_confirmation.h"
 
+#include <QCheckBox>
 #include <QTabWidget>
 
 namespace viv::test {
@@ -312,13 +314,20 @@ void labs(Tour& tour) {
     tour.child<QLineEdit>("labName", lab)->setText(tour.text("five servers"));
     tour.look("lab-new", *lab);
     tour.closeDialogs();
+    findCommand(tour.window(), "lab.settings")->trigger();
+    auto* setup = tour.dialog<LabSettingsDialog>();
+    tour.child<QCheckBox>("labIsOpen", setup)->click();
+    tour.look("lab-settings", *setup);
+    tour.closeDialogs();
     zk::ensemble::EnsembleView secured = tour.console->ensemble()->view();
     secured.clientTls = zk::TlsOptions();
     secured.clientSasl = zk::SaslOptions();
     secured.credentialsDirectory = tour.word("/home/jo/labs/lab/credentials");
+    secured.setup = {{}, "0.0.0.0", {"192.0.2.7"}, true};
     (new ClientSettingsDialog(secured, &tour.window()))->open();
     auto* settings = tour.dialog<ClientSettingsDialog>();
-    const char* const clients[] = {"lab-client-shell", "lab-client-java", "lab-client-python"};
+    const char* const clients[] = {"lab-client-shell", "lab-client-java", "lab-client-python",
+                                   "lab-client-compose"};
     for (int page = 0; page < int(std::size(clients)); ++page) {
         settings->findChild<QTabWidget*>()->setCurrentIndex(page);
         tour.look(clients[page], *settings);

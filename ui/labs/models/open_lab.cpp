@@ -16,9 +16,35 @@ namespace viv {
 using zk::ensemble::ServerView;
 using zk::trace::Event;
 
+namespace {
+
+constexpr std::chrono::milliseconds kHostPollInterval{500};
+constexpr const char* kOwningLabProperty = "owningLab";
+
+// Returns the servers as they are shown. Those of a process that has exited are simply stopped.
+std::vector<ServerView> serversToShow(const zk::ensemble::EnsembleView& view) {
+    std::vector<ServerView> servers = view.servers;
+    if (!view.hostExited) return servers;
+    for (ServerView& server : servers) {
+        server.inferred = false;
+        server.problem = {};
+    }
+    return servers;
+}
+
+bool describeSameFiles(const zk::ensemble::EnsembleView& one, const zk::ensemble::EnsembleView& other) {
+    return one.connectString == other.connectString && one.setup == other.setup &&
+           std::ranges::equal(one.servers, other.servers, {}, &ServerView::sid, &ServerView::sid);
+}
+
+} // namespace
+
 OpenLab::OpenLab(zk::ensemble::Stage& stage, Options asked, QObject* parent)
     : QObject(parent), stage_(stage), asked_(std::move(asked)), faults_(new LabFaults(this)) {
     connect(&sampler_, &QTimer::timeout, this, &OpenLab::sample);
+    hostPoll_.setSingleShot(true);
+    hostPoll_.setInterval(kHostPollInterval);
+    connect(&hostPoll_, &QTimer::timeout, this, &OpenLab::lookForHost);
     connect(&load_, &LoadGenerator::changed, this, &OpenLab::changed);
     connect(&load_, &LoadGenerator::failed, this, &OpenLab::said);
 }
@@ -51,14 +77,38 @@ void OpenLab::rename(const std::string& name) {
 void OpenLab::open(When when) {
     if (busy_) return;
     busy_ = true;
-    stage_.openLab(asked_, guarded(this, [this, when](auto result) { take(std::move(result), when); }));
+    Options options = asked_;
+    options.attachOnly = when == When::OnlyIfHosted;
+    stage_.openLab(options, guarded(this, [this, when](auto result) { take(std::move(result), when); }));
+}
+
+void OpenLab::host(const LiveEnsemble::Request& request) {
+    if (busy_ || closed_) return;
+    request_ = request;
+    open();
+}
+
+// Attaches to the lab's new process, if there is one. Otherwise follows any changes to the lab's files.
+void OpenLab::lookForHost() {
+    if (closed_ || !isUnhosted()) return;
+    Options options = asked_;
+    options.attachOnly = true;
+    stage_.openLab(options, guarded(this, [this](zk::Result<zk::ensemble::Stage::Opened> found) {
+                       hostPoll_.start();
+                       if (!found) return;
+                       const zk::ensemble::EnsembleView view = found->ensemble->view();
+                       const bool isNews = !view.hostExited || !describeSameFiles(view, ensemble_->view());
+                       if (isNews && !busy_ && !closed_ && isUnhosted()) return show(*found);
+                       BackgroundTask::release(std::move(found->ensemble));
+                   }));
 }
 
 void OpenLab::take(zk::Result<zk::ensemble::Stage::Opened> result, When when) {
     busy_ = false;
     if (!result) {
+        request_ = nullptr;
         Q_EMIT refused(fromCore(result.error().sentence()));
-    } else if (when == When::OnlyIfHosted && !result->attached) {
+    } else if (when == When::OnlyIfHosted && (!result->attached || result->ensemble->view().hostExited)) {
         // Destroying an ensemble joins its threads, which must not block the GUI thread.
         BackgroundTask::release(std::move(result->ensemble));
         Q_EMIT refused({});
@@ -75,6 +125,7 @@ void OpenLab::runDeferred() {
 }
 
 void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
+    wasReplaced_ = ensemble_ && !closed_;
     servers_.setServers({});
     progress_ = {};
     log_.clear();
@@ -84,6 +135,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     dialer_ = opened.dialer;
     faults_->setEnsemble(ensemble_.get());
     connect(ensemble_.get(), &LiveEnsemble::viewChanged, this, &OpenLab::onView);
+    connect(ensemble_.get(), &LiveEnsemble::hostNeeded, this, &OpenLab::host);
     connect(ensemble_.get(), &LiveEnsemble::told, this, &OpenLab::onEvents);
     connect(ensemble_.get(), &LiveEnsemble::refused, this, &OpenLab::reportRefusal);
     connect(ensemble_.get(), &LiveEnsemble::missed, this,
@@ -93,10 +145,14 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     if (isKept()) { // The lab is now saved, so reopening it must use its saved servers and ports.
         asked_.mustExist = true;
         asked_.clientPort.reset();
+        asked_.listenAddress.reset();
+        asked_.settings.clear();
     }
-    starting_ = !opened.attached;
+    const LiveEnsemble::Request request = std::exchange(request_, nullptr);
+    starting_ = !opened.attached && !request;
     onView();
     Q_EMIT this->opened();
+    if (request) request(*ensemble_);
     if (starting_)
         ensemble_->actOnAll(zk::ensemble::Verb::Start, [this](bool) {
             starting_ = false;
@@ -126,13 +182,27 @@ void OpenLab::close(std::function<void()> next) {
 void OpenLab::setSession(Session* session) {
     session_ = session;
     if (session == nullptr) return;
+    session->setProperty(kOwningLabProperty, QVariant::fromValue(QPointer<OpenLab>(this)));
     connect(session, &QObject::destroyed, [needed = dialer_] {}); // Keeps the dialer alive for the session.
     connect(session, &Session::remedyAsked, this, [this] {
         if (!ensemble_) return;
-        ensemble_->actOnAll(zk::ensemble::Verb::Resume);
+        if (!isUnhosted()) ensemble_->actOnAll(zk::ensemble::Verb::Resume);
         ensemble_->actOnAll(zk::ensemble::Verb::Start);
     });
     updateSession();
+}
+
+OpenLab* OpenLab::ownerOf(const Session& session) {
+    return session.property(kOwningLabProperty).value<QPointer<OpenLab>>();
+}
+
+QString OpenLab::connectString() const {
+    if (!ensemble_) return {};
+    QStringList own;
+    for (const ServerView& server : servers_.servers())
+        if (!portProblems_.contains(fromCore(server.problem)))
+            own += fromUtf8(zk::client::toString(zk::client::Address{server.host, server.clientPort}));
+    return hasPortConflict() ? own.join(u',') : fromUtf8(ensemble_->view().connectString);
 }
 
 const ServerView* OpenLab::leader() const {
@@ -180,16 +250,17 @@ void OpenLab::updateSession() {
 // down. This also picks up any other change that was not reported.
 void OpenLab::sample() {
     ensemble_->look();
-    servers_.setServers(ensemble_->view().servers);
-    progress_.sample(ensemble_->view().servers, LiveEnsemble::now());
+    servers_.setServers(serversToShow(ensemble_->view()));
+    progress_.sample(servers_.servers(), LiveEnsemble::now());
     Q_EMIT sampled();
 }
 
 void OpenLab::onView() {
-    const auto& view = ensemble_->view();
-    servers_.setServers(view.servers);
-    progress_.sample(view.servers, LiveEnsemble::now());
-    standing_.setServers(view.servers, starting_);
+    servers_.setServers(serversToShow(ensemble_->view()));
+    // A process that exits does not report that its servers have stopped.
+    progress_.sample(servers_.servers(), LiveEnsemble::now(), isUnhosted());
+    standing_.setServers(servers_.servers(), starting_);
+    if (isUnhosted() && !hostPoll_.isActive()) hostPoll_.start();
     findPortConflicts();
     updateSession();
     Q_EMIT changed();

@@ -35,7 +35,8 @@ class OpenLab : public QObject {
 
     // open() runs the lab's servers in this process, or attaches to the process that already hosts them. It
     // then emits opened() or refused(). With OnlyIfHosted, it emits refused() with an empty message if no
-    // process hosts the lab.
+    // process hosts the lab. If the hosting process exits later, the lab attaches to the next one by itself,
+    // or is hosted here when a command needs that. It then emits opened() again.
     enum class When { Always, OnlyIfHosted };
     void open(When when = When::Always);
     // Stops the servers, or detaches if another process hosts them, then calls `next`. Waits for an open or
@@ -59,6 +60,12 @@ class OpenLab : public QObject {
     bool isClosed() const { return closed_; }
     // Returns true if this process hosts the lab, so that closing it stops its servers.
     bool isHostedHere() const { return ensemble_ && !closed_ && !ensemble_->attached(); }
+    // Returns true if another process hosts the lab now.
+    bool runsElsewhere() const { return ensemble_ && ensemble_->attached() && !isUnhosted(); }
+    // Returns true if the process that hosted the lab has exited, and no other has replaced it.
+    bool isUnhosted() const { return ensemble_ && ensemble_->view().hostExited; }
+    // Returns true if the latest opened() only replaced the ensemble of a lab that was already open.
+    bool wasReplaced() const { return wasReplaced_; }
     ServersModel& servers() { return servers_; }
     LogModel& log() { return log_; }
     LabFaults& faults() const { return *faults_; }
@@ -75,6 +82,10 @@ class OpenLab : public QObject {
     // Returns the session of the lab's tab, or null if the tab is closed.
     Session* session() const { return session_; }
     void setSession(Session* session);
+    // Returns the lab whose tab has this session, or null.
+    static OpenLab* ownerOf(const Session& session);
+    // Returns the connect string for other programs. It omits the ports that another program is using.
+    QString connectString() const;
     // Returns the client addresses. Omits servers that failed to start, as another program may own the port.
     zk::client::ConnectString addresses() const;
 
@@ -92,6 +103,8 @@ class OpenLab : public QObject {
     void take(zk::Result<zk::ensemble::Stage::Opened> result, When when);
     void show(const zk::ensemble::Stage::Opened& opened);
     void runDeferred();
+    void host(const LiveEnsemble::Request& request);
+    void lookForHost();
     void sample();
     void onView();
     void onEvents(const std::vector<zk::trace::Event>& events);
@@ -102,7 +115,7 @@ class OpenLab : public QObject {
     zk::ensemble::Stage& stage_;
     Options asked_;
     LabFaults* faults_;
-    QTimer sampler_;
+    QTimer sampler_, hostPoll_;
     ServersModel servers_;
     LogModel log_;
     zk::health::ZxidRecorder progress_;
@@ -112,7 +125,8 @@ class OpenLab : public QObject {
     std::shared_ptr<zk::ensemble::Dialer> dialer_;
     QPointer<Session> session_;
     QStringList portProblems_; // The error messages of the servers whose client port is in use.
-    bool starting_ = false, closed_ = false;
+    bool starting_ = false, closed_ = false, wasReplaced_ = false;
+    LiveEnsemble::Request request_; // It is performed instead of starting all servers once the lab is open.
     bool busy_ = false;             // True while the lab is opening or closing.
     std::function<void()> waiting_; // This function runs when `busy_` becomes false.
 };

@@ -1,6 +1,7 @@
 #include "ui/labs/views/client_settings_dialog.h"
 
 #include "ensemble/lab_clients.h"
+#include "ensemble/lab_settings.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
@@ -23,6 +24,7 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace viv {
@@ -42,6 +44,11 @@ ClientSettingsDialog::ClientSettingsDialog(zk::ensemble::EnsembleView lab, QWidg
     summary->setWordWrap(true);
     auto* column = makeDialogColumn(*this);
     column->addWidget(summary);
+    if (lab_.setup.isExposed()) {
+        auto* warning = new QLabel(fromCore(zk::ensemble::exposureWarning(lab_.setup)), this);
+        makeProblemText(*warning);
+        column->addWidget(warning);
+    }
     column->addLayout(makeForm());
     pages_->setDocumentMode(true);
     pages_->tabBar()->setDrawBase(false);
@@ -52,6 +59,12 @@ ClientSettingsDialog::ClientSettingsDialog(zk::ensemble::EnsembleView lab, QWidg
                     tr("Add these options to the java command, or to CLIENT_JVMFLAGS for zkCli.sh."));
     java_->setPlaceholderText(tr("A Java client needs no options for this lab."));
     python_ = addPage(tr("&Python"), "Python", tr("This program uses the package kazoo."));
+    compose_ =
+        addPage(tr("Co&mpose"), "Compose",
+                lab_.setup.listenAddress.empty()
+                    ? tr("Add these lines to a Compose file. For a container with its own network, open the "
+                         "lab's ports in Lab settings.")
+                    : tr("Add these lines to the Compose file of a container on this machine."));
     column->addWidget(pages_, 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -61,18 +74,27 @@ ClientSettingsDialog::ClientSettingsDialog(zk::ensemble::EnsembleView lab, QWidg
     resize(720, 480);
 }
 
-QLayout* ClientSettingsDialog::makeForm() {
-    auto* hosts = new QLineEdit(fromUtf8(lab_.connectString), this);
-    hosts->setReadOnly(true);
-    hosts->setFont(fixedFont());
-    hosts->setAccessibleName(tr("Connect string"));
+QWidget* ClientSettingsDialog::addHosts(QFormLayout& form, const QString& label, const std::string& hosts,
+                                        QWidget* previous) {
+    auto* field = new QLineEdit(fromUtf8(hosts), this);
+    field->setReadOnly(true);
+    field->setFont(fixedFont());
+    field->setAccessibleName(label);
+    field->setCursorPosition(0);
     auto* copy = makeIconButton(QStringLiteral("copy"), tr("Copy the connect string"), this);
     connect(copy, &QToolButton::clicked, this,
-            [hosts] { QGuiApplication::clipboard()->setText(hosts->text()); });
+            [field] { QGuiApplication::clipboard()->setText(field->text()); });
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
-    row->addWidget(hosts, 1);
+    row->addWidget(field, 1);
     row->addWidget(copy);
+    form.addRow(label, row);
+    chainTabOrder({previous, field, copy});
+    return copy;
+}
+
+QLayout* ClientSettingsDialog::makeForm() {
+    constexpr std::size_t kMostRemoteRows = 3; // A machine with containers can have dozens of addresses.
     const QString user = fromUtf8(zk::ensemble::kLabUser), superUser = fromUtf8(zk::ensemble::kLabSuperUser);
     user_->setObjectName(QStringLiteral("labUser"));
     user_->setAccessibleName(tr("User"));
@@ -82,10 +104,14 @@ QLayout* ClientSettingsDialog::makeForm() {
     form->setHorizontalSpacing(12);
     form->setVerticalSpacing(8);
     form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
-    form->addRow(tr("Connect string"), row);
+    QWidget* last = addHosts(*form, tr("Connect string"), lab_.connectString, user_);
+    std::vector<std::string> remote = zk::ensemble::remoteConnectStrings(lab_);
+    remote.resize(std::min(remote.size(), kMostRemoteRows));
+    for (const std::string& hosts : remote)
+        last = addHosts(*form, tr("From other machines"), hosts, last);
     form->addRow(tr("&User"), user_);
     form->setRowVisible(user_, lab_.clientTls || lab_.clientSasl);
-    chainTabOrder({user_, hosts, copy, user_});
+    chainTabOrder({last, user_});
     return form;
 }
 
@@ -127,6 +153,7 @@ void ClientSettingsDialog::refresh() {
     shell_->setPlainText(fromUtf8(settings.shell));
     java_->setPlainText(fromUtf8(settings.java));
     python_->setPlainText(fromUtf8(settings.python));
+    compose_->setPlainText(fromUtf8(settings.compose));
 }
 
 } // namespace viv

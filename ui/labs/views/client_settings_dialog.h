@@ -1,5 +1,6 @@
-// ClientSettingsDialog shows how other programs connect to a lab: a `viv shell` command, JVM options and a
-// Python program, each with a Copy button. The texts name the lab's files and contain no secrets.
+// ClientSettingsDialog shows how other programs connect to a lab: a `viv shell` command, JVM options, a
+// Python program and the lines of a Compose file, each with a Copy button. The texts name the lab's files and
+// contain no secrets.
 #pragma once
 
 #include <QDialog>
@@ -7,6 +8,7 @@
 #include "ensemble/ensemble.h"
 
 class QComboBox;
+class QFormLayout;
 class QPlainTextEdit;
 class QTabWidget;
 
@@ -21,13 +23,15 @@ class ClientSettingsDialog : public QDialog {
 
   private:
     QLayout* makeForm();
+    // Adds a row with a connect string and its Copy button, and returns that button.
+    QWidget* addHosts(QFormLayout& form, const QString& label, const std::string& hosts, QWidget* previous);
     QPlainTextEdit* addPage(const QString& title, const char* name, const QString& instructions);
     void refresh();
 
     const zk::ensemble::EnsembleView lab_;
     QComboBox* user_;
     QTabWidget* pages_;
-    QPlainTextEdit *shell_ = nullptr, *java_ = nullptr, *python_ = nullptr;
+    QPlainTextEdit *shell_ = nullptr, *java_ = nullptr, *python_ = nullptr, *compose_ = nullptr;
 };
 
 } // namespace viv

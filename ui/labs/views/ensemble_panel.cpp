@@ -1,5 +1,6 @@
 #include "ui/labs/views/ensemble_panel.h"
 
+#include "ensemble/lab_settings.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/cut_label.h"
@@ -9,7 +10,9 @@
 #include "ui/faults/models/lab_faults.h"
 #include "ui/labs/models/labs_model.h"
 #include "ui/labs/views/client_settings_dialog.h"
+#include "ui/labs/views/lab_list.h"
 #include "ui/labs/views/lab_menu.h"
+#include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/labs/views/server_menu.h"
 
@@ -32,8 +35,9 @@ using zk::ensemble::ServerView;
 using zk::ensemble::Verb;
 
 EnsemblePanel::EnsemblePanel(QWidget* parent)
-    : QFrame(parent), menu_(new LabMenu(this)), question_(new Question(this)), scroll_(new QScrollArea(this)),
-      cards_(new QWidget(this)), empty_(makeEmpty()), column_(new QVBoxLayout(cards_)) {
+    : QFrame(parent), menu_(new LabMenu(this)), list_(new LabList(this)), question_(new Question(this)),
+      scroll_(new QScrollArea(this)), cards_(new QWidget(this)), empty_(makeEmpty()),
+      column_(new QVBoxLayout(cards_)) {
     setObjectName(QStringLiteral("sidebar"));
     setAccessibleName(tr("Lab"));
     cards_->setObjectName(QStringLiteral("cards"));
@@ -59,6 +63,11 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
     connect(menu_, &LabMenu::clientSettingsRequested, this, [this] {
         if (lab() != nullptr) (new ClientSettingsDialog(lab_->ensemble()->view(), window()))->open();
     });
+    connect(menu_, &LabMenu::settingsRequested, this, [this] {
+        if (lab() != nullptr) (new LabSettingsDialog(*lab_, window()))->open();
+    });
+    connect(list_, &LabList::showRequested, this, &EnsemblePanel::browseAsked);
+    question_->installEventFilter(this);
     connect(menu_, &LabMenu::browseAsked, this, [this] {
         if (lab_) Q_EMIT browseAsked(lab_);
     });
@@ -78,6 +87,10 @@ QWidget* EnsemblePanel::makeHead() {
     security_->setToolTip(tr("Show the settings that other programs need to connect to this lab"));
     makeLink(*security_);
     connect(security_, &QPushButton::clicked, menu_, &LabMenu::clientSettingsRequested);
+    exposure_ = new QLabel(tr("Open to other machines without authentication"), head);
+    exposure_->setObjectName(QStringLiteral("labExposure"));
+    exposure_->setFont(scaled(font(), 0.88));
+    makeProblemText(*exposure_);
     startAll_ = new QPushButton(icon(QStringLiteral("play")), tr("Start all"), head);
     startAll_->setObjectName(QStringLiteral("startAll"));
     connect(startAll_, &QPushButton::clicked, this, [this] {
@@ -94,8 +107,10 @@ QWidget* EnsemblePanel::makeHead() {
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(6);
     column->addLayout(row);
+    column->addWidget(list_);
     column->addWidget(nameRow_);
     column->addWidget(addressRow_);
+    column->addWidget(exposure_);
     column->addWidget(security_, 0, Qt::AlignLeft);
     column->addWidget(startAll_, 0, Qt::AlignLeft);
     return head;
@@ -132,8 +147,7 @@ QWidget* EnsemblePanel::makeAddressRow() {
     copy->setAccessibleName(tr("Copy the connect string"));
     makeLink(*copy);
     connect(copy, &QPushButton::clicked, this, [this] {
-        if (lab() != nullptr)
-            QGuiApplication::clipboard()->setText(fromUtf8(lab_->ensemble()->view().connectString));
+        if (lab() != nullptr) QGuiApplication::clipboard()->setText(lab_->connectString());
     });
     return frame;
 }
@@ -164,8 +178,6 @@ QLayout* EnsemblePanel::makeButtons() {
 
 QWidget* EnsemblePanel::makeEmpty() {
     auto* place = new QWidget(this);
-    labs_ = new QWidget(place);
-    labsColumn_ = makeInnerColumn(labs_, 8);
     startLab_ = new QPushButton(icon(QStringLiteral("lab")), tr("Start a lab"), place);
     startLab_->setToolTip(tr("A lab is a ZooKeeper ensemble that runs on this machine."));
     connect(startLab_, &QPushButton::clicked, this, &EnsemblePanel::startLabAsked);
@@ -174,7 +186,6 @@ QWidget* EnsemblePanel::makeEmpty() {
     auto* column = new QVBoxLayout(place);
     column->setContentsMargins(12, 0, 12, 8);
     column->setSpacing(8);
-    column->addWidget(labs_);
     column->addWidget(startLab_, 0, Qt::AlignLeft);
     column->addWidget(savedLabs_, 0, Qt::AlignLeft);
     column->addStretch(1);
@@ -182,7 +193,7 @@ QWidget* EnsemblePanel::makeEmpty() {
 }
 
 void EnsemblePanel::show(OpenLab* lab, const std::vector<OpenLab*>& all) {
-    listLabs(all);
+    list_->setOpenLabs(all, lab);
     if (lab == lab_ && lab != nullptr) return refresh();
     if (lab_) lab_->disconnect(this);
     if (lab_) lab_->servers().disconnect(this);
@@ -191,6 +202,7 @@ void EnsemblePanel::show(OpenLab* lab, const std::vector<OpenLab*>& all) {
     question_->end();
     portsAsked_ = false;
     dropCards();
+    focusedServer_.reset();
     if (lab_) {
         connect(lab_, &OpenLab::changed, this, &EnsemblePanel::refresh);
         connect(&lab_->servers(), &QAbstractItemModel::modelReset, this, &EnsemblePanel::dropCards);
@@ -204,27 +216,22 @@ void EnsemblePanel::setOffersLabs(bool offers) {
     savedLabs_->setVisible(offers);
 }
 
-// Each leads to its tab, which may have been closed.
-void EnsemblePanel::listLabs(const std::vector<OpenLab*>& all) {
-    for (auto* old : labs_->findChildren<QPushButton*>()) {
-        old->hide();
-        old->deleteLater(); // perhaps it is what calls
-    }
-    for (OpenLab* lab : all) {
-        auto* button = new QPushButton(icon(QStringLiteral("lab")), tr("Show %1").arg(lab->name()), labs_);
-        connect(button, &QPushButton::clicked, this, [this, lab = QPointer<OpenLab>(lab)] {
-            if (lab) Q_EMIT browseAsked(lab);
-        });
-        labsColumn_->addWidget(button, 0, Qt::AlignLeft);
-    }
-    labs_->setVisible(!all.empty());
-}
-
 void EnsemblePanel::dropCards() {
-    for (const auto& [sid, card] : bySid_)
+    for (const auto& [sid, card] : bySid_) {
+        if (card->isAncestorOf(window()->focusWidget())) focusedServer_ = sid;
         card->deleteLater();
+    }
     bySid_.clear();
     leaderInSight_ = 0;
+}
+
+// Focuses the server's card, or else the nearest one.
+void EnsemblePanel::focusCard(zk::Sid sid) {
+    if (bySid_.empty()) return;
+    const auto next = bySid_.lower_bound(sid);
+    ServerCard* const card = (next != bySid_.end() ? next : std::prev(next))->second;
+    card->show(); // A new card would otherwise appear only in the next turn of the event loop.
+    card->setFocus();
 }
 
 ServerCard* EnsemblePanel::makeCard(zk::Sid sid) {
@@ -264,6 +271,7 @@ void EnsemblePanel::refreshCards() {
         if (card == nullptr) card = makeCard(server.sid);
         card->setServer(server);
     }
+    if (!bySid_.empty() && focusedServer_) focusCard(*std::exchange(focusedServer_, {}));
 }
 
 void EnsemblePanel::refreshHead() {
@@ -278,6 +286,10 @@ void EnsemblePanel::refreshHead() {
                                      : QString();
     security_->setText(tr("Secured with %1").arg(protection));
     security_->setVisible(!protection.isEmpty());
+    const zk::Sentence exposure =
+        shown ? zk::ensemble::exposureWarning(lab_->ensemble()->view().setup) : zk::Sentence();
+    exposure_->setToolTip(fromCore(exposure));
+    exposure_->setVisible(!exposure.empty());
     const Standing::State state = shown ? lab_->standing().state() : Standing::State::Serving;
     startAll_->setVisible(state == Standing::State::Stopped);
     if (!shown) return;
@@ -290,9 +302,8 @@ void EnsemblePanel::refreshHead() {
     const QString repeatedHost = QStringLiteral(",%1:").arg(address.section(u':', 0, 0));
     address_->setText(address.replace(repeatedHost, QStringLiteral(",\u2026:")));
     standing_->setText(lab_->standing().summary());
-    standing_->setToolTip(
-        quorumText(lab_->standing().voters()) +
-        (lab_->ensemble()->attached() ? tr("\nThis lab runs in another process.") : QString()));
+    standing_->setToolTip(quorumText(lab_->standing().voters()) +
+                          (lab_->runsElsewhere() ? tr("\nThis lab runs in another process.") : QString()));
     const Theme& theme = themeOf(*this);
     const bool healthy =
         state == Standing::State::Serving && lab_->standing().running() == lab_->standing().voters();
@@ -357,6 +368,14 @@ void EnsemblePanel::askToRemove(zk::Sid sid) {
             if (lab_) lab_->ensemble()->act(Verb::RemoveServer, sid);
         },
         Question::Focus::Takes);
+}
+
+// When a question closes, Qt would move its focus to "Crash the leader", which a second Enter would press.
+bool EnsemblePanel::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == question_ && event->type() == QEvent::Hide && question_->isHidden() &&
+        question_->isAncestorOf(window()->focusWidget()))
+        focusCard(0);
+    return QFrame::eventFilter(watched, event);
 }
 
 void EnsemblePanel::changeEvent(QEvent* event) {

@@ -1,5 +1,5 @@
-// EnsemblePanel: a lab: how it stands, its servers as cards, and what can be asked of all of them. Where the
-// tab in front is no lab's it shows the labs that are open, and how to get one.
+// EnsemblePanel shows a lab's status, its servers as cards, and the commands for all of them. It also lists
+// all other labs. If the tab in front belongs to no lab, it offers to start one.
 #pragma once
 
 #include <QFrame>
@@ -17,6 +17,7 @@ class QVBoxLayout;
 
 namespace viv {
 
+class LabList;
 class LabMenu;
 class Question;
 class ServerCard;
@@ -34,6 +35,7 @@ class EnsemblePanel : public QFrame {
     // Sets whether the panel offers to start or open a lab while it shows none. The default is true.
     void setOffersLabs(bool offers);
     LabMenu& menu() { return *menu_; }
+    LabList& list() { return *list_; }
     // After portsWanted(): so many ports in a row are free from here on.
     void offerPorts(OpenLab* lab, std::uint16_t first);
 
@@ -47,6 +49,7 @@ class EnsemblePanel : public QFrame {
 
   protected:
     void changeEvent(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
     QWidget* makeHead();
@@ -54,11 +57,11 @@ class EnsemblePanel : public QFrame {
     QWidget* makeAddressRow();
     QLayout* makeButtons();
     QWidget* makeEmpty();
-    void listLabs(const std::vector<OpenLab*>& all);
     void refresh();
     void refreshHead();
     void refreshCards();
     void dropCards();
+    void focusCard(zk::Sid sid);
     ServerCard* makeCard(zk::Sid sid);
     void askToAdd(bool observer);
     void askToRemove(zk::Sid sid);
@@ -66,16 +69,18 @@ class EnsemblePanel : public QFrame {
 
     QPointer<OpenLab> lab_;
     LabMenu* menu_;
-    QLabel *dot_, *name_, *standing_, *address_, *leader_;
+    LabList* list_;
+    QLabel *dot_, *name_, *standing_, *address_, *exposure_, *leader_;
     QWidget *nameRow_, *addressRow_;
     QPushButton *security_, *startAll_, *startLab_, *savedLabs_, *crashLeader_, *load_;
     QToolButton* menuButton_;
     Question* question_;
     QScrollArea* scroll_;
-    QWidget *cards_, *empty_, *labs_;
-    QVBoxLayout *column_, *labsColumn_;
+    QWidget *cards_, *empty_;
+    QVBoxLayout* column_;
     std::map<zk::Sid, ServerCard*> bySid_;
     zk::Sid leaderInSight_ = 0;
+    std::optional<zk::Sid> focusedServer_; // It is set while the card that had the focus is being replaced.
     bool portsAsked_ = false;
 };
 

@@ -5,6 +5,7 @@
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/models/labs_model.h"
+#include "ui/labs/views/listen_field.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
@@ -62,7 +63,8 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
       fixedPorts_(new QRadioButton(tr("Starting &from"), this)),
       freePorts_(new QRadioButton(tr("An&y free ports"), this)),
       samples_(new QCheckBox(tr("Add sample &znodes"), this)), data_(new QButtonGroup(this)),
-      quorum_(makeWords(this)), ports_(makeWords(this)), note_(makeWords(this)), problem_(new QLabel(this)) {
+      listen_(new ListenField({}, this)), quorum_(makeWords(this)), ports_(makeWords(this)),
+      note_(makeWords(this)), problem_(new QLabel(this)) {
     setWindowTitle(what == For::New    ? tr("New lab")
                    : what == For::Copy ? tr("Clone lab %1").arg(fromUtf8(of.name))
                                        : tr("Rename lab %1").arg(fromUtf8(of.name)));
@@ -77,7 +79,7 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
     form_->setHorizontalSpacing(12);
     form_->setVerticalSpacing(8);
     form_->addRow(tr("&Name"), name_);
-    QWidget* const parts[] = {makeData(), makeServers(), makePorts(), makeSecurity()};
+    QWidget* const parts[] = {makeData(), makeServers(), makePorts(), makeSecurity(), listen_};
     tick_->setSuffix(tr(" ms"));
     tick_->setToolTip(
         tr("ZooKeeper's basic time unit (tickTime). Session timeouts range from 2 to 20 ticks."));
@@ -88,6 +90,7 @@ LabDialog::LabDialog(For what, std::vector<SavedLab> labs, const SavedLab& of, Q
     if (what != For::Name) form_->addRow(tr("Client ports"), parts[2]);
     if (what == For::New) {
         form_->addRow(tr("Security"), parts[3]);
+        form_->addRow(tr("Network"), listen_);
         form_->addRow(tr("&Tick time"), tick_);
         form_->addRow(tr("Contents"), samples_);
     }
@@ -182,6 +185,10 @@ QWidget* LabDialog::makeSecurity() {
     sasl_ = new QCheckBox(tr("Require a S&ASL login"), place);
     sasl_->setObjectName(QStringLiteral("labSasl"));
     sasl_->setToolTip(tr("Generates users with passwords (DIGEST-MD5) for clients and for the servers"));
+    for (const QCheckBox* box : {tls_, sasl_})
+        connect(box, &QCheckBox::toggled, this,
+                [this] { listen_->setAuthenticates(tls_->isChecked() || sasl_->isChecked()); });
+    connect(listen_, &ListenField::changed, this, &LabDialog::judge);
     auto* row = makeInnerRow(place, 16);
     row->addWidget(tls_);
     row->addWidget(sasl_);
@@ -210,7 +217,8 @@ void LabDialog::orderKeys() {
     QWidget* last = name_;
     for (QAbstractButton* choice : data_->buttons())
         setTabOrder(std::exchange(last, choice), choice);
-    chainTabOrder({last, servers_, observers_, fixedPorts_, port_, freePorts_, tls_, sasl_, tick_, samples_});
+    chainTabOrder({last, servers_, observers_, fixedPorts_, port_, freePorts_, tls_, sasl_});
+    chainTabOrder({listen_->chainAfter(sasl_), tick_, samples_});
 }
 
 bool LabDialog::wantsSamples() const {
@@ -249,7 +257,7 @@ void LabDialog::judge() {
                                            [&](const SavedLab& lab) { return fromUtf8(lab.name) == name; });
     problem_->setText(kept && taken ? tr("A lab with this name already exists.") : QString());
     problem_->setVisible(!problem_->text().isEmpty());
-    make_->setEnabled(!kept || (!name.isEmpty() && !taken && !own));
+    make_->setEnabled(listen_->isValid() && (!kept || (!name.isEmpty() && !taken && !own)));
 }
 
 // Sentences become longer, and want room.
@@ -267,6 +275,7 @@ LabOptions LabDialog::options() const {
     options.servers = servers_->value();
     options.observers = observers_->value();
     options.tickTimeMs = tick_->value();
+    if (what_ == For::New) options.listenAddress = listen_->address();
     options.tls = tls_->isChecked();
     options.sasl = sasl_->isChecked();
     options.clientPort = fixedPorts_->isChecked() ? std::uint16_t(port_->value()) : std::uint16_t{0};

@@ -18,6 +18,8 @@ class QSpinBox;
 
 namespace viv {
 
+class ListenField;
+
 class LabDialog : public QDialog {
     Q_OBJECT
 
@@ -62,6 +64,7 @@ class LabDialog : public QDialog {
     QRadioButton *fixedPorts_, *freePorts_;
     QCheckBox *samples_, *tls_ = nullptr, *sasl_ = nullptr;
     QButtonGroup* data_;
+    ListenField* listen_;
     QLabel *quorum_, *ports_, *note_, *problem_;
     QPushButton* make_ = nullptr;
 };

@@ -49,9 +49,10 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
     set.section = MenuSection::LabTools;
     set.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseAsked(); });
     set.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesAsked(); });
-    set.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {}, [this] {
-        QGuiApplication::clipboard()->setText(fromUtf8(lab_->ensemble()->view().connectString));
-    });
+    set.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {},
+            [this] { QGuiApplication::clipboard()->setText(lab_->connectString()); });
+    set.add("lab.settings", tr("Lab settings and ports…"), nullptr, {},
+            [this] { Q_EMIT settingsRequested(); });
     set.add("lab.clientSettings", tr("Client settings…"), nullptr, {},
             [this] { Q_EMIT clientSettingsRequested(); });
     set.add(
@@ -67,7 +68,7 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
     set.section = MenuSection::LabClose;
     set.add(
         "lab.wipe", tr("Wipe data…"), "trash", {}, [this] { Q_EMIT wipeAsked(); },
-        [this, hasFiles] { return hasFiles() && !lab_->ensemble()->attached(); });
+        [this, hasFiles] { return hasFiles() && !lab_->runsElsewhere(); });
     takeBack_ = set.add("lab.takeBack", tr("Run lab in this window"), nullptr, {},
                         [this] { Q_EMIT takeBackAsked(); });
     close_ = set.add("lab.close", {}, "close", {}, [this] { Q_EMIT closeAsked(); });
@@ -83,7 +84,7 @@ void LabMenu::refresh() {
     for (CommandAction* command : findChildren<CommandAction*>())
         command->refresh();
     faults_->menuAction()->setVisible(lab_ && lab_->faults().isAvailable());
-    const bool attached = lab_ && lab_->ensemble() != nullptr && lab_->ensemble()->attached();
+    const bool attached = lab_ && lab_->runsElsewhere();
     takeBack_->setVisible(attached);
     close_->setText(attached ? tr("Close lab (servers keep running)") : tr("Close this lab"));
 }

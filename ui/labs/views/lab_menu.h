@@ -22,6 +22,7 @@ class LabMenu : public QMenu {
     void addAsked(bool observer);
     void samplesAsked();
     void browseAsked();
+    void settingsRequested();
     void clientSettingsRequested();
     void historyRequested(); // Requests that the lab's files be opened as a data directory.
     void newLabAsked();

@@ -6,6 +6,7 @@
 #include "ui/changes/models/recording_client.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
+#include "ui/labs/views/ttl_offer.h"
 #include "ui/znode/models/acl_model.h"
 #include "ui/znode/models/inherited_acl.h"
 #include "ui/znode/views/write_confirmation.h"
@@ -35,8 +36,9 @@ using zk::jute::CreateMode;
 
 CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* parent)
     : QDialog(parent), session_(&session), parentPath_(std::move(parentPath)), name_(new QLineEdit(this)),
-      modes_(new QButtonGroup(this)), ttl_(new QSpinBox(this)), acl_(new QComboBox(this)),
-      value_(new QPlainTextEdit(this)), preview_(new QLabel(this)), problem_(new QLabel(this)) {
+      modes_(new QButtonGroup(this)), ttl_(new QSpinBox(this)), ttlOffer_(new TtlOffer(session, this)),
+      acl_(new QComboBox(this)), value_(new QPlainTextEdit(this)), preview_(new QLabel(this)),
+      problem_(new QLabel(this)) {
     setWindowTitle(tr("Create a znode under %1").arg(fromUtf8(parentPath_)));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
@@ -75,6 +77,7 @@ CreateDialog::CreateDialog(Session& session, std::string parentPath, QWidget* pa
     form->addRow(QString(), preview_);
     form->addRow(tr("Mode"), makeModes());
     form->addRow(tr("Ti&me to live"), ttl_);
+    form->addRow(QString(), ttlOffer_);
     form->addRow(tr("&ACL"), acl_);
     form->addRow(tr("&Value"), value_);
 
@@ -222,6 +225,7 @@ void CreateDialog::judge() {
     problem_->setText(fault);
     problem_->setVisible(!fault.isEmpty());
     ttl_->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
+    ttlOffer_->setNeeded(ttl_->isEnabled());
     const bool whole = !submitted_ && fault.isEmpty() && (sequential || !name.isEmpty());
     create_->setEnabled(whole);
     keep_->setEnabled(whole && !below);

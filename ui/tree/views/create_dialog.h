@@ -19,6 +19,8 @@ class QSpinBox;
 
 namespace viv {
 
+class TtlOffer;
+
 class CreateDialog : public QDialog {
     Q_OBJECT
 
@@ -57,6 +59,7 @@ class CreateDialog : public QDialog {
     QLineEdit* name_;
     QButtonGroup* modes_;
     QSpinBox* ttl_;
+    TtlOffer* ttlOffer_;
     QComboBox* acl_;
     QPlainTextEdit* value_;
     QLabel *preview_, *problem_;

@@ -126,6 +126,22 @@ TEST_F(LabPanel, WhatAServerMoreMeansIsSaidBefore) {
     EXPECT_EQ(console->servers().at(1).sid, 3);
 }
 
+TEST_F(LabPanel, AfterAQuestionTheFocusIsOnACard) {
+    console->window().activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&console->window()));
+    const auto answer = [this](Qt::Key key, std::size_t servers) {
+        QTest::keyClick(QApplication::focusWidget(), key);
+        ASSERT_TRUE(wait([&] { return cards().size() == servers; }));
+        EXPECT_NE(qobject_cast<ServerCard*>(QApplication::focusWidget()), nullptr);
+    };
+    Q_EMIT panel().menu().addAsked(false);
+    answer(Qt::Key_Escape, 3);
+    Q_EMIT panel().menu().addAsked(false);
+    answer(Qt::Key_Space, 4);
+    panel().findChild<QAction*>(QStringLiteral("lab.server1.remove"))->trigger();
+    answer(Qt::Key_Space, 3);
+}
+
 TEST_F(LabPanel, AConnectionToElsewhereHasNoPanelsOfALab) {
     const auto shown = [this](const char* name) {
         return child<Dock>(&console->window(), name)->isVisible();
@@ -141,7 +157,7 @@ TEST_F(LabPanel, AConnectionToElsewhereHasNoPanelsOfALab) {
     EXPECT_TRUE(shown("changes"));
     EXPECT_TRUE(cards().empty() || !cards()[0]->isVisible());
     for (auto* button : panel().findChildren<QPushButton*>()) // leads back
-        if (button->isVisible() && button->text() == QStringLiteral("Show lab")) button->click();
+        if (button->isVisible() && button->text() == QStringLiteral("lab")) button->click();
     EXPECT_NE(console->lab(), nullptr);
     EXPECT_TRUE(wait([&] { return !child<Dock>(&console->window(), "zxids")->visibleRegion().isEmpty(); }));
 }
@@ -151,7 +167,7 @@ TEST_F(LabPanel, ALabWhoseTabIsClosedRunsOnAndIsFoundAgain) {
     EXPECT_EQ(console->lab(), nullptr);
     EXPECT_EQ(console->openLabs().all()[0]->standing().running(), 3);
     for (auto* button : panel().findChildren<QPushButton*>())
-        if (button->isVisible() && button->text() == QStringLiteral("Show lab")) button->click();
+        if (button->isVisible() && button->text() == QStringLiteral("lab")) button->click();
     ASSERT_TRUE(connected());
     EXPECT_NE(console->lab(), nullptr);
 }

@@ -1,6 +1,7 @@
 // Labs by name in the real window: made, opened side by side, left running, cloned, wiped and deleted by its
 // dialogs, on real servers; a second client says what became of the znodes.
 #include "tests/ui/support/lab_window.h"
+#include "tests/ui/support/shown_child.h"
 
 #include "lab/saved_labs.h"
 #include "net/sockets.h"
@@ -9,9 +10,11 @@
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/lab_menu.h"
+#include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
 #include "ui/labs/views/leave_dialog.h"
 #include "ui/labs/views/server_card.h"
+#include "ui/tree/views/create_dialog.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/command_registry.h"
 #include "vivarium/lab_desk.h"
@@ -209,6 +212,92 @@ TEST_F(Labs, GoOnWithoutTheWindowAndAreFoundByTheNext) {
     ASSERT_TRUE(isOpen("a"));
     EXPECT_EQ(bytesOf("/a"), "one");
     EXPECT_FALSE(notice().contains(QStringLiteral("runs in another process")));
+}
+
+TEST_F(Labs, TheSidebarListsEveryLabAndTheConsoleFollowsOtherPrograms) {
+    const auto viv = [this](QStringList words) {
+        words += {QStringLiteral("--dir"), QString::fromStdString(home + "/labs/b")};
+        return QProcess::execute(QStringLiteral(VIV_COMMAND),
+                                 QStringList{QStringLiteral("ensemble")} + words);
+    };
+    const QStringList up = QStringLiteral("up --detach --servers 1 --client-port 0").split(u' ');
+    const auto listed = [this](const char* name, const char* state) {
+        return wait([&] {
+            const auto* link = shownChild<QPushButton>(console->window(), "listedLab");
+            return link != nullptr && link->text() == QLatin1String(name) &&
+                   link->accessibleDescription() == QLatin1String(state);
+        });
+    };
+    makeLab(QStringLiteral("a"));
+    ASSERT_TRUE(isOpen("a"));
+    ASSERT_EQ(viv(up), 0);
+    EXPECT_TRUE(listed("b", "In another process"));
+    shownChild<QPushButton>(console->window(), "listedLab")->click();
+    ASSERT_TRUE(isOpen("b"));
+    EXPECT_TRUE(listed("a", "Standalone server"));
+    OpenLab& b = *console->lab();
+
+    shownChild<QPushButton>(console->window(), "listedLab")->click();
+    EXPECT_EQ(viv({QStringLiteral("down")}), 0);
+    EXPECT_TRUE(listed("b", "Stopped"));
+    ASSERT_EQ(viv(up), 0);
+    EXPECT_TRUE(listed("b", "Standalone server"));
+    EXPECT_NE(console->lab(), &b) << "following a lab must not bring its tab to the front";
+
+    shownChild<QPushButton>(console->window(), "listedLab")->click();
+    EXPECT_EQ(viv({QStringLiteral("down")}), 0);
+    ASSERT_TRUE(wait([this] { return shownChild<QPushButton>(console->window(), "startAll") != nullptr; }));
+    EXPECT_FALSE(notice().contains(QStringLiteral("runs in another process")));
+    shownChild<QPushButton>(console->window(), "startAll")->click();
+    EXPECT_TRUE(wait([&] { return b.isHostedHere() && b.leader() != nullptr; }));
+    EXPECT_TRUE(isOpen("b"));
+}
+
+TEST_F(Labs, TheSettingsDialogChangesKeysAndPorts) {
+    makeLab(QStringLiteral("a"));
+    ASSERT_TRUE(isOpen("a"));
+    make("/kept");
+    choose("Lab settings");
+    const QPointer dialog = shown<LabSettingsDialog>();
+    const auto* apply = child<QPushButton>("applySettings", dialog);
+    EXPECT_FALSE(apply->isEnabled());
+    child<QCheckBox>("labIsOpen", dialog)->click();
+    EXPECT_TRUE(
+        child<QLabel>("listenNote", dialog)->text().contains(QStringLiteral("does not authenticate")));
+    child<QCheckBox>("labIsOpen", dialog)->click();
+    child<QLineEdit>("settingFilter", dialog)->setText(QStringLiteral("maxclientcnxns"));
+    child<QLineEdit>("settingValue", dialog)->setText(QStringLiteral("many"));
+    EXPECT_FALSE(apply->isEnabled());
+    EXPECT_TRUE(
+        child<QLabel>("settingsStatus", dialog)->text().contains(QStringLiteral("must be an integer")));
+    child<QLineEdit>("settingValue", dialog)->setText(QStringLiteral("0"));
+    const std::uint16_t port = zk::lab::Ports(zk::net::portIsFree).take(0);
+    child<QSpinBox>("port", dialog)->setValue(port);
+    press("applySettings");
+    ASSERT_TRUE(wait([&] { return dialog == nullptr; }));
+    EXPECT_EQ(console->ensemble()->view().setup.settings,
+              (zk::ensemble::LabSettings{{"maxClientCnxns", "0"}}));
+    EXPECT_EQ(console->lab()->connectString(), QStringLiteral("127.0.0.1:%1").arg(port));
+    ASSERT_TRUE(isOpen("a"));
+    EXPECT_TRUE(exists("/kept"));
+}
+
+TEST_F(Labs, TheCreateDialogOffersToEnableTtlZnodes) {
+    makeLab(QStringLiteral("a"));
+    ASSERT_TRUE(isOpen("a"));
+    const QPointer dialog = new CreateDialog(*console->session(), "/", &console->window());
+    dialog->open();
+    auto* enable = child<QPushButton>("enableTtl", dialog);
+    EXPECT_FALSE(enable->isVisible());
+    dialog->findChild<QRadioButton*>(QStringLiteral("mode%1").arg(int(zk::jute::CreateMode::Ttl)))->click();
+    child<QLineEdit>("name", dialog)->setText(QStringLiteral("brief"));
+    ASSERT_TRUE(enable->isVisible());
+    enable->click();
+    ASSERT_TRUE(wait([&] { return !enable->isVisible(); }));
+    ASSERT_TRUE(isOpen("a"));
+    child<QPushButton>("create", dialog)->click();
+    ASSERT_TRUE(wait([&] { return dialog == nullptr; }));
+    EXPECT_TRUE(exists("/brief"));
 }
 
 TEST_F(Labs, OnlyRunningLabsThatAreSelectedAreLeftRunning) {

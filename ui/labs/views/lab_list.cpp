@@ -1,0 +1,121 @@
+#include "ui/labs/views/lab_list.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/sizing.h"
+#include "ui/common/views/style.h"
+
+#include <QDir>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace viv {
+
+LabList::LabList(QWidget* parent) : QScrollArea(parent) {
+    auto* content = new QWidget(this);
+    content->setObjectName(QStringLiteral("cards"));
+    column_ = makeInnerColumn(content, 0);
+    makeSeamless(*this);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setAccessibleName(tr("Other labs"));
+    setWidget(content);
+    followZoom(*this, [this] { refresh(); });
+}
+
+void LabList::setOpenLabs(const std::vector<OpenLab*>& all, const OpenLab* shown) {
+    open_.assign(all.begin(), all.end());
+    shown_ = shown;
+    for (const OpenLab* lab : all)
+        connect(lab, &OpenLab::changed, this, &LabList::refresh, Qt::UniqueConnection);
+    refresh();
+}
+
+void LabList::setKnownLabs(std::vector<zk::ensemble::SavedLab> labs) {
+    known_ = std::move(labs);
+    refresh();
+}
+
+// The open labs come first, and then those that other programs run.
+std::vector<LabList::Entry> LabList::collect() const {
+    std::vector<Entry> entries;
+    std::set<std::string> directories;
+    for (const QPointer<OpenLab>& lab : open_) {
+        if (!lab) continue;
+        directories.insert(lab->asked().directory);
+        directories.insert(lab->ensemble()->view().directory);
+        if (lab != shown_)
+            entries.push_back({lab->name(), lab->standing().summary(), tr("Show this lab"), lab, {}});
+    }
+    for (const bool runs : {true, false})
+        for (const zk::ensemble::SavedLab& lab : known_) {
+            if ((lab.process != 0) != runs || directories.contains(lab.directory)) continue;
+            const QString name =
+                lab.name.empty() ? QDir(fromUtf8(lab.directory)).dirName() : fromUtf8(lab.name);
+            const QString toolTip = !lab.problem.empty() ? fromCore(lab.problem)
+                                    : runs ? tr("Show this lab, which process %1 runs").arg(lab.process)
+                                           : tr("Start this lab");
+            entries.push_back({name, runs ? tr("In another process") : tr("Stopped"), toolTip, nullptr,
+                               lab.name.empty() ? lab.directory : lab.name});
+        }
+    return entries;
+}
+
+void LabList::addRow() {
+    auto* row = new QWidget(widget());
+    auto* layout = makeInnerRow(row, 6);
+    layout->setContentsMargins(0, 0, 8, 0);
+    auto* link = new QPushButton(icon(QStringLiteral("lab")), QString(), row);
+    link->setObjectName(QStringLiteral("listedLab"));
+    makeLink(*link);
+    link->installEventFilter(this);
+    auto* state = new CutLabel(row);
+    state->setFont(scaled(font(), 0.88));
+    makeQuiet(*state);
+    layout->addWidget(link);
+    layout->addStretch(1);
+    layout->addWidget(state);
+    column_->addWidget(row);
+    connect(link, &QPushButton::clicked, this, [this, index = rows_.size()] {
+        if (const Entry entry = entries_.at(index); entry.open)
+            Q_EMIT showRequested(entry.open);
+        else if (!entry.place.empty())
+            Q_EMIT openRequested(OpenLab::existingAt(entry.place));
+    });
+    rows_.push_back({row, link, state});
+}
+
+// A click changes the rows, so the second half of a double click would choose another lab.
+bool LabList::eventFilter(QObject* watched, QEvent* event) {
+    return event->type() == QEvent::MouseButtonDblClick || QScrollArea::eventFilter(watched, event);
+}
+
+void LabList::refresh() {
+    constexpr double kMostRows = 3.5; // Half a row shows that there are more.
+    constexpr int kNameWidth = 110;
+    entries_ = collect();
+    while (rows_.size() < entries_.size())
+        addRow();
+    for (std::size_t index = 0; index < rows_.size(); ++index) {
+        const Row& row = rows_[index];
+        row.widget->setVisible(index < entries_.size());
+        if (index >= entries_.size()) continue;
+        const Entry& entry = entries_[index];
+        row.link->setText(fontMetrics()
+                              .elidedText(entry.name, Qt::ElideMiddle, zoomed(kNameWidth))
+                              .replace(u'&', QStringLiteral("&&")));
+        row.link->setAccessibleName(entry.name);
+        row.link->setAccessibleDescription(entry.state);
+        row.link->setToolTip(entry.toolTip);
+        row.state->setText(entry.state);
+    }
+    setVisible(!entries_.empty());
+    if (!entries_.empty())
+        setFixedHeight(
+            int(std::min(double(entries_.size()), kMostRows) * rows_.front().link->sizeHint().height()));
+}
+
+} // namespace viv
