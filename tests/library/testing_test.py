@@ -23,13 +23,14 @@ JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"]
 # Debian 13 has the compiler in the second jar, which its ecj script does not list.
 ECJ = [*JAVA, "-cp", "/usr/share/java/eclipse-jdt-core.jar:/usr/share/java/eclipse-jdt-core-compiler-batch.jar",
        "org.eclipse.jdt.internal.compiler.batch.Main"]
+IN_A_LAB = ["viv", "ensemble", "run", "--"]
 TIMEOUT_SECONDS = 240
 
 
 def pytest(page, folder, _build):
     [example] = blocks(page, "python")
     (folder / "test_faults.py").write_text(example, encoding="utf-8")
-    return ["/usr/bin/python3", "-m", "pytest"], r"\b2 passed"
+    return [*IN_A_LAB, "/usr/bin/python3", "-m", "pytest"], r"\b2 passed"
 
 
 def junit(page, folder, _build):
@@ -37,7 +38,7 @@ def junit(page, folder, _build):
     (folder / "FaultsTest.java").write_text(example, encoding="utf-8")
     jars = ":".join(f"/usr/share/java/{name}.jar" for name in JARS)
     run(*ECJ, "-11", "-proc:none", "-nowarn", "-cp", jars, "-d", folder, folder / "FaultsTest.java")
-    return [*JAVA, f"-Djava.io.tmpdir={folder}", "-cp", f"{jars}:{folder}",
+    return [*IN_A_LAB, *JAVA, f"-Djava.io.tmpdir={folder}", "-cp", f"{jars}:{folder}",
             "org.junit.platform.console.ConsoleLauncher", "--select-class", "FaultsTest"], r"\b2 tests successful"
 
 
