@@ -42,6 +42,8 @@ class LiveEnsemble : public QObject {
     void act(zk::ensemble::Verb verb, std::int64_t operand, Done done = {});
     void actOnAll(zk::ensemble::Verb verb, Done done = {});
     void actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to, Done done = {});
+    // Calls Ensemble::configure(). `done` receives the error message, which is empty on success.
+    void configure(zk::ensemble::LabChange change, std::function<void(const QString& problem)> done);
     // Returns null unless this is a lab with real servers that has not been shut down.
     zk::ensemble::FaultInjector* faultInjector() const {
         return ensemble_ ? ensemble_->faultInjector() : nullptr;
@@ -65,7 +67,12 @@ class LiveEnsemble : public QObject {
     // Until it is gone, told() has the events of single transactions, too: servers tell them only for that.
     [[nodiscard]] zk::ensemble::Subscription listenToTransactions();
 
+    using Request = std::function<void(LiveEnsemble&)>;
+
   Q_SIGNALS:
+    // Emitted instead of performing a request that starts or changes a lab whose process has exited. The
+    // receiver opens the lab again, and passes the new ensemble to `request`.
+    void hostNeeded(const viv::LiveEnsemble::Request& request);
     void viewChanged();
     // Emitted before a command on a server is sent. The view has just been read.
     void aboutToAct();

@@ -29,6 +29,7 @@ enum class ControlOp : std::int32_t {
     MoveClientPorts = 8,
     ActOnLink = 9,
     Fault = 10,          // See control/fault_records.h.
+    Configure = 11,      // The request is followed by encodeChange().
     RecentElections = 12 // See control/election_journal.h.
 };
 
@@ -60,6 +61,8 @@ struct ControlMessage {
 
 std::string encodeView(const ensemble::EnsembleView& view);
 Result<ensemble::EnsembleView> decodeView(std::string_view bytes);
+std::string encodeChange(const ensemble::LabChange& change);
+Result<ensemble::LabChange> decodeChange(std::string_view bytes);
 std::string encodeStatus(const admin::NodeStatus& status);
 Result<admin::NodeStatus> decodeStatus(std::string_view bytes);
 // control_events.cpp. Errors: Errc::Malformed, also for a kind of event that is not known here.
