@@ -58,6 +58,8 @@ void StagedEnsemble::begin(const zk::ensemble::EnsembleView& view, Instant at) {
 
 void StagedEnsemble::followView() {
     if (simulated_) return recording_.setServers(ensemble_->view().servers, recording_.start());
+    // A process that exits does not report that its servers have stopped.
+    if (ensemble_->view().hostExited) return onMissed();
     const Instant unchangedAt = std::exchange(viewed_, LiveEnsemble::now());
     recordView(ensemble_->view(), unchangedAt, viewed_);
 }

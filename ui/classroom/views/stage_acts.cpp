@@ -71,8 +71,7 @@ void StageActs::addEnsembleActions() {
     startAll_->setIconText(tr("Start all"));
     create_ = add("classroom.create", "add", tr("Create a &znode"), "Alt+Z",
                   [this](Sid) { staged_->createZnode(); });
-    load_ = new QAction(this); // The lab has this command already.
-    connect(load_, &QAction::triggered, this, [this] {
+    load_ = add("classroom.load", nullptr, tr("Generate load"), "", [this](Sid) {
         if (lab_) lab_->load().setRunning(!lab_->load().isRunning());
     });
 }
@@ -186,6 +185,7 @@ void StageActs::refresh() {
     create_->setEnabled(staged_ && staged_->hasClient());
     load_->setVisible(lab_);
     load_->setText(lab_ && lab_->load().isRunning() ? tr("Stop the load") : tr("Generate load"));
+    load_->setIconText(load_->text());
     for (const auto& [button, action] : buttons_) {
         button->setText(action->iconText());
         button->setEnabled(action->isEnabled());

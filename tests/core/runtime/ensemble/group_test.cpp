@@ -121,7 +121,7 @@ constexpr auto kEachState = {ServerState::Stopped, ServerState::Crashed, ServerS
 TEST(Group, AsksThoseToWhomItApplies) {
     EXPECT_EQ(FakeGroup(kEachState).toAll(Verb::Start), "start 1; start 2; ");
     EXPECT_EQ(FakeGroup(kEachState).toAll(Verb::Stop), "stop 3; stop 4; ");
-    EXPECT_EQ(FakeGroup(kEachState).toAll(Verb::Crash), "kill 3; kill 4; ");
+    EXPECT_EQ(FakeGroup(kEachState).toAll(Verb::Crash), "kill 3; look 3; kill 4; look 4; ");
     EXPECT_EQ(FakeGroup(kEachState).toAll(Verb::Pause), "pause 3; ");
     EXPECT_EQ(FakeGroup(kEachState).toAll(Verb::Resume), "resume 4; ");
     EXPECT_EQ(FakeGroup(kEachState).toAll(Verb::Wipe), "wipe 1; wipe 2; ");

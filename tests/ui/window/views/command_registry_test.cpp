@@ -246,7 +246,8 @@ TEST_F(Registry, TheSearchKnowsSynonyms) {
                                     {"delete lab", "lab.saved"},
                                     {"chinese", "window.settings"},
                                     {"中文", "window.settings"},
-                                    {"election", "workspace.classroom"},
+                                    {"election", "lab.replayElection"},
+                                    {"simulation", "workspace.classroom"},
                                     {"stop the load", "lab.generateLoad"}})
         EXPECT_EQ(matches(words).value(0).toStdString(), command(id).title().toStdString()) << words;
     command("lab.generateLoad").trigger();
