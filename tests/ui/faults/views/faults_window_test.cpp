@@ -32,7 +32,6 @@
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTabWidget>
-#include <QToolButton>
 
 namespace viv::test {
 namespace {
@@ -208,7 +207,7 @@ TEST_F(FaultsWindow, PresentationModeListsAndClearsTheFaults) {
     ASSERT_TRUE(wait([&] { return !bar().empty(); }));
     const QString listed = fromUtf8(bar());
     EXPECT_EQ(shownChild<QLabel>(classroom, "faultList"), nullptr) << "the window has the only list";
-    classroom.findChild<QToolButton*>(QStringLiteral("present"))->click();
+    classroom.findChild<QPushButton*>(QStringLiteral("present"))->click();
     ASSERT_TRUE(classroom.isWindow());
     const QLabel* const list = shownChild<QLabel>(classroom, "faultList");
     ASSERT_NE(list, nullptr);

@@ -157,6 +157,7 @@ TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
 TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
     OpenLab* const first = console->lab();
     classroom->model().replay(classroom->staged()->kept(), QStringLiteral("earlier"));
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     for (const CommandAction* command : console->window().registry().commands())
         if (command->section == MenuSection::LabServers || command->id.startsWith(QLatin1String("fault."))) {
             EXPECT_TRUE(!command->isAvailable() || command->id.startsWith(QLatin1String("classroom.")))
@@ -165,6 +166,7 @@ TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
     EXPECT_FALSE(run("lab.crashLeader"));
 
     zk::ensemble::LabOptions other = ours;
+    other.directory.clear();
     other.data = zk::ensemble::LabOptions::Data::Memory;
     OpenLab* const latest = console->openLabs().open(other);
     ASSERT_TRUE(wait([&] { return latest->leader() != nullptr; }));
