@@ -2302,10 +2302,6 @@
         <translation>与运行此集群的进程之间的连接已中断，正在恢复。请检查该操作是否已生效。</translation>
     </message>
     <message>
-        <source>The process that was running this ensemble has exited. Reopen the ensemble to run it in this process.</source>
-        <translation>运行此集群的进程已退出。请重新打开集群，以便在当前进程中运行。</translation>
-    </message>
-    <message>
         <source>the control port rejected the token in ensemble.json and closed the connection</source>
         <translation>控制端口拒绝了 ensemble.json 中的令牌并关闭了连接</translation>
     </message>
@@ -2708,14 +2704,6 @@
     <message>
         <source>Server %1 is running. Stop it first.</source>
         <translation>服务器 %1 正在运行。请先停止它。</translation>
-    </message>
-    <message>
-        <source>the peer is not reading the data sent to it</source>
-        <translation>对端不读取发给它的数据</translation>
-    </message>
-    <message>
-        <source>%1. Each server needs its own dataDir</source>
-        <translation>%1。每台服务器都需要独立的 dataDir</translation>
     </message>
     <message>
         <source>Server %1 is configured with the address %2, which does not belong to this machine. Check the server ID in %3/myid.</source>
@@ -4658,40 +4646,12 @@
         <translation>意外的响应：%1</translation>
     </message>
     <message>
-        <source>Start the stopped voters. If a majority is running, check that the servers can resolve each other&apos;s names and reach the quorum and election ports, and that their server lists are identical.</source>
-        <translation>请启动已停止的投票成员。如果多数成员已在运行，请检查各服务器能否解析彼此的名称、能否访问同步端口和选举端口，以及服务器列表是否一致。</translation>
-    </message>
-    <message>
-        <source>Check that all addresses belong to one ensemble, and that the servers&apos; configurations list the same members. If the ensemble has split, stop the side with the wrong data, back up and empty its data directories, and let its servers rejoin one at a time.</source>
-        <translation>请检查所有地址是否属于同一个集群，以及各服务器配置中的成员是否相同。如果集群已经分裂，请停止数据有误的一方，备份并清空其数据目录，再让这些服务器逐台重新加入。</translation>
-    </message>
-    <message>
-        <source>Decide which servers have the correct data. Stop the other one, move its version-2 directories aside, and start it so that it copies the leader&apos;s data.</source>
-        <translation>请先确定哪些服务器的数据正确。停止另一台服务器，移走它的 version-2 目录，再启动它，使它复制 Leader 的数据。</translation>
-    </message>
-    <message>
-        <source>Check the machine for a paused process, long garbage collections, swapping or a blocked disk, and check the network. If the server does not recover, take a thread dump and restart it.</source>
-        <translation>请检查该机器上是否有进程被暂停、长时间垃圾回收、内存交换或磁盘阻塞，并检查网络。如果服务器没有恢复，请保存线程转储后重启它。</translation>
-    </message>
-    <message>
         <source>Read the end of the server&apos;s log, fix the cause, and start the server. If it is running, check its address, the firewall, the TLS settings and maxClientCnxns.</source>
         <translation>请查看该服务器日志的末尾，排除原因后启动服务器。如果它正在运行，请检查其地址、防火墙、TLS 设置和 maxClientCnxns。</translation>
     </message>
     <message>
-        <source>Check that it can reach the leader&apos;s quorum and election ports, and that its server list matches the leader&apos;s. If copying a large snapshot times out, raise initLimit.</source>
-        <translation>请检查它能否访问 Leader 的同步端口和选举端口，以及它的服务器列表是否与 Leader 的一致。如果复制大快照时超时，请调大 initLimit。</translation>
-    </message>
-    <message>
-        <source>Put the transaction log on a disk of its own (dataLogDir), and look for other processes or volume limits that slow the disk down. If this server leads, restart it so that another one takes over.</source>
-        <translation>请把事务日志放在独立的磁盘上（dataLogDir），并排查拖慢磁盘的其他进程或存储卷限额。如果这台服务器是 Leader，请重启它，让另一台服务器接替。</translation>
-    </message>
-    <message>
         <source>Check the server&apos;s disk, CPU and garbage collection, and its network connection to the leader. Clients that must not read stale data should call sync first.</source>
         <translation>请检查该服务器的磁盘、CPU 和垃圾回收，以及它与 Leader 之间的网络。不能读到旧数据的客户端应先调用 sync。</translation>
-    </message>
-    <message>
-        <source>Find the application behind the busiest session, and stop or throttle it. Then delete the znodes that it no longer needs.</source>
-        <translation>请找出最繁忙的会话所属的应用，停止它或限制其速率，然后删除它不再需要的节点。</translation>
     </message>
     <message>
         <source>Bring the missing voters back before you restart or change any other server.</source>
@@ -4700,10 +4660,6 @@
     <message>
         <source>Unless you are restarting the servers, find in the former leaders&apos; logs why they stepped down. Typical causes are long garbage collections, a slow disk, packet loss and a syncLimit that is too low.</source>
         <translation>如果您并未在重启服务器，请在历任 Leader 的日志中查找其退位的原因。常见原因有长时间垃圾回收、磁盘缓慢、网络丢包和 syncLimit 过小。</translation>
-    </message>
-    <message>
-        <source>If the sessions belong to one host, look for pauses or network faults there. If they belong to many, check the servers&apos; disks and garbage collection. Consider a longer session timeout, which maxSessionTimeout limits.</source>
-        <translation>如果这些会话来自同一台主机，请排查该主机的停顿或网络故障。如果来自多台主机，请检查服务器的磁盘和垃圾回收。可以考虑延长会话超时，其上限由 maxSessionTimeout 决定。</translation>
     </message>
     <message>
         <source>Find the client that sets the watches, and make it watch or cache a smaller subtree. If many clients are starting, start them in stages. Do not send wchc or wchp now, because they can stall the server.</source>
@@ -4728,18 +4684,6 @@
     <message>
         <source>Find the growing subtree in Space, and let its application delete what it no longer needs. The whole tree must fit into memory, and a larger tree takes longer to copy to a follower.</source>
         <translation>请在“空间”页中找出正在增长的子树，让其所属应用删除不再需要的数据。整棵树必须能放入内存，而且树越大，复制到 Follower 所需的时间越长。</translation>
-    </message>
-    <message>
-        <source>Check the free disk space. Set autopurge.purgeInterval=1, or run zkCleanup.sh. Do not delete logs by hand, because the server needs the log that begins before its oldest snapshot.</source>
-        <translation>请检查磁盘剩余空间。设置 autopurge.purgeInterval=1，或运行 zkCleanup.sh。不要手动删除日志，因为服务器需要早于其最旧快照开始的那个日志。</translation>
-    </message>
-    <message>
-        <source>Stop the application, delete and recreate the parent znode, and start the application again. Its sequence numbers then restart at 0.</source>
-        <translation>请停止应用，删除并重新创建父节点，再启动应用。此后序号将从 0 重新开始。</translation>
-    </message>
-    <message>
-        <source>Restart the leader at a quiet time. The election starts a new epoch, whose counter begins at 0.</source>
-        <translation>请在业务空闲时重启 Leader。选举会开始新的纪元，其计数器从 0 开始。</translation>
     </message>
     <message>
         <source>This is fine for development. In production, use three or five voters on separate machines.</source>
@@ -5122,20 +5066,8 @@
         <translation>服务器 %1</translation>
     </message>
     <message>
-        <source>Add these commands to four_letter_word_white_list in the keeper_server section, and restart the servers one at a time.</source>
-        <translation>请把这些命令加入 keeper_server 部分的 four_letter_word_white_list，然后逐台重启服务器。</translation>
-    </message>
-    <message>
-        <source>Add these commands to 4lw.commands.whitelist in zoo.cfg and restart the servers one at a time, or specify the AdminServer port.</source>
-        <translation>请把这些命令加入 zoo.cfg 的 4lw.commands.whitelist 并逐台重启服务器，或者指定 AdminServer 端口。</translation>
-    </message>
-    <message>
         <source>The zxid and lag are missing for %1, because srvr is not allowed.</source>
         <translation>%1 不允许 srvr，因此缺少 zxid 和落后量。</translation>
-    </message>
-    <message>
-        <source>Disk, watch and expiry metrics are missing for %1, because mntr is not allowed.</source>
-        <translation>%1 不允许 mntr，因此缺少磁盘、监听和会话过期指标。</translation>
     </message>
     <message>
         <source>Sessions are missing for %1, because cons is not allowed.</source>
@@ -6862,10 +6794,6 @@
         <translation>Apache ZooKeeper 会记录错误“%1”。</translation>
     </message>
     <message>
-        <source>If the rest of the ensemble has a quorum, move version-2 aside and let the server resynchronise. Otherwise restore a backup, or repair the directory into a copy.</source>
-        <translation>如果集群的其余成员仍构成法定人数，请移走 version-2，让服务器重新同步。否则请从备份恢复，或将目录修复到副本。</translation>
-    </message>
-    <message>
         <source>The file is sound.</source>
         <translation>文件完好。</translation>
     </message>
@@ -7044,10 +6972,6 @@
     <message>
         <source>A server that starts on these files has a different tree than the leader had. Transactions are missing, or this member has diverged.</source>
         <translation>用这些文件启动的服务器，其数据树与 Leader 当时的不同。原因是缺少事务，或该成员已出现分歧。</translation>
-    </message>
-    <message>
-        <source>Compare this directory with those of the other members. Then move version-2 aside on the member that differs, and let it resynchronise.</source>
-        <translation>请将此目录与其他成员的目录进行比较，然后在存在差异的成员上移走 version-2，让它重新同步。</translation>
     </message>
     <message>
         <source>The value of %1 has %2 bytes, which exceeds jute.maxbuffer (%3).</source>
@@ -8598,10 +8522,6 @@
         <translation>请指定 AdminServer 端口。</translation>
     </message>
     <message>
-        <source>%1 leads to several servers in turn, so their metrics are missing and their sessions are incomplete.</source>
-        <translation>%1 轮流指向多台服务器，因此缺少这些服务器的指标，会话列表也不完整。</translation>
-    </message>
-    <message>
         <source>%1 is probably a second address of the leader, because both report the same zxids. It is not counted as a voter.</source>
         <translation>%1 很可能是 Leader 的另一个地址，因为两者报告的 zxid 相同。它不计为投票成员。</translation>
     </message>
@@ -9100,10 +9020,6 @@
     <message>
         <source>pod %1 is not running (%2)</source>
         <translation>Pod %1 未在运行（%2）</translation>
-    </message>
-    <message>
-        <source>container %1 does not publish port %2. Add &quot;127.0.0.1::%2&quot; to its ports in the Compose file, or run it with -p 127.0.0.1::%2</source>
-        <translation>容器 %1 未发布端口 %2。请在 Compose 文件的 ports 中添加“127.0.0.1::%2”，或使用 -p 127.0.0.1::%2 运行它</translation>
     </message>
     <message>
         <source>container %1 is not running (%2)</source>
@@ -16591,10 +16507,6 @@ What to do: %2</source>
         <translation>已保存的实验集群…</translation>
     </message>
     <message>
-        <source>Show %1</source>
-        <translation>显示 %1</translation>
-    </message>
-    <message>
         <source>LABS</source>
         <translation>实验集群</translation>
     </message>
@@ -17986,6 +17898,33 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
+    <name>viv::LabList</name>
+    <message>
+        <source>Other labs</source>
+        <translation>其他实验集群</translation>
+    </message>
+    <message>
+        <source>Show this lab</source>
+        <translation>显示此实验集群</translation>
+    </message>
+    <message>
+        <source>Show this lab, which process %1 runs</source>
+        <translation>显示此实验集群，它由进程 %1 运行</translation>
+    </message>
+    <message>
+        <source>Start this lab</source>
+        <translation>启动此实验集群</translation>
+    </message>
+    <message>
+        <source>In another process</source>
+        <translation>在其他进程中运行</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+</context>
+<context>
     <name>viv::LabMenu</name>
     <message>
         <source>Add a server…</source>
@@ -18170,6 +18109,84 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Status</source>
         <translation>状态</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabSettingsDialog</name>
+    <message>
+        <source>Server settings</source>
+        <translation>服务器设置</translation>
+    </message>
+    <message>
+        <source>Settings of lab “%1”</source>
+        <translation>实验集群“%1”的设置</translation>
+    </message>
+    <message>
+        <source>Search the settings</source>
+        <translation>搜索设置</translation>
+    </message>
+    <message>
+        <source>Search the keys of zoo.cfg and their descriptions</source>
+        <translation>搜索 zoo.cfg 的配置项及其说明</translation>
+    </message>
+    <message>
+        <source>No setting matches. The lab manages its own directories and list of servers.</source>
+        <translation>没有匹配的设置。目录和服务器列表由实验集群自行管理。</translation>
+    </message>
+    <message>
+        <source>&amp;Apply changes</source>
+        <translation>应用更改(&amp;A)</translation>
+    </message>
+    <message>
+        <source>First client &amp;port</source>
+        <translation>起始客户端端口(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>&amp;Value</source>
+        <translation>值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Restore default</source>
+        <translation>恢复默认值(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>未设置</translation>
+    </message>
+    <message>
+        <source>Client ports: %1</source>
+        <translation>客户端端口：%1</translation>
+    </message>
+    <message>
+        <source>Applying the changes…</source>
+        <translation>正在应用更改…</translation>
+    </message>
+    <message>
+        <source>Applying changes restarts the running servers, one at a time if the quorum allows it.</source>
+        <translation>应用更改会重启运行中的服务器；法定人数允许时逐台进行。</translation>
+    </message>
+    <message>
+        <source>The changes take effect when the servers start.</source>
+        <translation>更改将在服务器启动时生效。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LabSettingsModel</name>
+    <message>
+        <source>Key</source>
+        <translation>配置项</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>默认值</translation>
     </message>
 </context>
 <context>
@@ -18866,6 +18883,33 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Connecting to %1 (attempt %2).</source>
         <translation>正在连接 %1（第 %2 次尝试）。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::ListenField</name>
+    <message>
+        <source>Admit &amp;containers and other machines on</source>
+        <translation>允许容器和其他机器连接(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Address of the client ports</source>
+        <translation>客户端端口的地址</translation>
+    </message>
+    <message>
+        <source>An IP address of this machine, or 0.0.0.0 for all of them</source>
+        <translation>本机的某个 IP 地址；0.0.0.0 表示全部地址</translation>
+    </message>
+    <message>
+        <source>This lab does not authenticate its clients. Anyone who can reach this machine will be able to read and change its data.</source>
+        <translation>此实验集群不认证客户端。任何能访问本机的人都将可以读取和修改其数据。</translation>
+    </message>
+    <message>
+        <source>Clients on other machines need the lab&apos;s credentials.</source>
+        <translation>其他机器上的客户端需要此实验集群的凭据。</translation>
+    </message>
+    <message>
+        <source>Only programs on this machine can connect.</source>
+        <translation>只有本机的程序能连接。</translation>
     </message>
 </context>
 <context>
@@ -24583,6 +24627,21 @@ An address appears if Operate has recorded the session.</source>
     </message>
 </context>
 <context>
+    <name>viv::TtlOffer</name>
+    <message>
+        <source>TTL znodes are disabled in this lab. Enabling them restarts its servers.</source>
+        <translation>此实验集群未启用 TTL 节点。启用后服务器会重启。</translation>
+    </message>
+    <message>
+        <source>Enable TTL znodes</source>
+        <translation>启用 TTL 节点</translation>
+    </message>
+    <message>
+        <source>Restarting the lab&apos;s servers…</source>
+        <translation>正在重启实验集群的服务器…</translation>
+    </message>
+</context>
+<context>
     <name>viv::TunnelDialog</name>
     <message>
         <source>SSH to %1</source>
@@ -25458,153 +25517,6 @@ Click to see the tree just before.</source>
     <message>
         <source>Show a longer time range</source>
         <translation>延长时间范围</translation>
-    </message>
-</context>
-<context>
-    <name>viv::LabList</name>
-    <message>
-        <source>Other labs</source>
-        <translation>其他实验集群</translation>
-    </message>
-    <message>
-        <source>Show this lab</source>
-        <translation>显示此实验集群</translation>
-    </message>
-    <message>
-        <source>Show this lab, which process %1 runs</source>
-        <translation>显示此实验集群，它由进程 %1 运行</translation>
-    </message>
-    <message>
-        <source>Start this lab</source>
-        <translation>启动此实验集群</translation>
-    </message>
-    <message>
-        <source>In another process</source>
-        <translation>在其他进程中运行</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>已停止</translation>
-    </message>
-</context>
-<context>
-    <name>viv::LabSettingsDialog</name>
-    <message>
-        <source>Server settings</source>
-        <translation>服务器设置</translation>
-    </message>
-    <message>
-        <source>Settings of lab “%1”</source>
-        <translation>实验集群“%1”的设置</translation>
-    </message>
-    <message>
-        <source>Search the settings</source>
-        <translation>搜索设置</translation>
-    </message>
-    <message>
-        <source>Search the keys of zoo.cfg and their descriptions</source>
-        <translation>搜索 zoo.cfg 的配置项及其说明</translation>
-    </message>
-    <message>
-        <source>No setting matches. The lab manages its own directories and list of servers.</source>
-        <translation>没有匹配的设置。目录和服务器列表由实验集群自行管理。</translation>
-    </message>
-    <message>
-        <source>&amp;Apply changes</source>
-        <translation>应用更改(&amp;A)</translation>
-    </message>
-    <message>
-        <source>First client &amp;port</source>
-        <translation>起始客户端端口(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>网络</translation>
-    </message>
-    <message>
-        <source>&amp;Value</source>
-        <translation>值(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Restore default</source>
-        <translation>恢复默认值(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>未设置</translation>
-    </message>
-    <message>
-        <source>Client ports: %1</source>
-        <translation>客户端端口：%1</translation>
-    </message>
-    <message>
-        <source>Applying the changes…</source>
-        <translation>正在应用更改…</translation>
-    </message>
-    <message>
-        <source>Applying changes restarts the running servers, one at a time if the quorum allows it.</source>
-        <translation>应用更改会重启运行中的服务器；法定人数允许时逐台进行。</translation>
-    </message>
-    <message>
-        <source>The changes take effect when the servers start.</source>
-        <translation>更改将在服务器启动时生效。</translation>
-    </message>
-</context>
-<context>
-    <name>viv::LabSettingsModel</name>
-    <message>
-        <source>Key</source>
-        <translation>配置项</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>Default</source>
-        <translation>默认值</translation>
-    </message>
-</context>
-<context>
-    <name>viv::ListenField</name>
-    <message>
-        <source>Admit &amp;containers and other machines on</source>
-        <translation>允许容器和其他机器连接(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Address of the client ports</source>
-        <translation>客户端端口的地址</translation>
-    </message>
-    <message>
-        <source>An IP address of this machine, or 0.0.0.0 for all of them</source>
-        <translation>本机的某个 IP 地址；0.0.0.0 表示全部地址</translation>
-    </message>
-    <message>
-        <source>This lab does not authenticate its clients. Anyone who can reach this machine will be able to read and change its data.</source>
-        <translation>此实验集群不认证客户端。任何能访问本机的人都将可以读取和修改其数据。</translation>
-    </message>
-    <message>
-        <source>Clients on other machines need the lab&apos;s credentials.</source>
-        <translation>其他机器上的客户端需要此实验集群的凭据。</translation>
-    </message>
-    <message>
-        <source>Only programs on this machine can connect.</source>
-        <translation>只有本机的程序能连接。</translation>
-    </message>
-</context>
-<context>
-    <name>viv::TtlOffer</name>
-    <message>
-        <source>TTL znodes are disabled in this lab. Enabling them restarts its servers.</source>
-        <translation>此实验集群未启用 TTL 节点。启用后服务器会重启。</translation>
-    </message>
-    <message>
-        <source>Enable TTL znodes</source>
-        <translation>启用 TTL 节点</translation>
-    </message>
-    <message>
-        <source>Restarting the lab&apos;s servers…</source>
-        <translation>正在重启实验集群的服务器…</translation>
     </message>
 </context>
 </TS>
