@@ -143,7 +143,8 @@ void ElectionLinks::deliver(Peer& peer, std::string_view message) {
         });
         peer.delayed->setDelay(delayOf(delays_, peer.sid));
     }
-    if (!peer.delayed || !peer.delayed->isActive()) return turn_.node().electionMessage(peer.sid, message);
+    if (!peer.delayed || !peer.delayed->isActive())
+        return turn_.nodeAtPresent().electionMessage(peer.sid, message);
     if (peer.delayed->bytes() < kDelayedVotesLimit) peer.delayed->push(std::string(message));
 }
 

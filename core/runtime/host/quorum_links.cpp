@@ -23,6 +23,7 @@ struct QuorumLinks::Link : net::StreamUser {
     }
 
     void received(std::string_view bytes) override {
+        if (!std::exchange(hasReceived, true)) owner.turn_.nodeAtPresent();
         if (!delayedIn.isActive()) return owner.turn_.node().quorumReceived(id, bytes);
         delayedIn.push(std::string(bytes));
         steer();
@@ -75,6 +76,7 @@ struct QuorumLinks::Link : net::StreamUser {
     const std::optional<Sid> dialled; // whom; null: it came in
     std::string out, held;            // the latter until the link is mended
     bool hungUp = false;              // by the node, which does not know it any more
+    bool hasReceived = false;
     DelayLine delayedIn, delayedOut;
 };
 
@@ -105,7 +107,7 @@ void QuorumLinks::accepted(PeerStream opened) {
     std::string address = hostAndPort(opened.stream->address(), opened.stream->port());
     add(id, std::move(opened.stream));
     turn_.node().quorumAccepted(id, std::move(address));
-    if (!opened.received.empty()) turn_.node().quorumReceived(id, opened.received);
+    if (!opened.received.empty()) turn_.nodeAtPresent().quorumReceived(id, opened.received);
 }
 
 void QuorumLinks::listen(std::unique_ptr<net::Listener> listener) {

@@ -1,6 +1,7 @@
 // Turn: what the links of a host (client, election and quorum connections) need of it.
 #pragma once
 
+#include "net/clock.h"
 #include "net/sockets.h"
 #include "server/node.h"
 
@@ -35,6 +36,13 @@ class Turn {
     virtual ~Turn() = default;
     // The node, with its clock set: the first call of a turn ticks it.
     virtual server::Node& node() = 0;
+    // Returns the node after ticking it again. A new connection can deliver a message that was sent after
+    // this turn began, and the event of its arrival must not be older than that of its sending.
+    server::Node& nodeAtPresent() {
+        server::Node& ticked = node();
+        ticked.tick(net::now(), net::wallNow());
+        return ticked;
+    }
     virtual void log(trace::Severity severity, Sentence text) = 0;
     virtual void tell(trace::What what) = 0;
     // See to it that there is another turn, though nothing came in.

@@ -36,7 +36,9 @@ void OutageLog::sample(const std::vector<ServerView>& servers, Instant at, bool 
 }
 
 void OutageLog::setCuts(const ensemble::Links& cuts, Instant at) {
-    if (std::exchange(cuts_, cuts) != cuts) update(at, Core::tr("Network partition"), Start::Exact);
+    if (std::exchange(cuts_, cuts) == cuts) return;
+    unblocked_ = at;
+    update(at, Core::tr("Network partition"), Start::Exact);
 }
 
 void OutageLog::take(const trace::Event& event) {
@@ -45,8 +47,11 @@ void OutageLog::take(const trace::Event& event) {
     if (const auto* changed = event.as<trace::StateChanged>()) {
         changeState(*server, changed->state, event.at);
     } else if (const auto* vote = event.as<trace::VoteReceived>()) {
-        if (vote->state == ServerState::Looking)
-            ballots_[event.server].firstVotes.emplace(vote->from, event.at);
+        if (vote->state != ServerState::Looking) return;
+        // The two servers could vote together as soon as both were LOOKING and connected.
+        const Instant since =
+            std::max({ballots_[event.server].since, ballots_[vote->from].since, unblocked_});
+        ballots_[event.server].firstVotes.emplace(vote->from, std::min(since, event.at));
     } else if (const auto* serving = event.as<trace::Serving>()) {
         serve(*server, serving->epoch, event.at);
     }
@@ -76,6 +81,7 @@ void OutageLog::changeState(ServerView& server, ServerState state, Instant at) {
     if (state != ServerState::Paused && (before != ServerState::Paused || !ensemble::isRunning(state)))
         server.serving = false;
     if (state == ServerState::Observing) server.observer = true;
+    if (before == ServerState::Paused) unblocked_ = at;
     if (state == ServerState::Leading && before == ServerState::Looking) win(sid, at);
     if (state == ServerState::Looking) ballots_[sid] = {at, {}};
     if (state != ServerState::Following)
@@ -116,7 +122,7 @@ void OutageLog::win(Sid winner, Instant at) {
     outage.election = since ? std::optional(at - *since) : std::nullopt;
 }
 
-// Returns since when the winner has been in contact with a quorum of LOOKING voters, including itself. Until
+// Returns since when the winner could reach a quorum of LOOKING voters, including itself. Until
 // then, it was only waiting.
 std::optional<Instant> OutageLog::quorumVotingSince(Sid winner) const {
     const auto ballot = ballots_.find(winner);

@@ -56,6 +56,7 @@ class OutageLog {
     std::vector<ensemble::ServerView> servers_;
     std::map<Sid, Ballot> ballots_;
     ensemble::Links cuts_;
+    Instant unblocked_{}; // The last time at which the links changed or a server resumed.
     std::vector<Outage> outages_;
     Sid leader_ = 0; // The leader that has a quorum now, or 0.
 };

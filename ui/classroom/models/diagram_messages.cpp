@@ -74,6 +74,7 @@ std::vector<ShownMessage> messagesKeptByStep(const DiagramInput& input) {
 // Returns the messages of the election's step that is being replayed.
 std::vector<ShownMessage> messagesOfElectionStep(const DiagramInput& input) {
     std::vector<ShownMessage> found;
+    std::set<std::uint64_t> numbers; // A message that was repeated is drawn once.
     const auto& all = input.recording.messages();
     const auto first = std::ranges::lower_bound(all, input.election->from() - Recording::kLostAfter, {},
                                                 &Recording::Message::sent);
@@ -82,7 +83,7 @@ std::vector<ShownMessage> messagesOfElectionStep(const DiagramInput& input) {
             return wanted.number == message->number &&
                    (wanted.at == message->sent || wanted.at == message->received);
         };
-        if (std::ranges::any_of(input.step->messages, matches))
+        if (std::ranges::any_of(input.step->messages, matches) && numbers.insert(message->number).second)
             found.push_back({std::size_t(message - all.begin()),
                              input.reducedMotion ? std::nullopt : input.stepProgress});
     }

@@ -69,7 +69,7 @@ TEST_F(ZxidRecording, ACrashedLeaderStaysFlatWhileTheNextEpochRises) {
     become(3, Crashed);
     electServer2();
     commit({2, 640});
-    EXPECT_EQ(notes(), "Server 3 crashed · no writes for 24 ms · server 2 elected in 8.0 ms · epoch 2;");
+    EXPECT_EQ(notes(), "Server 3 crashed · no writes for 24 ms · server 2 elected in 12 ms · epoch 2;");
     EXPECT_EQ(ends(), "1 2 2·640;3 1·1,180 640 behind;");
     const Chart chart = chartOf(history(), Metric::Zxid);
     EXPECT_EQ(chart.runs.front().points.back().value, 1820);
@@ -129,7 +129,7 @@ TEST_F(ZxidRecording, AnIsolatedLeaderIsReplacedBeforeItNotices) {
     become(3, Looking);
     EXPECT_EQ(
         notes(),
-        "Server 3 lost its quorum · no writes for at least 16 ms · server 2 elected in 8.0 ms · epoch 2;");
+        "Server 3 lost its quorum · no writes for at least 16 ms · server 2 elected in 12 ms · epoch 2;");
     now -= 12ms;
     EXPECT_EQ(notes(), "Server 3 lost its quorum · no writes for at least 8.0 ms;")
         << "rewinding hides the result";
@@ -140,7 +140,7 @@ TEST_F(ZxidRecording, TheOutageIncludesTheTimeToNoticeAPausedLeader) {
     now += 10s;
     EXPECT_EQ(notes(), "Server 3 was paused · no writes for 10 s so far;");
     electServer2();
-    EXPECT_EQ(notes(), "Server 3 was paused · no writes for 10 s · server 2 elected in 8.0 ms · epoch 2;");
+    EXPECT_EQ(notes(), "Server 3 was paused · no writes for 10 s · server 2 elected in 12 ms · epoch 2;");
 }
 
 TEST_F(ZxidRecording, TheElectionExcludesTheWaitForAQuorum) {
@@ -153,7 +153,7 @@ TEST_F(ZxidRecording, TheElectionExcludesTheWaitForAQuorum) {
     become(2, Leading);
     report(2, trace::Serving{2});
     EXPECT_EQ(chartNotes(history()).front().text.english(),
-              "Server 3 was stopped · no writes for 14 s · server 2 elected in 4.0 ms · epoch 2");
+              "Server 3 was stopped · no writes for 14 s · server 2 elected in 8.0 ms · epoch 2");
 }
 
 TEST_F(ZxidRecording, TheOutageOfAPartitionBeginsWithTheCut) {
@@ -162,7 +162,7 @@ TEST_F(ZxidRecording, TheOutageOfAPartitionBeginsWithTheCut) {
     recorder.sampleLinks({{3, 1}, {3, 2}}, now += 1s);
     now += 10s;
     electServer2();
-    EXPECT_EQ(notes(), "Network partition · no writes for 10 s · server 2 elected in 8.0 ms · epoch 2;");
+    EXPECT_EQ(notes(), "Network partition · no writes for 10 s · server 2 elected in 12 ms · epoch 2;");
 }
 
 TEST_F(ZxidRecording, ServersShareALineWhileTheyAreInSync) {
@@ -186,7 +186,7 @@ TEST_F(ZxidRecording, RejoiningOrStoppingEverythingIsNoElection) {
         become(sid, Stopped);
     EXPECT_EQ(notes(), "");
     electServer2();
-    EXPECT_EQ(notes(), "Servers started · server 2 elected in 8.0 ms · epoch 2;");
+    EXPECT_EQ(notes(), "Servers started · server 2 elected in 12 ms · epoch 2;");
 }
 
 TEST_F(ZxidRecording, InferredEventsYieldNoCauseDurationOrLag) {

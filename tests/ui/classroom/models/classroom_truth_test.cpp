@@ -263,6 +263,11 @@ class WatchedEnsemble {
             checkRow(sid, drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)), step.until);
         for (const auto& [sid, part] : step.servers)
             checkPart(step, sid, part);
+        const auto isArrow = [](const FrameItem& item) {
+            return item.key.startsWith(QLatin1String("arrow:"));
+        };
+        if (!step.messages.empty() && std::ranges::none_of(frame.items, isArrow))
+            std::cout << "NOARROW " << caption.title.toStdString() << "\n";
         static const QRegularExpression kQuorum(QStringLiteral(R"(needs (\d+) of (\d+) votes)"));
         const QRegularExpressionMatch quorum = kQuorum.match(caption.reason);
         for (const Period& period : periods_)
