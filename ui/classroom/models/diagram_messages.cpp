@@ -76,9 +76,10 @@ std::vector<ShownMessage> messagesOfElectionStep(const DiagramInput& input) {
     std::vector<ShownMessage> found;
     std::set<std::uint64_t> numbers; // A message that was repeated is drawn once.
     const auto& all = input.recording.messages();
-    const auto first = std::ranges::lower_bound(all, input.election->from() - Recording::kLostAfter, {},
-                                                &Recording::Message::sent);
-    for (auto message = first; message != all.end() && message->sent <= input.step->until; ++message) {
+    // A cut link or a paused server can delay a message, so it may have been sent before the election.
+    constexpr std::ptrdiff_t kMostSearched = 2000;
+    const auto end = std::ranges::upper_bound(all, input.step->until, {}, &Recording::Message::sent);
+    for (auto message = end - std::min(kMostSearched, end - all.begin()); message != end; ++message) {
         const auto matches = [&](const ElectionStep::Message& wanted) {
             return wanted.number == message->number &&
                    (wanted.at == message->sent || wanted.at == message->received);

@@ -142,13 +142,15 @@ class WatchedEnsemble {
             apply(step);
             ++counts_.faults;
             std::string problem;
+            Instant checked; // The recording dates the next change from the last time that it read the view.
             const bool agrees = driver_.waitFor([&] {
                 const FaultDriver::Statuses statuses = driver_.statuses();
+                checked = now();
                 problem = driver_.isSettled(statuses) ? checkPresent(statuses) : "The servers do not settle.";
                 return problem.empty();
             });
             ASSERT_TRUE(agrees) << problem << "\n" << driver_.description();
-            if (step.kind < FaultStep::Kind::AddVoter) periods_.push_back({from, now(), votersBefore});
+            if (step.kind < FaultStep::Kind::AddVoter) periods_.push_back({from, checked, votersBefore});
         }
         // All elections are checked at the end, so later changes of the members must not have altered them.
         for (const Election& election : staged_.recording().elections()) {
@@ -263,11 +265,6 @@ class WatchedEnsemble {
             checkRow(sid, drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)), step.until);
         for (const auto& [sid, part] : step.servers)
             checkPart(step, sid, part);
-        const auto isArrow = [](const FrameItem& item) {
-            return item.key.startsWith(QLatin1String("arrow:"));
-        };
-        if (!step.messages.empty() && std::ranges::none_of(frame.items, isArrow))
-            std::cout << "NOARROW " << caption.title.toStdString() << "\n";
         static const QRegularExpression kQuorum(QStringLiteral(R"(needs (\d+) of (\d+) votes)"));
         const QRegularExpressionMatch quorum = kQuorum.match(caption.reason);
         for (const Period& period : periods_)
@@ -303,12 +300,12 @@ class WatchedEnsemble {
     void checkPart(const ElectionStep& step, Sid sid, const ElectionStep::Part& part) {
         using enum ElectionStep::Kind;
         using zk::jute::PacketType;
+        // Simultaneous steps are a few nanoseconds apart.
+        const Instant earliest = step.from - std::chrono::microseconds(1);
         const auto reported = [&]<class What>(Sid by, const std::function<bool(const What&)>& matches) {
             return std::ranges::any_of(recording().events(), [&](const Event& event) {
-                // Simultaneous steps are a few nanoseconds apart.
-                return event.server == by && event.at <= step.until &&
-                       event.at > step.from - std::chrono::microseconds(1) && event.is<What>() &&
-                       matches(*event.as<What>());
+                return event.server == by && event.at <= step.until && event.at > earliest &&
+                       event.is<What>() && matches(*event.as<What>());
             });
         };
         const auto became = [&](ServerState state) {
@@ -328,12 +325,15 @@ class WatchedEnsemble {
         case Paused: isTrue = became(ServerState::Paused); break;
         case Looking: isTrue = became(ServerState::Looking); break;
         case FirstVotes: isTrue = part.vote && part.vote->leader == sid; break;
-        case VoteChange: {
-            const auto hasVote = [&](const auto& each) { return each.vote == part.vote; };
-            isTrue = reported(sid, std::function<bool(const zk::trace::VoteSent&)>(hasVote)) ||
-                     reported(sid, std::function<bool(const zk::trace::ElectionDecided&)>(hasVote));
+        case VoteChange: // A server reports its vote at the end of its turn, which may be after the step.
+            isTrue = std::ranges::any_of(recording().events(), [&](const Event& event) {
+                const auto* const sent = event.as<zk::trace::VoteSent>();
+                const auto* const decided = event.as<zk::trace::ElectionDecided>();
+                return event.server == sid && event.at > earliest &&
+                       ((sent != nullptr && sent->vote == part.vote) ||
+                        (decided != nullptr && decided->vote == part.vote));
+            });
             break;
-        }
         case Decided:
             isTrue = reported(sid, std::function([&](const zk::trace::ElectionDecided& each) {
                                   return each.vote.leader == step.leader;
