@@ -51,8 +51,11 @@ void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
 void ElectionScene::seatAll() {
     std::set<Sid> voters;
     std::map<Sid, std::int64_t> weights, groups;
-    for (const auto& [sid, server] : servers) {
-        if (server.observer) continue;
+    for (auto& [sid, server] : servers) {
+        if (server.observer) {
+            server.before.reset(); // A former voter's next vote is not the result of a comparison.
+            continue;
+        }
         voters.insert(sid);
         if (server.weight != 1) weights[sid] = server.weight;
         if (server.group) groups[sid] = *server.group;
@@ -193,7 +196,8 @@ void ElectionScene::receiveVote(Sid sid, Instant at, const VoteReceived& receive
     if (vote.leader == election::kNobody || (server.vote && vote.round < server.vote->round)) return;
     server.heard[received.from] = vote;
     const bool compares = server.vote && server.vote != server.decision && !server.polls &&
-                          received.state == ServerState::Looking && quorum_.isVoter(vote.leader);
+                          received.state == ServerState::Looking && quorum_.isVoter(sid) &&
+                          quorum_.isVoter(vote.leader);
     if (!compares) return;
     // In a newer round, the server starts again from a vote for itself.
     if (vote.round > server.vote->round) recordVote(server, at, {sid, server.zxid, vote.round, server.epoch});

@@ -342,7 +342,7 @@ class Walk {
     std::shared_ptr<net::Route> route_;
     std::size_t at_ = 0; // of the server
     Sentence tlsWarning_;
-    std::string host_; // where it is dialled
+    std::string host_; // The host that is dialled.
     std::uint16_t port_ = 0;
     Instant since_;
     std::unique_ptr<net::Lookup> lookup_;

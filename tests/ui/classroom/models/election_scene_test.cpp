@@ -274,6 +274,20 @@ TEST(ElectionScene, TheReasonIsTheLastComparisonEvenIfTheVoteBeforeItWasNeverSen
     EXPECT_EQ(Words::reasonOf(scene.servers.at(1)).compared.toStdString(), "larger ID: 3 > 2");
 }
 
+TEST(ElectionScene, AServerThatLosesItsVoteDuringAnElectionShowsNoComparison) {
+    ElectionScene scene;
+    scene.setSeats({{1, {}}, {2, {}}, {3, {}}});
+    const auto tell = [&](zk::trace::What what) { scene.take({{}, {}, 1, std::move(what)}); };
+    tell(zk::trace::StateChanged{ServerState::Looking, zk::Zxid(1, 5), 1, {}});
+    tell(zk::trace::VoteSent{2, ServerState::Looking, {1, zk::Zxid(1, 5), 2, 1}});
+    tell(zk::trace::VoteReceived{2, ServerState::Looking, {2, zk::Zxid(1, 5), 2, 1}});
+    ASSERT_TRUE(scene.servers.at(1).before);
+    scene.seat(1, {.observer = true});
+    tell(zk::trace::VoteReceived{3, ServerState::Looking, {3, zk::Zxid(1, 5), 2, 1}});
+    tell(zk::trace::ElectionDecided{ServerState::Observing, {3, zk::Zxid(1, 5), 2, 2}});
+    EXPECT_FALSE(scene.servers.at(1).before);
+}
+
 TEST(ElectionScene, WhoPollsVotesForItselfAndHasNoLastWait) {
     ElectionScene scene;
     for (const Sid sid : {1, 2, 3})
