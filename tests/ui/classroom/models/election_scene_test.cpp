@@ -282,7 +282,9 @@ TEST(ElectionScene, AServerThatLosesItsVoteDuringAnElectionShowsNoComparison) {
     tell(zk::trace::VoteSent{2, ServerState::Looking, {1, zk::Zxid(1, 5), 2, 1}});
     tell(zk::trace::VoteReceived{2, ServerState::Looking, {2, zk::Zxid(1, 5), 2, 1}});
     ASSERT_TRUE(scene.servers.at(1).before);
-    scene.seat(1, {.observer = true});
+    zk::ensemble::Seat observer;
+    observer.observer = true;
+    scene.seat(1, observer);
     tell(zk::trace::VoteReceived{3, ServerState::Looking, {3, zk::Zxid(1, 5), 2, 1}});
     tell(zk::trace::ElectionDecided{ServerState::Observing, {3, zk::Zxid(1, 5), 2, 2}});
     EXPECT_FALSE(scene.servers.at(1).before);
