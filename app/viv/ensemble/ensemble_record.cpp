@@ -44,6 +44,17 @@ void noteLinks(Recorded& recorded, ensemble::Links& known, const ensemble::Links
     known = cuts;
 }
 
+// Records a change of the members. It is dated just after the previous check, because it must precede the
+// events that it made possible.
+void noteMembers(Recorded& recorded, recording::Members& known,
+                 const std::vector<ensemble::ServerView>& servers) {
+    recording::Members present{known.at + Duration(1), {}};
+    for (const ensemble::ServerView& server : servers)
+        present.seats[server.sid] = server;
+    if (!known.seats.empty() && present.seats != known.seats) recorded.members.push_back(present);
+    known = {now(), std::move(present.seats)};
+}
+
 } // namespace
 
 int recordLab(const std::string& directory, const std::string& file, int seconds) {
@@ -60,6 +71,8 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
     recorded.servers = view.servers;
     ensemble::Links known;
     noteLinks(recorded, known, view.cuts);
+    recording::Members members;
+    noteMembers(recorded, members, view.servers);
     // Save once now, so that an unwritable path fails before the recording starts.
     if (const auto saved = recording::save(recorded, file); !saved) return fail(saved.error().message());
     std::cout << Core::tr("Recording the lab's events on %1 {server|servers}. Press Ctrl+C to stop.\n",
@@ -70,7 +83,9 @@ int recordLab(const std::string& directory, const std::string& file, int seconds
     bool isLast = false;
     while (!isLast && recorded.events.size() < Recorded::kMostEvents) {
         isLast = quit.wait(kRecordPollInterval) || now() >= until;
-        noteLinks(recorded, known, lab.view().cuts);
+        const ensemble::EnsembleView present = lab.view();
+        noteLinks(recorded, known, present.cuts);
+        noteMembers(recorded, members, present.servers);
         std::ranges::move(listener.take(), std::back_inserter(recorded.events));
     }
     listening.reset();
