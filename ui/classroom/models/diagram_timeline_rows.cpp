@@ -159,7 +159,11 @@ std::map<Sid, zk::trace::ServerState> statesBeforeEvent(const DiagramInput& inpu
     std::map<Sid, zk::trace::ServerState> states;
     for (const auto& [sid, server] : recording.sceneAt(recording.start() - Duration(1)).servers)
         states[sid] = server.state;
-    recording.sceneAt(input.moment); // Callers may hold a reference to this scene.
+    // Only the members at the diagram's moment have lifelines. Callers may hold a reference to this scene.
+    const auto& members = recording.sceneAt(input.moment).servers;
+    std::erase_if(states, [&](const auto& each) { return !members.contains(each.first); });
+    for (const auto& [sid, server] : members)
+        states.try_emplace(sid, zk::trace::ServerState::Stopped);
     for (auto& [sid, state] : states) {
         const auto changes = recording.changes().find(sid);
         if (changes == recording.changes().end()) continue;

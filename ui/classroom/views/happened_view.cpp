@@ -66,10 +66,20 @@ void HappenedView::setShown(Sid server, bool shown) {
     stale();
 }
 
+// Includes the servers that were added or removed during the recording.
+std::set<Sid> HappenedView::everyServer() const {
+    std::set<Sid> all;
+    if (!staged_) return all;
+    for (const auto& [sid, server] : staged_->scene().servers)
+        all.insert(sid);
+    for (const auto& [sid, changes] : staged_->recording().changes())
+        all.insert(sid);
+    return all;
+}
+
 void HappenedView::listServers(QMenu& menu) {
     menu.clear();
-    if (!staged_) return;
-    for (const auto& [sid, server] : staged_->scene().servers) {
+    for (const Sid sid : everyServer()) {
         auto* each = menu.addAction(tr("Server &%1").arg(sid));
         each->setCheckable(true);
         each->setChecked(isShown(sid));
@@ -84,9 +94,8 @@ void HappenedView::stale() {
     drawn_ = {};
     under_.reset();
     lanes_.clear();
-    if (staged_)
-        for (const auto& [sid, server] : staged_->scene().servers)
-            if (isShown(sid)) lanes_.push_back(sid);
+    for (const Sid sid : everyServer())
+        if (isShown(sid)) lanes_.push_back(sid);
     update();
 }
 

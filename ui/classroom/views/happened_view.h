@@ -68,6 +68,7 @@ class HappenedView : public Picture {
     QRectF plot() const;
     void follow();
     std::pair<Instant, Instant> inSight() const;
+    std::set<Sid> everyServer() const;
     void stale();
     // Calls `use` for each visible message.
     void forEachInSight(const std::function<void(const Message&)>& use) const;

@@ -87,7 +87,7 @@ void HappenedView::drawLives(QPainter& painter) const {
         painter.drawLine(QPointF(from, laneOf(sid)), QPointF(to, laneOf(sid)));
     };
     for (const Sid sid : lanes_) {
-        ServerState state = before.at(sid).state;
+        ServerState state = before.contains(sid) ? before.at(sid).state : ServerState::Stopped;
         double from = plot().left();
         const auto changes = recording.changes().find(sid);
         if (changes != recording.changes().end())
@@ -287,8 +287,9 @@ void HappenedView::drawNames(QPainter& painter) const {
     const QFont bold = inBold(baseFont());
     for (const Sid sid : lanes_) {
         const double lane = laneOf(sid);
-        const SceneServer& server = servers.at(sid);
-        paintState(painter, QRectF(kMargin, lane - 6, 12, 12), server.state, server.inferred, theme);
+        if (const auto member = servers.find(sid); member != servers.end())
+            paintState(painter, QRectF(kMargin, lane - 6, 12, 12), member->second.state,
+                       member->second.inferred, theme);
         painter.setPen(theme.text);
         painter.setFont(bold);
         painter.drawText(QRectF(kMargin + 18, lane - 12, 30, 24), Qt::AlignVCenter, QString::number(sid));

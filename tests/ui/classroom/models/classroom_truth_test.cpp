@@ -157,7 +157,9 @@ class WatchedEnsemble {
             ++counts_.elections;
             for (const ElectionStep& step : election.steps)
                 checkStep(election, step);
+            checkOtherViews(election.until());
         }
+        checkOtherViews(recording().end());
         if (testing::Test::HasFailure()) std::cerr << driver_.description();
     }
 
@@ -277,6 +279,20 @@ class WatchedEnsemble {
                         QStringLiteral("needs %1 of %2 votes").arg(period.voters / 2 + 1).arg(period.voters));
                 }
             }
+    }
+
+    // Every view can be drawn, and the timeline has a lifeline for exactly the members at the moment.
+    void checkOtherViews(Instant moment) {
+        const auto frameOf = [&](View view) {
+            return layOutDiagram({.recording = recording(), .moment = moment, .view = view}, {1300, 520});
+        };
+        EXPECT_FALSE(frameOf(View::Logs).items.empty());
+        EXPECT_FALSE(frameOf(View::Clients).items.empty());
+        const auto lifelines =
+            std::ranges::count_if(frameOf(View::Timeline).items, [](const FrameItem& item) {
+                return item.key.startsWith(QLatin1String("timeline:lifeline:"));
+            });
+        EXPECT_EQ(std::size_t(lifelines), recording().sceneAt(moment).servers.size());
     }
 
     void checkRow(Sid sid, const QStringList& row, Instant moment) {

@@ -3,11 +3,13 @@
 
 #include "recording/file.h"
 #include "ui/classroom/views/comparison.h"
+#include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/record_menu.h"
 #include "ui/classroom/views/time_bar.h"
 
 #include <QLineEdit>
+#include <QMenu>
 #include <QMessageBox>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -35,6 +37,23 @@ TEST(Recordings, OfTheFirstVersionAreOpened) {
     EXPECT_EQ(last.servers.at(3).state, zk::trace::ServerState::Leading);
     for (const Sid sid : {1, 2, 4, 5})
         EXPECT_EQ(last.servers.at(sid).state, zk::trace::ServerState::Following) << sid;
+}
+
+TEST(Recordings, TheTimelineListsServersThatWereAddedOrRemoved) {
+    Recorded recorded = electing(1000);
+    recorded.members = {{Staging::at(500), {{1, {}}, {2, {}}, {4, {}}}}};
+    StagedEnsemble staged(recorded);
+    staged.playback().seek(Staging::at(900));
+    HappenedView view;
+    view.show(&staged);
+    view.resize(900, 300);
+    QMenu servers;
+    view.listServers(servers);
+    EXPECT_EQ(servers.actions().size(), 4);
+    for (const double ms : {900, 100}) {
+        staged.playback().seek(Staging::at(ms));
+        EXPECT_NO_THROW((void)view.grab()) << ms;
+    }
 }
 
 TEST(Notes, AreWrittenReadAndRemovedByKeys) {
