@@ -50,7 +50,7 @@ void noteMembers(Recorded& recorded, recording::Members& known,
                  const std::vector<ensemble::ServerView>& servers) {
     recording::Members present{known.at + Duration(1), {}};
     for (const ensemble::ServerView& server : servers)
-        present.seats[server.sid] = server;
+        present.seats[server.sid] = static_cast<const ensemble::Seat&>(server);
     if (!known.seats.empty() && present.seats != known.seats) recorded.members.push_back(present);
     known = {now(), std::move(present.seats)};
 }
