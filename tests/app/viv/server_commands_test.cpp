@@ -15,6 +15,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <stdexcept>
 #include <thread>
 
 namespace zk::viv {
@@ -253,11 +254,24 @@ TEST_F(ServerCommands, StatusSaysWhoIsMissingAndFindsThePortInTheServerLine) {
     EXPECT_TRUE(has(listed, "follower") && has(listed, "leader")) << listed;
 }
 
+// Returns an address that this machine does not have. Some networks use the ranges for documentation.
+static std::string foreignAddress() {
+    boost::asio::io_context context;
+    for (const char* const address : {"203.0.113.251", "198.51.100.251", "192.0.2.251"}) {
+        boost::asio::ip::tcp::socket socket(context, boost::asio::ip::tcp::v4());
+        boost::system::error_code error;
+        socket.bind({boost::asio::ip::make_address(address), 0}, error);
+        if (error) return address;
+    }
+    throw std::runtime_error("This machine accepts any address. Is net.ipv4.ip_nonlocal_bind set?");
+}
+
 TEST_F(ServerCommands, AnAddressThatIsNotOfThisMachineIsTheMyidsFault) {
-    const Ran elsewhere = runViv({"server", "start", member(1, "192.0.2.1")});
+    const std::string address = foreignAddress();
+    const Ran elsewhere = runViv({"server", "start", member(1, address)});
     EXPECT_EQ(elsewhere.status, 1);
-    EXPECT_TRUE(has(elsewhere.err, "Server 1 is configured with the address 192.0.2.1, which does not belong "
-                                   "to this machine. Check the server ID in " +
+    EXPECT_TRUE(has(elsewhere.err, "Server 1 is configured with the address " + address +
+                                       ", which does not belong to this machine. Check the server ID in " +
                                        data("1") + "/myid."))
         << elsewhere.err;
     const Ran unknown = runViv({"server", "start", member(1, "none.invalid", "electionPortBindRetry=1\n")});
@@ -269,9 +283,11 @@ TEST_F(ServerCommands, AnAddressThatIsNotOfThisMachineIsTheMyidsFault) {
 
 TEST_F(ServerCommands, AForwardedAddressIsNotBlamedOnMyidAlone) {
     write("1/myid", "1");
-    const Ran ran = runViv({"server", "start",
-                            write("1.cfg", "initLimit=5\nsyncLimit=5\nclientPort=0\ndataDir=" + data("1") +
-                                               "\nserver.1=192.0.2.1:1:2\nserver.2=192.0.2.2:1:2\n")});
+    const std::string address = foreignAddress();
+    const std::string servers = "server.1=" + address + ":1:2\nserver.2=" + address + ":3:4\n";
+    const Ran ran = runViv(
+        {"server", "start",
+         write("1.cfg", "initLimit=5\nsyncLimit=5\nclientPort=0\ndataDir=" + data("1") + "\n" + servers)});
     EXPECT_EQ(ran.status, 1);
     EXPECT_TRUE(has(ran.err, "add quorumListenOnAllIPs=true")) << ran.err;
 }
