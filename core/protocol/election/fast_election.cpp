@@ -50,6 +50,14 @@ void FastElection::propose(Instant now, const Vote& vote) {
     broadcast(now);
 }
 
+// Discards the votes of the current round, and proposes `vote` in a newer one.
+void FastElection::joinRound(Instant now, std::int64_t round, const Vote& vote) {
+    round_ = round;
+    current_.clear();
+    decideAt_ = kNever;
+    propose(now, vote);
+}
+
 void FastElection::broadcast(Instant now) {
     for (const Sid sid : options_.quorum.voters())
         if (sid != options_.self) send(sid);
@@ -76,7 +84,15 @@ void FastElection::receive(Instant now, Sid from, const Notification& notificati
     }
     // Only a voter corrects a server that is rounds behind: the others do not count our vote.
     if (peerLooks && notification.vote.round < round_ && isVoter()) send(from);
-    if (!options_.quorum.isVoter(notification.vote.leader)) return;
+    if (!options_.quorum.isVoter(notification.vote.leader)) {
+        // During a membership change, servers can disagree about the voters. Such a vote does not count, but
+        // its round does. Otherwise its sender would ignore all our votes as outdated.
+        if (peerLooks && notification.vote.round > round_ && isVoter() && own_.zxid != kNoData) {
+            joinRound(now, notification.vote.round, own_);
+            checkQuorum(now);
+        }
+        return;
+    }
     const Ballot ballot{notification.vote, notification.state, notification.version};
     if (peerLooks)
         fromLooking(now, from, ballot);
@@ -95,10 +111,7 @@ void FastElection::answerOutsider(Sid from, const Notification& notification) {
 void FastElection::fromLooking(Instant now, Sid from, const Ballot& ballot) {
     if (ballot.vote.zxid == kNoData || own_.zxid == kNoData || ballot.vote.round < round_) return;
     if (ballot.vote.round > round_) {
-        round_ = ballot.vote.round;
-        current_.clear();
-        decideAt_ = kNever;
-        propose(now, beats(ballot.vote, own_, options_.quorum) ? ballot.vote : own_);
+        joinRound(now, ballot.vote.round, beats(ballot.vote, own_, options_.quorum) ? ballot.vote : own_);
     } else if (beats(ballot.vote, vote_, options_.quorum)) {
         decideAt_ = kNever;
         propose(now, ballot.vote);

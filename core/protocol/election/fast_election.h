@@ -42,6 +42,7 @@ class FastElection final : public Election {
     bool quorumFor(const Ballots& ballots, const Ballot& wanted) const;
     bool leaderConfirms(const Ballots& ballots, const Vote& vote) const;
     void propose(Instant now, const Vote& vote);
+    void joinRound(Instant now, std::int64_t round, const Vote& vote);
     void broadcast(Instant now);
     void send(Sid to);
     void fromLooking(Instant now, Sid from, const Ballot& ballot);

@@ -240,6 +240,19 @@ TEST(Election, CandidatesThatDoNotReachOneAnotherComeToAnEnd) {
     EXPECT_EQ(network.decisions().at(1).vote.leader, 3);
 }
 
+TEST(Election, JoinsTheNewerRoundOfAVoterWhoseCandidateIsNotAVoter) {
+    for (const Vote& vote : {Vote{4, Zxid(9), 6, 1}, nobodysVote(6)}) {
+        Single single({1, 2, 3});
+        single.election->start(single.now, Zxid(5), 1);
+        single.election->receive(single.now, 3, looking(3, Zxid(7), 1, 1));
+        single.election->receive(single.now, 2, {ServerState::Looking, vote, 2, {}});
+        const Ready ready = single.election->take();
+        ASSERT_EQ(ready.send.size(), 2U);
+        for (const Outgoing& message : ready.send)
+            EXPECT_EQ(message.notification.vote, (Vote{1, Zxid(5), 6, 1}));
+    }
+}
+
 TEST(Election, SaysNothingBeforeItsStart) {
     Single single({1, 2, 3});
     single.election->receive(single.now, 2, looking(2, Zxid(0), 0, 1));

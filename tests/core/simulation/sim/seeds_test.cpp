@@ -55,6 +55,11 @@ TEST(Seed, AVoterSupportsACandidateFromAChangeThatItMissed) {
     EXPECT_EQ(run({.seed = 191}).violations, std::vector<std::string>());
 }
 
+// An abandoned change makes two voters elect an observer, in a newer round than the other two have reached.
+TEST(Seed, VotersThatDisagreeAboutACandidateReachTheSameRound) {
+    EXPECT_EQ(run({.seed = 64999}).violations, std::vector<std::string>());
+}
+
 // Both new voters move their election ports, and the power fails when only one has recorded the commit.
 TEST(Seed, VotersThatMovedTheirElectionPortsFindEachOther) {
     EXPECT_EQ(run({.seed = 4490}).violations, std::vector<std::string>());
