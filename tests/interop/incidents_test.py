@@ -293,7 +293,9 @@ class Replicated(Incidents):
         cls.ensemble = peers.Ensemble(["apache"] * 3, init_limit=120, sync_limit=120)
         cls.addClassCleanup(cls.ensemble.__exit__, None)
         for server in cls.ensemble.servers:
-            server.environment = {"LD_PRELOAD": str(SLOW_DISK), "SLOW_DISK_FLAG": str(server.folder / "slow")}
+            # LD_PRELOAD cannot hold a path with a space, so the loader finds the library by its name.
+            server.environment = {"LD_PRELOAD": SLOW_DISK.name, "LD_LIBRARY_PATH": str(SLOW_DISK.parent),
+                                  "SLOW_DISK_FLAG": str(server.folder / "slow")}
         cls.ensemble.start()
 
     def setUp(self):
