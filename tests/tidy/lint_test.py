@@ -35,7 +35,7 @@ class Lint(unittest.TestCase):
             shutil.copy(ROOT / name, self.root / name)
         self.write(".gitignore", "/build/\n")
         self.write(".ci/lint-exempt", ".ci/lint\n")
-        self.environment = {**os.environ, "XDG_CACHE_HOME": str(self.root / "build/cache"), "VIV_PHASES": ""}
+        self.environment = {**os.environ, "VIV_PHASES": ""}
         self.write("CMakeLists.txt", BUILD)
         self.write("core/a.cpp", '#include "a.h"\n\nint one() {\n    return 1;\n}\n')
         self.write("core/a.h", "int one();\n")
@@ -65,7 +65,7 @@ class Lint(unittest.TestCase):
         status, told = self.lint()
         self.assertEqual(status, 0, told)
         for linter in ("clang-format", "clang-tidy", "flake8", "mypy", "shellcheck"):
-            self.assertRegex(told, f"{linter}: [1-9] checked")
+            self.assertRegex(told, f"{linter}: [1-9] runs")
 
     def test_layout(self):
         self.write("core/b.cpp", "int two( ){ return 2; }\n")
@@ -80,26 +80,23 @@ class Lint(unittest.TestCase):
         self.write("core/a.h", MOVED.replace("NAME", "leftOver"))
         self.assertFinds("core/a.h:7:", "bugprone-use-after-move")
 
-    def test_a_source_that_compiles_only_behind_another(self):
+    def test_a_named_source_or_header_is_checked_by_itself(self):
         self.write("core/b.cpp", "int two() {\n    return 2 * one();\n}\n")
-        self.assertFinds("core/b.cpp:2:", "one")
+        self.write("core/a.h", MOVED.replace("NAME", "leftOver"))
+        for name, finding, other in (("core/b.cpp", "core/b.cpp:2:", "a.h"), ("core/a.h", "core/a.h:7:", "b.cpp")):
+            status, told = self.lint(name)
+            self.assertEqual(status, 1, told)
+            self.assertIn(finding, told)
+            self.assertNotIn(other, told)
 
-    def test_precompiled_headers_hide_neither_a_missing_include_nor_a_finding(self):
-        def includes(prefix):
-            for number in range(20):
-                self.write(f"core/{prefix}{number:02}.h", f"#pragma once\nint {prefix}{number}();\n")
-            return "".join(f'#include "{prefix}{number:02}.h"\n' for number in range(20))
-        # All sources share one precompiled header, and two of them share a second one on top of it.
-        for name in "abcde":
-            self.write(f"core/{name}.cpp", "#include <string>\n\n" + includes("all") + (includes("some") if name in "ab" else ""))
-        self.write("core/c.cpp", (self.root / "core/c.cpp").read_text() + "int value = some0();\n")
-        self.write("core/d.cpp", includes("all") + MOVED.replace("NAME", "leftOver"))
-        self.write("CMakeLists.txt", BUILD.replace("b.cpp", "b.cpp core/c.cpp") + "add_library(d core/d.cpp)\nadd_library(e core/e.cpp)\n")
-        self.assertFinds("undeclared identifier 'some0'", "bugprone-use-after-move")
+    def test_a_source_outside_the_unity_build_is_checked(self):
+        self.write("CMakeLists.txt", BUILD + "set_source_files_properties(core/b.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)\n")
+        self.write("core/b.cpp", MOVED.replace("NAME", "leftOver"))
+        self.assertFinds("core/b.cpp:7:", "bugprone-use-after-move")
 
-    def test_sources_that_cannot_be_joined_still_pass(self):
-        for name in ("core/a.cpp", "core/b.cpp"):
-            self.write(name, "static int own() {\n    return 1;\n}\n")
+    def test_an_exempt_source_in_the_unity_build_is_not_reported(self):
+        self.write(".ci/lint-exempt", ".ci/lint\ncore/b.cpp\n")
+        self.write("core/b.cpp", MOVED.replace("NAME", "leftOver"))
         status, told = self.lint()
         self.assertEqual(status, 0, told)
 
@@ -143,22 +140,13 @@ class Lint(unittest.TestCase):
             self.assertEqual(status, 0, told)
         self.write("moved.py", "import sys\n")
         self.assertEqual(self.lint()[0], 0)
-        self.assertEqual(self.lint("moved.py")[0], 1, "a file that is named is checked")
-
-    def test_a_check_is_repeated_only_if_the_file_a_header_or_the_configuration_changed(self):
-        self.assertIn("clang-tidy: 2 checked, 0 unchanged", self.lint()[1])
-        self.assertIn("clang-tidy: 0 checked, 2 unchanged", self.lint()[1])
-        self.write("core/a.h", "int one();\nint three();\n")
-        self.assertIn("clang-tidy: 1 checked, 1 unchanged", self.lint()[1])
-        self.write(".clang-tidy", (ROOT / ".clang-tidy").read_text().replace("value: camelBack", "value: CamelCase"))
-        self.assertFinds("invalid case style for function 'two'")
-        self.assertFinds("invalid case style for function 'two'")  # A failure is not recorded as a result.
+        self.assertEqual(self.lint("moved.py")[0], 0)
 
     def test_ci_fails_with_them_and_runs_the_tests_all_the_same(self):
         shutil.copy(ROOT / ".ci/run", self.root / ".ci/run")
         self.write("tests/phases.sh", (ROOT / "tests/phases.sh").read_text())
         for name in ("installers/setup", "test"):
-            self.write(name, f"#!/usr/bin/env bash\necho this was {name}\n")
+            self.write(name, f"#!/usr/bin/env bash\necho this was {name} \"$@\"\n")
             (self.root / name).chmod(0o755)
         # At the lowest priority, the linters would wait for minutes while other tests use the processors.
         self.write("build/bin/nice", '#!/bin/sh\nshift 2\nexec "$@"\n')
@@ -168,7 +156,7 @@ class Lint(unittest.TestCase):
             self.write("fine.py", content)
             done = subprocess.run(["bash", self.root / ".ci/run"], env=self.environment, capture_output=True, text=True)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-            self.assertRegex(done.stdout, r"(?s)this was test\n.*\d+ s +Linting\n.*\d+ s +Total")
+            self.assertRegex(done.stdout, r"(?s)this was test --slow\n.*\d+ s +Linting\n.*\d+ s +Total")
 
 
 if __name__ == "__main__":
