@@ -9,8 +9,6 @@ set(modules
   vivarium)
 if(VIV_LIBRARY_ONLY)
   list(FILTER modules EXCLUDE REGEX "^(znodes|tools|simulation)/|/launch$")
-elseif(VIV_DECODERS_ONLY)
-  list(FILTER modules INCLUDE REGEX "^(common|protocol)/|/(acts|formats|codecs|summary|ensemble|sim)$")
 endif()
 foreach(module IN LISTS modules)
   add_subdirectory(${module})

@@ -59,11 +59,6 @@ else()
   set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
   set(CPACK_DEBIAN_PACKAGE_SECTION database)
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-  # The scan misses the libraries that viv loads at run time. The console links all of them except libedit.
-  set(CPACK_DEBIAN_PACKAGE_DEPENDS libedit2)
-  if(NOT TARGET vivarium)
-    string(APPEND CPACK_DEBIAN_PACKAGE_DEPENDS ", libsqlite3-0, libssl3, libyaml-0-2")
-  endif()
   set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libgssapi-krb5-2, openssh-client, qt6-translations-l10n, qt6-svg-plugins") # the last from Debian 13 on
   set(CPACK_DEBIAN_PACKAGE_SUGGESTS "fonts-noto-cjk, gnome-keyring, krb5-user")
   set(scripts postinst prerm postrm)

@@ -1,17 +1,14 @@
-# One test program per module; the folders mirror core/, ui/ and app/. The tests of the decoders stand in fuzz/.
+# One test program for each module. The folders mirror core/, ui/ and app/, and fuzz/ has the tests of the decoders.
+#
+# CTest labels divide the tests into three tiers:
+#   (neither)  ./test runs them.
+#   slow       ./test --slow, and therefore .ci/run, runs them too.
+#   release    Only ./test --all runs them. They build packages, or the library from its sources.
 include(GoogleTest)
-
-zk_precompiled(zk_test_pch HEADERS <gtest/gtest.h> <future> <random> <thread> EXTERNAL GTest::gtest)
-zk_quick_build(zk_test_pch)
-
-if(VIV_DECODERS_ONLY)
-  add_subdirectory(fuzz)
-  return()
-endif()
 
 set(patterns core/*/CMakeLists.txt core/*/*/CMakeLists.txt app/*/CMakeLists.txt interop/CMakeLists.txt fuzz/CMakeLists.txt
     player/CMakeLists.txt tidy/CMakeLists.txt windows/CMakeLists.txt library/CMakeLists.txt installers/CMakeLists.txt setup/CMakeLists.txt
-    manual/CMakeLists.txt toolchains/CMakeLists.txt)
+    manual/CMakeLists.txt)
 if(WIN32) # the programs themselves are tried there by Linux's clients, in windows/
   set(patterns core/*/CMakeLists.txt core/*/*/CMakeLists.txt windows/CMakeLists.txt)
 endif()

@@ -5,7 +5,6 @@
 #include "viv/common/terminal.h"
 #include "viv/completion/completion.h"
 #include "viv/container/entry_point.h"
-#include "viv/libraries/libraries.h"
 #include "viv/shell/shell_options.h"
 
 #include "launch/serve_for_parent.h"
@@ -54,16 +53,7 @@ int main(int count, char** arguments) {
     if (count > 2 && arguments[1] == std::string_view("container-entry-point"))
         return zk::viv::container::runEntryPoint(arguments + 2);
     zk::net::raiseOpenFileLimit();
-    // A server skips the libraries, options and code of the other commands, which would stay in its memory.
-    const bool isServer = count > 1 && arguments[1] == std::string_view("server");
-    try {
-        isServer ? zk::viv::checkLibraries() : zk::viv::loadLibraries();
-    } catch (const std::exception& error) {
-        std::cerr << "viv: " << error.what() << "\n";
-        return 127; // The system's loader uses this status for a missing library.
-    }
-    if (!isServer)
-        if (const auto status = zk::launch::serveForParent(count, arguments)) return *status;
+    if (const auto status = zk::launch::serveForParent(count, arguments)) return *status;
     zk::viv::printUtf8();
     CLI::App program("viv: ZooKeeper servers, ensembles and a shell, without a JVM", "viv");
     program.set_version_flag("--version", std::string("viv ") + VIV_VERSION);
@@ -72,20 +62,18 @@ int main(int count, char** arguments) {
     program.failure_message(faultText);
     zk::viv::Action chosen;
     zk::viv::addServerCommand(program, chosen);
-    if (!isServer) {
-        zk::viv::addShellCommand(program, chosen);
-        zk::viv::addHealthCommand(program, chosen);
-        zk::viv::addInspectCommand(program, chosen);
-        zk::viv::addEnsembleCommand(program, chosen, {arguments + 1, arguments + count});
-        zk::viv::addBenchCommand(program, chosen);
-        zk::viv::addSimulateCommand(program, chosen);
-        zk::viv::addLessonCommand(program, chosen);
-        zk::viv::addCompleteCommand(program, chosen);
-    }
+    zk::viv::addShellCommand(program, chosen);
+    zk::viv::addHealthCommand(program, chosen);
+    zk::viv::addInspectCommand(program, chosen);
+    zk::viv::addEnsembleCommand(program, chosen, {arguments + 1, arguments + count});
+    zk::viv::addBenchCommand(program, chosen);
+    zk::viv::addSimulateCommand(program, chosen);
+    zk::viv::addLessonCommand(program, chosen);
+    zk::viv::addCompleteCommand(program, chosen);
     program.footer(kFooter); // Set last, so that the subcommands do not inherit it.
     try {
         std::vector<std::string> words(arguments + 1, arguments + count);
-        if (!isServer) words = zk::viv::withLongHealthOptions(zk::viv::withLongOptions(words));
+        words = zk::viv::withLongHealthOptions(zk::viv::withLongOptions(words));
         program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
     } catch (const CLI::ParseError& error) {
         return program.exit(error) == 0 ? 0 : 2;

@@ -17,15 +17,12 @@ set_property(GLOBAL PROPERTY viv_collect_texts ${collect_texts})
 add_custom_target(translations WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM COMMAND ${collect_texts} ${catalogue}
   COMMAND ${collect_texts} ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_en.ts -pluralonly)
 
-add_library(vivarium_console OBJECT background_labs.cpp console.cpp console_window.cpp home.cpp lab_desk.cpp language.cpp
+zk_glob(headers *.h)
+add_library(vivarium_console OBJECT ${headers} background_labs.cpp console.cpp console_window.cpp home.cpp lab_desk.cpp language.cpp
             open_labs.cpp open_sessions.cpp previous_tabs.cpp production_check.cpp shutdown.cpp stored_histories.cpp)
+set_target_properties(vivarium_console PROPERTIES AUTOMOC ON)
 zk_resources(vivarium_console ${CMAKE_CURRENT_BINARY_DIR}/translations.qrc)
-zk_moc(vivarium_console *.h)
 target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 
 zk_program(vivarium SOURCES export_command.cpp main.cpp DEPENDS examine launch monitor sim views EXTERNAL vivarium_console)
-zk_quick_build(vivarium_console)
-foreach(target vivarium_console vivarium)
-  target_precompile_headers(${target} REUSE_FROM zk_widgets_pch)
-endforeach()

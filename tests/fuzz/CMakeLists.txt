@@ -1,5 +1,5 @@
-# The decoders under any bytes. With the preset fuzz: one libFuzzer program a target, fuzz_NAME. In every build: fuzz_test,
-# which replays the corpora; the test asan.decoders runs the sanitizers' build of it.
+# Tests of the decoders with arbitrary bytes. The preset fuzz builds one libFuzzer program, fuzz_NAME, for each target.
+# Other builds have fuzz_test, which replays the corpora. ./test --slow runs it with sanitizers too.
 set(sources targets.cpp record_targets.cpp election_targets.cpp storage_targets.cpp tree_targets.cpp text_targets.cpp
     session_targets.cpp control_targets.cpp zab_targets.cpp node_targets.cpp security_targets.cpp export_targets.cpp
     value_targets.cpp
@@ -31,10 +31,4 @@ if(VIV_FUZZ)
 else()
   zk_test(fuzz SOURCES fuzz_test.cpp ${sources} DEPENDS ${modules})
   target_include_directories(fuzz_test PRIVATE ${PROJECT_SOURCE_DIR}/core/tools)
-  set(sanitized ${PROJECT_SOURCE_DIR}/build/asan-decoders/bin/fuzz_test)
-  if(EXISTS ${PROJECT_SOURCE_DIR}/build/asan-decoders/CMakeCache.txt AND NOT VIV_DECODERS_ONLY)
-    add_test(NAME asan.decoders COMMAND ${sanitized} --gtest_brief=1)
-    # Recording the stack of every allocation is slow. Run the program directly to get those stacks in a report.
-    set_tests_properties(asan.decoders PROPERTIES LABELS fuzz TIMEOUT 900 COST 100 ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2)
-  endif()
 endif()

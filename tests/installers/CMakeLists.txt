@@ -5,7 +5,7 @@ endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 function(test_with_viv label name)
   add_test(NAME ${label}.${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
-  set_tests_properties(${label}.${name} PROPERTIES LABELS ${label} TIMEOUT 600 SKIP_RETURN_CODE 77
+  set_tests_properties(${label}.${name} PROPERTIES LABELS "${label};slow" TIMEOUT 600 SKIP_RETURN_CODE 77
     ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
 endfunction()
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
@@ -49,4 +49,4 @@ test_package(DEB installed)
 test_package(TGZ archive)
 test_package(TGZ moved)
 set_tests_properties(package.DEB package.content package.installed package.TGZ package.archive package.moved
-  PROPERTIES LABELS package TIMEOUT 600 COST 100)
+  PROPERTIES LABELS "package;release" TIMEOUT 600 COST 100)

@@ -43,7 +43,7 @@ endif()
 set(ports 20200)
 function(interop_test name suite)
   add_test(NAME interop.${name} COMMAND ${INTEROP_PYTHON} -W ignore ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
-  set_tests_properties(interop.${name} PROPERTIES LABELS interop TIMEOUT 1200 COST 100 # the longest ones begin first
+  set_tests_properties(interop.${name} PROPERTIES LABELS "interop;slow" TIMEOUT 1200 COST 100 # the longest ones begin first
     ENVIRONMENT "INTEROP_PORTS=${ports};${window_test}VIV=$<TARGET_FILE:viv>;C_CLIENT=$<TARGET_FILE:c_client>;C_RECIPES=$<TARGET_FILE:c_recipes>;RECIPES_CLIENT=$<TARGET_FILE:recipes_client>;NODE_FOLDER=${CMAKE_CURRENT_BINARY_DIR}/node;PYTHONDONTWRITEBYTECODE=1;${ARGN}")
   math(EXPR ports "${ports} + 300") # PORTS in peers.py
   if(ports GREATER 32768)
@@ -55,5 +55,6 @@ foreach(suite IN LISTS suites)
   interop_test(${suite} ${suite})
 endforeach()
 interop_test(recipes_on_apache recipes INTEROP_SERVERS=apache) # our library's recipes, on servers that are not ours
+set_tests_properties(interop.kazoo interop.java_client interop.mixed PROPERTIES LABELS interop) # ./test runs these.
 set_tests_properties(interop.node interop.names PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(interop.crowd PROPERTIES RUN_SERIAL ON) # ten thousand connections take the whole machine

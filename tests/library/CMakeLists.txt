@@ -7,9 +7,10 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 foreach(way installed fetched)
   add_test(NAME library.${way} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py ${way}
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
-  set_tests_properties(library.${way} PROPERTIES LABELS library TIMEOUT 1200 COST 100
+  set_tests_properties(library.${way} PROPERTIES LABELS "library;slow" TIMEOUT 1200 COST 100
     ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER};PYTHONDONTWRITEBYTECODE=1")
 endforeach()
+set_tests_properties(library.fetched PROPERTIES LABELS "library;release")
 
 # Runs the examples of testing.md. Those for pytest and JUnit use Debian's packages, as the interop tests do.
 set(frameworks googletest)
@@ -19,6 +20,6 @@ endif()
 foreach(framework IN LISTS frameworks)
   add_test(NAME library.${framework} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/testing_test.py ${framework}
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
-  set_tests_properties(library.${framework} PROPERTIES LABELS library TIMEOUT 300 COST 20
+  set_tests_properties(library.${framework} PROPERTIES LABELS "library;slow" TIMEOUT 300 COST 20
     ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER};PYTHONDONTWRITEBYTECODE=1")
 endforeach()

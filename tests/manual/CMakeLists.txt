@@ -6,7 +6,7 @@ add_test(NAME manual.runner COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE
 add_test(NAME manual.json COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/json_test.py
          ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:viv>)
 set_tests_properties(manual.examples manual.runner manual.json PROPERTIES LABELS manual TIMEOUT 900 RESOURCE_LOCK usual_ports)
-set_tests_properties(manual.examples PROPERTIES COST 60)
+set_tests_properties(manual.examples PROPERTIES COST 60 LABELS "manual;slow")
 if(VIV_GUI) # The reference includes the console's options.
   add_test(NAME manual.GeneratedReference COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli_reference.py
            ${PROJECT_SOURCE_DIR} $<TARGET_FILE_DIR:viv>)

@@ -117,7 +117,7 @@ class Packages(unittest.TestCase):
     def test_the_other_lists_name_what_cmake_looks_for(self):
         brew = set((LISTS / "brew.txt").read_text().split())
         looked_for = set()
-        for file in [ROOT / "installers/dependencies.cmake", *ROOT.glob("[!b]*/**/CMakeLists.txt")]:
+        for file in [ROOT / "installers/cmake/dependencies.cmake", *ROOT.glob("[!b]*/**/CMakeLists.txt")]:
             text = file.read_text()
             looked_for |= set(re.findall(r"find_package\((\w+)", text))
             looked_for |= set(re.findall(r"find_library\(\w+ (?:NAMES )?(\w+)", text))

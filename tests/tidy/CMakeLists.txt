@@ -10,9 +10,8 @@ add_test(NAME tidy.tree COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR
          ${CMAKE_BINARY_DIR}/modules.txt)
 add_test(NAME tidy.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/tidy_test.py ${PROJECT_SOURCE_DIR})
 add_test(NAME tidy.documents COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/documents.py ${PROJECT_SOURCE_DIR})
-add_test(NAME tidy.slow_checks COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/slow_checks_test.py)
 add_test(NAME tidy.failures COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/failures_test.py)
-set_tests_properties(tidy.tree tidy.rules tidy.documents tidy.slow_checks tidy.failures PROPERTIES LABELS tidy TIMEOUT 120)
+set_tests_properties(tidy.tree tidy.rules tidy.documents tidy.failures PROPERTIES LABELS tidy TIMEOUT 120)
 if(VIV_GUI) # whose build has found lupdate
   add_test(NAME tidy.translations COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/translations.py
            ${PROJECT_SOURCE_DIR} ${LUPDATE})
@@ -36,5 +35,5 @@ find_program(ESLINT eslint)
 find_program(TSC tsc)
 if(CLANG_TIDY AND MYPY AND FLAKE8 AND SHELLCHECK AND ESLINT AND TSC)
   add_test(NAME tidy.lint COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py ${PROJECT_SOURCE_DIR})
-  set_tests_properties(tidy.lint PROPERTIES LABELS tidy TIMEOUT 600 COST 100)
+  set_tests_properties(tidy.lint PROPERTIES LABELS "tidy;slow" TIMEOUT 600)
 endif()

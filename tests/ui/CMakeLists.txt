@@ -8,17 +8,11 @@ zk_glob(classroom classroom/views/*.cpp)
 list(REMOVE_ITEM views ${classroom})
 
 add_library(ui_test_support STATIC support/fakes.cpp support/fakes_ensemble.cpp support/main.cpp)
-target_link_libraries(ui_test_support PUBLIC zk::bridge Qt6::Widgets Qt6::Test GTest::gtest)
-zk_quick_build(ui_test_support)
-zk_precompiled(zk_ui_test_pch EXTERNAL zk::bridge Qt6::Widgets Qt6::Test GTest::gtest
-  HEADERS <gtest/gtest.h> <QApplication> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPushButton> <QSignalSpy> <QTest>
-          <ensemble/ensemble.h>)
-zk_quick_build(zk_ui_test_pch)
-target_precompile_headers(ui_test_support REUSE_FROM zk_ui_test_pch)
+target_link_libraries(ui_test_support PUBLIC zk_options zk::bridge Qt6::Widgets Qt6::Test GTest::gtest)
 
 zk_test(bridge SOURCES ${bridge} DEPENDS bridge EXTERNAL ui_test_support)
 zk_test(models SOURCES ${models} DEPENDS local models sim EXTERNAL ui_test_support)
-zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support)
+zk_test(classroom SOURCES ${classroom} DEPENDS views sim EXTERNAL ui_test_support SLOW Screens/*)
 # The layout of slides is checked in both languages.
 set(chinese ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)
 add_custom_command(OUTPUT zh_CN.qm COMMAND ${LRELEASE} -silent ${chinese} -qm zh_CN.qm DEPENDS ${chinese} VERBATIM)
@@ -40,7 +34,8 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
 endif()
 
 zk_glob(screens screens/*.cpp)
-zk_test(screens SOURCES ${screens} DEPENDS examine local monitor sim views EXTERNAL vivarium_console ui_test_support)
+zk_test(screens SOURCES ${screens} DEPENDS examine local monitor sim views EXTERNAL vivarium_console ui_test_support
+  SLOW All/*Pictures.*)
 # Pictures of every screen in every theme, with a page that shows them side by side.
 add_custom_target(pictures
   COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_BINARY_DIR}/pictures

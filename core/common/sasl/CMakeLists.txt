@@ -1,4 +1,4 @@
-# The system's Kerberos library is loaded at run time, so neither its headers nor its libraries are needed here.
+# The system's Kerberos library is loaded at run time, so it is not linked.
 if(WIN32)
   set(of_system kerberos_windows.cpp)
 elseif(APPLE)
@@ -11,6 +11,9 @@ zk_module(sasl
           mechanism.cpp rule_pattern.cpp ${of_system}
   DEPENDS base
   EXTERNAL ${CMAKE_DL_LIBS})
+if(KERBEROS_INCLUDE)
+  target_include_directories(zk_sasl SYSTEM PRIVATE ${KERBEROS_INCLUDE})
+endif()
 # The macros of Boost.Regex and of Windows must not reach the other files.
 set_source_files_properties(rule_pattern.cpp kerberos_windows.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(WIN32)

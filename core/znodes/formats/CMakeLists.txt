@@ -1,11 +1,7 @@
 # File and value formats that the console and the command line share.
-set(sources branch_file.cpp branch_json.cpp branch_lines.cpp branch_writer.cpp branch_zkui.cpp branch_zoonavigator.cpp
-    folder_reader.cpp folder_writer.cpp json_merge.cpp json_stream.cpp packing.cpp space_file.cpp znode_text.cpp)
-if(VIV_DECODERS_ONLY)
-  list(REMOVE_ITEM sources branch_writer.cpp folder_reader.cpp folder_writer.cpp json_merge.cpp space_file.cpp) # No fuzz target uses them.
-endif()
 zk_module(formats
-  SOURCES ${sources}
+  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp branch_writer.cpp branch_zkui.cpp branch_zoonavigator.cpp
+          folder_reader.cpp folder_writer.cpp json_merge.cpp json_stream.cpp packing.cpp space_file.cpp znode_text.cpp
   DEPENDS acts storage
   EXTERNAL Boost::json fmt::fmt)
 if(TARGET Snappy::snappy)

@@ -156,7 +156,7 @@ void WriteTimeline::updateMarkers() {
 
 std::vector<WriteTimeline::Tick> WriteTimeline::ticks(int count) const {
     constexpr std::int64_t kSecond = 1000, kMinute = 60 * kSecond, kHour = 60 * kMinute, kDay = 24 * kHour;
-    constexpr std::int64_t kSteps[] = {
+    constexpr std::int64_t kTickSteps[] = {
         1,         5,           10,          50,           100,          200,
         500,       kSecond,     2 * kSecond, 5 * kSecond,  15 * kSecond, 30 * kSecond,
         kMinute,   2 * kMinute, 5 * kMinute, 15 * kMinute, 30 * kMinute, kHour,
@@ -164,8 +164,8 @@ std::vector<WriteTimeline::Tick> WriteTimeline::ticks(int count) const {
     std::vector<Tick> all;
     if (!hasRange()) return all;
     const std::int64_t least = (range_.to - range_.from) / std::max(count, 1);
-    const auto* const fitting = std::ranges::upper_bound(kSteps, least);
-    const std::int64_t step = fitting != std::end(kSteps) ? *fitting : (least / kDay + 1) * kDay;
+    const auto* const fitting = std::ranges::upper_bound(kTickSteps, least);
+    const std::int64_t step = fitting != std::end(kTickSteps) ? *fitting : (least / kDay + 1) * kDay;
     const char* const format = step >= kDay      ? "yyyy-MM-dd"
                                : step >= kMinute ? "ddd HH:mm"
                                : step >= kSecond ? "HH:mm:ss"

@@ -1,6 +1,6 @@
 # Runs the program MOC on each of the HEADERS that declares a QObject, and writes all the generated code to OUTPUT.
-# Unlike CMake's AUTOMOC, it passes no include directories. moc therefore does not parse the system's headers for every class,
-# which takes a hundred times as long as the class itself. As a result, moc does not expand macros from other headers.
+# build_speed.cmake runs this script for VIV_QUICK_BUILD. Unlike AUTOMOC, it passes no include directories, so moc does not parse
+# the system's headers again for every class. As a result, moc does not expand macros from other headers.
 set(all "")
 foreach(header IN LISTS HEADERS)
   file(STRINGS ${header} declares REGEX "Q_OBJECT|Q_GADGET|Q_NAMESPACE" LIMIT_COUNT 1)
