@@ -109,7 +109,10 @@ void SubtreeRun::whenSettled(std::function<void()> then) const {
     using Stage = acts::Subtree::Stage;
     subtree_->stop(client_); // This has no effect unless the task has been stopped.
     const Stage stage = subtree_->report().stage;
-    if (stage != Stage::Counting && stage != Stage::Working) return then();
+    if (stage != Stage::Counting && stage != Stage::Working) {
+        subtree_->giveUp(); // The command ends now, so it cannot verify lost writes later.
+        return then();
+    }
     // Responses arrive in order, so this checks the stage again once per round trip.
     client_.exists("/", nullptr, [run = *this, then = std::move(then)](const auto& stat) {
         if (!stat && (client::is(stat.error(), jute::ErrorCode::SessionExpired) ||

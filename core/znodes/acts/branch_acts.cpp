@@ -57,7 +57,7 @@ struct Replacing : std::enable_shared_from_this<Replacing> {
         client.setAcl(wanted.path, wanted.acl, before.stat.aversion,
                       [self = shared_from_this(), written](const Result<Stat>& stat) {
                           if (stat) {
-                              self->before.stat = *stat;
+                              self->before.stat.aversion = stat->aversion;
                               return self->end({}, true);
                           }
                           const bool doubtful = isInDoubt(stat.error());
@@ -71,39 +71,11 @@ struct Replacing : std::enable_shared_from_this<Replacing> {
     }
 };
 
-// Returns true if the znode has not changed since it had the stat `left`, except by a write of `wanted`.
-bool isPartlyReplaced(const Image& now, const Stat& left, const Image& wanted) {
-    const Stat& stat = now.stat;
-    return stat.czxid == left.czxid &&
-           (stat.version == left.version ||
-            (stat.version == left.version + 1 && now.bytes == wanted.bytes)) &&
-           (stat.aversion == left.aversion ||
-            (stat.aversion == left.aversion + 1 && looksLikeAcl(now.acl, wanted.acl)));
-}
-
 // If `wanted` has no ACL, the znode keeps its own.
 void replace(Client& client, const Image& wanted, const Stat& left, const Subtree::Found& one,
              const std::shared_ptr<Kept>& kept, const Callback<void>& done) {
-    const auto needsTemporaryAcl = [](const Subtree::Found& found, const Image& from, const Image& to) {
-        return found.grantee && from.bytes != to.bytes && !looksLikeAcl(from.acl, to.acl);
-    };
-    if (const Image* pending = kept->pending(wanted.path);
-        pending && needsTemporaryAcl(one, *pending, wanted))
-        return replaceWithTemporaryAcl(client, wanted, {wanted.path, pending->bytes, pending->acl, left}, one,
-                                       kept, done);
-    client.sync(wanted.path, [](const auto&) {}); // The server that responds may lag behind the leader.
-    readImage(client, wanted.path, [=, &client](Result<Image> now) {
+    readAsLeft(client, wanted.path, left, [=, &client](Result<Image> now) {
         if (!now) return done(now.error());
-        if (one.losses > 0 ? !isPartlyReplaced(*now, left, wanted) : !isUnchanged(now->stat, left)) {
-            // If exactly one other write has followed the plan, the lost one cannot have been applied.
-            const bool overwrittenOnce =
-                now->stat.czxid == left.czxid &&
-                now->stat.version + now->stat.aversion == left.version + left.aversion + 1;
-            kept->dropDoubtful(wanted.path);
-            return done(one.inDoubt && !overwrittenOnce ? unverifiableWrite() : changedSince());
-        }
-        if (isUnchanged(now->stat, left)) kept->dropDoubtful(wanted.path);
-        if (kept->pending(wanted.path) != nullptr) kept->add({wanted.path, {}, {}, now->stat}, true);
         Image complete = wanted;
         if (!changesAcl(now->acl, wanted.acl)) complete.acl = now->acl;
         if (complete.acl != now->acl && hidesAcl(*now))
@@ -111,7 +83,7 @@ void replace(Client& client, const Image& wanted, const Stat& left, const Subtre
                 refusal(ErrorCode::NoAuth,
                         Core::tr("the server hides part of its ACL from this connection, so the change could "
                                  "not be undone later. Authenticate as a user with the admin permission.")));
-        if (needsTemporaryAcl(one, *now, complete))
+        if (one.grantee && now->bytes != complete.bytes && !looksLikeAcl(now->acl, complete.acl))
             return replaceWithTemporaryAcl(client, complete, std::move(*now), one, kept, done);
         std::make_shared<Replacing>(client, std::move(complete), std::move(*now), kept, done)->begin();
     });
@@ -142,7 +114,7 @@ void takeAway(Client& client, const std::string& path, const Stat& left, const s
             done(gone);
         });
     };
-    readAsLeft(client, path, left, unlessDeletedEarlier(client, path, kept, done, remove));
+    readAsLeft(client, path, left, remove);
 }
 
 // Detects a copy onto itself. The zxids and times alone also match for znodes of one multi, and in a cloned

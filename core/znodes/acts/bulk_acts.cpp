@@ -39,12 +39,12 @@ void deleteKept(Client& client, const Found& one, const std::shared_ptr<Kept>& k
         const auto image = std::make_shared<Image>(std::move(*read));
         kept->announce({image->path, image->bytes, image->acl, image->stat, true});
         client.remove(image->path, image->stat.version, [image, kept, done, size](const auto& gone) {
-            if (!gone) kept->bytes -= size; // A retry counts it again.
+            if (!gone) kept->bytes -= size;
             if (gone || isInDoubt(gone.error())) kept->add(std::move(*image), !gone);
             done(unlessGone(gone));
         });
     };
-    readBefore(client, one, unlessDeletedEarlier(client, one.path, kept, done, remove));
+    readBefore(client, one, remove);
 }
 
 // Over the ACL that is there, where that passes the test.
@@ -54,10 +54,6 @@ void giveAcl(Client& client, const std::string& path, const std::vector<Acl>& ac
     client.getAcl(path, [=, &client](const Result<client::AclAndStat>& read) {
         if (!read) return done(read.error());
         if (read->acl == acl) return done({});
-        if (const Image* lost = kept ? kept->pending(path) : nullptr) {
-            if (read->stat.aversion == lost->stat.aversion && looksLikeAcl(read->acl, acl)) return done({});
-            if (read->stat.aversion < lost->stat.aversion) kept->dropDoubtful(path);
-        }
         if (!test(read->stat)) return done(changedSince());
         Image before{path, {}, read->acl, read->stat};
         if (kept && kept->atMost - kept->bytes < before.size())
@@ -68,7 +64,7 @@ void giveAcl(Client& client, const std::string& path, const std::vector<Acl>& ac
         client.setAcl(path, acl, read->stat.aversion, [kept, done, before](const Result<Stat>& stat) mutable {
             const std::size_t size = before.size();
             ++before.stat.aversion; // what it is where the answer was lost
-            if (stat) before.stat = *stat;
+            if (stat) before.stat.aversion = stat->aversion;
             if (kept && (stat || isInDoubt(stat.error())))
                 kept->add(std::move(before), !stat);
             else if (kept)
@@ -94,58 +90,16 @@ void Kept::add(Image image, bool inDoubt) {
     if (!inDoubt) doubtful_.erase(known);
 }
 
-void Kept::dropDoubtful(const std::string& path) {
-    const auto dropped = doubtful_.extract(path);
-    if (!dropped) return;
-    images.erase(images.begin() + static_cast<std::ptrdiff_t>(dropped.mapped()));
-    for (auto& [other, index] : doubtful_)
-        if (index > dropped.mapped()) --index;
-}
-
 const Image* Kept::pending(const std::string& path) const {
     const auto known = doubtful_.find(path);
     return known == doubtful_.end() ? nullptr : &images[known->second];
 }
 
-Callback<Image> unlessDeletedEarlier(Client& client, const std::string& path,
-                                     const std::shared_ptr<Kept>& kept, const Callback<void>& done,
-                                     Callback<Image> proceed) {
-    const Image* const lost = kept->pending(path);
-    if (lost == nullptr) return proceed;
-    // The read does not wait for this response, so that the deletions keep their order.
-    const auto deleted = std::make_shared<bool>(false);
-    client.exists(path, nullptr, [path, kept, deleted, was = lost->stat](const auto& now) {
-        if (!now) return;
-        *deleted = !*now || (*now)->czxid != was.czxid;
-        if (!*deleted) return kept->dropDoubtful(path);
-        kept->add({path, {}, {}, was});
-    });
-    return [deleted, done, proceed = std::move(proceed)](Result<Image> read) {
-        if (*deleted) return done({});
-        proceed(std::move(read));
-    };
-}
-
 void createKept(Client& client, const Image& wanted, const Found& one, const std::shared_ptr<Kept>& kept,
                 const Callback<void>& done) {
     if (one.grantee) return createWithTemporaryAcl(client, wanted, one, kept, done);
-    const bool mayExist = one.losses > 0 && one.obstacle == Obstacle::None;
     kept->announce({wanted.path, {}, {}, {}});
-    const auto recognise = [&client, path = wanted.path, sent = mayExist ? wanted : Image(), kept,
-                            done](const Error& refused) {
-        client.sync(path, [](const auto&) {}); // The server that responds may lag behind the leader.
-        readImage(client, path, [=](const Result<Image>& now) {
-            if (!now && is(now.error(), ErrorCode::NoNode)) return done(refused);
-            if (!now && (isInDoubt(now.error()) || is(now.error(), ErrorCode::SessionExpired)))
-                return done(now.error());
-            if (!now || now->stat.version != 0 || now->stat.aversion != 0) return done(unverifiableWrite());
-            if (now->bytes != sent.bytes || !looksLikeAcl(now->acl, sent.acl)) return done(refused);
-            kept->add({path, {}, {}, now->stat});
-            done({});
-        });
-    };
     client::create(client, creationOf(wanted), [=](const Result<client::Created>& made) {
-        if (!made && mayExist && !isInDoubt(made.error())) return recognise(made.error());
         if (!made) return done(made.error());
         kept->add({made->path, {}, {}, made->stat});
         done({});

@@ -31,11 +31,10 @@ struct Kept {
     void announce(const Image& before) const {
         if (beforeChange) beforeChange(before);
     }
-    // Adds an image. `inDoubt` means that the response was lost. If such an image of the same znode was added
-    // before, that one is kept, because it shows the original state, and only its stat is updated.
+    // Adds an image. `inDoubt` means that the result of the write is unknown, or that the znode has a
+    // temporary ACL. If such an image of the same znode was added before, that one is kept, because it shows
+    // the original state, and only its stat is updated.
     void add(Image image, bool inDoubt = false);
-    // Removes a znode's image if it is in doubt. Call this when the change turns out not to have happened.
-    void dropDoubtful(const std::string& path);
     // Returns a znode's image if it is in doubt or the znode still has a temporary ACL, and otherwise null.
     const Image* pending(const std::string& path) const;
 
@@ -43,18 +42,9 @@ struct Kept {
     std::map<std::string, std::size_t> doubtful_; // The indices of the pending images.
 };
 
-// Runs the current pass of a znode's creation, and adds the znode to `kept` as one that was absent. If an
-// earlier attempt lost its response, an unmodified znode with the same value and ACL counts as success.
+// Runs the current pass of a znode's creation, and adds the znode to `kept` as one that was absent.
 void createKept(client::Client& client, const Image& wanted, const Subtree::Found& one,
                 const std::shared_ptr<Kept>& kept, const client::Callback<void>& done);
-
-// Returns the callback for the read that precedes a deletion, which must be sent next. If an earlier attempt
-// lost its response and the znode has been deleted, it confirms the image in `kept` and calls `done`.
-// Otherwise it calls `proceed`.
-client::Callback<Image> unlessDeletedEarlier(client::Client& client, const std::string& path,
-                                             const std::shared_ptr<Kept>& kept,
-                                             const client::Callback<void>& done,
-                                             client::Callback<Image> proceed);
 
 // A znode as it is now. An error where it is not the one that was counted, in that
 // version, or where it could not be put back as it was.

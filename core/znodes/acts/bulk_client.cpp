@@ -23,7 +23,10 @@ BulkRequest writeRequest(std::string path, const Buffer& data, const std::vector
     std::size_t bytes = kHeaderBytes + path.size() + (data ? data->size() : 0);
     for (const jute::Acl& entry : acl)
         bytes += kEntryBytes + entry.id.scheme.size() + entry.id.id.size();
-    return {RequestKind::Write, std::move(path), {1, bytes}};
+    return {.kind = RequestKind::Write,
+            .path = std::move(path),
+            .load = {1, bytes},
+            .valueBytes = data ? data->size() : 0};
 }
 
 std::ptrdiff_t levelOfPath(const std::string& path) {
@@ -55,14 +58,16 @@ void BulkClient::submit(BulkRequest request, Callback<T> done, Send send) {
     enqueue(std::move(request));
 }
 
+void BulkClient::attach(Client& client, std::shared_ptr<const LinkBudget> budget) {
+    client_ = &client;
+    budget_ = std::move(budget);
+}
+
 void BulkClient::complete(const BulkRequest& request, Result<BulkResponse> result) {
     if (result && std::holds_alternative<client::Children>(*result)) {
         std::size_t& estimate = listBytes_[levelOfPath(request.path)];
         estimate = std::max(estimate / 2, actualBytes(request, *result));
     }
-    if (!result && request.kind == RequestKind::Write &&
-        client::is(result.error(), jute::ErrorCode::ConnectionLoss))
-        lostWrites_.insert(request.path);
     request.done(std::move(result));
 }
 
@@ -106,7 +111,10 @@ void BulkClient::setData(std::string path, Buffer data, std::int32_t version, Ca
 
 void BulkClient::setAcl(std::string path, std::vector<jute::Acl> acl, std::int32_t version,
                         Callback<jute::Stat> done) {
-    submit(writeRequest(std::move(path), {}, acl), std::move(done),
+    BulkRequest request = writeRequest(path, {}, acl);
+    request.write = std::make_shared<const client::Op>(client::CheckOp{std::move(path), version});
+    request.acl = acl;
+    submit(std::move(request), std::move(done),
            [acl, version](Client& client, const std::string& at, auto then) {
                client.setAcl(at, acl, version, std::move(then));
            });
@@ -140,6 +148,11 @@ void BulkClient::expectValue(const std::string& path, std::int32_t bytes) {
         valueBytes_.erase(path);
     else
         valueBytes_[path] = bytes;
+}
+
+void BulkClient::expectAtLeast(const std::string& path, std::size_t bytes) {
+    std::int32_t& expected = valueBytes_[path];
+    expected = std::max(expected, static_cast<std::int32_t>(bytes));
 }
 
 void BulkClient::getData(std::string path, client::Watcher, Callback<client::Data> done) {

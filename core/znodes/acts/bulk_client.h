@@ -11,7 +11,6 @@
 #include "client/forwarding_client.h"
 
 #include <unordered_map>
-#include <unordered_set>
 
 namespace zk::acts {
 
@@ -20,10 +19,8 @@ class BulkClient : public client::ForwardingClient {
     // At most this many responses of unknown size are in flight. They are never part of a batch.
     static constexpr std::size_t kMaxUnknownSizes = 16;
 
-    BulkClient(client::Client& client, const LinkBudget& budget) : client_(client), budget_(budget) {}
-
     // Returns true if round trips, and not the server, limit the speed of requests that cannot be batched.
-    bool isLinkSlow() const { return budget_.isSlow(); }
+    bool isLinkSlow() const { return budget_->isSlow(); }
     // Reads a value whose size is known from a stat.
     void getValue(std::string path, std::int32_t bytes, client::Callback<client::Data> done);
     // Makes getData() assume this size for the znode. A negative size withdraws the assumption.
@@ -32,8 +29,6 @@ class BulkClient : public client::ForwardingClient {
     void getNames(std::string path, client::Callback<client::Children> done);
     // While an error is set, every new write fails with it and is not sent.
     void refuseWrites(std::optional<Error> error) { refusal_ = std::move(error); }
-    // Returns true if a write of this znode has failed with ConnectionLoss.
-    bool hasLostWrite(const std::string& path) const { return lostWrites_.contains(path); }
 
     void create(std::string path, Buffer data, std::vector<jute::Acl> acl, jute::CreateMode mode,
                 client::Callback<client::Created> done) override;
@@ -52,24 +47,28 @@ class BulkClient : public client::ForwardingClient {
     void sync(std::string path, client::Callback<void> done) override;
 
   protected:
+    // Sets the client that will send the requests, and the budget of its link.
+    void attach(client::Client& client, std::shared_ptr<const LinkBudget> budget);
+    // Like expectValue(), but keeps a larger size that is already assumed.
+    void expectAtLeast(const std::string& path, std::size_t bytes);
+    const std::optional<Error>& writeRefusal() const { return refusal_; }
     // Takes a request that is to be sent.
     virtual void enqueue(BulkRequest request) = 0;
     // Passes the final result of a request to its callback.
     void complete(const BulkRequest& request, Result<BulkResponse> result);
 
   private:
-    client::Client& target() const override { return client_; }
+    client::Client& target() const override { return *client_; }
     template <class T, class Send>
     void submit(BulkRequest request, client::Callback<T> done, Send send);
     void list(BulkRequest::Kind kind, std::string path, client::Callback<client::Children> done);
-    std::size_t unknownSize() const { return budget_.limit().bytes / kMaxUnknownSizes; }
+    std::size_t unknownSize() const { return budget_->limit().bytes / kMaxUnknownSizes; }
 
-    client::Client& client_;
-    const LinkBudget& budget_;
+    client::Client* client_ = nullptr;
+    std::shared_ptr<const LinkBudget> budget_;
     std::unordered_map<std::string, std::int32_t> valueBytes_;
     // Znodes at the same depth tend to be alike, so this holds the size of the recent lists for each depth.
     std::unordered_map<std::ptrdiff_t, std::size_t> listBytes_;
-    std::unordered_set<std::string> lostWrites_;
     std::optional<Error> refusal_;
 };
 

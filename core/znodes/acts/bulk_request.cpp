@@ -9,20 +9,17 @@ void sendAsMulti(client::Client& client, const BulkBatch& batch, client::Callbac
     std::vector<client::Op> ops;
     for (const BulkRequest& request : batch)
         ops.push_back(*request.write);
-    client.multi(std::move(ops), [&batch,
-                                  done = std::move(done)](Result<std::vector<client::OpOutcome>> outcomes) {
-        if (!outcomes) return done(outcomes.error());
-        BatchResults results;
-        for (client::OpOutcome& outcome : *outcomes) {
-            if (outcome.err != jute::ErrorCode::Ok)
-                return done(refusal(jute::ErrorCode::RuntimeInconsistency, {}));
-            if (!std::holds_alternative<client::CreateOp>(*batch[results.size()].write))
-                results.emplace_back(BulkResponse(std::in_place_type<jute::Stat>, outcome.stat));
-            else
-                results.emplace_back(BulkResponse(client::Created{std::move(outcome.path), outcome.stat}));
-        }
-        done(std::move(results));
-    });
+    client.multi(std::move(ops),
+                 [&batch, done = std::move(done)](Result<std::vector<client::OpOutcome>> outcomes) {
+                     if (!outcomes) return done(outcomes.error());
+                     BatchResults results;
+                     for (client::OpOutcome& outcome : *outcomes) {
+                         if (outcome.err != jute::ErrorCode::Ok)
+                             return done(refusal(jute::ErrorCode::RuntimeInconsistency, {}));
+                         results.emplace_back(responseToWrite(batch[results.size()], std::move(outcome)));
+                     }
+                     done(std::move(results));
+                 });
 }
 
 Result<BulkResponse> resultOfRead(const BulkRequest& request, client::ReadOutcome outcome) {
@@ -81,6 +78,12 @@ void sendBatch(client::Client& client, const BulkBatch& batch, client::Callback<
                    results.front() = std::move(response);
                    done(std::move(results));
                });
+}
+
+BulkResponse responseToWrite(const BulkRequest& request, client::OpOutcome outcome) {
+    if (std::holds_alternative<client::CreateOp>(*request.write))
+        return client::Created{std::move(outcome.path), outcome.stat};
+    return BulkResponse(std::in_place_type<jute::Stat>, outcome.stat);
 }
 
 LinkLoad loadOf(const BulkBatch& batch) {

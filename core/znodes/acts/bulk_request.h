@@ -21,8 +21,14 @@ struct BulkRequest {
     std::string path;
     LinkLoad load;
     bool batchable = false;
-    std::shared_ptr<const client::Op> write = {}; // A batchable write has its operation here.
-    int losses = 0; // The number of connections that were lost while it was in flight.
+    // The operation of a write, unless it is a multi. `write` and `acl` describe a setAcl as in LostWrite.
+    std::shared_ptr<const client::Op> write = {};
+    std::optional<std::vector<jute::Acl>> acl = {};
+    std::size_t valueBytes = 0; // The size of the value that it writes.
+    Zxid seen = {};             // The client's last zxid when the write was last sent.
+    SessionId session = 0;      // The session that last sent the write.
+    bool isLost = false;        // True if the write has lost its response, and has not been checked yet.
+    int losses = 0;             // The number of connections that were lost while it was in flight.
     // Sends the request by itself. It may be called more than once.
     std::function<void(client::Client&, const std::string& path, client::Callback<BulkResponse>)> send = {};
     client::Callback<BulkResponse> done = {};
@@ -41,6 +47,8 @@ BulkBatch takeBatch(std::deque<BulkRequest>& queue, bool combines);
 // Sends a batch, and calls back with one result for each request. The batch must exist until then. If one of
 // several writes fails, none is applied, and the batch fails with RuntimeInconsistency.
 void sendBatch(client::Client& client, const BulkBatch& batch, client::Callback<BatchResults> done);
+// Returns the response to a single write that had this outcome.
+BulkResponse responseToWrite(const BulkRequest& request, client::OpOutcome outcome);
 // Returns the estimated size of a batch.
 LinkLoad loadOf(const BulkBatch& batch);
 // Returns the size of a request that has received this response.

@@ -231,9 +231,9 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
         for (std::size_t at = 0; at < found_.size(); ++at) {
             const Image& image = images_[at];
             const bool writes = editOf(at) == Edit::Create || editOf(at) == Edit::Overwrite;
-            found_[at].oversized =
+            const bool oversized =
                 writes && image.bytes && exceedsDefaultLimit(image.path, image.bytes->size());
-            if (found_[at].oversized && ++count <= kListed)
+            if (oversized && ++count <= kListed)
                 notes_.details.push_back(Core::tr("Writing %1 will probably fail: %2", image.path,
                                                   oversizedValueText(image.bytes->size())));
         }

@@ -10,6 +10,11 @@
 namespace zk::acts {
 namespace {
 
+// The server replaces such an entry with the client's identities, so the ACL cannot be compared.
+bool hasAuthEntry(const std::vector<jute::Acl>& acl) {
+    return std::ranges::any_of(acl, [](const jute::Acl& entry) { return entry.id.scheme == "auth"; });
+}
+
 // Examines the operations one after the other. A multi is atomic, so one operation can decide for all.
 class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
   public:
@@ -25,20 +30,40 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
     }
 
   private:
-    // Returns a callback that passes the response to `then`, or null if the znode does not exist.
+    // Returns a callback that passes the response to `then`, or null if the znode does not exist. In a bulk
+    // operation, `denied` is called if the ACL does not allow the request.
     template <class Response>
-    client::Callback<Response> handle(std::function<void(const Response*)> then) {
-        return [self = shared_from_this(), then = std::move(then)](const Result<Response>& response) {
+    client::Callback<Response> handle(std::function<void(const Response*)> then,
+                                      std::function<void()> denied = {}) {
+        return [self = shared_from_this(), then = std::move(then),
+                denied = std::move(denied)](const Result<Response>& response) {
             if (response) return then(&*response);
             if (client::is(response.error(), jute::ErrorCode::NoNode)) return then(nullptr);
+            if (denied && self->write_.inBulk && client::is(response.error(), jute::ErrorCode::NoAuth))
+                return denied();
             self->fail(response.error());
         };
     }
-    void readStat(const std::string& path,
-                  const std::function<void(const std::optional<jute::Stat>&)>& then) {
-        client_.exists(path, {}, handle<std::optional<jute::Stat>>([then](const auto* stat) {
-                           then(stat != nullptr ? *stat : std::nullopt);
-                       }));
+    void readStat(const std::string& path, const std::function<void(const std::optional<jute::Stat>&)>& then,
+                  std::function<void()> denied = {}) {
+        const auto pass = [then](const auto* stat) { then(stat != nullptr ? *stat : std::nullopt); };
+        client_.exists(path, {}, handle<std::optional<jute::Stat>>(pass, std::move(denied)));
+    }
+    // Calls `then` with the znode's stat, or null if it does not exist, and with whether it has this value.
+    void compareValue(const std::string& path, const Buffer& value,
+                      const std::function<void(const jute::Stat* now, bool matches)>& then) {
+        const auto compareBytes = [&value, then](const client::Data* now) {
+            if (now == nullptr) return then(nullptr, false);
+            then(&now->stat, now->bytes == value);
+        };
+        const auto compareSize = [&value, then](const client::AclAndStat* now) {
+            if (now == nullptr) return then(nullptr, false);
+            then(&now->stat, static_cast<std::size_t>(now->stat.dataLength) == (value ? value->size() : 0));
+        };
+        // Unlike exists, getAcl returns the stat to a client that has only the admin permission.
+        client_.getData(path, {}, handle<client::Data>(compareBytes, [this, &path, compareSize] {
+                            client_.getAcl(path, handle<client::AclAndStat>(compareSize));
+                        }));
     }
     void fail(const Error& error) {
         const Sentence why = Core::tr("the connection was lost, and the check afterwards failed (%1). Check "
@@ -82,44 +107,66 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
         doubt(path, true);
     }
     void check(const client::SetDataOp& op) {
-        client_.getData(op.path, {}, handle<client::Data>([this, &op](const client::Data* now) {
-                            if (now == nullptr) return doubt(op.path, false);
-                            if (now->stat.mzxid <= write_.seen) return reject();
-                            judge(op.path, now->stat, now->stat.version, op.version, now->bytes == op.data);
-                        }));
+        compareValue(op.path, op.data, [this, &op](const jute::Stat* now, bool matches) {
+            if (now == nullptr) return doubt(op.path, false);
+            if (now->mzxid <= write_.seen) return reject();
+            judge(op.path, *now, now->version, op.version, matches);
+        });
     }
     void check(const client::CheckOp& op) {
         if (!write_.acl) return proceed(op.path, {});
-        client_.getAcl(op.path, handle<client::AclAndStat>([this, &op](const client::AclAndStat* now) {
-                           if (now == nullptr) return doubt(op.path, false);
-                           judge(op.path, now->stat, now->stat.aversion, op.version,
-                                 looksLikeAcl(now->acl, *write_.acl));
-                       }));
+        const auto compare = [this, &op](const client::AclAndStat* now) {
+            if (now == nullptr) return doubt(op.path, false);
+            const bool matches =
+                looksLikeAcl(now->acl, *write_.acl) || (write_.inBulk && hasAuthEntry(*write_.acl));
+            judge(op.path, now->stat, now->stat.aversion, op.version, matches);
+        };
+        const auto lockedOut = [this, &op] {
+            jute::Stat stat;
+            stat.aversion = op.version + 1;
+            confirm(op.path, stat);
+        };
+        client_.getAcl(op.path, handle<client::AclAndStat>(compare, lockedOut));
     }
     // A missing znode does not confirm the other operations of a multi, because anybody may have deleted it.
     void check(const client::DeleteOp& op) {
-        readStat(op.path, [this, &op](const std::optional<jute::Stat>& now) {
+        const auto compare = [this, &op](const std::optional<jute::Stat>& now) {
             if (now && now->czxid <= write_.seen) return reject();
             if (now) return doubt(op.path, true);
+            if (write_.inBulk) return proceed(op.path, {});
             checkParent(op.path, [this, &op](std::int32_t) { proceed(op.path, {}); });
-        });
+        };
+        // The znode exists. A deletion of any version can be repeated as safely as it was first sent.
+        const auto unreadable = [this, &op] {
+            if (op.version < 0) return reject();
+            doubt(op.path, true);
+        };
+        readStat(op.path, compare, unreadable);
     }
     void check(const client::CreateOp& op) {
         if (jute::isSequential(op.mode))
             return checkParent(op.path + "0",
                                [this, &op](std::int32_t children) { listSiblings(op, children); });
-        client_.getData(op.path, {}, handle<client::Data>([this, &op](const client::Data* now) {
-                            if (now == nullptr)
-                                return checkParent(op.path,
-                                                   [this, &op](std::int32_t) { doubt(op.path, false); });
-                            if (now->stat.czxid <= write_.seen) return reject();
-                            if (!isCreatedBy(op, *now)) return doubt(op.path, true);
-                            confirm(op.path, now->stat);
-                        }));
+        compareValue(op.path, op.data, [this, &op](const jute::Stat* now, bool matches) {
+            if (now == nullptr && write_.inBulk) return reject();
+            if (now == nullptr)
+                return checkParent(op.path, [this, &op](std::int32_t) { doubt(op.path, false); });
+            if (now->czxid <= write_.seen) return reject();
+            if (!matches || !isAsCreated(op, *now)) return doubt(op.path, true);
+            compareCreatedAcl(op, *now);
+        });
     }
-    bool isCreatedBy(const client::CreateOp& op, const client::Data& znode) const {
-        return znode.bytes == op.data && znode.stat.version == 0 &&
-               (!jute::isEphemeral(op.mode) || znode.stat.ephemeralOwner == write_.session);
+    // Another client may have created the znode with the same value.
+    void compareCreatedAcl(const client::CreateOp& op, const jute::Stat& stat) {
+        client_.getAcl(op.path, handle<client::AclAndStat>([this, &op, stat](const client::AclAndStat* now) {
+                           if (now == nullptr) return doubt(op.path, false);
+                           if (!looksLikeAcl(now->acl, op.acl) && !hasAuthEntry(op.acl))
+                               return doubt(op.path, true);
+                           confirm(op.path, stat);
+                       }));
+    }
+    bool isAsCreated(const client::CreateOp& op, const jute::Stat& stat) const {
+        return stat.version == 0 && (!jute::isEphemeral(op.mode) || stat.ephemeralOwner == write_.session);
     }
     // Rejects the write if no child of the nearest existing ancestor has been created or deleted since it was
     // sent. Otherwise calls `then` with that ancestor's number of children.
@@ -161,7 +208,7 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
                         handle<client::Data>([this, &op, index](const client::Data* now) {
                             if (now != nullptr && now->stat.czxid <= write_.seen)
                                 return compareSibling(op, siblings_.size());
-                            if (now != nullptr && isCreatedBy(op, *now))
+                            if (now != nullptr && now->bytes == op.data && isAsCreated(op, now->stat))
                                 matches_.push_back({siblings_[index], now->stat});
                             compareSibling(op, index + 1);
                         }));

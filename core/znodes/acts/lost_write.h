@@ -1,6 +1,7 @@
-// Determines whether the server applied a write whose response was lost, by reading the znodes again. The
-// write is never repeated. An identical write by another client is mistaken for the lost one, because
-// ZooKeeper does not record who changed a znode. Use these functions on the client's thread only.
+// Determines whether the server applied a write whose response was lost, by reading the znodes again. This is
+// the only place that decides it, both for single writes (resolving_client.h) and for bulk operations
+// (job_queue.h). An identical write by another client is mistaken for the lost one, because ZooKeeper does
+// not record who changed a znode. Use these functions on the client's thread only.
 #pragma once
 
 #include "client/client.h"
@@ -13,6 +14,14 @@ struct LostWrite {
     std::optional<std::vector<jute::Acl>> acl = {};
     Zxid seen = {};        // The client's last zxid when it sent the write. The write's own zxid is higher.
     SessionId session = 0; // The session that sent the write.
+    // A bulk operation has just inspected the znode, repeats a write that was not applied, and may write
+    // znodes that it cannot read. Therefore:
+    // - A missing znode shows that a creation was not applied, or that a deletion was.
+    // - If the value cannot be read, its version and size are the evidence.
+    // - If the ACL can no longer be read, the new ACL is taken to be the cause. The outcome's stat then has
+    // only
+    //   the ACL's version.
+    bool inBulk = false;
 };
 
 // The result that the write's caller should receive: the outcome of each operation, notApplied(), or an error

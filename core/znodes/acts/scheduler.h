@@ -22,6 +22,8 @@ inline bool isStopped(const Stopped& stopped) {
 // The usual number of times that a request is repeated after lost connections.
 inline constexpr int kLossRetries = 5;
 
+class JobQueue;
+
 // A Job describes a bulk operation as a series of steps, usually one for each znode.
 struct Job {
     // Makes the first requests of the next step, whose callbacks may make more. Returns false if no step can
@@ -34,12 +36,20 @@ struct Job {
     int retries = 0;
     // Once this returns true, waiting requests fail with operation_canceled.
     Stopped abandoned = {};
-    bool batchesWrites = true;
+
+    // A job that writes sets the next three functions to survive lost connections and sessions (job_queue.h).
+    // This one is called for each request that fails with ConnectionLoss or SessionExpired.
+    std::function<void(const Error& error)> interrupted = {};
+    // Called instead of `ended` once an interrupted job has nothing in flight. Keep the queue to resume it.
+    std::function<void(std::shared_ptr<JobQueue> queue)> suspended = {};
+    // If this returns true when the lost writes have been checked, no further write is sent.
+    Stopped withholdsWrites = {};
 };
 
 // Makes the scheduler call Job::next again. Returns false if the job has ended.
 using WakeJob = std::function<bool()>;
-// Starts a job. If the client responds immediately, the job can end before the function returns.
-WakeJob schedule(client::Client& client, Job job);
+// Starts a job, or resumes the `suspended` requests of an earlier one, whose client may have been another. If
+// the client responds immediately, the job can end before the function returns.
+WakeJob schedule(client::Client& client, Job job, const std::shared_ptr<JobQueue>& suspended = nullptr);
 
 } // namespace zk::acts

@@ -1,6 +1,7 @@
 #include "acts/sequence_counter.h"
 
 #include "acts/overwrite.h"
+#include "acts/scheduler.h"
 #include "base/parse.h"
 #include "tree/path.h"
 
@@ -23,8 +24,9 @@ std::vector<client::Op> counterSteps(std::string_view parent, std::int64_t steps
 }
 
 // `previous` is the counter before the last multi. `cause` is reported if that multi has not advanced it.
+// `losses` counts the multi requests that have lost their responses.
 void advanceFrom(client::Client& client, const std::string& parent, std::int64_t target,
-                 std::int64_t previous, const Error& cause, const client::Callback<void>& done) {
+                 std::int64_t previous, const Error& cause, int losses, const client::Callback<void>& done) {
     // Unlike exists, getAcl returns the stat to a client that has only the admin permission.
     client.getAcl(parent, [=, &client](const Result<client::AclAndStat>& read) {
         if (!read) return done(read.error());
@@ -32,11 +34,15 @@ void advanceFrom(client::Client& client, const std::string& parent, std::int64_t
         if (steps <= 0 || steps > kMaxCounterSteps) return done({});
         if (counter == previous) return done(cause);
         client.multi(counterSteps(parent, steps), [=, &client](const auto& outcomes) {
+            if (!outcomes && isInDoubt(outcomes.error()) && losses < kLossRetries) {
+                client.sync(parent, [](const auto&) {}); // The new server may lag behind the leader.
+                return advanceFrom(client, parent, target, -1, {}, losses + 1, done);
+            }
             if (!outcomes) return done(outcomes.error());
             const auto failed = std::ranges::find_if(
                 *outcomes, [](const client::OpOutcome& each) { return each.err != jute::ErrorCode::Ok; });
             const auto code = failed == outcomes->end() ? jute::ErrorCode::Unimplemented : failed->err;
-            advanceFrom(client, parent, target, counter, {client::toErrorCode(code), {}}, done);
+            advanceFrom(client, parent, target, counter, {client::toErrorCode(code), {}}, 0, done);
         });
     });
 }
@@ -57,7 +63,7 @@ std::int64_t counterOf(const jute::Stat& stat) {
 
 void advanceCounter(client::Client& client, const std::string& path, const client::Callback<void>& done) {
     if (sequenceOf(path) < 0) return done({});
-    advanceFrom(client, std::string(tree::parentOf(path)), sequenceOf(path) + 1, -1, {},
+    advanceFrom(client, std::string(tree::parentOf(path)), sequenceOf(path) + 1, -1, {}, 0,
                 [done](const Result<void>& advanced) {
                     if (advanced || isInDoubt(advanced.error())) return done(advanced);
                     done(Error{advanced.error().code,

@@ -145,7 +145,7 @@ void Subtree::compareAt(BulkClient& client, std::size_t at) {
     readImageOfUnknownSize(client, found_[at].path, [this, at, &client](const Result<Image>& there) {
         Found& one = found_[at];
         // BadVersion means that the znode changed between the two requests that read it.
-        if (!there && is(there.error(), ErrorCode::BadVersion) && one.losses++ < kRetries)
+        if (!there && is(there.error(), ErrorCode::BadVersion) && one.rereads++ < kRetries)
             return compareAt(client, at);
         if (there) {
             const std::int32_t bytes = one.bytes; // The size of the value to be written.

@@ -1,11 +1,8 @@
 // A Subtree runs a bulk operation, either on some roots and their descendants or on a list of images (saved
 // znode states, see image.h). It has two phases: count() finds and inspects the znodes, and perform() then
 // processes them with many requests in flight. It can be cancelled. A failure on one znode is reported, and
-// does not stop the others. After a lost connection, the requests that were in flight are repeated, in order,
-// once the session has reconnected.
-//
-// If a write has lost its response and must not be repeated, it is verified instead: the operation runs on
-// that znode again while all writes are refused. It then succeeds only if the first write was applied.
+// does not stop the others. After a lost connection, the operation continues once the session has
+// reconnected. Its JobQueue then checks the writes that have lost their responses (job_queue.h).
 //
 // Use it on the client's thread only.
 #pragma once
@@ -15,7 +12,6 @@
 #include "acts/walk.h"
 
 #include <map>
-#include <set>
 #include <unordered_set>
 
 namespace zk::acts {
@@ -74,9 +70,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::int64_t session = 0; // The owner of an ephemeral znode, or 0.
         bool isProtected = false; // True if its ACL denies listing its children.
         Obstacle obstacle = Obstacle::None;
-        // Counts the connections that were lost while this znode was being processed. If it is above 0, an
-        // earlier attempt may have succeeded.
-        std::uint8_t losses = 0;
+        std::uint8_t rereads = 0; // How often count() has read it again, because it was changing.
         Risk risk = Risk::None;
         std::uint8_t passes = Main; // The passes that have not ended for this znode.
         Pass pass = Main;           // The pass in which the operation is being called.
@@ -85,9 +79,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
         std::shared_ptr<const jute::Id> grantee = {}; // If set, a temporary ACL must admit this identity.
         // The size and the number of children of the existing znode, or -1 if they are unknown.
         std::int32_t existingBytes = -1, children = -1;
-        bool isRoot = true;     // False if it was found by listing its parent.
-        bool oversized = false; // True if writing it exceeds the default jute.maxbuffer.
-        bool inDoubt = false;   // True if a write of the current pass has lost its response.
+        bool isRoot = true; // False if it was found by listing its parent.
         std::shared_ptr<const std::vector<jute::Acl>> acl = {}; // The ACL at `aversion`, or null if unknown.
 
         // Returns true if the current pass is the last one that writes the znode itself.
@@ -157,7 +149,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
 
     static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kFoundAtMost = 4'000'000;
 
-    static constexpr int kRetries = kLossRetries; // The maximum retries per znode after lost connections.
+    static constexpr int kRetries = kLossRetries; // The maximum retries per request.
 
     // `session` is the id of the client's own session.
     Subtree(std::int64_t session, Stopped stopped) : session_(session), stopped_(std::move(stopped)) {}
@@ -174,13 +166,12 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // may have a new session. Does nothing if it is not connected, or if there is nothing to verify. After
     // the end of a session, the operation waits for this call or for stop().
     void verify(client::Client& client);
+    // Counts the writes that verify() would check as unknown instead. The stage must not be Working.
+    void giveUp();
 
     const Report& report() const { return report_; }
 
   private:
-    // Only attempts of the same kind are in flight together.
-    enum class Attempt { First, Retry, Verification, Alone };
-
     void listed(const std::string& path, Result<client::Children>& children, std::size_t atMost,
                 const Seen& seen);
     void keepAcl(const std::vector<jute::Acl>& acl);
@@ -194,13 +185,10 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     void begin(client::Client& client);
     void work(client::Client& client);
     bool attemptNext(BulkClient& client);
-    Attempt attemptFor(const Found& one) const;
     void endWork();
     // Moves to the next znode to attempt. Returns false if there is none, or if the pass must end first.
     bool findNext();
     void attempt(BulkClient& client, std::size_t turn);
-    // Returns true if the znode has been queued for another attempt.
-    bool queueRetry(std::size_t turn, const Error& error);
     std::size_t placeOf(std::size_t turn) const {
         return act_.childrenFirst ? found_.size() - 1 - turn : turn;
     }
@@ -218,11 +206,9 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // The index of the next znode to request, while counting images or performing the operation.
     std::size_t next_ = 0;
     Pass pass_ = Early;
-    std::set<std::size_t> retries_; // The positions, in the processing order, of the znodes to retry.
-    std::size_t inFlight_ = 0;
-    Attempt attempting_ = Attempt::First;
-    bool lostConnection_ = false;
-    bool incomplete_ = false; // True if a znode that was started has been left unprocessed.
+    std::size_t inFlight_ = 0;            // The znodes that are being processed.
+    std::shared_ptr<JobQueue> suspended_; // Their requests, while the operation waits for a connection.
+    bool incomplete_ = false;             // True if a znode that was started has been left unprocessed.
     Known known_;
     Act act_;
     std::unordered_set<std::string> above_; // The ancestors of failed znodes.

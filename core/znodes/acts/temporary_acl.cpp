@@ -21,51 +21,38 @@ bool withholdsValue(const Image& wanted, const jute::Id& grantee) {
            !tree::permits(wanted.acl, jute::kPermRead, {});
 }
 
-// Writes the value of a pending znode if necessary, and then its final ACL. It can be repeated after a lost
-// response. The pending image keeps the stat that the znode had when it got the temporary ACL.
+// Writes the value of a pending znode if necessary, and then its final ACL. The pending image keeps the stat
+// that the znode had when it got the temporary ACL.
 struct FinalAcl : std::enable_shared_from_this<FinalAcl> {
     Client& client;
     const Image wanted;
     Image before;
     const std::shared_ptr<Kept> kept;
     const Callback<void> done;
-    std::optional<Error> refused; // The error of the last attempt to set the temporary ACL.
 
     FinalAcl(Client& on, Image to, std::shared_ptr<Kept> keep, Callback<void> then)
         : client(on), wanted(std::move(to)), before(*keep->pending(wanted.path)), kept(std::move(keep)),
           done(std::move(then)) {}
 
-    void begin(bool writesValue, bool retried) {
+    void begin(bool writesValue) {
         client.sync(wanted.path, [](const auto&) {}); // The server that responds may lag behind the leader.
-        client.getAcl(wanted.path, [self = shared_from_this(), writesValue, retried](const auto& now) {
-            self->check(now, writesValue, retried);
+        client.getAcl(wanted.path, [self = shared_from_this(), writesValue](const auto& now) {
+            self->check(now, writesValue);
         });
     }
-    void check(const Result<client::AclAndStat>& now, bool writesValue, bool retried) {
-        Stat& stat = before.stat;
+    void check(const Result<client::AclAndStat>& now, bool writesValue) {
+        const Stat& stat = before.stat;
         if (!now && !client::is(now.error(), ErrorCode::NoAuth)) return done(now.error());
-        if (now && now->stat.czxid != stat.czxid) return end(changedSince());
-        if (now && now->stat.aversion < stat.aversion && refused) { // The temporary ACL was never set.
-            kept->dropDoubtful(wanted.path);
-            return done(*refused);
-        }
-        // The temporary ACL allows getAcl, so NoAuth shows that it has been replaced.
-        if (retried && (!now || now->stat.aversion == stat.aversion + 1)) {
-            ++stat.aversion;
-            if (writesValue && now && now->stat.version == stat.version) return end(changedSince());
-            stat.version += writesValue ? 1 : 0;
-            return end({});
-        }
-        if (!now || now->stat.aversion != stat.aversion ||
+        if (!now || now->stat.czxid != stat.czxid || now->stat.aversion != stat.aversion ||
             std::ranges::count(now->acl, kTemporaryPerms, &Acl::perms) == 0)
             return end(changedSince());
         if (!writesValue) return setAcl({});
-        if (retried && now->stat.version == stat.version + 1) return wrote(now->stat);
         client.setData(wanted.path, wanted.bytes, stat.version,
                        [self = shared_from_this()](const Result<Stat>& written) { self->wrote(written); });
     }
     void wrote(const Result<Stat>& stat) {
-        if (!stat) return isInDoubt(stat.error()) ? done(stat.error()) : setAcl(stat.error());
+        if (!stat && isInDoubt(stat.error())) return done(stat.error());
+        if (!stat) return setAcl(stat.error());
         before.stat.version = stat->version;
         setAcl({});
     }
@@ -106,31 +93,27 @@ void createWithTemporaryAcl(Client& client, const Image& wanted, const Subtree::
                             const std::shared_ptr<Kept>& kept, const Callback<void>& done) {
     const bool withholds = withholdsValue(wanted, *one.grantee);
     if (one.pass == Subtree::Late)
-        return std::make_shared<FinalAcl>(client, wanted, kept, done)
-            ->begin(withholds || one.resumes, one.losses > 0);
+        return std::make_shared<FinalAcl>(client, wanted, kept, done)->begin(withholds || one.resumes);
     kept->announce({wanted.path, {}, {}, {}});
     const auto created = [path = wanted.path, kept, done](const Stat& stat) {
         kept->add({path, {}, {}, stat}, true);
         done({});
     };
-    const auto recognise = [&client, wanted, created, done](const Error& exists) {
+    if (one.resumes) {
         client.sync(wanted.path, [](const auto&) {});
-        client.getAcl(wanted.path, [=](const Result<client::AclAndStat>& now) {
-            if (!now && client::is(now.error(), ErrorCode::SessionExpired)) return done(now.error());
-            if (!now) return done(isInDoubt(now.error()) ? now.error() : exists);
-            isUnfinished(wanted, now->acl, now->stat) ? created(now->stat) : done(exists);
+        return client.getAcl(wanted.path, [=](const Result<client::AclAndStat>& now) {
+            if (!now && isWithheld(now.error())) return done(now.error());
+            if (!now || !isUnfinished(wanted, now->acl, now->stat)) return done(changedSince());
+            created(now->stat);
         });
-    };
-    if (one.resumes) return recognise(changedSince());
+    }
     client::CreateOp op = creationOf(wanted);
     op.acl.push_back({kTemporaryPerms, *one.grantee});
     if (withholds) op.data.reset();
-    client::create(client, std::move(op),
-                   [=, mayExist = one.losses > 0](const Result<client::Created>& made) {
-                       if (made) return created(made->stat);
-                       if (mayExist && !isInDoubt(made.error())) return recognise(made.error());
-                       done(made.error());
-                   });
+    client::create(client, std::move(op), [=](const Result<client::Created>& made) {
+        if (!made) return done(made.error());
+        created(made->stat);
+    });
 }
 
 void replaceWithTemporaryAcl(Client& client, const Image& wanted, Image before, const Subtree::Found& one,
@@ -141,17 +124,11 @@ void replaceWithTemporaryAcl(Client& client, const Image& wanted, Image before, 
     acl.push_back({kTemporaryPerms, *one.grantee});
     kept->announce(before);
     const std::int32_t aversion = before.stat.aversion++;
-    client.setAcl(wanted.path, acl, aversion,
-                  [=, &client, retried = one.losses > 0](const Result<Stat>& stat) {
-                      // If an earlier attempt has set the ACL, this request fails. FinalAcl checks whether
-                      // that is the case.
-                      if (!stat && !retried && !isInDoubt(stat.error())) return done(stat.error());
-                      kept->add(before, true);
-                      if (!stat && isInDoubt(stat.error())) return done(stat.error());
-                      const auto last = std::make_shared<FinalAcl>(client, wanted, kept, done);
-                      if (!stat) last->refused = stat.error();
-                      last->begin(true, !stat);
-                  });
+    client.setAcl(wanted.path, acl, aversion, [=, &client](const Result<Stat>& stat) {
+        if (stat || isInDoubt(stat.error())) kept->add(before, true);
+        if (!stat) return done(stat.error());
+        std::make_shared<FinalAcl>(client, wanted, kept, done)->begin(true);
+    });
 }
 
 } // namespace zk::acts

@@ -27,8 +27,7 @@ void createWithTemporaryAcl(client::Client& client, const Image& wanted, const S
                             const std::shared_ptr<Kept>& kept, const client::Callback<void>& done);
 
 // Replaces both the value and the ACL. In between, a client can read the znode only if both ACLs allow it. If
-// the value cannot be written, the previous ACL is restored. `before` has the stat from before the first
-// attempt.
+// the value cannot be written, the previous ACL is restored.
 void replaceWithTemporaryAcl(client::Client& client, const Image& wanted, Image before,
                              const Subtree::Found& one, const std::shared_ptr<Kept>& kept,
                              const client::Callback<void>& done);

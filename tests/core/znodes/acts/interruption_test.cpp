@@ -53,6 +53,9 @@ void checkInterrupted(std::uint64_t seed, const std::string& operation) {
         user.start(user.plan(images));
     }
     const auto how = static_cast<Interruption>(seed % 4);
+    // A further interruption often hits the checks of the writes that the previous one has lost.
+    for (auto earlier = user.rng.below(3); earlier > 0; --earlier)
+        interruptOperation(user, Interruption::Reconnection);
     interruptOperation(user, how);
     const std::size_t applied = countChanges(before, user.values(root));
     if (how == Interruption::StopOffline) {
@@ -82,6 +85,30 @@ TEST(Interruptions, EachAppliedWriteIsCountedOnceAndCanBeUndone) {
         SCOPED_TRACE(operation);
         forEachSeed([&](std::uint64_t seed) { checkInterrupted(seed, operation); }, 20);
     }
+}
+
+TEST(Interruptions, WritesThatAreNeverVerifiedAreCountedAsUnknown) {
+    std::size_t unknown = 0;
+    forEachSeed(
+        [&](std::uint64_t seed) {
+            RemoteUser user(seed);
+            user.createTree(3, 100, 20);
+            const auto before = user.values("/app");
+            user.count({});
+            user.start(deletion(user.kept));
+            interruptOperation(user, Interruption::StopOffline);
+            const std::size_t unverified = user.report().unverified;
+            user.subtree->giveUp();
+            const std::size_t applied = countChanges(before, user.values("/app"));
+            EXPECT_EQ(user.report().unknown, unverified);
+            EXPECT_EQ(user.report().failed + user.report().unverified, 0U);
+            EXPECT_LE(user.report().done, applied);
+            EXPECT_GE(user.report().done + unverified, applied);
+            EXPECT_EQ(user.kept->images.size(), user.report().done + unverified);
+            unknown += unverified;
+        },
+        10);
+    EXPECT_GT(unknown, 0U);
 }
 
 TEST(Interruptions, ACreationThatAnotherClientHasOverwrittenIsUnknown) {

@@ -50,6 +50,11 @@ class FlakyClient : public acts::FakeClient {
         znode.stat.czxid = znode.stat.mzxid = Zxid(++zxid_);
     }
 
+    client::Status status() const override {
+        client::Status now;
+        now.lastZxid = seen_;
+        return now;
+    }
     void create(std::string path, Buffer data, std::vector<jute::Acl> acl, jute::CreateMode,
                 client::Callback<client::Created> done) override {
         send(done, [=, this](const auto& reply) {
@@ -75,7 +80,13 @@ class FlakyClient : public acts::FakeClient {
     }
     void setData(std::string path, Buffer data, std::int32_t version,
                  client::Callback<jute::Stat> done) override {
-        send(done, [=, this](const auto& reply) { FakeClient::setData(path, data, version, reply); });
+        send(done, [=, this](const auto& reply) {
+            FakeClient::setData(path, data, version, [&](const Result<jute::Stat>& written) {
+                if (!written) return reply(written);
+                znodes[path].stat.mzxid = Zxid(++zxid_);
+                reply(znodes[path].stat);
+            });
+        });
     }
     void exists(std::string path, client::Watcher,
                 client::Callback<std::optional<jute::Stat>> done) override {
@@ -103,8 +114,12 @@ class FlakyClient : public acts::FakeClient {
     template <class T>
     void send(const client::Callback<T>& done,
               const std::type_identity_t<std::function<void(const client::Callback<T>&)>>& execute) {
-        queue_.push_back([done, execute](bool executed, Reply reply) {
-            if (reply == Reply::Delivered) return execute(done);
+        queue_.push_back([this, done, execute](bool executed, Reply reply) {
+            const auto deliver = [&](Result<T> result) {
+                seen_ = Zxid(zxid_);
+                done(std::move(result));
+            };
+            if (reply == Reply::Delivered) return execute(deliver);
             if (executed) execute([](const Result<T>&) {});
             if (reply == Reply::ConnectionLoss) done(error(jute::ErrorCode::ConnectionLoss));
         });
@@ -114,6 +129,7 @@ class FlakyClient : public acts::FakeClient {
     std::weak_ptr<std::function<void(const client::Status&)>> listener_;
     int step_ = 0;
     std::int64_t zxid_ = 0;
+    Zxid seen_; // The zxid of the last response that was delivered.
 };
 
 } // namespace zk::undo
