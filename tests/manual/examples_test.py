@@ -8,7 +8,9 @@ directory and BIN_DIR on PATH. The page must stop every process that it starts. 
 change this. Each is on a line of its own, and all except `run` apply to the next code block:
 
     <!-- file: NAME -->       Writes the block, in any language, to the file NAME instead of running it.
-    <!-- output -->           Requires that each line of the block was printed by the previous `sh` block.
+    <!-- output -->           Requires that each line of the block was printed by the previous `sh` block or `run` comment.
+    <!-- output: numbers vary -->
+                              The same, but numbers such as times and session IDs may differ.
     <!-- tested by: PATH -->  Skips the block, because the test or script at PATH in the repository runs its commands.
     <!-- not run: REASON -->  Skips the block, for example because it needs Windows or another machine.
     <!-- run: COMMAND -->     Runs a command that the reader does not need, such as starting or stopping a server.
@@ -40,6 +42,7 @@ import time
 
 ITEM = re.compile(r"^ *<!-- (file|output|tested by|not run|run):? ?([^\n]*?) ?-->$"
                   r"|^( *)```(\w*)\n(.*?)^ *```$", re.M | re.S)
+NUMBER = re.compile(r" *(?:0x[0-9a-f]+|\d+) *")  # Includes the spaces that align it.
 ILLUSTRATIONS = ("text", "json", "ini")
 USUAL_PORTS = (*range(2181, 2190), *range(2281, 2290), 7000, 8080)
 PRIVATE = "VIV_EXAMPLES_PRIVATE_NETWORK"
@@ -136,6 +139,12 @@ def temporary_home():
             kill_leftovers(home)
 
 
+def was_printed(line, printed, numbers_vary):
+    if numbers_vary:
+        line, printed = (NUMBER.sub(" 0 ", text) for text in (line, printed))
+    return line.strip() in printed
+
+
 def run_errors(source, programs, steps, home, leave_running=False):
     if not any(step.kind in ("sh", "run", "output") for step in steps):
         return []
@@ -158,11 +167,11 @@ def run_errors(source, programs, steps, home, leave_running=False):
     errors = [f"this process was left running: {command}" for command in leftovers]
     previous = ""
     for step in steps:
-        if step.kind == "sh":
+        if step.kind in ("sh", "run"):
             previous = printed.get(step.line, "")
         elif step.kind == "output":
             errors += [f"line {step.line}: {line!r} is not in the output:\n{previous}"
-                       for line in step.text.splitlines() if line.strip() not in previous]
+                       for line in step.text.splitlines() if not was_printed(line, previous, step.argument == "numbers vary")]
     return errors
 
 

@@ -35,6 +35,17 @@ class Runner(unittest.TestCase):
     def test_wrong_output_fails(self):
         self.assertIn("'two' is not in the output", self.check(GOOD.replace("text\none", "text\ntwo")))
 
+    def test_only_numbers_may_vary_and_only_on_request(self):
+        page = "```sh\necho 'session 0x1f  took 9 ms'\n```\n<!-- output: numbers vary -->\n```text\nsession 0xa20 took 125 ms\n```\n"
+        self.assertNotIn("FAILED", self.check(page))
+        self.assertIn("is not in the output", self.check(page.replace("125 ms", "125 s")))
+        self.assertIn("is not in the output", self.check(page.replace(": numbers vary", "")))
+
+    def test_the_output_of_a_hidden_command_is_checked(self):
+        page = "<!-- run: echo one -->\n<!-- output -->\n```text\none\n```\n"
+        self.assertNotIn("FAILED", self.check(page))
+        self.assertIn("'one' is not in the output", self.check(page.replace("echo one", "echo two")))
+
     def test_a_block_that_nothing_runs_fails(self):
         self.assertIn("no test runs this block", self.check("```cpp\nint main() {}\n```\n"))
         self.assertIn("does not exist", self.check("<!-- tested by: nothing.py -->\n```cpp\nint main() {}\n```\n"))
