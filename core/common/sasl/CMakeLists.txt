@@ -14,8 +14,9 @@ zk_module(sasl
 if(KERBEROS_INCLUDE)
   target_include_directories(zk_sasl SYSTEM PRIVATE ${KERBEROS_INCLUDE})
 endif()
-# The macros of Boost.Regex and of Windows must not reach the other files.
-set_source_files_properties(rule_pattern.cpp kerberos_windows.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# The macros of Boost.Regex, Kerberos and Windows must not reach the other files.
+set_source_files_properties(rule_pattern.cpp gssapi_posix.cpp kerberos_linux.cpp krb5_linux.cpp kerberos_macos.cpp
+                            kerberos_windows.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(WIN32)
   set_source_files_properties(canonical_host.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()

@@ -4,42 +4,33 @@
 #include "sasl/names.h"
 #include "sasl/tickets_linux.h"
 
+#include <gssapi/gssapi_ext.h>
+
 namespace zk::sasl {
 
 const char* const gss::kLibraryFile = "libgssapi_krb5.so.2";
 
 namespace {
 
-// gss_key_value_set_desc, with one element.
-struct StoreElement {
-    const char *key, *value;
-};
-struct CredentialStore {
-    std::uint32_t count;
-    const StoreElement* elements;
-};
-
 struct MitFunctions : gss::Library {
-    gss::Status (*acquireFrom)(gss::Status*, gss::Handle name, gss::Status lifetime, const gss::OidSet*,
-                               int usage, const CredentialStore*, gss::Handle* credentials, gss::OidSet**,
-                               gss::Status*) = find("gss_acquire_cred_from");
+    ZK_LIBRARY_FUNCTION(acquireFrom, gss_acquire_cred_from);
 };
 
 // `principal` may be empty. `source` is kept alive as long as the credentials are.
-Result<gss::Owned> acquireFrom(const StoreElement& element, gss::Usage usage, const std::string& principal,
-                               std::shared_ptr<const void> source) {
+Result<gss::Credentials> acquireFrom(gss_key_value_element_desc element, gss_cred_usage_t usage,
+                                     const std::string& principal, std::shared_ptr<const void> source) {
     static const auto* const mit = new MitFunctions;
     if (const auto loaded = mit->check(); !loaded) return loaded.error();
     if (const auto loaded = gss::load(); !loaded) return loaded.error();
     const auto name = gss::importName(principal);
     if (!name) return name.error();
-    const CredentialStore store{1, &element};
-    gss::Handle credentials = nullptr;
-    gss::Status minor = 0;
-    const gss::Status major = mit->acquireFrom(&minor, name->get(), gss::kIndefinite, &gss::kOnlyKerberos,
-                                               usage, &store, &credentials, nullptr, nullptr);
-    if (major != 0)
-        return kerberosError(usage == gss::Initiate ? Errc::NoTicket : Errc::Rejected, principal,
+    const gss_key_value_set_desc store{1, &element};
+    gss_cred_id_t credentials = nullptr;
+    OM_uint32 minor = 0;
+    const OM_uint32 major = mit->acquireFrom(&minor, name->get(), GSS_C_INDEFINITE, gss::onlyKerberos(),
+                                             usage, &store, &credentials, nullptr, nullptr);
+    if (major != GSS_S_COMPLETE)
+        return kerberosError(usage == GSS_C_INITIATE ? Errc::NoTicket : Errc::Rejected, principal,
                              gss::describe(major, minor));
     return gss::ownCredentials(credentials, std::move(source));
 }
@@ -58,7 +49,7 @@ Result<std::unique_ptr<KerberosContext>> openInitiator(const SaslLogin& login, c
     const auto found = krb5::ticketFor(login);
     if (!found) return found.error();
     const krb5::Ticket& ticket = **found;
-    const auto credentials = acquireFrom({"ccache", ticket.cache.c_str()}, gss::Initiate, {}, *found);
+    const auto credentials = acquireFrom({"ccache", ticket.cache.c_str()}, GSS_C_INITIATE, {}, *found);
     if (!credentials) return credentials.error();
     return gss::initiator(*credentials, withRealm(server, ticket.client));
 }
@@ -70,7 +61,7 @@ Result<std::unique_ptr<KerberosContext>> openAcceptor(const SaslLogin& login) {
     const auto principal = krb5::findKey(login.keyTab, acceptsAny ? std::string() : login.principal);
     if (!principal) return principal.error();
     const std::string keyTab = "FILE:" + login.keyTab;
-    const auto credentials = acquireFrom({"keytab", keyTab.c_str()}, gss::Accept,
+    const auto credentials = acquireFrom({"keytab", keyTab.c_str()}, GSS_C_ACCEPT,
                                          acceptsAny ? std::string() : *principal, nullptr);
     if (!credentials) return credentials.error();
     return gss::acceptor(*credentials, acceptsAny ? login.principal : *principal);

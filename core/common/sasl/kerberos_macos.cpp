@@ -2,6 +2,8 @@
 // renewal to the system. It cannot be given a cache or a client's keytab for one set of credentials.
 #include "sasl/gssapi_posix.h"
 
+#include <gssapi/gssapi_krb5.h>
+
 #include <mutex>
 
 namespace zk::sasl {
@@ -11,27 +13,26 @@ const char* const gss::kLibraryFile = "/System/Library/Frameworks/GSS.framework/
 namespace {
 
 struct AppleFunctions : gss::Library {
-    gss::Status (*acquire)(gss::Status*, gss::Handle name, gss::Status lifetime, const gss::OidSet*,
-                           int usage, gss::Handle* credentials, gss::OidSet**,
-                           gss::Status*) = find("gss_acquire_cred");
+    ZK_LIBRARY_FUNCTION(acquire, gss_acquire_cred);
 };
 struct AppleAcceptorFunctions : gss::Library {
-    gss::Status (*useKeyTab)(const char*) = find("krb5_gss_register_acceptor_identity");
+    ZK_LIBRARY_FUNCTION(useKeyTab, krb5_gss_register_acceptor_identity);
 };
 
 // `principal` may be empty.
-Result<gss::Owned> acquireDefault(const SaslLogin& login, gss::Usage usage, const std::string& principal) {
+Result<gss::Credentials> acquireDefault(const SaslLogin& login, gss_cred_usage_t usage,
+                                        const std::string& principal) {
     static const auto* const apple = new AppleFunctions;
     if (const auto loaded = apple->check(); !loaded) return loaded.error();
     if (const auto loaded = gss::load(); !loaded) return loaded.error();
     const auto name = gss::importName(principal);
     if (!name) return name.error();
-    gss::Handle credentials = nullptr;
-    gss::Status minor = 0;
-    const gss::Status major = apple->acquire(&minor, name->get(), gss::kIndefinite, &gss::kOnlyKerberos,
-                                             usage, &credentials, nullptr, nullptr);
-    if (major == 0) return gss::ownCredentials(credentials);
-    if (usage == gss::Accept) return gss::unusableKeyTab(login.keyTab, gss::describe(major, minor));
+    gss_cred_id_t credentials = nullptr;
+    OM_uint32 minor = 0;
+    const OM_uint32 major = apple->acquire(&minor, name->get(), GSS_C_INDEFINITE, gss::onlyKerberos(), usage,
+                                           &credentials, nullptr, nullptr);
+    if (major == GSS_S_COMPLETE) return gss::ownCredentials(credentials);
+    if (usage == GSS_C_ACCEPT) return gss::unusableKeyTab(login.keyTab, gss::describe(major, minor));
     return kerberosError(Errc::NoTicket, principal, gss::describe(major, minor));
 }
 
@@ -42,7 +43,7 @@ Result<std::unique_ptr<KerberosContext>> openInitiator(const SaslLogin& login, c
         return Error{Errc::Unavailable,
                      Core::tr("On macOS, Kerberos logins use the default ticket cache only. Run kinit, with "
                               "-k and -t for a keytab, and remove the keytab or cache from the settings.")};
-    const auto credentials = acquireDefault(login, gss::Initiate, login.principal);
+    const auto credentials = acquireDefault(login, GSS_C_INITIATE, login.principal);
     if (!credentials) return credentials.error();
     return gss::initiator(*credentials, server);
 }
@@ -59,10 +60,10 @@ Result<std::unique_ptr<KerberosContext>> openAcceptor(const SaslLogin& login) {
     // so the setting is changed only for that moment.
     static auto* const mutex = new std::mutex;
     const std::lock_guard lock(*mutex);
-    if (const gss::Status major = apple->useKeyTab(("FILE:" + login.keyTab).c_str()); major != 0)
+    if (const OM_uint32 major = apple->useKeyTab(("FILE:" + login.keyTab).c_str()); major != GSS_S_COMPLETE)
         return gss::unusableKeyTab(login.keyTab, std::to_string(major));
     const auto credentials =
-        acquireDefault(login, gss::Accept, login.principal == "*" ? std::string() : login.principal);
+        acquireDefault(login, GSS_C_ACCEPT, login.principal == "*" ? std::string() : login.principal);
     apple->useKeyTab(nullptr);
     if (!credentials) return credentials.error();
     return gss::acceptor(*credentials, login.principal);

@@ -4,6 +4,8 @@
 #include "sasl/gssapi_posix.h"
 #include "sasl/mechanism.h"
 
+#include <krb5.h>
+
 #include <algorithm>
 #include <functional>
 
@@ -11,79 +13,44 @@ namespace zk::sasl::krb5 {
 
 namespace {
 
-using gss::Handle;
-using Code = std::int32_t;
-
-// These have the layout of the structures in krb5.h, which is part of the ABI of libkrb5.so.3.
-struct Data {
-    Code magic;
-    unsigned length;
-    char* bytes;
-};
-struct KeyBlock {
-    Code magic, type;
-    unsigned length;
-    unsigned char* bytes;
-};
-struct Creds {
-    Code magic;
-    Handle client, server;
-    KeyBlock key;
-    std::uint32_t authTime, startTime, endTime, renewUntil;
-    unsigned isUserToUser;
-    std::int32_t flags;
-    void* addresses;
-    Data ticket, secondTicket;
-    void* authorization;
-};
-struct KeyTabEntry {
-    Code magic;
-    Handle principal;
-    std::uint32_t timestamp;
-    unsigned version;
-    KeyBlock key;
-};
-constexpr std::int32_t kRenewableFlag = 0x00800000;
-
 // The first parameter is always the context. libkrb5 is found as a dependency of the GSSAPI library.
 struct Functions : gss::Library {
-    Code (*initContext)(Handle*) = find("krb5_init_context");
-    void (*freeContext)(Handle) = find("krb5_free_context");
-    const char* (*errorMessage)(Handle, Code) = find("krb5_get_error_message");
-    void (*freeErrorMessage)(Handle, const char*) = find("krb5_free_error_message");
-    Code (*timeOfDay)(Handle, std::uint32_t*) = find("krb5_timeofday");
-    Code (*hostRealm)(Handle, const char*, char***) = find("krb5_get_host_realm");
-    Code (*freeHostRealm)(Handle, char**) = find("krb5_free_host_realm");
-    Code (*parseName)(Handle, const char*, Handle*) = find("krb5_parse_name");
-    Code (*unparseName)(Handle, Handle, char**) = find("krb5_unparse_name");
-    void (*freeUnparsedName)(Handle, char*) = find("krb5_free_unparsed_name");
-    void (*freePrincipal)(Handle, Handle) = find("krb5_free_principal");
-    void (*freeString)(Handle, char*) = find("krb5_free_string");
-    void (*freeCreds)(Handle, Creds*) = find("krb5_free_cred_contents");
+    ZK_LIBRARY_FUNCTION(initContext, krb5_init_context);
+    ZK_LIBRARY_FUNCTION(freeContext, krb5_free_context);
+    ZK_LIBRARY_FUNCTION(errorMessage, krb5_get_error_message);
+    ZK_LIBRARY_FUNCTION(freeErrorMessage, krb5_free_error_message);
+    ZK_LIBRARY_FUNCTION(timeOfDay, krb5_timeofday);
+    ZK_LIBRARY_FUNCTION(hostRealm, krb5_get_host_realm);
+    ZK_LIBRARY_FUNCTION(freeHostRealm, krb5_free_host_realm);
+    ZK_LIBRARY_FUNCTION(parseName, krb5_parse_name);
+    ZK_LIBRARY_FUNCTION(unparseName, krb5_unparse_name);
+    ZK_LIBRARY_FUNCTION(freeUnparsedName, krb5_free_unparsed_name);
+    ZK_LIBRARY_FUNCTION(freePrincipal, krb5_free_principal);
+    ZK_LIBRARY_FUNCTION(freeString, krb5_free_string);
+    ZK_LIBRARY_FUNCTION(freeCreds, krb5_free_cred_contents);
 
-    Code (*openKeyTab)(Handle, const char*, Handle*) = find("krb5_kt_resolve");
-    Code (*closeKeyTab)(Handle, Handle) = find("krb5_kt_close");
-    Code (*startEntries)(Handle, Handle, Handle* cursor) = find("krb5_kt_start_seq_get");
-    Code (*nextEntry)(Handle, Handle, KeyTabEntry*, Handle* cursor) = find("krb5_kt_next_entry");
-    Code (*endEntries)(Handle, Handle, Handle* cursor) = find("krb5_kt_end_seq_get");
-    Code (*freeEntry)(Handle, KeyTabEntry*) = find("krb5_free_keytab_entry_contents");
+    ZK_LIBRARY_FUNCTION(openKeyTab, krb5_kt_resolve);
+    ZK_LIBRARY_FUNCTION(closeKeyTab, krb5_kt_close);
+    ZK_LIBRARY_FUNCTION(startEntries, krb5_kt_start_seq_get);
+    ZK_LIBRARY_FUNCTION(nextEntry, krb5_kt_next_entry);
+    ZK_LIBRARY_FUNCTION(endEntries, krb5_kt_end_seq_get);
+    ZK_LIBRARY_FUNCTION(freeEntry, krb5_free_keytab_entry_contents);
 
-    Code (*defaultCache)(Handle, Handle*) = find("krb5_cc_default");
-    Code (*openCache)(Handle, const char*, Handle*) = find("krb5_cc_resolve");
-    Code (*matchCache)(Handle, Handle client, Handle*) = find("krb5_cc_cache_match");
-    Code (*newCache)(Handle, const char* type, const char*, Handle*) = find("krb5_cc_new_unique");
-    Code (*closeCache)(Handle, Handle) = find("krb5_cc_close");
-    Code (*destroyCache)(Handle, Handle) = find("krb5_cc_destroy");
-    Code (*moveCache)(Handle, Handle from, Handle to) = find("krb5_cc_move");
-    Code (*cacheName)(Handle, Handle, char**) = find("krb5_cc_get_full_name");
-    Code (*cacheClient)(Handle, Handle, Handle*) = find("krb5_cc_get_principal");
-    Code (*initializeCache)(Handle, Handle, Handle client) = find("krb5_cc_initialize");
-    Code (*store)(Handle, Handle, Creds*) = find("krb5_cc_store_cred");
-    Code (*retrieve)(Handle, Handle, std::int32_t, Creds* wanted, Creds*) = find("krb5_cc_retrieve_cred");
+    ZK_LIBRARY_FUNCTION(defaultCache, krb5_cc_default);
+    ZK_LIBRARY_FUNCTION(openCache, krb5_cc_resolve);
+    ZK_LIBRARY_FUNCTION(matchCache, krb5_cc_cache_match);
+    ZK_LIBRARY_FUNCTION(newCache, krb5_cc_new_unique);
+    ZK_LIBRARY_FUNCTION(closeCache, krb5_cc_close);
+    ZK_LIBRARY_FUNCTION(destroyCache, krb5_cc_destroy);
+    ZK_LIBRARY_FUNCTION(moveCache, krb5_cc_move);
+    ZK_LIBRARY_FUNCTION(cacheName, krb5_cc_get_full_name);
+    ZK_LIBRARY_FUNCTION(cacheClient, krb5_cc_get_principal);
+    ZK_LIBRARY_FUNCTION(initializeCache, krb5_cc_initialize);
+    ZK_LIBRARY_FUNCTION(store, krb5_cc_store_cred);
+    ZK_LIBRARY_FUNCTION(retrieve, krb5_cc_retrieve_cred);
 
-    Code (*obtain)(Handle, Creds*, Handle client, Handle keyTab, std::int32_t, const char*,
-                   void*) = find("krb5_get_init_creds_keytab");
-    Code (*renew)(Handle, Creds*, Handle client, Handle cache, const char*) = find("krb5_get_renewed_creds");
+    ZK_LIBRARY_FUNCTION(obtain, krb5_get_init_creds_keytab);
+    ZK_LIBRARY_FUNCTION(renew, krb5_get_renewed_creds);
 };
 
 // Never destroyed, because a background thread may still use it while the process exits.
@@ -108,8 +75,8 @@ class Operation {
     Operation& operator=(const Operation&) = delete;
 
     bool ok() const { return context_ != nullptr && code_ == 0; }
-    Handle context() const { return context_; }
-    Errc kind() const { return gss::kindOf(code_, gss::Initiate); }
+    krb5_context context() const { return context_; }
+    Errc kind() const { return gss::kindOf(code_, GSS_C_INITIATE); }
     const std::string& cause() const { return cause_; }
     // Fails if the library or its configuration cannot be loaded.
     Result<void> started() const {
@@ -129,35 +96,37 @@ class Operation {
         return code_ == 0;
     }
     // Calls a function whose last parameter receives a new object. Returns the object, or null.
-    template <class Release, class Function, class... Arguments>
-    Handle open(Release release, Function function, Arguments... arguments) {
-        Handle object = nullptr;
+    template <class Status, class Object, class Function, class... Arguments>
+    Object open(Status (*release)(krb5_context, Object), Function function, Arguments... arguments) {
+        Object object = nullptr;
         if (!call(function, arguments..., &object)) return nullptr;
         releases_.emplace_back([this, release, object] { release(context_, object); });
         return object;
     }
     // Returns empty credentials for the library to fill.
-    Creds* creds() {
-        const auto empty = std::make_shared<Creds>();
+    krb5_creds* creds() {
+        const auto empty = std::make_shared<krb5_creds>();
         if (ok()) releases_.emplace_back([this, empty] { api().freeCreds(context_, empty.get()); });
         return ok() ? empty.get() : nullptr;
     }
 
-    Handle principal(const std::string& name) {
+    krb5_principal principal(const std::string& name) {
         return open(api().freePrincipal, api().parseName, name.c_str());
     }
-    Handle keyTab(const std::string& file) {
+    krb5_keytab keyTab(const std::string& file) {
         return open(api().closeKeyTab, api().openKeyTab, ("FILE:" + file).c_str());
     }
-    Handle cache(const std::string& name) { return open(api().closeCache, api().openCache, name.c_str()); }
-    std::string nameOfPrincipal(Handle object) {
+    krb5_ccache cache(const std::string& name) {
+        return open(api().closeCache, api().openCache, name.c_str());
+    }
+    std::string nameOfPrincipal(krb5_const_principal object) {
         return text(api().unparseName, api().freeUnparsedName, object);
     }
-    std::string nameOfCache(Handle object) { return text(api().cacheName, api().freeString, object); }
+    std::string nameOfCache(krb5_ccache object) { return text(api().cacheName, api().freeString, object); }
 
     // Returns a new cache in memory that holds the credentials, or null. The caller must release it.
-    Handle cacheWith(Creds* contents) {
-        Handle created = nullptr;
+    krb5_ccache cacheWith(krb5_creds* contents) {
+        krb5_ccache created = nullptr;
         if (!call(api().newCache, "MEMORY", nullptr, &created)) return nullptr;
         if (call(api().initializeCache, created, contents->client) && call(api().store, created, contents))
             return created;
@@ -166,33 +135,39 @@ class Operation {
     }
 
   private:
-    std::string text(Code (*get)(Handle, Handle, char**), void (*release)(Handle, char*), Handle object) {
+    template <class Get, class Release, class Object>
+    std::string text(Get get, Release release, Object object) {
         char* characters = nullptr;
         if (!call(get, object, &characters)) return {};
         std::string copy = characters;
         release(context_, characters);
         return copy;
     }
-    std::string messageOf(Code code) const {
+    std::string messageOf(krb5_error_code code) const {
         const char* characters = api().errorMessage(context_, code);
         std::string copy = characters != nullptr ? characters : "";
         api().freeErrorMessage(context_, characters);
         return copy;
     }
 
-    Handle context_ = nullptr;
-    Code code_ = 0;
+    krb5_context context_ = nullptr;
+    krb5_error_code code_ = 0;
     std::string cause_;
     std::vector<std::function<void()>> releases_;
 };
 
+// The type of a timestamp is signed, but the library treats it as unsigned so that it works after 2038.
+std::int64_t secondsOf(krb5_timestamp timestamp) {
+    return static_cast<std::uint32_t>(timestamp);
+}
+
 // Returns the principals in the order of their first keys. A damaged entry ends the list.
 std::vector<std::string> principalsIn(Operation& operation, const std::string& file) {
-    const Handle keyTab = operation.keyTab(file);
-    Handle cursor = nullptr;
+    krb5_keytab keyTab = operation.keyTab(file);
+    krb5_kt_cursor cursor = nullptr;
     if (!operation.call(api().startEntries, keyTab, &cursor)) return {};
     std::vector<std::string> names;
-    for (KeyTabEntry entry{}; api().nextEntry(operation.context(), keyTab, &entry, &cursor) == 0;) {
+    for (krb5_keytab_entry entry{}; api().nextEntry(operation.context(), keyTab, &entry, &cursor) == 0;) {
         std::string name = operation.nameOfPrincipal(entry.principal);
         api().freeEntry(operation.context(), &entry);
         if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
@@ -221,40 +196,41 @@ Result<std::string> findKey(const std::string& keyTab, const std::string& princi
 Result<Ticket> findTicket(const std::string& cache, const std::string& principal) {
     Operation operation;
     if (const auto started = operation.started(); !started) return started.error();
-    const Handle wanted = principal.empty() ? nullptr : operation.principal(principal);
-    const Handle opened = !cache.empty()      ? operation.cache(cache)
-                          : wanted != nullptr ? operation.open(api().closeCache, api().matchCache, wanted)
-                                              : operation.open(api().closeCache, api().defaultCache);
-    Creds pattern{};
+    krb5_principal wanted = principal.empty() ? nullptr : operation.principal(principal);
+    krb5_ccache opened = !cache.empty()      ? operation.cache(cache)
+                         : wanted != nullptr ? operation.open(api().closeCache, api().matchCache, wanted)
+                                             : operation.open(api().closeCache, api().defaultCache);
+    krb5_creds pattern{};
     pattern.client = operation.open(api().freePrincipal, api().cacheClient, opened);
     Ticket ticket;
     ticket.cache = operation.nameOfCache(opened);
     ticket.client = operation.nameOfPrincipal(pattern.client);
-    std::uint32_t now = 0; // Reading the cache has applied the offset to the KDC's clock.
+    krb5_timestamp now = 0; // Reading the cache has applied the offset to the KDC's clock.
     if (!operation.call(api().timeOfDay, &now)) return kerberosError(Errc::NoTicket, {}, operation.cause());
-    ticket.now = now;
+    ticket.now = secondsOf(now);
     if (wanted != nullptr && operation.nameOfPrincipal(wanted) != ticket.client)
         return Error{Errc::NoTicket,
                      Core::tr("The ticket cache %1 belongs to %2, not to %3. Run kinit for that principal.",
                               ticket.cache, printable(ticket.client), printable(principal))};
     const std::string realm = ticket.client.substr(ticket.client.rfind('@') + 1);
     pattern.server = operation.principal("krbtgt/" + realm + "@" + realm);
-    Creds* const found = operation.creds();
+    krb5_creds* const found = operation.creds();
     if (!operation.call(api().retrieve, opened, 0, &pattern, found)) return ticket;
-    ticket.start = found->startTime != 0 ? found->startTime : found->authTime;
-    ticket.end = found->endTime;
-    ticket.renewUntil = (found->flags & kRenewableFlag) != 0 ? found->renewUntil : 0;
+    const krb5_ticket_times& times = found->times;
+    ticket.start = secondsOf(times.starttime != 0 ? times.starttime : times.authtime);
+    ticket.end = secondsOf(times.endtime);
+    ticket.renewUntil = (found->ticket_flags & TKT_FLG_RENEWABLE) != 0 ? secondsOf(times.renew_till) : 0;
     return ticket;
 }
 
 Result<std::string> obtainTicket(const std::string& keyTab, const std::string& principal) {
     Operation operation;
     if (const auto started = operation.started(); !started) return started.error();
-    const Handle client = operation.principal(principal);
-    const Handle keys = operation.keyTab(keyTab);
-    Creds* const obtained = operation.creds();
+    krb5_principal client = operation.principal(principal);
+    krb5_keytab keys = operation.keyTab(keyTab);
+    krb5_creds* const obtained = operation.creds();
     operation.call(api().obtain, obtained, client, keys, 0, nullptr, nullptr);
-    if (const Handle cache = operation.cacheWith(obtained)) {
+    if (krb5_ccache cache = operation.cacheWith(obtained)) {
         std::string name = operation.nameOfCache(cache);
         // A cache in memory outlives its handle.
         (operation.ok() ? api().closeCache : api().destroyCache)(operation.context(), cache);
@@ -270,20 +246,20 @@ Result<std::string> obtainTicket(const std::string& keyTab, const std::string& p
 
 void destroyCache(const std::string& cache) {
     Operation operation;
-    Handle opened = nullptr;
+    krb5_ccache opened = nullptr;
     if (operation.call(api().openCache, cache.c_str(), &opened)) operation.call(api().destroyCache, opened);
 }
 
 bool renewTicket(const Ticket& ticket) {
     Operation operation;
-    const Handle cache = operation.cache(ticket.cache);
-    const Handle client = operation.principal(ticket.client);
-    Creds* const renewed = operation.creds();
+    krb5_ccache cache = operation.cache(ticket.cache);
+    krb5_principal client = operation.principal(ticket.client);
+    krb5_creds* const renewed = operation.creds();
     if (!operation.call(api().renew, renewed, client, cache, nullptr)) return false;
     // The user may have run kinit or kdestroy while the KDC was responding.
     const auto current = findTicket(ticket.cache, ticket.client);
     if (!current || current->end != ticket.end) return false;
-    const Handle replacement = operation.cacheWith(renewed);
+    krb5_ccache replacement = operation.cacheWith(renewed);
     if (replacement == nullptr) return false;
     if (operation.call(api().moveCache, replacement, cache)) return true; // This has destroyed the source.
     api().destroyCache(operation.context(), replacement);
