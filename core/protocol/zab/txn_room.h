@@ -15,7 +15,7 @@ class TxnRoom {
   public:
     TxnBytes keep(std::string_view txn) {
         if (txn.size() > kLargest) return std::make_shared<const std::string>(txn);
-        if (txn.size() > kPiece - used_) {
+        if (!piece_ || txn.size() > kPiece - used_) {
             piece_ = std::shared_ptr<char[]>(new char[kPiece]);
             used_ = 0;
         }

@@ -25,5 +25,12 @@ TEST(TxnRoom, WhatItKeepsOutlivesItAndWhatCameBefore) {
         EXPECT_EQ(*kept[index], txn(count / 2 + index));
 }
 
+TEST(TxnRoom, TheFirstTransactionMayBeEmpty) {
+    TxnRoom room;
+    const TxnBytes empty = room.keep(""), next = room.keep("a");
+    EXPECT_EQ(*empty, "");
+    EXPECT_EQ(static_cast<const void*>(empty->data()), next->data()) << "both point into the first piece";
+}
+
 } // namespace
 } // namespace zk::zab
