@@ -19,8 +19,8 @@
 #if defined(_WIN32)
 #include <boost/process/v1/windows.hpp>
 #endif
-namespace zk::launch {
-namespace process = boost::process::v1;
+namespace zk::launch::process {
+using namespace boost::process::v1;
 }
 #else
 #include <boost/process/args.hpp>
@@ -38,7 +38,49 @@ namespace process = boost::process::v1;
 #if defined(_WIN32)
 #include <boost/process/windows.hpp>
 #endif
-namespace zk::launch {
-namespace process = boost::process;
+namespace zk::launch::process {
+using namespace boost::process;
 }
+#endif
+
+#if !defined(_WIN32)
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace zk::launch::process {
+
+// Passes arguments to the program that `exe` names. It is the result of `args = {...}`.
+class Arguments : public extend::handler {
+  public:
+    explicit Arguments(std::vector<std::string> arguments) : arguments_(std::move(arguments)) {}
+
+    // Runs before the fork, because the child must not allocate memory.
+    template <class Executor>
+    void on_setup(Executor& /*executor*/) {
+        argv_ = {nullptr};
+        for (std::string& argument : arguments_)
+            argv_.push_back(argument.data());
+        argv_.push_back(nullptr);
+    }
+    // Runs in the child, after Boost has made a command line that contains only the program.
+    template <class Executor>
+    void on_exec_setup(Executor& executor) {
+        argv_.front() = executor.cmd_line[0];
+        executor.cmd_line = argv_.data();
+    }
+
+  private:
+    std::vector<std::string> arguments_;
+    std::vector<char*> argv_;
+};
+
+// This `args` hides Boost's, which calls front() on each argument. For an empty argument, that is undefined
+// behaviour, and it aborts the process if the standard library's assertions are enabled.
+struct ArgumentsKeyword {
+    Arguments operator=(std::vector<std::string> arguments) const { return Arguments(std::move(arguments)); }
+};
+inline constexpr ArgumentsKeyword args;
+
+} // namespace zk::launch::process
 #endif

@@ -69,6 +69,13 @@ class ContainersTest : public ::testing::Test {
     std::optional<net::Transport> transport;
 };
 
+TEST(RunProgram, PassesEmptyArguments) {
+    const auto output =
+        runProgram("sh", {"-c", R"(printf '[%s]' "$@")", "sh", "", "a b", ""}, std::chrono::minutes(1));
+    ASSERT_TRUE(output.has_value()) << output.error().message();
+    EXPECT_EQ(output->out, "[][a b][]");
+}
+
 TEST_F(ContainersTest, TlsVerifiesTheNameOfTheMember) {
     options.tls = tls;
     programs.setPods({server.view().secureClientPort});
