@@ -3,6 +3,7 @@
 #include "viv/commands.h"
 
 #include "ensemble/mailbox.h"
+#include "ensemble/seats.h"
 #include "host/quit.h"
 #include "local/lab.h"
 #include "recording/file.h"
@@ -48,9 +49,7 @@ void noteLinks(Recorded& recorded, ensemble::Links& known, const ensemble::Links
 // events that it made possible.
 void noteMembers(Recorded& recorded, recording::Members& known,
                  const std::vector<ensemble::ServerView>& servers) {
-    recording::Members present{known.at + Duration(1), {}};
-    for (const ensemble::ServerView& server : servers)
-        present.seats[server.sid] = static_cast<const ensemble::Seat&>(server);
+    recording::Members present{known.at + Duration(1), ensemble::seatsOf(servers)};
     if (!known.seats.empty() && present.seats != known.seats) recorded.members.push_back(present);
     known = {now(), std::move(present.seats)};
 }

@@ -1,6 +1,7 @@
 #include "ensemble/election_scene.h"
 
 #include "election/election.h"
+#include "ensemble/seats.h"
 
 #include <algorithm>
 
@@ -49,18 +50,10 @@ void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
 }
 
 void ElectionScene::seatAll() {
-    std::set<Sid> voters;
-    std::map<Sid, std::int64_t> weights, groups;
-    for (auto& [sid, server] : servers) {
-        if (server.observer) {
+    for (auto& [sid, server] : servers)
+        if (server.observer)
             server.before.reset(); // A former voter's next vote is not the result of a comparison.
-            continue;
-        }
-        voters.insert(sid);
-        if (server.weight != 1) weights[sid] = server.weight;
-        if (server.group) groups[sid] = *server.group;
-    }
-    quorum_ = Quorum(std::move(voters), std::move(weights), std::move(groups));
+    quorum_ = quorumOf({servers.begin(), servers.end()});
 }
 
 bool ElectionScene::votesInGroups() const {

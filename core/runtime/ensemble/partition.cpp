@@ -1,6 +1,6 @@
 #include "ensemble/partition.h"
 
-#include "base/quorum.h"
+#include "ensemble/seats.h"
 
 namespace zk::ensemble {
 
@@ -37,16 +37,10 @@ Partition findPartition(const std::vector<ServerView>& servers, const Links& cut
 }
 
 bool canFormQuorum(const std::set<Sid>& side, const std::vector<ServerView>& servers) {
-    std::set<Sid> voters, available;
-    std::map<Sid, std::int64_t> weights, groups;
-    for (const ServerView& server : servers) {
-        if (server.observer) continue;
-        voters.insert(server.sid);
+    std::set<Sid> available;
+    for (const ServerView& server : servers)
         if (side.contains(server.sid) && isAwake(server.state)) available.insert(server.sid);
-        weights[server.sid] = server.weight;
-        if (server.group) groups[server.sid] = *server.group;
-    }
-    return (groups.empty() ? Quorum(voters) : Quorum(voters, weights, groups)).contains(available);
+    return quorumOf(seatsOf(servers)).contains(available);
 }
 
 } // namespace zk::ensemble
