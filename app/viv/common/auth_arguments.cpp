@@ -1,13 +1,12 @@
 #include "viv/common/auth_arguments.h"
 
+#include "viv/commands.h"
 #include "viv/common/identities.h"
 #include "viv/common/terminal.h"
 
 #include "base/text_file.h"
 
 #include <CLI/CLI.hpp>
-
-#include <iostream>
 
 namespace zk::viv {
 
@@ -48,7 +47,7 @@ Result<std::vector<client::Identity>> identitiesOf(const AuthArguments& argument
         const auto identities = readIdentities(*text, file);
         if (!identities) return identities.error();
         for (const Sentence& warning : identityWarnings(*identities, file))
-            std::cerr << "Warning: " << warning << "\n";
+            printWarning(warning);
         all.insert(all.end(), identities->begin(), identities->end());
     }
     return all;

@@ -1,12 +1,12 @@
 #include "viv/common/tls_arguments.h"
 
+#include "viv/commands.h"
+
 #include "base/text_file.h"
 #include "config/environment.h"
 #include "net/tls.h"
 
 #include <CLI/CLI.hpp>
-
-#include <iostream>
 
 namespace zk::viv {
 
@@ -53,7 +53,7 @@ Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, c
         config::readClientSettings(*text, arguments.file, config::clientEnvironment(), byFlag, jaasFile);
     if (!settings) return settings.error();
     for (const Sentence& warning : settings->warnings)
-        std::cerr << "Warning: " << warning << "\n";
+        printWarning(warning);
     if (!arguments.trust.empty()) useStoreFile(settings->tls->trustStore, arguments.trust);
     if (!arguments.own.empty()) useStoreFile(settings->tls->keyStore, arguments.own);
     return settings;
@@ -62,7 +62,7 @@ Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, c
 Result<void> checkTlsFiles(const TlsArguments& arguments, const std::optional<TlsOptions>& options) {
     if (!options || (options->trustStore.location.empty() && arguments.own.empty())) return {};
     const auto context = net::TlsContext::make(*options, net::TlsContext::Side::Client);
-    if (context && (*context)->warning()) std::cerr << "Warning: " << (*context)->warning() << "\n";
+    if (context) printWarning((*context)->warning());
     if (context || (arguments.trust.empty() && arguments.own.empty())) return {};
     // Loading each store by itself shows which option is at fault.
     TlsOptions trustOnly, keyOnly;

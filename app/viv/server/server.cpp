@@ -11,6 +11,7 @@
 #include "viv/server/server_state.h"
 #include "viv/server/service.h"
 
+#include "config/environment.h"
 #include "examine/ask.h"
 #include "host/host.h"
 #include "host/process_status.h"
@@ -103,7 +104,10 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit
 // Runs the server until SIGTERM, SIGINT or its own end.
 int serve(const ServerArguments& arguments, const config::Parsed& parsed, ServerLog& log,
           const Report& report) {
-    const bool isLogOnScreen = arguments.logFile.empty() && terminals().out && terminals().err;
+    // A terminal and a container's log show both output streams, so one copy of a warning is enough there.
+    const bool inContainer = !config::processVariable(config::kContainerVariable).empty();
+    const bool isLogOnScreen =
+        arguments.logFile.empty() && (inContainer || (terminals().out && terminals().err));
     const auto warn = [&](const Sentence& warning) {
         if (!isLogOnScreen) printWarning(warning);
         log.say(trace::Severity::Warning, warning.english());

@@ -323,6 +323,17 @@ TEST_F(ServerCommands, EveryWayToStartPrintsTheWarnings) {
     EXPECT_TRUE(has(runViv({"server", "run", file}).err, warning)); // It then exits, because one is running.
 }
 
+TEST_F(ServerCommands, InAContainerAWarningAppearsOnlyInTheLog) {
+    const std::string file = alone("a", "maxClientConnections=5\n");
+    const char* const warning = "unknown key maxClientConnections";
+    ASSERT_EQ(start(file).status, 0); // The servers below exit, because this one is running.
+    const Variable container("VIV_CONTAINER", "1");
+    const Ran ran = runViv({"server", "run", file});
+    EXPECT_TRUE(has(ran.out, warning)) << ran.out;
+    EXPECT_FALSE(has(ran.err, warning)) << ran.err;
+    EXPECT_TRUE(has(runViv({"server", "run", file, "--log-file", file + ".log"}).err, warning));
+}
+
 TEST_F(ServerCommands, ADataDirIsForOneServerOnly) {
     const std::string file = alone("a");
     ASSERT_EQ(start(file).status, 0);
