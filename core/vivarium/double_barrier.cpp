@@ -34,7 +34,10 @@ struct DoubleBarrier::Impl {
         if (entering) host.create(newContenderId(), participants);
         const Pending<void> pending;
         host.use([&](recipes::DoubleBarrier& barrier) {
-            entering ? barrier.enter(pending.callback()) : barrier.leave(pending.callback());
+            if (entering)
+                barrier.enter(pending.callback());
+            else
+                barrier.leave(pending.callback());
         });
         const bool inTime = pending.wait(timeout);
         const zk::Result<void> result = inTime ? pending.take() : zk::Result<void>();

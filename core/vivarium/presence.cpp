@@ -49,7 +49,10 @@ Presence::Presence(Client& client, const std::string& path, const std::string& d
         };
         presence.onLost(fail);
         presence.announce([created, fail](const zk::Result<void>& result) {
-            result ? created->publish({}) : fail(result.error());
+            if (result)
+                created->publish({});
+            else
+                fail(result.error());
         });
     });
     if (!impl_->created->waitForFirstValue(timeout))

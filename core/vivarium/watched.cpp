@@ -28,8 +28,10 @@ struct Watched<T>::Impl {
             const auto recipe = std::make_shared<Recipe>(client, arguments...);
             host.recipe = recipe;
             recipe->start([this, convert](const auto& value) {
-                value ? copy->publish(convert(*value))
-                      : copy->fail(toPublicError("watch", host.path, value.error()));
+                if (value)
+                    copy->publish(convert(*value));
+                else
+                    copy->fail(toPublicError("watch", host.path, value.error()));
             });
         });
         if (!copy->waitForFirstValue(host.session->timeout()))

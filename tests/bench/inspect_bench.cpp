@@ -206,7 +206,9 @@ int main(int count, char** arguments) {
         loadNewestSnapshot(words[1]);
     else if (words.size() > 3 && words[0] == "travel")
         travel(words[1], words[2], std::span(words).subspan(3));
-    else
-        return std::cerr << "Run tests/bench/history.py instead.\n", 2;
+    else {
+        std::cerr << "Run tests/bench/history.py instead.\n";
+        return 2;
+    }
     return 0;
 }

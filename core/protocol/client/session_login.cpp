@@ -56,7 +56,10 @@ void SessionMachine::loginIsSlow() {
             : Core::tr("cannot log in to %1: Kerberos has not provided a ticket in time; check that the KDC "
                        "and DNS are reachable",
                        toString(server_));
-    if (now_ >= deadline_) return (void)drop(why);
+    if (now_ >= deadline_) {
+        (void)drop(why);
+        return;
+    }
     silentAt_ = kNever;
     lastError_ = why;
     loginStalled_ = true;

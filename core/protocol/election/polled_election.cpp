@@ -61,7 +61,10 @@ void PolledElection::reachable(Sid peer) {
 
 void PolledElection::tick(Instant now) {
     if (!started_ || !looking() || now < wakeAt_) return;
-    asked_ == 0 ? askAll(now) : askNext(now);
+    if (asked_ == 0)
+        askAll(now);
+    else
+        askNext(now);
 }
 
 // --- Counting ---

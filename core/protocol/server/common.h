@@ -19,7 +19,8 @@ struct Common {
     }
 
     void setTime(Instant newNow, WallTime newWall) {
-        now = newNow, wall = newWall;
+        now = newNow;
+        wall = newWall;
         measures.beginTurn(now, wall);
         tracer.setTime(now, wall);
     }

@@ -70,7 +70,10 @@ void Snapshots::begin() {
 
 void Snapshots::afterWritten(std::function<void()> then) {
     common_.store.after([this, then = std::move(then)]() mutable {
-        inBackground_ > 0 ? afterBackground_.push_back(std::move(then)) : then();
+        if (inBackground_ > 0)
+            afterBackground_.push_back(std::move(then));
+        else
+            then();
     });
 }
 

@@ -103,70 +103,97 @@ class Table {
     explicit Table(EventRecord& record) : record_(record) {}
 
     void operator()(trace::Log& event) {
-        copy_(record_.state, event.severity), copy_.sentence(record_, event.text);
+        copy_(record_.state, event.severity);
+        copy_.sentence(record_, event.text);
     }
     void operator()(trace::StateChanged& event) {
-        copy_(record_.state, event.state), copy_(record_.zxid, event.zxid), copy_(record_.epoch, event.epoch);
+        copy_(record_.state, event.state);
+        copy_(record_.zxid, event.zxid);
+        copy_(record_.epoch, event.epoch);
         copy_.sentence(record_, event.why);
     }
     void operator()(trace::VoteSent& event) {
-        copy_(record_.peer, event.to), copy_(record_.state, event.state), vote(event.vote);
+        copy_(record_.peer, event.to);
+        copy_(record_.state, event.state);
+        vote(event.vote);
     }
     void operator()(trace::VoteReceived& event) {
-        copy_(record_.peer, event.from), copy_(record_.state, event.state), vote(event.vote);
+        copy_(record_.peer, event.from);
+        copy_(record_.state, event.state);
+        vote(event.vote);
     }
-    void operator()(trace::ElectionDecided& event) { copy_(record_.state, event.state), vote(event.vote); }
+    void operator()(trace::ElectionDecided& event) {
+        copy_(record_.state, event.state);
+        vote(event.vote);
+    }
     void operator()(trace::EpochProposed& event) { copy_(record_.epoch, event.epoch); }
     void operator()(trace::EpochAgreed& event) { copy_(record_.epoch, event.epoch); }
     void operator()(trace::SyncStarted& event) {
-        copy_(record_.peer, event.learner), copy_(record_.zxid, event.zxid), copy_.text(record_.text, event);
+        copy_(record_.peer, event.learner);
+        copy_(record_.zxid, event.zxid);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::SyncFinished& event) {
-        copy_(record_.peer, event.learner), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.learner);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::Serving& event) { copy_(record_.epoch, event.epoch); }
     void operator()(trace::Proposed& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::Acknowledged& event) {
-        copy_(record_.peer, event.by), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.by);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::Committed& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::SessionOpened& event) {
-        copy_(record_.session, event.session), copy_(record_.round, event.timeoutMs);
+        copy_(record_.session, event.session);
+        copy_(record_.round, event.timeoutMs);
     }
     void operator()(trace::SessionClosed& event) {
-        copy_(record_.session, event.session), copy_.text(record_.text, event);
+        copy_(record_.session, event.session);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::LinkUp& event) {
-        copy_(record_.peer, event.peer), copy_.text(record_.text, event);
+        copy_(record_.peer, event.peer);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::LinkDown& event) {
-        copy_(record_.peer, event.peer), copy_.text(record_.text, event);
+        copy_(record_.peer, event.peer);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::LogTruncated& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::SnapshotTaken& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::ClientConnected& event) {
-        copy_(record_.session, event.session), copy_(record_.text, event.address);
+        copy_(record_.session, event.session);
+        copy_(record_.text, event.address);
     }
     void operator()(trace::ClientDisconnected& event) {
-        copy_(record_.session, event.session), copy_(record_.text, event.address);
+        copy_(record_.session, event.session);
+        copy_(record_.text, event.address);
     }
     void operator()(trace::DigestMismatch& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::Started&) {} // Already converted to a Log.
     void operator()(trace::PacketSent& event) {
-        copy_(record_.peer, event.to), copy_(record_.round, event.type), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.to);
+        copy_(record_.round, event.type);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::PacketReceived& event) {
-        copy_(record_.peer, event.from), copy_(record_.round, event.type), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.from);
+        copy_(record_.round, event.type);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::Logged& event) {
-        copy_(record_.zxid, event.zxid), copy_(record_.session, event.session);
+        copy_(record_.zxid, event.zxid);
+        copy_(record_.session, event.session);
         copy_.text(record_.text, event);
     }
 
   private:
     void vote(trace::Vote& vote) {
-        copy_(record_.leader, vote.leader), copy_(record_.zxid, vote.zxid);
-        copy_(record_.epoch, vote.peerEpoch), copy_(record_.round, vote.round);
+        copy_(record_.leader, vote.leader);
+        copy_(record_.zxid, vote.zxid);
+        copy_(record_.epoch, vote.peerEpoch);
+        copy_(record_.round, vote.round);
     }
 
     EventRecord& record_;

@@ -21,7 +21,10 @@ Subscription Observers::add(Observer& observer, bool ofTransactions) {
     const auto change = [state = state_, entry = Entry{&observer, ofTransactions}](bool comes) {
         const std::lock_guard lock(state->mutex);
         auto& all = state->entries;
-        comes ? all.push_back(entry) : void(all.erase(std::ranges::find(all, entry)));
+        if (comes)
+            all.push_back(entry);
+        else
+            all.erase(std::ranges::find(all, entry));
         const bool want = std::ranges::any_of(all, &Entry::ofTransactions);
         if (state->wantTransactions.exchange(want) == want) return;
         for (const auto& follower : state->followers)

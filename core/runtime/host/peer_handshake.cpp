@@ -171,8 +171,10 @@ void PeerHandshake::detectSasl() {
             Core::tr("the peer tried to log in with SASL; set quorum.auth.enableSasl=true on this server"));
     if (!security_.enableSasl) return succeed();
     if (in_.size() < kPeerSaslMagic.size()) return;
-    if (!in_.starts_with(kPeerSaslMagic))
-        return security_.serverRequireSasl ? fail(peerDidNotLogIn()) : succeed();
+    if (!in_.starts_with(kPeerSaslMagic)) {
+        if (security_.serverRequireSasl) return fail(peerDidNotLogIn());
+        return succeed();
+    }
     step_ = Step::Sasl;
     deadline_.at(startedAt_ + gate_.timeout(), [this] { timedOut(); });
     sasl_ = std::make_unique<net::SaslStepper>(

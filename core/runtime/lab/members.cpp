@@ -50,11 +50,14 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
     const Sid sid = std::max(servers.back().sid(), members.rbegin()->first) + 1;
     members[sid] = memberOf(sid, observer);
     Ports ports(isFree);
-    for (const auto& [each, member] : members)
-        ports.keep(member.quorum.port), ports.keep(member.election.port);
+    for (const auto& [each, member] : members) {
+        ports.keep(member.quorum.port);
+        ports.keep(member.election.port);
+    }
     for (const Server& server : servers) {
         ports.keep(server.config.client.port);
-        ports.keep(viewOf(server).quorumPort), ports.keep(viewOf(server).electionPort);
+        ports.keep(viewOf(server).quorumPort);
+        ports.keep(viewOf(server).electionPort);
         if (server.config.secureClient) ports.keep(server.config.secureClient->port);
     }
     const config::ServerConfig& previous = servers.back().config;

@@ -150,7 +150,10 @@ class ContainerRoute : public net::Route {
         if (instance != nullptr && !instance->problem && (isKubernetes() || net::now() < outdatedAt_))
             return reach(server, std::move(found));
         refresh([this, server, then = std::move(found)](const Sentence& problem) {
-            problem ? then(*failure_) : reach(server, then);
+            if (problem)
+                then(*failure_);
+            else
+                reach(server, then);
         });
     }
 

@@ -112,7 +112,10 @@ void ProcessServer::workAtRest(server::AtRest what, Done done) {
             const std::lock_guard lock(mutex_);
             rest_.epoch = end->epoch;
             rest_.zxid = end->zxid;
-            if (end->told) rest_.state = ServerState::Stopped, rest_.problem = {};
+            if (end->told) {
+                rest_.state = ServerState::Stopped;
+                rest_.problem = {};
+            }
         }
         changed_();
         if (end->logged) makeTracer().tell(*end->logged);
@@ -150,14 +153,20 @@ void ProcessServer::setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sin
     thread_.post([this, plan = std::move(plan), sink = std::move(sink), done = std::move(done)] {
         faults_ = plan;
         reportSink_ = sink;
-        process_ ? process_->server->serverFaults().setFaults(plan, sink, done) : done();
+        if (process_)
+            process_->server->serverFaults().setFaults(plan, sink, done);
+        else
+            done();
     });
 }
 
 void ProcessServer::querySessions(ensemble::SessionQuery query,
                                   std::function<void(ensemble::ServerSessions)> done) {
     thread_.post([this, query = std::move(query), done = std::move(done)] {
-        process_ ? process_->server->serverFaults().querySessions(query, done) : done({});
+        if (process_)
+            process_->server->serverFaults().querySessions(query, done);
+        else
+            done({});
     });
 }
 

@@ -107,8 +107,10 @@ void LabFaults::expire(SessionId session, const Done& done) {
 void LabFaults::awaitExpiry(SessionId session, Instant deadline, const Done& done) {
     survey({{session}, FaultKind::Expire}, [=, this](const SessionSurvey& found) {
         const bool isLate = net::now() >= deadline;
-        if (found.hasEnded(session) && (isLate || !found.isVisible(session)))
-            return forget(session) ? apply(done) : done({});
+        if (found.hasEnded(session) && (isLate || !found.isVisible(session))) {
+            if (forget(session)) return apply(done);
+            return done({});
+        }
         if (isLate)
             return done(
                 Core::tr("The expiry of session %1 has not been committed yet. Check that the lab has "
@@ -152,7 +154,12 @@ void LabFaults::restoreLinks(const Done& done) {
     if (cuts.empty()) return done({});
     const ensemble::Link first = *cuts.begin();
     lab_.actOnLink(ensemble::LinkVerb::Heal, first.from, first.to, [this, done](const Sentence& problem) {
-        thread_.post([this, done, problem] { problem ? done(problem) : restoreLinks(done); });
+        thread_.post([this, done, problem] {
+            if (problem)
+                done(problem);
+            else
+                restoreLinks(done);
+        });
     });
 }
 
@@ -222,7 +229,10 @@ void LabFaults::pollSessions() {
             bool changed = false;
             for (const SessionId session : query.sessions)
                 if (found.hasEnded(session) && forget(session)) changed = true;
-            changed ? apply() : pollSessions();
+            if (changed)
+                apply();
+            else
+                pollSessions();
         });
     });
 }

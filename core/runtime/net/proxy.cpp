@@ -101,7 +101,10 @@ ClientDial::ClientDial(Loop& loop, client::Address server, Duration patience, Di
     done_ = std::move(done);
     deadline_.at(now() + patience, [this] { lost(Core::tr("timed out waiting for a response")); });
     const auto dialled = [this](Result<std::unique_ptr<Stream>> stream) {
-        stream ? greet(std::move(*stream)) : lost(stream.error().sentence());
+        if (stream)
+            greet(std::move(*stream));
+        else
+            lost(stream.error().sentence());
     };
     dial_ = std::make_unique<Dial>(loop, proxy_->host, proxy_->port, patience, dialled, turn);
 }

@@ -127,8 +127,12 @@ class Parser {
             at = end + 1;
         }
         text_.erase(0, at);
-        if (text_.size() > kLongestLine && !ended_ && !wrong_)
-            begun_ ? damaged(Core::tr("the next line is longer than %1 MiB", kLongestLine / kMiB)) : isNone();
+        if (text_.size() > kLongestLine && !ended_ && !wrong_) {
+            if (begun_)
+                damaged(Core::tr("the next line is longer than %1 MiB", kLongestLine / kMiB));
+            else
+                isNone();
+        }
         if ((bytes_ += bytes.size()) > kMostBytes && !wrong_) wrong_ = tooLargeError(file_, kMostBytes);
         return !ended_ && !wrong_;
     }
@@ -147,7 +151,10 @@ class Parser {
         const auto byTime = [](auto& all) {
             std::ranges::stable_sort(all, {}, [](const auto& each) { return each.at; });
         };
-        byTime(made_.events), byTime(made_.links), byTime(made_.members), byTime(made_.notes);
+        byTime(made_.events);
+        byTime(made_.links);
+        byTime(made_.members);
+        byTime(made_.notes);
         return std::move(made_);
     }
 
@@ -177,9 +184,14 @@ class Parser {
         boost::system::error_code wrong;
         const json::value value = json::parse(text, wrong, {}, options);
         const bool isFirst = !std::exchange(begun_, true);
-        if (wrong || !value.is_object())
-            return isFirst ? isNone() : damaged(Core::tr("the line is not a JSON object"));
-        isFirst ? takeHead(value.get_object()) : takeLine(value.get_object());
+        if (wrong || !value.is_object()) {
+            if (isFirst) return isNone();
+            return damaged(Core::tr("the line is not a JSON object"));
+        }
+        if (isFirst)
+            takeHead(value.get_object());
+        else
+            takeLine(value.get_object());
     }
 
     void takeHead(const json::object& line) {
@@ -329,9 +341,12 @@ std::string write(const Recorded& recorded) {
         line["server"] = event.server;
         std::visit([&](const auto& what) { lines.add(event.at, std::move(line), what); }, event.what);
     }
-    for (const Link& link : recorded.links)
-        link.cut ? lines.add(link.at, lines.at(link.at), LinkCut{link.from, link.to})
-                 : lines.add(link.at, lines.at(link.at), LinkJoined{link.from, link.to});
+    for (const Link& link : recorded.links) {
+        if (link.cut)
+            lines.add(link.at, lines.at(link.at), LinkCut{link.from, link.to});
+        else
+            lines.add(link.at, lines.at(link.at), LinkJoined{link.from, link.to});
+    }
     for (const Members& members : recorded.members) {
         json::array servers;
         for (const auto& [sid, seat] : members.seats)

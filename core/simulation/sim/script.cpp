@@ -51,8 +51,14 @@ Result<std::string> Script::play(const std::string& command) {
         return std::string();
     }
     if (!world_) return wrong(Core::tr("the script must start with a line such as \"servers 3\""));
-    if (verb == "run") return world_->runFor(std::chrono::milliseconds(first)), std::string();
-    if (verb == "heal") return world_->network().heal(), std::string();
+    if (verb == "run") {
+        world_->runFor(std::chrono::milliseconds(first));
+        return std::string();
+    }
+    if (verb == "heal") {
+        world_->network().heal();
+        return std::string();
+    }
     if (verb == "create") return create(path);
 
     const auto act = verb == "start"    ? &World::start
@@ -68,11 +74,20 @@ Result<std::string> Script::play(const std::string& command) {
     for (const Sid sid : named)
         if (std::find(all.begin(), all.end(), sid) == all.end())
             return wrong(Core::tr("server %1 does not exist", sid));
-    if (verb == "partition") return world_->network().partition({named.begin(), named.end()}), std::string();
+    if (verb == "partition") {
+        world_->network().partition({named.begin(), named.end()});
+        return std::string();
+    }
     if (isLink && (named.size() != 2 || named[0] == named[1]))
         return wrong(Core::tr("two different server IDs are required: the sender, then the receiver"));
-    if (verb == "cut") return world_->network().cut(named[0], named[1]), std::string();
-    if (verb == "mend") return world_->network().mend(named[0], named[1]), std::string();
+    if (verb == "cut") {
+        world_->network().cut(named[0], named[1]);
+        return std::string();
+    }
+    if (verb == "mend") {
+        world_->network().mend(named[0], named[1]);
+        return std::string();
+    }
     for (const Sid sid : named)
         (*world_.*act)(sid);
     return std::string();

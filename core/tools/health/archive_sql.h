@@ -69,7 +69,10 @@ class SqlStatement {
     }
     template <class T>
     void bind(const std::optional<T>& value) {
-        value ? bind(*value) : bindNull();
+        if (value)
+            bind(*value);
+        else
+            bindNull();
     }
     void bindNull();
 

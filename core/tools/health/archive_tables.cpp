@@ -106,10 +106,18 @@ void writeSamples(SqlDatabase& database, const SampleRows& rows) {
         const auto& [step, time, host, port] = key;
         insert.with(step, time, singleLineUtf8(host, kStoredNameBytes), port, row.id,
                     row.point.interval.count(), row.point.states);
-        row.point.zxid ? insert.bind(row.point.zxid->value) : insert.bindNull();
+        if (row.point.zxid)
+            insert.bind(row.point.zxid->value);
+        else
+            insert.bindNull();
         for (const auto& value : row.point.values) {
-            value ? insert.bind(value->low) : insert.bindNull();
-            value ? insert.bind(value->high) : insert.bindNull();
+            if (value) {
+                insert.bind(value->low);
+                insert.bind(value->high);
+            } else {
+                insert.bindNull();
+                insert.bindNull();
+            }
         }
         insert.next();
     }

@@ -55,7 +55,10 @@ class PastThread {
     PastThread() : thread_([queue = queue_] { queue->run(); }) {}
     ~PastThread() {
         queue_->finish();
-        thread_.get_id() == std::this_thread::get_id() ? thread_.detach() : thread_.join();
+        if (thread_.get_id() == std::this_thread::get_id())
+            thread_.detach();
+        else
+            thread_.join();
     }
     PastWorkQueue& queue() const { return *queue_; }
 

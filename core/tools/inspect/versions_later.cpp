@@ -25,7 +25,10 @@ struct LaterFates {
         forEachZnodeChange(txn, [&](const ZnodeChange& change) {
             const tree::Znode* const znode = tree.find(change.path);
             const SessionId owner = change.ephemeral ? txn.header.clientId : 0;
-            znode != nullptr ? changeExisting(*znode, change.kind, owner) : changeNew(change, owner);
+            if (znode != nullptr)
+                changeExisting(*znode, change.kind, owner);
+            else
+                changeNew(change, owner);
         });
         if (!closesWithoutPaths(txn)) return;
         closed.insert(txn.header.clientId);

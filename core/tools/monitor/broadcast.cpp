@@ -51,7 +51,10 @@ Broadcast::Broadcast(const std::shared_ptr<Access>& access, health::Command comm
                 .get();
         if (health::needsVersion(command_))
             channel->checkVersion(command_, [this, channel, member](const Sentence& refusal) {
-                refusal ? finish(member, refusal, {}) : send(*channel, member);
+                if (refusal)
+                    finish(member, refusal, {});
+                else
+                    send(*channel, member);
             });
         else
             send(*channel, member);

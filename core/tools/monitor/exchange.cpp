@@ -115,7 +115,10 @@ void Exchange::lost(const Sentence& why) {
     timer_.at(net::now() + kTunnelReasonDelay, [this, outcome, cause] {
         const Sentence trouble = route_->trouble(server_);
         if (trouble && retry()) return;
-        trouble ? finish(Response::Outcome::Failed, trouble) : finish(outcome, cause);
+        if (trouble)
+            finish(Response::Outcome::Failed, trouble);
+        else
+            finish(outcome, cause);
     });
 }
 

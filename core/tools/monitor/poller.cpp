@@ -121,7 +121,10 @@ void Poller::wordReceived(Topic topic, const Response& response) {
         const Parsed parsed = health::parseWordResponse(topic, response.text, sample_);
         // The AdminServer lists the clients of both the plain port and the TLS port.
         const bool incomplete = topic == Topic::Clients && health::unlistedConnections(sample_) > 0;
-        if (parsed == Parsed::Accepted) return incomplete ? askAdmin(topic) : continueAfter(topic);
+        if (parsed == Parsed::Accepted) {
+            if (incomplete) return askAdmin(topic);
+            return continueAfter(topic);
+        }
         if (parsed == Parsed::NotServing) return finish();
         refused = parsed == Parsed::Refused;
     } else if (response.outcome == Response::Outcome::Closed) {

@@ -60,7 +60,10 @@ class CopyReport {
     void add(const std::string& path, const ZnodeResult& result) {
         ++counts_[result.kind];
         differs_ = differs_ || (result.kind == Kind::Skipped && acts::Subtree::differs(result.obstacle));
-        json_ ? addJson(path, result) : addLine(path, result);
+        if (json_)
+            addJson(path, result);
+        else
+            addLine(path, result);
     }
 
     Outcome outcome(const WritePlan& plan, bool stopped) {
@@ -193,7 +196,10 @@ acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dry
         if (found.failed) return dryRun ? next({}) : write(client, found, at, next); // Keeps the first error.
         if (!dryRun) return write(client, found, at, record);
         const bool fails = found.risk != acts::Subtree::Risk::None && planned != Kind::Skipped;
-        fails ? record(acts::expectedError(found.risk)) : record({});
+        if (fails)
+            record(acts::expectedError(found.risk));
+        else
+            record({});
     };
     return act;
 }

@@ -176,8 +176,12 @@ class RawTextParser {
         if (depth >= kMaxProtobufDepth)
             return fail(Core::tr("The nesting is deeper than the limit of %1 levels.", kMaxProtobufDepth));
         if (!take("{")) return fail(Core::tr("Expected \":\" or \"{\"."));
-        while (!failed() && !take("}"))
-            isAt(Tokenizer::TYPE_END) ? fail(Core::tr("Expected \"}\".")) : parseField(fields, depth + 1);
+        while (!failed() && !take("}")) {
+            if (isAt(Tokenizer::TYPE_END))
+                fail(Core::tr("Expected \"}\"."));
+            else
+                parseField(fields, depth + 1);
+        }
     }
 
     void parseValue(pb::UnknownFieldSet& fields, int number) {

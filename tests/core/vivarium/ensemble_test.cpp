@@ -135,7 +135,10 @@ TEST(Ensemble, AnUnusableTemporaryDirectoryIsASystemError) {
     EnsembleOptions options;
     options.sasl = true;
     const Error error = errorOf([&] { const Ensemble secured(options); });
-    variable != nullptr ? ::setenv("TMPDIR", saved.c_str(), 1) : ::unsetenv("TMPDIR");
+    if (variable != nullptr)
+        ::setenv("TMPDIR", saved.c_str(), 1);
+    else
+        ::unsetenv("TMPDIR");
     EXPECT_EQ(error.code(), ErrorCode::SystemError) << error.what();
 }
 #endif

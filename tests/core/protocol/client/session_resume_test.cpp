@@ -38,7 +38,10 @@ class Outage : public Script {
         if (isProbe) probes.push_back(now);
         const bool isBehind = member == Member::Lagging || member == Member::Recreated;
         if (member == Member::NoQuorum || (isBehind && !isProbe)) return lose("the connection was closed");
-        member == Member::Recreated || member == Member::Expiring ? welcome(0ms, 0) : welcome();
+        if (member == Member::Recreated || member == Member::Expiring)
+            welcome(0ms, 0);
+        else
+            welcome();
         if (isProbe) {
             EXPECT_EQ(status().state, SessionState::Connecting) << "a probe must not be used for requests";
         }

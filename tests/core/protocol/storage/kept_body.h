@@ -17,11 +17,16 @@ struct KeptBody : SnapshotTaker {
             in.raw(8 + 4); // Skips one session.
         for (std::int32_t left = in.i32(); left > 0 && in.ok(); --left) {
             in.i64();
-            for (std::int32_t entries = in.i32(); entries > 0 && in.ok(); --entries)
-                in.i32(), in.ustring(), in.ustring();
+            for (std::int32_t entries = in.i32(); entries > 0 && in.ok(); --entries) {
+                in.i32();
+                in.ustring();
+                in.ustring();
+            }
         }
-        while (in.ok() && in.ustring() != "/")
-            in.buffer(), in.raw(8 + 60);
+        while (in.ok() && in.ustring() != "/") {
+            in.buffer();
+            in.raw(8 + 60);
+        }
         if (!in.ok()) return piece.size();
         bytes.resize(in.offset());
         return in.offset() - before;

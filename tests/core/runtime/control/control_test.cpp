@@ -19,7 +19,10 @@ class ScriptedHost : StreamUser {
   public:
     ScriptedHost() { listen(); }
     ~ScriptedHost() override {
-        run([this] { stream_.reset(), listener_.reset(); });
+        run([this] {
+            stream_.reset();
+            listener_.reset();
+        });
         thread_.finish();
     }
     std::uint16_t port() const { return port_; }
@@ -31,7 +34,10 @@ class ScriptedHost : StreamUser {
         run([this] { stream_.reset(); });
     }
     void end() {
-        run([this] { listener_.reset(), stream_.reset(); });
+        run([this] {
+            listener_.reset();
+            stream_.reset();
+        });
     }
 
   private:

@@ -96,7 +96,10 @@ class FakeGroup : public Group {
         told.clear();
         std::string outcome;
         int answers = 0;
-        request([&](const Sentence& problem) { outcome = problem.english(), ++answers; });
+        request([&](const Sentence& problem) {
+            outcome = problem.english();
+            ++answers;
+        });
         EXPECT_EQ(answers, 0) << "it comes later";
         runAll(later);
         EXPECT_EQ(answers, 1);

@@ -61,7 +61,10 @@ class ResizedLab : public SavedLabsTest {
             put(server + "/data/myid", std::to_string(sid) + "\n");
             put(server + "/zoo.cfg",
                 text + (dynamic ? "reconfigEnabled=true\ndynamicConfigFile=" + list + "\n" : members));
-            if (dynamic) put(list, members), put(server + "/zoo.cfg.bak", text + members);
+            if (dynamic) {
+                put(list, members);
+                put(server + "/zoo.cfg.bak", text + members);
+            }
         }
     }
 };

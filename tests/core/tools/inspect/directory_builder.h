@@ -69,10 +69,22 @@ class DirectoryBuilder {
     WallTime now() const { return now_; }
 
     // These set the session and the time of the following transactions. By default they are a second apart.
-    DirectoryBuilder& as(SessionId session) { return session_ = session, *this; }
-    DirectoryBuilder& at(WallTime time) { return now_ = time, *this; }
-    DirectoryBuilder& advance(std::int64_t ms) { return now_.ms += ms, *this; }
-    DirectoryBuilder& every(std::int64_t ms) { return stepMs_ = ms, *this; }
+    DirectoryBuilder& as(SessionId session) {
+        session_ = session;
+        return *this;
+    }
+    DirectoryBuilder& at(WallTime time) {
+        now_ = time;
+        return *this;
+    }
+    DirectoryBuilder& advance(std::int64_t ms) {
+        now_.ms += ms;
+        return *this;
+    }
+    DirectoryBuilder& every(std::int64_t ms) {
+        stepMs_ = ms;
+        return *this;
+    }
 
     static std::vector<jute::Acl> openAcl() { return {{jute::kPermAll, {"world", "anyone"}}}; }
 

@@ -55,7 +55,10 @@ class LocalTimes : public testing::Test {
         useZone("UTC0");
     }
     ~LocalTimes() override {
-        savedZone_ ? ::setenv("TZ", savedZone_->c_str(), 1) : ::unsetenv("TZ");
+        if (savedZone_)
+            ::setenv("TZ", savedZone_->c_str(), 1);
+        else
+            ::unsetenv("TZ");
         ::tzset();
     }
     static void useZone(const char* zone) {

@@ -50,7 +50,11 @@ TEST_F(SnapshotDownload, StreamsALargeFileThroughTheTunnelIntoAPrivateDirectory)
     std::uint64_t reported = 0;
     ASSERT_EQ(
         download(
-            server, [&](std::uint64_t bytes, std::uint64_t) { return reported = bytes, true; },
+            server,
+            [&](std::uint64_t bytes, std::uint64_t) {
+                reported = bytes;
+                return true;
+            },
             [&](net::Loop&, const TunnelOptions& tunnel, const std::vector<client::Address>& forwarded) {
                 return std::make_shared<FakeTunnel>(tunnel, forwarded, running);
             }),

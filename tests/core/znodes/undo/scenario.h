@@ -129,7 +129,10 @@ class Scenario {
     }
     bool perform(const acts::Subtree::Known& known, acts::Subtree::Act act) {
         const auto subtree = std::make_shared<acts::Subtree>(7, acts::Stopped());
-        known.images ? subtree->count(client, known) : subtree->count(client, {"/src"}, 100, {});
+        if (known.images)
+            subtree->count(client, known);
+        else
+            subtree->count(client, {"/src"}, 100, {});
         if (!exchange()) return false;
         EXPECT_EQ(subtree->report().stage, acts::Subtree::Stage::Counted);
         if (subtree->report().stage != acts::Subtree::Stage::Counted) return false;
