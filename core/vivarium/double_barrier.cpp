@@ -25,7 +25,7 @@ struct DoubleBarrier::Impl {
     }
 
     // Enters or leaves. After a timeout or an error, the participant is outside.
-    bool pass(bool entering, Milliseconds timeout) {
+    bool enterOrLeave(bool entering, Milliseconds timeout) {
         const std::string call = entering ? "enter" : "leave";
         Phase expected = entering ? Phase::Outside : Phase::Inside;
         if (!phase.compare_exchange_strong(expected, Phase::Waiting))
@@ -71,11 +71,11 @@ void DoubleBarrier::leave() {
 }
 
 bool DoubleBarrier::tryEnter(std::chrono::milliseconds timeout) {
-    return impl_->pass(true, timeout);
+    return impl_->enterOrLeave(true, timeout);
 }
 
 bool DoubleBarrier::tryLeave(std::chrono::milliseconds timeout) {
-    return impl_->pass(false, timeout);
+    return impl_->enterOrLeave(false, timeout);
 }
 
 } // namespace vivarium

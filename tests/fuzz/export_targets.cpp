@@ -2,7 +2,7 @@
 #include "input.h"
 #include "targets.h"
 
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ namespace zk::fuzz {
 
 // A file is either refused with a message, or yields valid znodes in tree order, each below one of the roots.
 void exportFile(std::string_view bytes) {
-    const formats::BranchFile file = formats::readBranchFile(bytes);
+    const formats::SubtreeFile file = formats::readSubtreeFile(bytes);
     const acts::Images& znodes = file.branch.znodes;
     require(file.problem.english().empty() != znodes.empty());
     for (std::size_t at = 0; at < znodes.size(); ++at) {

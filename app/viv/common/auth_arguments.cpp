@@ -37,7 +37,7 @@ void addAuthOptions(CLI::App& command, AuthArguments& to) {
 Result<std::vector<client::Identity>> identitiesOf(const AuthArguments& arguments) {
     std::vector<client::Identity> all;
     for (const std::string& text : arguments.identities) {
-        auto identity = parseIdentity(text, askSecretly);
+        auto identity = parseIdentity(text, promptForSecret);
         if (!identity) return identity.error();
         all.push_back(std::move(*identity));
     }

@@ -14,7 +14,7 @@ namespace {
 
 constexpr const char* kPipeVariable = "VIVARIUM_REPORT_TO";
 
-[[noreturn]] void workAndEnd(const std::function<int(const Report&)>& work, HANDLE pipe) {
+[[noreturn]] void runAndExit(const std::function<int(const Report&)>& work, HANDLE pipe) {
     // Processes started by `work` must inherit neither the variable nor the pipe.
     SetEnvironmentVariableA(kPipeVariable, nullptr);
     SetHandleInformation(pipe, HANDLE_FLAG_INHERIT, 0);
@@ -29,7 +29,7 @@ constexpr const char* kPipeVariable = "VIVARIUM_REPORT_TO";
 
 // Starts the child, which inherits only the pipe. If it inherited standard output, a caller reading that
 // output would wait until the child exits too.
-Result<long> startAgain(HANDLE pipe) {
+Result<long> startChild(HANDLE pipe) {
     SetHandleInformation(pipe, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT);
     SIZE_T size = 0;
     InitializeProcThreadAttributeList(nullptr, 1, 0, &size);
@@ -59,11 +59,11 @@ Result<long> startAgain(HANDLE pipe) {
 } // namespace
 
 Result<long> runInBackground(const std::function<int(const Report&)>& work) {
-    if (const char* const pipe = std::getenv(kPipeVariable)) workAndEnd(work, LongToHandle(std::atol(pipe)));
+    if (const char* const pipe = std::getenv(kPipeVariable)) runAndExit(work, LongToHandle(std::atol(pipe)));
     HANDLE from = nullptr, to = nullptr;
     if (!CreatePipe(&from, &to, nullptr, 0))
         return systemError(Core::tr("Cannot start a background process"));
-    const Result<long> process = startAgain(to);
+    const Result<long> process = startChild(to);
     CloseHandle(to);
     std::string report;
     char piece[512];

@@ -23,7 +23,7 @@ namespace {
 std::atomic<pid_t> commandProcess = 0;
 std::atomic<int> pendingSignal = 0;
 
-void passSignal(int number, siginfo_t* info, void*) {
+void forwardSignal(int number, siginfo_t* info, void*) {
     const int savedError = errno;
     // The terminal sends Ctrl+C and Ctrl+\ to the whole process group, so the command already has those.
     const bool isFromTerminal = (number == SIGINT || number == SIGQUIT) && info->si_pid == 0;
@@ -35,12 +35,12 @@ void passSignal(int number, siginfo_t* info, void*) {
     errno = savedError;
 }
 
-void passSignalsOn() {
+void forwardSignals() {
     for (const int number : {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2}) {
         struct sigaction action{};
         ::sigaction(number, nullptr, &action);
         if (action.sa_handler == SIG_IGN) continue; // As under nohup. The command inherits that.
-        action.sa_sigaction = passSignal;
+        action.sa_sigaction = forwardSignal;
         action.sa_flags = SA_SIGINFO | SA_RESTART;
         ::sigaction(number, &action, nullptr);
     }
@@ -82,7 +82,7 @@ int ForegroundCommand::run(const std::vector<std::string>& words, const Variable
     for (const int descriptor : openDescriptors())
         if (descriptor > STDERR_FILENO && !inherited_.contains(descriptor))
             ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
-    passSignalsOn();
+    forwardSignals();
     pid_t process = 0;
     if (const int error =
             ::posix_spawnp(&process, words.front().c_str(), nullptr, nullptr,

@@ -16,6 +16,6 @@ Terminals terminals();
 void printUtf8();
 
 // Prompts without echoing the input. Returns nothing if there is no terminal or the user presses Ctrl+C.
-std::optional<std::string> askSecretly(const std::string& question);
+std::optional<std::string> promptForSecret(const std::string& question);
 
 } // namespace zk::viv

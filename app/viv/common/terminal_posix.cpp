@@ -13,7 +13,7 @@ Terminals terminals() {
 void printUtf8() {}
 
 // If standard input is redirected, the prompt uses /dev/tty.
-std::optional<std::string> askSecretly(const std::string& question) {
+std::optional<std::string> promptForSecret(const std::string& question) {
     const int terminal = ::isatty(STDIN_FILENO) != 0 ? ::dup(STDIN_FILENO) : ::open("/dev/tty", O_RDWR);
     termios usual{};
     if (terminal < 0 || ::tcgetattr(terminal, &usual) != 0) return std::nullopt;

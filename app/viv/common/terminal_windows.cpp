@@ -23,7 +23,7 @@ void printUtf8() {
     std::atexit([] { SetConsoleOutputCP(usual); });
 }
 
-std::optional<std::string> askSecretly(const std::string& question) {
+std::optional<std::string> promptForSecret(const std::string& question) {
     if (_isatty(_fileno(stderr)) == 0) return std::nullopt;
     constexpr int kCtrlC = 3;
     std::fputs(question.c_str(), stderr);

@@ -46,7 +46,7 @@ std::string textOf(const std::string& file) {
 }
 
 // Failures are ignored, because some volumes are writable although their owner cannot be changed.
-void giveToServer(const fs::path& path) {
+void chownToServerUser(const fs::path& path) {
     if (::geteuid() == 0) std::ignore = ::lchown(path.c_str(), kServerUser, static_cast<gid_t>(-1));
 }
 
@@ -148,10 +148,10 @@ class EntryPoint {
             std::error_code failed;
             if (directory.empty() || fs::equivalent(directory, "/", failed)) continue;
             fs::create_directories(directory, failed);
-            giveToServer(directory + "/.");
+            chownToServerUser(directory + "/.");
             for (fs::recursive_directory_iterator entry(directory, failed), end; !failed && entry != end;
                  entry.increment(failed))
-                giveToServer(entry->path());
+                chownToServerUser(entry->path());
         }
         if (::initgroups("zookeeper", kServerUser) != 0 || ::setgid(kServerUser) != 0 ||
             ::setuid(kServerUser) != 0)
@@ -190,7 +190,7 @@ class EntryPoint {
     void findWritableConfDir() {
         if (hasOwnConfig() || pathExists(configFile_) || ensureWritable(confDir_)) return;
         for (const char* directory : {"/tmp/vivarium-conf", "/dev/shm/vivarium-conf"}) {
-            if (::mkdir(directory, S_IRWXU) == 0) giveToServer(directory);
+            if (::mkdir(directory, S_IRWXU) == 0) chownToServerUser(directory);
             if (::chmod(directory, S_IRWXU) != 0) continue; // It is missing, or belongs to another user.
             confDir_ = directory;
             configFile_ = confDir_ + "/zoo.cfg";
@@ -260,7 +260,7 @@ class EntryPoint {
         if (const auto done = storage::replaceFile(*storage::systemDisk(), file, text, options); !done)
             variables_.errors.insert(done.error().message() + ". Mount a writable volume at " +
                                      storage::parentOf(file) + ".");
-        giveToServer(file);
+        chownToServerUser(file);
     }
 
     void writeFiles() {

@@ -136,7 +136,7 @@ class Translator {
             variables_.exports[name] = value.text; // The server checks it too, whichever file it reads.
         if (value.text == "false")
             for (const std::string_view prefix : prefixes)
-                variables_.dismiss(prefix);
+                variables_.markUsed(prefix);
         return value.text == "true";
     }
 

@@ -110,7 +110,7 @@ std::set<std::string> Variables::names(std::string_view prefix) const {
     return found;
 }
 
-void Variables::dismiss(std::string_view prefix) {
+void Variables::markUsed(std::string_view prefix) {
     for (const std::string& name : names(prefix))
         used_.insert({name, name + "_FILE"});
 }

@@ -37,7 +37,7 @@ class Variables {
     // Returns the names that start with `prefix`, without the suffix _FILE.
     std::set<std::string> names(std::string_view prefix) const;
     // Marks the variables that start with `prefix` as used.
-    void dismiss(std::string_view prefix);
+    void markUsed(std::string_view prefix);
 
     // Records an error if the value has a control character.
     void requireOneLine(const Value& value);

@@ -150,7 +150,7 @@ int clearFaults(const FaultArguments&, ensemble::Ensemble& lab) {
     return waitFor([&](const auto& done) { lab.faultInjector()->clear(done); });
 }
 
-using FaultWork = std::function<int(const FaultArguments&, ensemble::Ensemble&)>;
+using FaultAction = std::function<int(const FaultArguments&, ensemble::Ensemble&)>;
 
 // Adds the argument that names the fault's session, server or link.
 void addTarget(CLI::App* command, ensemble::FaultTarget target, FaultArguments& arguments) {
@@ -206,7 +206,7 @@ void addSplitOptions(CLI::App& command, FaultArguments& arguments) {
 void addFaultCommands(const AddLabCommand& add, const std::string& directory) {
     using ensemble::FaultTarget;
     const auto arguments = std::make_shared<FaultArguments>(directory);
-    const auto command = [&](const char* name, const char* what, const FaultWork& work) {
+    const auto command = [&](const char* name, const char* what, const FaultAction& work) {
         return add(name, what, [arguments, work] {
             const auto lab = local::attachLab(arguments->directory);
             return lab ? work(*arguments, **lab) : fail(lab.error().message());

@@ -93,7 +93,7 @@ int runWithLab(EnsembleArguments arguments, const CLI::App& parsed) {
             });
             return {};
         },
-        makerOf(arguments));
+        memberFactoryOf(arguments));
     deadline.reset();
     return hosted ? status.get() : fail(hosted.error().message());
 }

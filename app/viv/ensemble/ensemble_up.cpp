@@ -31,7 +31,7 @@ constexpr std::chrono::seconds kDetachTimeout{5}; // After it, the status shows 
 
 // Returns a notice if an existing lab has another number of servers than was requested, or else an empty
 // text.
-std::string shapeProblem(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
+std::string sizeMismatchNotice(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
     const auto observers = std::count_if(view.servers.begin(), view.servers.end(),
                                          [](const ensemble::ServerView& server) { return server.observer; });
     const auto voters = std::ssize(view.servers) - observers;
@@ -68,7 +68,7 @@ bool isNewLab(const ensemble::LabOptions& options) {
     return servers && servers->empty();
 }
 
-bool runs(const ensemble::ServerView& server) {
+bool isServerRunning(const ensemble::ServerView& server) {
     return ensemble::isRunning(server.state);
 }
 
@@ -86,7 +86,7 @@ int upInForeground(const EnsembleArguments& arguments) {
         [&](ensemble::Ensemble& ensemble, const Sentence& problem) -> ensemble::Subscription {
             const ensemble::EnsembleView view = ensemble.view();
             if (!problem.empty()) std::cerr << problem.english() << "\n";
-            failed = std::none_of(view.servers.begin(), view.servers.end(), runs);
+            failed = std::none_of(view.servers.begin(), view.servers.end(), isServerRunning);
             if (failed) {
                 quit.request();
                 return {};
@@ -108,13 +108,13 @@ int upInForeground(const EnsembleArguments& arguments) {
                       << std::flush;
             return ensemble.subscribe(watch);
         },
-        makerOf(arguments));
+        memberFactoryOf(arguments));
     if (!hosted) return fail(hosted.error().message());
     if (!arguments.json) std::cout << "Stopped\n";
     return failed ? 1 : 0;
 }
 
-int hostDetached(const EnsembleArguments& arguments, const Report& report) {
+int runDetached(const EnsembleArguments& arguments, const Report& report) {
     keepFilesPrivate();
     host::Quit quit;
     const host::StopDeadline deadline(quit);
@@ -146,14 +146,14 @@ int hostDetached(const EnsembleArguments& arguments, const Report& report) {
             report({});
             return watching;
         },
-        makerOf(arguments));
+        memberFactoryOf(arguments));
     if (!hosted) report(hosted.error().message());
     return hosted && !failed ? 0 : 1;
 }
 
 } // namespace
 
-local::MakeMember makerOf(const EnsembleArguments& arguments) {
+local::MakeMember memberFactoryOf(const EnsembleArguments& arguments) {
     return arguments.processes ? launch::inProcesses() : local::MakeMember();
 }
 
@@ -168,7 +168,7 @@ ensemble::LabOptions withControlDirectory(ensemble::LabOptions options) {
 }
 
 void printLabNotices(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
-    std::cerr << shapeProblem(arguments, view) << movedNotice(arguments, view);
+    std::cerr << sizeMismatchNotice(arguments, view) << movedNotice(arguments, view);
     printWarning(ensemble::exposureWarning(view.setup));
 }
 
@@ -213,7 +213,7 @@ int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
     if (std::string& directory = arguments.lab.directory; !directory.empty())
         directory = std::filesystem::absolute(pathOf(directory)).generic_string();
     const auto process =
-        runInBackground([&](const Report& report) { return hostDetached(arguments, report); });
+        runInBackground([&](const Report& report) { return runDetached(arguments, report); });
     if (!process) return fail("Cannot start the ensemble: " + process.error().message());
     if (!arguments.json) std::cout << "Started as process " << *process << "\n" << std::flush;
     if (const auto attached = local::attachLab(arguments.lab.directory))

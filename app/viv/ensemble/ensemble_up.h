@@ -22,7 +22,7 @@ std::string prepareLab(EnsembleArguments& arguments, const CLI::App& parsed);
 // Prints on standard error how a lab that has just started differs from what the user may expect.
 void printLabNotices(const EnsembleArguments& arguments, const ensemble::EnsembleView& view);
 // Returns the factory for the lab's servers.
-local::MakeMember makerOf(const EnsembleArguments& arguments);
+local::MakeMember memberFactoryOf(const EnsembleArguments& arguments);
 // Gives an in-memory lab the temporary directory through which the other subcommands reach it. If that cannot
 // be created, as on a read-only system, the lab still runs.
 ensemble::LabOptions withControlDirectory(ensemble::LabOptions options);

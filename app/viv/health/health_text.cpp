@@ -108,7 +108,7 @@ boost::json::value textOrNull(std::string_view text) {
     return text.empty() ? boost::json::value() : boost::json::value(text);
 }
 
-boost::json::value figureJson(std::optional<double> value) {
+boost::json::value metricJson(std::optional<double> value) {
     if (!value || !std::isfinite(*value)) return nullptr;
     if (*value == std::floor(*value) && std::abs(*value) < 1e18) return static_cast<std::int64_t>(*value);
     return std::round(*value * 1000) / 1000;
@@ -127,9 +127,9 @@ boost::json::object memberJson(const health::Member& member) {
     if (const auto& pod = member.pod)
         object["pod"] = boost::json::object{{"name", pod->name},
                                             {"ready", pod->ready ? boost::json::value(*pod->ready) : nullptr},
-                                            {"restarts", figureJson(pod->restarts)}};
+                                            {"restarts", metricJson(pod->restarts)}};
     for (std::size_t index = 0; index < health::kMetrics; ++index)
-        object[health::name(static_cast<health::Metric>(index))] = figureJson(member.values[index]);
+        object[health::name(static_cast<health::Metric>(index))] = metricJson(member.values[index]);
     return object;
 }
 

@@ -60,7 +60,7 @@ boost::json::object checkReportJson(const inspect::CheckReport& report) {
                                                {"problem", asPrintableUtf8(verdict.reason)}});
     for (const inspect::Finding& finding : report.findings)
         findings.push_back(checkFindingJson(finding));
-    return {{"sound", report.sound()},
+    return {{"sound", report.isClean()},
             {"message", report.summary().english()},
             {"recoverableZxid", report.recoverable ? optionalZxidJson(report.recoverable->zxid) : nullptr},
             {"digestsCompared", report.digestsCompared},
@@ -98,7 +98,7 @@ void printCheckReport(const inspect::CheckReport& report, const inspect::DataDir
     const auto printRow = [](const std::string& server, const std::string& alone, const std::string& member) {
         std::cout << fmt::format("{:34}{:24}{}\n", server, alone, member);
     };
-    if (!report.sound() && !report.verdicts.empty()) {
+    if (!report.isClean() && !report.verdicts.empty()) {
         std::cout << "\n";
         printRow("Server", "Standalone", "Ensemble member");
         for (std::size_t index = 0; index + 1 < report.verdicts.size(); index += 2)
@@ -165,7 +165,7 @@ int inspectCheck(const CheckArguments& arguments) {
         repaired = planAndRepair(arguments, **directory, *report, json);
     if (arguments.json) std::cout << boost::json::serialize(json) << "\n";
     if (!repaired) return failInspection(repaired.error());
-    return report->sound() || arguments.repairInto ? 0 : kProblemsFoundStatus;
+    return report->isClean() || arguments.repairInto ? 0 : kProblemsFoundStatus;
 }
 
 // Returns the aspects in which a znode that exists on both sides differs.

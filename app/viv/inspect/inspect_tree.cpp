@@ -5,7 +5,7 @@
 
 #include "acts/protection.h"
 #include "base/path.h"
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 #include "inspect/moment.h"
 #include "inspect/versions.h"
 #include "shell/print.h"
@@ -165,7 +165,7 @@ Result<void> checkPastExportFile(const std::string& file) {
 }
 
 int exportPastSubtree(const PastArguments& arguments, const PastTree& past, const tree::Znode& /*znode*/) {
-    const auto branch = past.branch(arguments.path, terminalProgress());
+    const auto branch = past.subtree(arguments.path, terminalProgress());
     if (!branch) return failInspection(branch.error());
     if (branch->znodes.empty())
         return fail(arguments.path +
@@ -181,10 +181,10 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
         if (const auto unused = checkPastExportFile(arguments.file); !unused)
             return failInspection(unused.error());
     const auto print = [](std::string_view piece) { return (std::cout << piece).good(); };
-    const auto size = toFile ? formats::saveBranchFile(arguments.file, *branch, form)
-                             : Result<std::uint64_t>(formats::writeBranch(*branch, form, print));
+    const auto size = toFile ? formats::saveSubtreeFile(arguments.file, *branch, form)
+                             : Result<std::uint64_t>(formats::writeSubtree(*branch, form, print));
     if (!size) return failInspection(size.error());
-    if (*size > formats::kBranchFileLimit)
+    if (*size > formats::kSubtreeFileLimit)
         std::cerr << "Warning: The export is too large for import. Export smaller subtrees instead.\n";
     if (!toFile) return std::cout.flush() ? 0 : fail("The export could not be written to standard output.");
     if (const auto counts = acts::protectionOf(branch->znodes); counts.unreadable + counts.withDigests > 0)

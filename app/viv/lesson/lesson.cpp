@@ -88,23 +88,23 @@ Result<ensemble::Stage::Opened> open(const lesson::Lesson& lesson, std::uint64_t
     return live ? local::openReal(options) : sim::openSimulation(options);
 }
 
-std::string clock(const lesson::Played& step, Instant begin) {
+std::string clock(const lesson::StepResult& step, Instant begin) {
     return fmt::format("{:>8.3f} s", std::chrono::duration<double>(step.until - begin).count());
 }
 
-void print(const lesson::Lesson& lesson, const lesson::Story& story) {
+void print(const lesson::Lesson& lesson, const lesson::LessonResult& story) {
     for (std::size_t each = 0; each < story.steps.size(); ++each) {
-        const lesson::Played& step = story.steps[each];
+        const lesson::StepResult& step = story.steps[each];
         std::cout << clock(step, story.steps[0].from) << "  "
                   << printableLessonText(lesson.steps[each].title.in(false)) << "\n";
-        for (const lesson::Said& said : step.said)
+        for (const lesson::TranscriptLine& line : step.transcript)
             std::cout << std::string(12, ' ')
-                      << printableLessonText(said.client + (said.typed ? "> " : ": ") + said.text) << "\n";
+                      << printableLessonText(line.client + (line.typed ? "> " : ": ") + line.text) << "\n";
     }
     if (!story.problem) std::cout << "The lesson passed: all expected conditions were met.\n";
 }
 
-void printJson(const lesson::Read& made, const lesson::Story& story, std::uint64_t seed) {
+void printJson(const lesson::Read& made, const lesson::LessonResult& story, std::uint64_t seed) {
     const lesson::Lesson& lesson = made.lesson;
     boost::json::array steps;
     for (std::size_t each = 0; each < story.steps.size(); ++each)
@@ -137,7 +137,7 @@ int runLesson(const LessonArguments& arguments) {
         const std::uint64_t seed = made.lesson.seed + static_cast<std::uint64_t>(each);
         const auto on = open(made.lesson, seed, arguments.live);
         if (!on) return fail(on.error().message());
-        const lesson::Story story = lesson::play(made.lesson, *on);
+        const lesson::LessonResult story = lesson::play(made.lesson, *on);
         if (arguments.json)
             printJson(made, story, seed);
         else if (arguments.times == 1)
@@ -185,7 +185,7 @@ void addLessonCommand(CLI::App& program, Action& chosen) {
     run->callback([&chosen, arguments] { chosen = [arguments] { return runLesson(*arguments); }; });
     // Set last, so that the subcommands do not inherit it.
     command->footer(
-        linesOf("Actions that a lesson step can perform, with examples:\n", lesson::actForms()) +
+        linesOf("Actions that a lesson step can perform, with examples:\n", lesson::actionForms()) +
         linesOf("\nConditions that a lesson step can wait for, with examples:\n", lesson::conditionForms()) +
         "\nFor the full file format, see lessons.md in the manual.");
 }

@@ -12,7 +12,7 @@
 #include "viv/server/service.h"
 
 #include "config/environment.h"
-#include "examine/ask.h"
+#include "examine/queries.h"
 #include "host/host.h"
 #include "host/process_status.h"
 #include "host/quit.h"
@@ -157,7 +157,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
 int runServer(const ServerArguments& arguments) {
     container::reapOrphans();
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     auto log = ServerLog::toStandardOutput();
     if (!arguments.logFile.empty()) {
         auto file = ServerLog::toFile(arguments.logFile);
@@ -189,7 +189,7 @@ int serveInBackground(const ServerArguments& arguments, const config::Parsed& pa
 
 int startServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     const config::ServerConfig& config = parsed->config;
     if (const auto process = runningServer(arguments, config)) return fail(whoRuns(config, *process));
     std::ranges::for_each(parsed->warnings, printWarning);
@@ -214,7 +214,7 @@ int stopServer(const ServerArguments& arguments) {
     std::error_code unknown;
     const bool isMissing =
         !arguments.config.empty() && !std::filesystem::exists(pathOf(arguments.config), unknown);
-    if (!server && !(arguments.missingOk && isMissing)) return noConfig(server.error());
+    if (!server && !(arguments.missingOk && isMissing)) return reportConfigError(server.error());
     const std::string file = server ? pidFile(arguments, server->config) : arguments.config;
     const auto process = server ? runningServer(arguments, server->config) : std::nullopt;
     if (!process) {
@@ -239,7 +239,7 @@ int restartServer(const ServerArguments& given) {
     ServerArguments arguments = given;
     // A server that could not start again is left running.
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     arguments.config = parsed->config.file;
     const int status = stopServer(arguments);
     return status == 0 ? startServer(arguments) : status;
@@ -251,7 +251,7 @@ std::string serviceName(const ServerArguments& arguments) {
 
 int installServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     const config::ServerConfig& config = parsed->config;
     std::ranges::for_each(parsed->warnings, printWarning);
     printWarning(hostNameWarning(config));
@@ -268,7 +268,7 @@ int installServer(const ServerArguments& arguments) {
         service.writes.push_back(pathOf(wholePath(config.audit.file)).parent_path().string());
     if (const auto jaas = sasl::jaasPath(config.jaasFile); jaas && !config.jaasFile.empty())
         service.reads.push_back(wholePath(*jaas));
-    for (const config::Property& definition : outsideOf(arguments, config.file).definitions) {
+    for (const config::Property& definition : externalSettingsOf(arguments, config.file).definitions) {
         if (const std::string& name = definition.key; config::isSecret(name))
             return fail("-D" + name + " is a secret, and all users can read a service's command line. " +
                         "Put the setting in " + file +

@@ -5,7 +5,7 @@
 #include "base/text_file.h"
 #include "config/environment.h"
 #include "config/keys.h"
-#include "examine/ask.h"
+#include "examine/queries.h"
 #include "host/config_file.h"
 #include "host/running_servers.h"
 #include "viv/container/translation.h"
@@ -20,7 +20,7 @@ namespace zk::viv {
 namespace {
 
 // Returns the first zoo.cfg that exists, searching in the same order as zkServer.sh.
-std::optional<std::string> usualConfig() {
+std::optional<std::string> findDefaultConfig() {
     std::vector<std::string> places;
     if (const std::string folder = config::processVariable("ZOOCFGDIR"); !folder.empty())
         places.push_back(folder + "/zoo.cfg");
@@ -38,7 +38,7 @@ std::optional<std::string> usualConfig() {
 Result<std::string> chooseConfig(const ServerArguments& arguments) {
     std::string file = arguments.config;
     if (file.empty()) {
-        const auto found = usualConfig();
+        const auto found = findDefaultConfig();
         if (!found)
             return Error{boost::system::errc::make_error_code(boost::system::errc::invalid_argument),
                          Core::tr("No zoo.cfg was found in $ZOOCFGDIR, $ZK_HOME/conf, $ZOOKEEPER_HOME/conf "
@@ -51,7 +51,7 @@ Result<std::string> chooseConfig(const ServerArguments& arguments) {
 
 // Nothing in the environment makes this function fail.
 Result<config::Parsed> loadWithoutStarting(const ServerArguments& arguments, const std::string& file) {
-    config::Outside outside = outsideOf(arguments, file);
+    config::Outside outside = externalSettingsOf(arguments, file);
     outside.starts = false;
     if (auto parsed = host::loadConfig(file, outside)) return parsed;
     std::erase_if(outside.definitions, [](const config::Property& each) { return !each.file.empty(); });
@@ -85,7 +85,8 @@ std::optional<config::ServerConfig> readLocation(const std::string& file, const 
 
 // Returns the server that this user started with `file`. If there are several, it prefers the one in
 // `dataDir`.
-std::optional<host::RunningServer> startedWith(const std::string& file, const std::string& dataDir) {
+std::optional<host::RunningServer> findServerStartedWith(const std::string& file,
+                                                         const std::string& dataDir) {
     std::error_code unknown;
     const std::filesystem::path directory = pathOf(dataDir);
     const auto whole =
@@ -119,7 +120,7 @@ void exposeAdminServer(config::Parsed& parsed) {
 
 } // namespace
 
-config::Outside outsideOf(const ServerArguments& arguments, const std::string& file) {
+config::Outside externalSettingsOf(const ServerArguments& arguments, const std::string& file) {
     config::Outside outside = config::serverEnvironment(file);
     for (const std::string& text : arguments.definitions)
         outside.definitions.push_back(config::definition(text));
@@ -131,7 +132,7 @@ config::Outside outsideOf(const ServerArguments& arguments, const std::string& f
 Result<config::Parsed> readConfig(const ServerArguments& arguments) {
     const auto file = chooseConfig(arguments);
     if (!file) return file.error();
-    auto parsed = host::loadConfig(*file, outsideOf(arguments, *file));
+    auto parsed = host::loadConfig(*file, externalSettingsOf(arguments, *file));
     if (parsed && !arguments.jaas.empty() && parsed->config.jaasFile != arguments.jaas)
         return Error{
             config::Errc::Contradiction,
@@ -146,7 +147,7 @@ Result<FoundServer> findServer(const ServerArguments& arguments) {
     if (!file) return file.error();
     const auto parsed = loadWithoutStarting(arguments, *file);
     auto config = parsed ? parsed->config : readLocation(*file, {});
-    const auto running = startedWith(*file, config ? config->dataDir : "");
+    const auto running = findServerStartedWith(*file, config ? config->dataDir : "");
     if (running && !config) config = readLocation(*file, running->dataDir);
     if (!config) return parsed.error();
     if (running) {
@@ -168,7 +169,7 @@ void warnIfInvalid(const FoundServer& server) {
                   << server.problem->message() << "\n";
 }
 
-int noConfig(const Error& error) {
+int reportConfigError(const Error& error) {
     std::cerr << error.message() << "\n";
     return error.code == boost::system::errc::invalid_argument ? 2 : 1;
 }

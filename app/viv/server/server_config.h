@@ -25,7 +25,7 @@ struct ServerArguments {
 };
 
 // Returns the settings from the environment and the command line, which overrides it. `file` is the zoo.cfg.
-config::Outside outsideOf(const ServerArguments& arguments, const std::string& file);
+config::Outside externalSettingsOf(const ServerArguments& arguments, const std::string& file);
 // Reads the zoo.cfg. If the file was found by searching, prints its path on standard error. Fails with the
 // file's errors, or with invalid_argument if no file was given or found. It also fails if the zoo.cfg names
 // another JAAS file than --jaas.
@@ -46,6 +46,6 @@ Sentence hostNameWarning(const config::ServerConfig& config);
 // Warns on standard error if the server could not start again with its zoo.cfg.
 void warnIfInvalid(const FoundServer& server);
 // Prints the error and returns the exit status: 2 if no zoo.cfg was given or found, otherwise 1.
-int noConfig(const Error& error);
+int reportConfigError(const Error& error);
 
 } // namespace zk::viv

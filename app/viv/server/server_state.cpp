@@ -5,7 +5,7 @@
 #include "admin/status.h"
 #include "base/address.h"
 #include "base/path.h"
-#include "examine/ask.h"
+#include "examine/queries.h"
 #include "host/config_file.h"
 #include "host/running_servers.h"
 #include "sasl/exchange.h"
@@ -35,17 +35,17 @@ struct StatusEndpoint {
 };
 
 // Replaces a wildcard address with localhost.
-client::Address nearby(const config::Endpoint& at) {
+client::Address connectableAddress(const config::Endpoint& at) {
     return {isWildcard(at.host) ? "localhost" : at.host, at.port};
 }
 
 // For TLS, uses the server's own key store and trust store, since viv runs on the server's machine. Host name
 // verification is off, because the certificate need not cover the local name.
 StatusEndpoint statusEndpointOf(const config::ServerConfig& config) {
-    if (config.plainClients || !config.secureClient) return {nearby(config.client), std::nullopt};
+    if (config.plainClients || !config.secureClient) return {connectableAddress(config.client), std::nullopt};
     TlsOptions tls = config.tls;
     tls.hostnameVerification = false;
-    return {nearby(*config.secureClient), std::move(tls)};
+    return {connectableAddress(*config.secureClient), std::move(tls)};
 }
 
 struct ModeResponse {
@@ -55,7 +55,7 @@ struct ModeResponse {
 
 ModeResponse queryMode(const StatusEndpoint& endpoint) {
     const examine::Probe::Outcome outcome =
-        examine::ask(endpoint.address, endpoint.tls ? &*endpoint.tls : nullptr, kStatusTimeout);
+        examine::queryServer(endpoint.address, endpoint.tls ? &*endpoint.tls : nullptr, kStatusTimeout);
     const auto lines = admin::parseSrvr(outcome.answer);
     if (const auto mode = lines.find("Mode"); mode != lines.end()) return {mode->second, {}};
     if (outcome.answer.starts_with("This ZooKeeper instance")) return {std::string(kLooking), {}};
@@ -79,7 +79,7 @@ std::string whyLooking(const config::ServerConfig& config) {
         if (!server.mistake.empty() &&
             std::filesystem::equivalent(pathOf(server.dataDir), pathOf(config.dataDir), unknown))
             return "This server has not joined the ensemble. " + server.mistake;
-    const std::set<Sid> reachable = examine::votersThere(config, kMemberTimeout);
+    const std::set<Sid> reachable = examine::reachableVoters(config, kMemberTimeout);
     const Quorum quorum = config.quorum();
     std::string missing;
     for (const auto& [sid, server] : config.servers)
@@ -101,7 +101,7 @@ std::string whyLooking(const config::ServerConfig& config) {
 }
 
 std::string stateOf(const host::RunningServer& server) {
-    StatusEndpoint endpoint{nearby(server.client), std::nullopt};
+    StatusEndpoint endpoint{connectableAddress(server.client), std::nullopt};
     if (server.client.port == 0) {
         const auto parsed = host::loadConfig(server.configFile, {.starts = false});
         if (!parsed || !server.secureClient) return "running";
@@ -137,9 +137,10 @@ Result<void> checkCredentials(const config::ServerConfig& config, std::vector<Se
 
 int printStatus(const ServerArguments& arguments) {
     const auto server = findServer(arguments);
-    if (!server) return noConfig(server.error());
+    if (!server) return reportConfigError(server.error());
     const config::ServerConfig& config = server->config;
-    if (server->problem && !config.plainClients && !config.secureClient) return noConfig(*server->problem);
+    if (server->problem && !config.plainClients && !config.secureClient)
+        return reportConfigError(*server->problem);
     const StatusEndpoint endpoint = statusEndpointOf(config);
     std::cout << "Client port found: " << endpoint.address.port
               << ". Client address: " << endpoint.address.host
@@ -181,7 +182,7 @@ int printServers(const ServerArguments& arguments) {
 
 int checkConfig(const ServerArguments& arguments) {
     auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     config::ServerConfig& config = parsed->config;
     const Result<void> credentials = checkCredentials(config, parsed->warnings);
     for (std::string* const password :

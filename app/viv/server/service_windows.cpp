@@ -11,7 +11,7 @@ namespace zk::viv {
 namespace {
 
 constexpr DWORD kRestartAfterMs = 5000, kStatePollMs = 50;
-constexpr DWORD kChangeTakesMs = 120'000; // Long enough to start or stop with millions of znodes.
+constexpr DWORD kStateChangeTimeoutMs = 120'000; // Long enough to start or stop with millions of znodes.
 
 struct CloseService {
     void operator()(SC_HANDLE handle) const { CloseServiceHandle(handle); }
@@ -60,7 +60,7 @@ Result<void> allowFilesOf(const Service& service) {
 // Waits until the service has finished starting or stopping, or until the timeout. Returns its state.
 DWORD settledState(SC_HANDLE service) {
     SERVICE_STATUS status{};
-    for (DWORD waited = 0; QueryServiceStatus(service, &status) && waited < kChangeTakesMs;
+    for (DWORD waited = 0; QueryServiceStatus(service, &status) && waited < kStateChangeTimeoutMs;
          waited += kStatePollMs) {
         if (status.dwCurrentState != SERVICE_START_PENDING && status.dwCurrentState != SERVICE_STOP_PENDING)
             break;
@@ -95,7 +95,7 @@ struct Running {
         if (state == SERVICE_RUNNING) {
             report.dwControlsAccepted = SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN;
         } else if (state != SERVICE_STOPPED) {
-            report.dwWaitHint = kChangeTakesMs;
+            report.dwWaitHint = kStateChangeTimeoutMs;
         } else if (status != 0) {
             report.dwWin32ExitCode = ERROR_SERVICE_SPECIFIC_ERROR;
             report.dwServiceSpecificExitCode = DWORD(status);

@@ -6,7 +6,7 @@
 #include "viv/common/tls_arguments.h"
 #include "viv/shell/shell_loop.h"
 
-#include "examine/ask.h"
+#include "examine/queries.h"
 #include "launch/containers.h"
 #include "launch/value_decoder.h"
 #include "monitor/service.h"
@@ -57,7 +57,8 @@ Result<client::Options> toOptions(const ShellArguments& arguments) {
 Sentence whyNoServer(const client::ConnectString& connect, const std::optional<TlsOptions>& tls) {
     if (client::targetOf(connect.servers)) return {};
     for (const client::Address& server : connect.servers) {
-        const Sentence why = examine::whyNoSession(examine::ask(server, tls ? &*tls : nullptr, kAskPatience));
+        const Sentence why =
+            examine::whyNoSession(examine::queryServer(server, tls ? &*tls : nullptr, kAskPatience));
         if (why) return connect.servers.size() == 1 ? why : Core::tr("%1: %2", toString(server), why);
     }
     return {};

@@ -23,7 +23,7 @@ bool isLookAlike(char32_t code) {
     return isQuote(code) || isInvisible(code) || (code >= 0xFF01 && code <= 0xFF5E) || code == 0x3002;
 }
 
-bool isOfName(char c) {
+bool isNameCharacter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
            c == '_' || c == '-';
 }
@@ -128,7 +128,7 @@ std::optional<Sentence> lookAlikeAtName(std::string_view key) {
     std::string_view name = key;
     while (!name.empty() && isInvisible(firstCharacter(name).code))
         name.remove_prefix(firstCharacter(name).bytes);
-    const auto end = std::find_if_not(name.begin(), name.end(), isOfName);
+    const auto end = std::find_if_not(name.begin(), name.end(), isNameCharacter);
     const bool before = name.size() < key.size();
     const bool after = end != name.end() && isLookAlike(firstCharacter({end, name.end()}).code);
     if (end == name.begin() || (!before && !after)) return {};

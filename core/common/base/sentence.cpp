@@ -20,9 +20,9 @@ std::optional<PluralForms> pluralFormsAt(std::string_view text, std::size_t at) 
 
 } // namespace
 
-Sentence::Sentence(Said said) : said_(std::make_shared<const Said>(std::move(said))) {}
+Sentence::Sentence(Contents said) : said_(std::make_shared<const Contents>(std::move(said))) {}
 Sentence::Sentence(std::string_view text, std::initializer_list<Sentence> values)
-    : Sentence(Said{std::string(text), values}) {}
+    : Sentence(Contents{std::string(text), values}) {}
 Sentence::Sentence(const Sentence& other) noexcept = default;
 Sentence& Sentence::operator=(const Sentence& other) noexcept = default;
 Sentence& Sentence::operator=(Sentence&& other) noexcept = default;
@@ -30,12 +30,12 @@ Sentence::~Sentence() = default;
 
 Sentence Sentence::data(std::string words) {
     if (words.empty()) return {};
-    return Sentence(Said{std::move(words), {}, true});
+    return Sentence(Contents{std::move(words), {}, true});
 }
 
 Sentence Sentence::phrase(std::string text, std::vector<Sentence> values) {
     if (text.empty()) return {};
-    return Sentence(Said{std::move(text), std::move(values)});
+    return Sentence(Contents{std::move(text), std::move(values)});
 }
 
 const std::vector<Sentence>& Sentence::values() const {

@@ -59,15 +59,15 @@ class Sentence {
 
   private:
     friend struct Core;
-    struct Said {
+    struct Contents {
         std::string text;
         std::vector<Sentence> values;
         bool isData = false;
     };
-    explicit Sentence(Said said);
+    explicit Sentence(Contents said);
     Sentence(std::string_view text, std::initializer_list<Sentence> values);
 
-    std::shared_ptr<const Said> said_;
+    std::shared_ptr<const Contents> said_;
 };
 
 // Writes the English message.

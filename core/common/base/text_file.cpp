@@ -76,7 +76,7 @@ void TextDecoder::appendLines(std::string_view text, std::string& out) {
     }
 }
 
-void TextDecoder::decodeKept(std::string& out) {
+void TextDecoder::decodeBuffered(std::string& out) {
     if (unitBytes_ == 1) return appendLines(std::exchange(kept_, {}), out);
     const auto unitAt = [this](std::size_t at) {
         char32_t unit = 0;
@@ -105,12 +105,12 @@ void TextDecoder::decodeKept(std::string& out) {
 void TextDecoder::add(std::string_view bytes, std::string& out) {
     if (unitBytes_ == 1) return appendLines(bytes, out);
     kept_ += bytes;
-    if (unitBytes_ != 0 || detectEncoding(false)) decodeKept(out);
+    if (unitBytes_ != 0 || detectEncoding(false)) decodeBuffered(out);
 }
 
 void TextDecoder::finish(std::string& out) {
     if (unitBytes_ == 0) detectEncoding(true);
-    decodeKept(out);
+    decodeBuffered(out);
     if (!std::exchange(kept_, {}).empty()) appendUtf8(out, kReplacement);
 }
 

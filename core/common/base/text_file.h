@@ -26,7 +26,7 @@ class TextDecoder {
 
   private:
     bool detectEncoding(bool atEnd);
-    void decodeKept(std::string& out);
+    void decodeBuffered(std::string& out);
     void appendLines(std::string_view text, std::string& out);
 
     std::string kept_;

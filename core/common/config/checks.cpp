@@ -238,17 +238,18 @@ Parser::Done Parser::checkSelf() {
 
 Parser::Done Parser::checkProtection() {
     const ServerConfig& config = parsed_.config;
-    const auto whyUnused = [&](Protects part) -> Sentence {
+    const auto whyUnused = [&](ProtectedPart part) -> Sentence {
         const bool usesTls = config.secureClient || config.portUnification;
-        if (part == Protects::Tls && !usesTls) return Core::tr("no port uses TLS");
-        if (part == Protects::Plaintext && usesTls) return Core::tr("a port already uses TLS");
-        if (part == Protects::Admin && !config.admin.enabled) return Core::tr("the AdminServer is disabled");
-        if (part == Protects::Metrics && !config.prometheus.enabled)
+        if (part == ProtectedPart::Tls && !usesTls) return Core::tr("no port uses TLS");
+        if (part == ProtectedPart::Plaintext && usesTls) return Core::tr("a port already uses TLS");
+        if (part == ProtectedPart::Admin && !config.admin.enabled)
+            return Core::tr("the AdminServer is disabled");
+        if (part == ProtectedPart::Metrics && !config.prometheus.enabled)
             return Core::tr("the Prometheus metrics provider is disabled");
-        if (part == Protects::QuorumTls && config.admin.usesTls()) return {};
-        if ((part == Protects::Ensemble || part == Protects::QuorumTls) && config.standalone())
+        if (part == ProtectedPart::QuorumTls && config.admin.usesTls()) return {};
+        if ((part == ProtectedPart::Ensemble || part == ProtectedPart::QuorumTls) && config.standalone())
             return Core::tr("this server runs standalone");
-        if (part == Protects::QuorumTls && !config.peers.useTls && !config.peers.portUnification)
+        if (part == ProtectedPart::QuorumTls && !config.peers.useTls && !config.peers.portUnification)
             return Core::tr("the servers do not use TLS");
         return {};
     };

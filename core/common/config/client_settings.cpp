@@ -135,12 +135,12 @@ class ClientReader {
                                      ? Core::tr("%1: unknown key %2 (did you mean %3?)", placeOf(property),
                                                 property.key, "zookeeper." + std::string(*nearest))
                                      : Core::tr("%1: unknown key %2", placeOf(property), property.key);
-        Protects part = nearest ? weakenedWithout(*nearest) : suggestedProtection(name);
-        if (resemblesTlsSwitch(property.key)) part = Protects::Plaintext;
-        if (meansOff(property.value) || isCommentedOut(property.key)) part = Protects::Nothing;
-        if (part == Protects::Server && nearest) withoutSasl_.push_back(unknown);
-        if (part == Protects::Tls) withTls_.push_back(unknown);
-        if (part == Protects::Plaintext || (part == Protects::Server && !isOfServerOrJava))
+        ProtectedPart part = nearest ? weakenedWithout(*nearest) : suggestedProtection(name);
+        if (resemblesTlsSwitch(property.key)) part = ProtectedPart::Plaintext;
+        if (meansOff(property.value) || isCommentedOut(property.key)) part = ProtectedPart::Nothing;
+        if (part == ProtectedPart::Server && nearest) withoutSasl_.push_back(unknown);
+        if (part == ProtectedPart::Tls) withTls_.push_back(unknown);
+        if (part == ProtectedPart::Plaintext || (part == ProtectedPart::Server && !isOfServerOrJava))
             withoutTls_.push_back(unknown);
         if (isForClient(property))
             settings_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
@@ -168,7 +168,7 @@ class ClientReader {
     Result<void> readSwitch(std::string_view name, bool& to) const {
         const auto found = set_.find(name);
         if (found == set_.end()) return {};
-        const auto value = truth(found->second.value);
+        const auto value = parseBoolean(found->second.value);
         if (found->second.value.starts_with('"') || found->second.value.starts_with('\''))
             return refusal(found->second,
                            Core::tr("the value must be true or false, without quotation marks"));

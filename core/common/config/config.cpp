@@ -39,7 +39,7 @@ Result<Parsed> parse(std::string_view text, const std::string& file,
     if (!properties) return properties.error();
     Parser parser(file, {read, exists});
     for (const Sentence& why : outside.misplaced)
-        parser.cannotHonour(Protects::Server, why);
+        parser.cannotHonour(ProtectedPart::Server, why);
     if (auto done = parser.take(*properties); !done) return done.error();
     parser.define(outside.definitions);
     parser.reportUnread(outside.unread);

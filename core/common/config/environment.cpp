@@ -68,7 +68,7 @@ bool concernsZooKeeper(const Property& property) {
     const bool ofOtherProduct = key.find(".zookeeper.") != std::string::npos ||
                                 key.find(".zk.") != std::string::npos || key.starts_with("zk.");
     return isUnprefixed(property.key) || withoutPrefixInAnyCase(key) != key || findNearest(key) != nullptr ||
-           (ofOtherProduct && suggestedProtection(property.key) != Protects::Nothing);
+           (ofOtherProduct && suggestedProtection(property.key) != ProtectedPart::Nothing);
 }
 
 void addOptions(std::vector<Property>& to, std::string_view options, const std::string& origin) {

@@ -8,7 +8,7 @@
 
 namespace zk::config {
 
-using Written = std::optional<std::string>;
+using WrittenValue = std::optional<std::string>;
 
 // Expands to a lambda that returns the address of a field in a const or mutable ServerConfig.
 #define ZK_AT(path) [](auto& config) { return &config.path; }
@@ -34,7 +34,7 @@ Number number(Field, Bounds bounds) {
                 auto* const field = Field()(to);
                 *field = static_cast<std::remove_pointer_t<decltype(Field()(to))>>(value);
             },
-            [](const ServerConfig& from) -> Written {
+            [](const ServerConfig& from) -> WrittenValue {
                 const auto* const field = Field()(from);
                 if (field == nullptr) return std::nullopt;
                 if constexpr (requires { field->count(); })
@@ -52,25 +52,25 @@ inline std::string wordOf(Switch::Words words, bool on) {
 template <Switch::Words Words = Switch::Words::True, class Field>
 Switch onOff(Field) {
     return {Words, [](bool value, ServerConfig& to) { *Field()(to) = value; },
-            [](const ServerConfig& from) -> Written { return wordOf(Words, *Field()(from)); }};
+            [](const ServerConfig& from) -> WrittenValue { return wordOf(Words, *Field()(from)); }};
 }
 
 // Writes no value. Use it for a key that is written under another name.
-inline Written nothing(const ServerConfig&) {
+inline WrittenValue nothing(const ServerConfig&) {
     return std::nullopt;
 }
 
 template <auto Read, class Field>
 Text words(Field) {
     return {[](const std::string& value, ServerConfig& to) { return Read(value, *Field()(to)); },
-            [](const ServerConfig& from) -> Written {
+            [](const ServerConfig& from) -> WrittenValue {
                 const auto* const field = Field()(from);
-                return field == nullptr ? std::nullopt : Written(text(*field));
+                return field == nullptr ? std::nullopt : WrittenValue(text(*field));
             }};
 }
 
 template <auto Read>
-Line line(Written (*write)(const ServerConfig&)) {
+Line line(WrittenValue (*write)(const ServerConfig&)) {
     return {[](Parser& parser, const Property& property) { return (parser.*Read)(property); }, write};
 }
 
@@ -78,7 +78,7 @@ template <auto Directory>
 Line directory() {
     return {
         [](Parser& parser, const Property& property) { return parser.readDirectory(property, Directory); },
-        [](const ServerConfig& from) -> Written { return from.*Directory; }};
+        [](const ServerConfig& from) -> WrittenValue { return from.*Directory; }};
 }
 
 template <auto Read>

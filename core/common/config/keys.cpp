@@ -143,14 +143,15 @@ std::vector<Key> throttleKeys() {
          Core::tr("How often the server adjusts the probability of dropping a new connection. -1 disables "
                   "random dropping.")},
         {"connection_throttle_drop_increase", "0.02",
-         words<readShare>(ZK_AT(limits.connections.dropIncrease)),
+         words<readFraction>(ZK_AT(limits.connections.dropIncrease)),
          Core::tr("How much each adjustment raises the drop probability (0 to 1) while the token bucket is "
                   "empty.")},
         {"connection_throttle_drop_decrease", "0.002",
-         words<readShare>(ZK_AT(limits.connections.dropDecrease)),
+         words<readFraction>(ZK_AT(limits.connections.dropDecrease)),
          Core::tr("How much each adjustment lowers the drop probability (0 to 1) while the token bucket has "
                   "enough tokens.")},
-        {"connection_throttle_decrease_ratio", "0", words<readShare>(ZK_AT(limits.connections.decreaseRatio)),
+        {"connection_throttle_decrease_ratio", "0",
+         words<readFraction>(ZK_AT(limits.connections.decreaseRatio)),
          Core::tr("The drop probability falls only if the consumed fraction of the token bucket is at most "
                   "this value (0 to 1). 0 requires a full bucket.")},
         {"connection_throttle_weight_enabled", "false", onOff(ZK_AT(limits.connections.weighted)),
@@ -193,7 +194,7 @@ std::vector<Key> sessionKeys() {
         {"maxSessionTimeout", "-1", number(ZK_AT(maxSessionTimeout), {-1, kMost, Core::tr("milliseconds")}),
          Core::tr("Longest session timeout that a client can request. -1 means 20 ticks.")},
         {"4lw.commands.whitelist", "srvr", line<&Parser::readWhitelist>([](const ServerConfig& from) {
-             return Written(joinWith(from.whitelist, ", "));
+             return WrittenValue(joinWith(from.whitelist, ", "));
          }),
          Core::tr("Comma-separated list of the enabled four-letter words. * enables all of them.")},
     };
@@ -208,7 +209,7 @@ std::vector<Key> dataKeys() {
         {"autopurge.purgeInterval", "0",
          Text{
              [](const std::string& value, ServerConfig& to) { return readInterval(value, to.purgeInterval); },
-             [](const ServerConfig& from) { return Written(intervalText(from.purgeInterval)); }},
+             [](const ServerConfig& from) { return WrittenValue(intervalText(from.purgeInterval)); }},
          Core::tr("Interval between purges of old snapshots and logs: a number of hours, or a number with "
                   "the unit ms, s, m, h or d. 0 disables purging.")},
         {"preAllocSize", "65536", number(ZK_AT(preallocateKilobytes), {0, kMost, Core::tr("kilobytes")}),
@@ -253,13 +254,13 @@ std::vector<Key> accessKeys() {
         {"X509AuthenticationProvider.superUser", "", words<readText>(ZK_AT(x509SuperUser)),
          Core::tr("Distinguished name of the client certificate that has superuser rights.")},
         {"authProvider.x509", "",
-         Text{[](const std::string& value, ServerConfig& to) -> Wrong {
+         Text{[](const std::string& value, ServerConfig& to) -> ValueProblem {
                   if (value != kX509Provider)
                       return Core::tr("custom Java classes cannot be loaded; remove the line");
                   to.x509Logins = true;
                   return std::nullopt;
               },
-              [](const ServerConfig& from) -> Written {
+              [](const ServerConfig& from) -> WrittenValue {
                   // Where TLS is spoken it goes without saying.
                   if (!from.x509Logins || from.secureClient || from.portUnification) return std::nullopt;
                   return std::string(kX509Provider);
@@ -284,7 +285,7 @@ std::vector<Key> quorumKeys() {
          Core::tr("Lets a leader accept writes from the local sessions of Apache ZooKeeper servers in the "
                   "ensemble. Vivarium's own sessions are always global.")},
         {"syncEnabled", "true", line<&Parser::readSyncEnabled>([](const ServerConfig& from) {
-             return Written(from.syncEnabled ? "true" : "false");
+             return WrittenValue(from.syncEnabled ? "true" : "false");
          }),
          Core::tr("Makes an observer write transaction logs and snapshots, so that it restarts faster.")},
         {"observer.syncEnabled", "", Switch{Switch::Words::True, onOff(ZK_AT(syncEnabled)).read, nothing},
@@ -396,7 +397,7 @@ std::vector<Key> adminKeys() {
                   "ssl.quorum.trustStore.location trusts.")},
         {"metricsProvider.className", "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider",
          line<&Parser::readMetricsProvider>([](const ServerConfig& from) {
-             return from.prometheus.enabled ? Written(kPrometheusProvider) : std::nullopt;
+             return from.prometheus.enabled ? WrittenValue(kPrometheusProvider) : std::nullopt;
          }),
          Core::tr("To export metrics to Prometheus, set this key to "
                   "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider.")},
@@ -411,13 +412,13 @@ std::vector<Key> adminKeys() {
 std::vector<Key> memberKeys() {
     return {
         {"peerType", "participant", line<&Parser::readPeerType>([](const ServerConfig& from) {
-             return from.role() == Role::Observer ? Written("observer") : std::nullopt;
+             return from.role() == Role::Observer ? WrittenValue("observer") : std::nullopt;
          }),
          Core::tr("Role of this server: observer or participant. The role in its server.N line overrides "
                   "this key.")},
         {"standaloneEnabled", "true", line<&Parser::readStandaloneEnabled>([](const ServerConfig& from) {
              const bool isAlone = !from.standalone() && from.quorum().voters().size() == 1;
-             return isAlone || !from.standaloneEnabled ? Written("false") : std::nullopt;
+             return isAlone || !from.standaloneEnabled ? WrittenValue("false") : std::nullopt;
          }),
          Core::tr("Runs the server standalone if only one server is listed. If false, the server forms an "
                   "ensemble of one, which other servers can join.")},
@@ -428,13 +429,13 @@ std::vector<Key> memberKeys() {
          Core::tr("Leader election algorithm. 3 is fast leader election.")},
         {"dynamicConfigFile", "",
          // Parser::takeDynamicFile() reads it once all lines are.
-         Text{[](const std::string&, ServerConfig&) { return Wrong(); }, nothing},
+         Text{[](const std::string&, ServerConfig&) { return ValueProblem(); }, nothing},
          Core::tr("Separate file that contains the server.N, group.N and weight.N lines.")},
         {"version", "0",
          Text{[](const std::string& value, ServerConfig& to) { return readVersion(value, to.version); },
               [](const ServerConfig& from) {
                   return from.standalone() || from.version == 0 ? std::nullopt
-                                                                : Written(versionText(from.version));
+                                                                : WrittenValue(versionText(from.version));
               }},
          Core::tr("Version of the ensemble's membership, as a hexadecimal number.")},
         {"server.*", "",

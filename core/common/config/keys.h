@@ -61,7 +61,7 @@ struct Switch {
 
 // Words with a rule of their own.
 struct Text {
-    Wrong (*read)(const std::string& value, ServerConfig& to);
+    ValueProblem (*read)(const std::string& value, ServerConfig& to);
     std::optional<std::string> (*write)(const ServerConfig& from);
 };
 

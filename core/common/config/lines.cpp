@@ -61,7 +61,8 @@ Parser::Done Parser::readStandaloneEnabled(const Property& property) {
 Parser::Done Parser::readServer(const Property& property, Sid sid) {
     std::string line = property.value;
     const auto multi = lines_.find("multiAddress.enabled");
-    if (multi != lines_.end() && truth(multi->second.value) == true && line.find('|') != std::string::npos) {
+    if (multi != lines_.end() && parseBoolean(multi->second.value) == true &&
+        line.find('|') != std::string::npos) {
         line = withOneAddress(line);
         warn(property,
              Core::tr("multiple addresses per server are not supported; using %1=%2", property.key, line));

@@ -59,7 +59,7 @@ const std::vector<std::string>& protectionNames() {
     static const std::vector<std::string> kNames = [] {
         std::vector<std::string> names(std::begin(kClientProtections), std::end(kClientProtections));
         for (const Key& key : keys())
-            if (protectedBy(key.name) != Protects::Nothing) names.push_back(lowered(key.name));
+            if (protectedBy(key.name) != ProtectedPart::Nothing) names.push_back(lowered(key.name));
         std::ranges::sort(names,
                           [](const auto& one, const auto& other) { return one.size() > other.size(); });
         return names;
@@ -83,9 +83,9 @@ std::string_view knownProtectionIn(std::string_view name) {
 bool resemblesProtection(std::string_view name) {
     const Key* const meant = findNearest(name);
     if (meant == nullptr)
-        return suggestedProtection(name) != Protects::Nothing ||
+        return suggestedProtection(name) != ProtectedPart::Nothing ||
                nearestName(name, {std::begin(kClientProtections), std::end(kClientProtections)});
-    return protectedBy(meant->name) != Protects::Nothing || meant->name.starts_with("auth") ||
+    return protectedBy(meant->name) != ProtectedPart::Nothing || meant->name.starts_with("auth") ||
            meant->name.find(".auth.") != std::string_view::npos;
 }
 

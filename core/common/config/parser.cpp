@@ -25,19 +25,19 @@ bool apacheAccepts(const Key& key, const std::string& value) {
 bool saysTheUsual(const Key& key, const Unused& row, const std::string& value) {
     if (row.refused) return meansOff(value); // "yes" is a request too, although Apache ignores it.
     if (key.usual.empty() || key.name.ends_with('*')) return false;
-    if (row.onlyTrue) return truth(value) != std::optional(true);
+    if (row.onlyTrue) return parseBoolean(value) != std::optional(true);
     return lowered(value) == lowered(std::string(key.usual));
 }
 
 // Returns what would be weaker if this unknown key were ignored. `meant` is the key that it resembles.
-Protects requestedBy(const Property& property, std::string_view name, const Key* meant) {
-    if (isCommentedOut(property.key)) return Protects::Nothing;
+ProtectedPart requestedBy(const Property& property, std::string_view name, const Key* meant) {
+    if (isCommentedOut(property.key)) return ProtectedPart::Nothing;
     // After a full-width equals sign, the value is part of the key.
     const bool hasValue = !lookAlikeAtName(property.key) || !property.value.empty();
-    if (hasValue && (meansOff(property.value) || property.value == "0.0.0.0")) return Protects::Nothing;
+    if (hasValue && (meansOff(property.value) || property.value == "0.0.0.0")) return ProtectedPart::Nothing;
     if (meant == nullptr) return suggestedProtection(name);
     const bool isDefault = hasValue && lowered(property.value) == lowered(std::string(defaultOf(*meant)));
-    return isDefault ? Protects::Nothing : weakenedWithout(meant->name);
+    return isDefault ? ProtectedPart::Nothing : weakenedWithout(meant->name);
 }
 
 } // namespace
@@ -83,7 +83,7 @@ Result<bool> Parser::onOrOff(const Property& property, Switch::Words words) {
     if (value == on || value == off) return value == on;
     // A word such as "no" does not ask for protection, so there is nothing to refuse.
     if (words == Switch::Words::TrueOrFalse && meansOff(value) &&
-        protectedBy(withoutPrefix(property.key)) != Protects::Nothing)
+        protectedBy(withoutPrefix(property.key)) != ProtectedPart::Nothing)
         return false;
     if (words == Switch::Words::TrueOrFalse)
         return bad(property, Core::tr("the value must be true or false"));
@@ -145,15 +145,15 @@ Parser::Done Parser::read(const Key& key, const Unused& row, const Property& pro
 void Parser::reportUnknown(const Property& property, const std::string& name) {
     const auto character = lookAlike(property.key);
     const Key* const meant = findNearest(withoutPrefixInAnyCase(name));
-    Protects part = requestedBy(property, withoutPrefixInAnyCase(name), meant);
-    if (meant != nullptr && has(std::string(meant->name))) part = Protects::Nothing;
+    ProtectedPart part = requestedBy(property, withoutPrefixInAnyCase(name), meant);
+    if (meant != nullptr && has(std::string(meant->name))) part = ProtectedPart::Nothing;
     // A full-width equals sign makes the value part of the key.
     const std::string shown =
         property.key.substr(0, std::min(property.key.find("＝"), property.key.find("：")));
     Sentence unknown = Core::tr("%1: unknown key %2", where(property), shown);
     if (character) {
         unknown = Core::tr("%1: %2", unknown, *character);
-    } else if (part == Protects::Plaintext) {
+    } else if (part == ProtectedPart::Plaintext) {
         unknown = Core::tr("%1: unknown key %2; to enable TLS, set secureClientPort", where(property), shown);
     } else if (meant != nullptr) {
         const std::string prefix = property.line == 0 && !isUnprefixed(meant->name) ? "zookeeper." : "";
@@ -161,7 +161,7 @@ void Parser::reportUnknown(const Property& property, const std::string& name) {
                            prefix + std::string(meant->name));
     }
     if (meant != nullptr && meant->name == "dataDir") misspeltDataDir_ = Error{Errc::Contradiction, unknown};
-    if (part != Protects::Nothing) return cannotHonour(part, unknown);
+    if (part != ProtectedPart::Nothing) return cannotHonour(part, unknown);
     if (++unknownKeys_ <= kUnknownKeysReported)
         parsed_.warnings.push_back(Core::tr("%1. The setting is ignored", unknown));
     else if (unknownKeys_ == kUnknownKeysReported + 1)
@@ -172,7 +172,7 @@ void Parser::reportUnknown(const Property& property, const std::string& name) {
 
 void Parser::reportMisplaced(const Property& property) {
     if (const auto why = misplacedProtection(property, findKey(withoutPrefix(property.key)) != nullptr))
-        cannotHonour(Protects::Server, Core::tr("%1: %2", where(property), *why));
+        cannotHonour(ProtectedPart::Server, Core::tr("%1: %2", where(property), *why));
 }
 
 Parser::Done Parser::handleInvalid(const Key& key, const Property& property, const Error& error) {
@@ -180,7 +180,7 @@ Parser::Done Parser::handleInvalid(const Key& key, const Property& property, con
     // Apache ZooKeeper checks these keys only in the file, and only without the prefix.
     const bool strict = property.line != 0 && property.key == name && isStrict(name);
     if (strict && !apacheAccepts(key, property.value)) return error;
-    if (const Protects part = protectedBy(name); part != Protects::Nothing) {
+    if (const ProtectedPart part = protectedBy(name); part != ProtectedPart::Nothing) {
         cannotHonour(part, error.sentence());
         return {};
     }
@@ -293,8 +293,8 @@ void Parser::reportUnread(const std::vector<Property>& unread) {
         const Sentence what = Core::tr("%1 sets %2, but viv does not apply settings from that source; add "
                                        "the setting to %3, or remove it",
                                        property.file, name, file_);
-        if (const Protects part = weakenedWithout(meant);
-            part != Protects::Nothing && !meansOff(property.value))
+        if (const ProtectedPart part = weakenedWithout(meant);
+            part != ProtectedPart::Nothing && !meansOff(property.value))
             cannotHonour(part, what);
         else
             parsed_.warnings.push_back(what);

@@ -47,7 +47,7 @@ class Parser {
     // Reports the known settings among Outside::unread that are not set in any other way.
     void reportUnread(const std::vector<Property>& unread);
     // Records a request for protection that is not honoured. checkProtection() decides what follows from it.
-    void cannotHonour(Protects part, const Sentence& why) { unhonoured_.emplace_back(part, why); }
+    void cannotHonour(ProtectedPart part, const Sentence& why) { unhonoured_.emplace_back(part, why); }
     // Checks the whole configuration, and reads the JAAS file if the server is to start.
     Result<Parsed> finish(const Outside& outside);
     // As far as lines have been taken.
@@ -150,7 +150,7 @@ class Parser {
     const Disk disk_;
     Parsed parsed_;
     std::map<std::string, Property> lines_; // by key without "zookeeper."
-    std::vector<std::pair<Protects, Sentence>> unhonoured_;
+    std::vector<std::pair<ProtectedPart, Sentence>> unhonoured_;
     // The settings that were ignored because of an invalid value, with the index of the warning about it.
     std::map<std::string, std::pair<Error, std::size_t>> invalid_;
     std::optional<Error> repeatedServer_, misspeltDataDir_;

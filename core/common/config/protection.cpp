@@ -13,34 +13,34 @@ namespace {
 constexpr std::size_t kLongestName = 100;
 
 // The first row whose text starts the key's name applies.
-constexpr std::pair<std::string_view, Protects> kProtections[] = {
-    {"secureClientPort", Protects::Server},
-    {"clientPortAddress", Protects::Server},
-    {"client.portUnification", Protects::Server},
-    {"sessionRequireClientSASLAuth", Protects::Server},
-    {"requireClientAuthScheme", Protects::Server},
-    {"enforce.auth.enabled", Protects::Server},
-    {"java.security.auth.login.config", Protects::Server},
-    {"sasl.serverconfig", Protects::Server},
-    {"security.auth_to_local", Protects::Server},
-    {"fips-mode", Protects::Server},
-    {"audit.enable", Protects::Server},
-    {"DigestAuthenticationProvider.digestAlg", Protects::Server},
-    {"sslQuorumReloadCertFiles", Protects::Nothing},
-    {"sslQuorum", Protects::Ensemble},
-    {"quorum.auth.enableSasl", Protects::Ensemble},
-    {"quorum.auth.serverRequireSasl", Protects::Ensemble},
-    {"quorum.auth.learnerRequireSasl", Protects::Ensemble},
-    {"ssl.quorum.handshakeDetectionTimeoutMillis", Protects::Nothing},
-    {"ssl.quorum.", Protects::QuorumTls},
-    {"ssl.handshakeDetectionTimeoutMillis", Protects::Nothing},
-    {"ssl.", Protects::Tls},
-    {"authProvider.x509", Protects::Tls},
-    {"admin.forceHttps", Protects::Admin},
-    {"admin.needClientAuth", Protects::Admin},
-    {"metricsProvider.httpHost", Protects::Metrics},
-    {"metricsProvider.httpsPort", Protects::Metrics},
-    {"metricsProvider.ssl.", Protects::Metrics},
+constexpr std::pair<std::string_view, ProtectedPart> kProtections[] = {
+    {"secureClientPort", ProtectedPart::Server},
+    {"clientPortAddress", ProtectedPart::Server},
+    {"client.portUnification", ProtectedPart::Server},
+    {"sessionRequireClientSASLAuth", ProtectedPart::Server},
+    {"requireClientAuthScheme", ProtectedPart::Server},
+    {"enforce.auth.enabled", ProtectedPart::Server},
+    {"java.security.auth.login.config", ProtectedPart::Server},
+    {"sasl.serverconfig", ProtectedPart::Server},
+    {"security.auth_to_local", ProtectedPart::Server},
+    {"fips-mode", ProtectedPart::Server},
+    {"audit.enable", ProtectedPart::Server},
+    {"DigestAuthenticationProvider.digestAlg", ProtectedPart::Server},
+    {"sslQuorumReloadCertFiles", ProtectedPart::Nothing},
+    {"sslQuorum", ProtectedPart::Ensemble},
+    {"quorum.auth.enableSasl", ProtectedPart::Ensemble},
+    {"quorum.auth.serverRequireSasl", ProtectedPart::Ensemble},
+    {"quorum.auth.learnerRequireSasl", ProtectedPart::Ensemble},
+    {"ssl.quorum.handshakeDetectionTimeoutMillis", ProtectedPart::Nothing},
+    {"ssl.quorum.", ProtectedPart::QuorumTls},
+    {"ssl.handshakeDetectionTimeoutMillis", ProtectedPart::Nothing},
+    {"ssl.", ProtectedPart::Tls},
+    {"authProvider.x509", ProtectedPart::Tls},
+    {"admin.forceHttps", ProtectedPart::Admin},
+    {"admin.needClientAuth", ProtectedPart::Admin},
+    {"metricsProvider.httpHost", ProtectedPart::Metrics},
+    {"metricsProvider.httpsPort", ProtectedPart::Metrics},
+    {"metricsProvider.ssl.", ProtectedPart::Metrics},
 };
 
 std::string lettersAndDigits(std::string_view name) {
@@ -95,28 +95,29 @@ std::size_t editDistance(std::string_view from, std::string_view to) {
 
 } // namespace
 
-Protects protectedBy(std::string_view name) {
+ProtectedPart protectedBy(std::string_view name) {
     for (const auto& [start, protects] : kProtections)
         if (name.starts_with(start)) return protects;
-    return Protects::Nothing;
+    return ProtectedPart::Nothing;
 }
 
-Protects weakenedWithout(std::string_view name) {
-    const Protects part = protectedBy(name);
+ProtectedPart weakenedWithout(std::string_view name) {
+    const ProtectedPart part = protectedBy(name);
     const bool restricts = containsAny(
         lettersAndDigits(name), {"cipher", "protocol", "crl", "ocsp", "revo", "location", "clienthostname"});
-    const bool isOfTls = part == Protects::Tls || part == Protects::QuorumTls;
-    return isOfTls && !restricts ? Protects::Nothing : part;
+    const bool isOfTls = part == ProtectedPart::Tls || part == ProtectedPart::QuorumTls;
+    return isOfTls && !restricts ? ProtectedPart::Nothing : part;
 }
 
-Protects suggestedProtection(std::string_view name) {
+ProtectedPart suggestedProtection(std::string_view name) {
     const std::string letters = lettersAndDigits(name);
-    const Protects known = weakenedWithout(lowered(std::string(name)));
-    if (known != Protects::Nothing || !asksForProtection(name)) return known;
-    if (containsAny(letters, {"quorum", "peer", "raft"})) return Protects::Ensemble;
-    if (containsAny(letters, {"admin"})) return Protects::Admin;
-    if (containsAny(letters, {"metrics"})) return Protects::Metrics;
-    return containsAny(letters, {"sasl", "auth", "kerberos"}) ? Protects::Server : Protects::Plaintext;
+    const ProtectedPart known = weakenedWithout(lowered(std::string(name)));
+    if (known != ProtectedPart::Nothing || !asksForProtection(name)) return known;
+    if (containsAny(letters, {"quorum", "peer", "raft"})) return ProtectedPart::Ensemble;
+    if (containsAny(letters, {"admin"})) return ProtectedPart::Admin;
+    if (containsAny(letters, {"metrics"})) return ProtectedPart::Metrics;
+    return containsAny(letters, {"sasl", "auth", "kerberos"}) ? ProtectedPart::Server
+                                                              : ProtectedPart::Plaintext;
 }
 
 bool meansOff(std::string_view value) {

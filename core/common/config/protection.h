@@ -14,16 +14,16 @@ inline constexpr std::size_t kMostTypos = 3;
 
 // The part of a server that a setting protects. The setting matters only if that part is in use. Plaintext
 // stands for a request for TLS in general, which matters only if no port uses TLS.
-enum class Protects { Nothing, Server, Tls, Plaintext, Admin, Metrics, Ensemble, QuorumTls };
+enum class ProtectedPart { Nothing, Server, Tls, Plaintext, Admin, Metrics, Ensemble, QuorumTls };
 
 // Returns what a known key protects. `name` has no "zookeeper." prefix.
-Protects protectedBy(std::string_view name);
+ProtectedPart protectedBy(std::string_view name);
 // Returns the part of the server that would be less secure if this key, known or not, were ignored. Unlike
 // protectedBy(), it returns Nothing for a TLS key whose default is already strictest, such as ssl.clientAuth.
-Protects weakenedWithout(std::string_view name);
+ProtectedPart weakenedWithout(std::string_view name);
 // Returns what an unknown key seems to protect, if its name suggests that it turns on encryption or
 // authentication.
-Protects suggestedProtection(std::string_view name);
+ProtectedPart suggestedProtection(std::string_view name);
 // Returns true if the value is empty or turns something off, such as false, no, off or 0, in any case.
 bool meansOff(std::string_view value);
 // Returns true if the key starts with the comment marker of another file format, or with a full-width #.

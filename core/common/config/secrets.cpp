@@ -10,7 +10,7 @@ namespace zk::config {
 
 namespace {
 
-constexpr std::string_view kHidden = "***", kAroundKeys = " \t\f#!", kKeySeparators = "=: \t\f";
+constexpr std::string_view kHidden = "***", kSpacesAndCommentMarks = " \t\f#!", kKeySeparators = "=: \t\f";
 
 } // namespace
 
@@ -35,7 +35,7 @@ std::string withoutSecrets(std::string_view text) {
         // backslash.
         const bool inside = std::exchange(continued, continuesOnNextLine(line)) && hidden;
         if (!inside) {
-            const std::size_t key = std::min(line.find_first_not_of(kAroundKeys), line.size());
+            const std::size_t key = std::min(line.find_first_not_of(kSpacesAndCommentMarks), line.size());
             const std::size_t keyEnd = std::min(line.find_first_of(kKeySeparators, key), line.size());
             const std::size_t value = std::min(line.find_first_not_of(kKeySeparators, keyEnd), line.size());
             hidden = isSecret(line.substr(key, keyEnd - key));

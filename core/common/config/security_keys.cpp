@@ -18,17 +18,17 @@ bool enforcesOtherSchemes(const ServerConfig& config) {
     return !config.sasl.enforcedSchemes.empty() && !enforcesOnlySasl(config);
 }
 
-Wrong addSuperUser(const std::string& value, ServerConfig& to) {
+ValueProblem addSuperUser(const std::string& value, ServerConfig& to) {
     if (!value.empty()) to.sasl.superUsers.push_back(value);
     return std::nullopt;
 }
 
-Wrong readRules(const std::string& value, std::string& to) {
+ValueProblem readRules(const std::string& value, std::string& to) {
     if (const auto valid = sasl::checkRules(value); !valid) return valid.error().sentence();
     return readText(value, to);
 }
 
-Wrong readNonEmpty(const std::string& value, std::string& to) {
+ValueProblem readNonEmpty(const std::string& value, std::string& to) {
     if (value.empty()) return Core::tr("the value is empty; specify a name, or remove the line");
     return readText(value, to);
 }
@@ -73,19 +73,20 @@ std::vector<Key> enforcementKeys() {
     return {
         {"sessionRequireClientSASLAuth", "false",
          line<&Parser::readRequireSasl>([](const ServerConfig& from) {
-             return enforcesOnlySasl(from) ? Written("true") : std::nullopt;
+             return enforcesOnlySasl(from) ? WrittenValue("true") : std::nullopt;
          }),
          Core::tr("If true, the server closes the session of a client that sends a request without having "
                   "logged in with SASL. Overrides enforce.auth.schemes.")},
         {"enforce.auth.enabled", "false", line<&Parser::readEnforceAuth>([](const ServerConfig& from) {
-             return enforcesOtherSchemes(from) ? Written("true") : std::nullopt;
+             return enforcesOtherSchemes(from) ? WrittenValue("true") : std::nullopt;
          }),
          Core::tr("If true, the server closes the session of a client that sends a request without an "
                   "identity of one of the enforce.auth.schemes.")},
         {"enforce.auth.schemes", "",
          Text{words<readNames>(ZK_AT(sasl.enforcedSchemes)).read,
               [](const ServerConfig& from) {
-                  return enforcesOtherSchemes(from) ? Written(text(from.sasl.enforcedSchemes)) : std::nullopt;
+                  return enforcesOtherSchemes(from) ? WrittenValue(text(from.sasl.enforcedSchemes))
+                                                    : std::nullopt;
               }},
          Core::tr("Comma-separated list of the schemes that enforce.auth.enabled accepts: sasl, x509, digest "
                   "or ip.")},
@@ -94,7 +95,7 @@ std::vector<Key> enforcementKeys() {
                   "enforced.")},
         // Parser::checkEnforcement() reports this key.
         {"requireClientAuthScheme", "",
-         Text{[](const std::string&, ServerConfig&) { return Wrong(); }, nothing},
+         Text{[](const std::string&, ServerConfig&) { return ValueProblem(); }, nothing},
          Core::tr("Enforces nothing, as in Apache ZooKeeper. Use sessionRequireClientSASLAuth instead.")},
     };
 }

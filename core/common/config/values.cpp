@@ -38,23 +38,23 @@ bool isObsoleteSuite(std::string_view name) {
 
 } // namespace
 
-Wrong readText(const std::string& value, std::string& to) {
+ValueProblem readText(const std::string& value, std::string& to) {
     to = value;
     return std::nullopt;
 }
 
-Wrong readHost(const std::string& value, std::string& to) {
+ValueProblem readHost(const std::string& value, std::string& to) {
     to = withoutBrackets(value);
     return std::nullopt;
 }
 
-Wrong readNames(const std::string& value, std::vector<std::string>& to) {
+ValueProblem readNames(const std::string& value, std::vector<std::string>& to) {
     const auto names = listItems(value, ',');
     to.assign(names.begin(), names.end());
     return std::nullopt;
 }
 
-Wrong readFactor(const std::string& value, double& to) {
+ValueProblem readFactor(const std::string& value, double& to) {
     std::istringstream text(value); // Apple's std::from_chars cannot parse floating-point numbers.
     text.imbue(std::locale::classic());
     double factor = 0;
@@ -64,7 +64,7 @@ Wrong readFactor(const std::string& value, double& to) {
     return std::nullopt;
 }
 
-Wrong readShare(const std::string& value, double& to) {
+ValueProblem readFraction(const std::string& value, double& to) {
     double share = 0;
     if (readFactor(value, share) || share < 0 || share > 1)
         return Core::tr("the value must be a number from 0 to 1");
@@ -72,13 +72,13 @@ Wrong readShare(const std::string& value, double& to) {
     return std::nullopt;
 }
 
-Wrong readCommandUrl(const std::string& value, std::string& to) {
+ValueProblem readCommandUrl(const std::string& value, std::string& to) {
     if (!value.starts_with('/') || value.size() < 2 || value.ends_with('/'))
         return Core::tr("the value must be a URL path without a trailing slash, such as /commands");
     return readText(value, to);
 }
 
-Wrong readCompression(const std::string& value, Compression& to) {
+ValueProblem readCompression(const std::string& value, Compression& to) {
     const std::string method = lowered(value);
     if (method.empty())
         to = Compression::None;
@@ -92,7 +92,7 @@ Wrong readCompression(const std::string& value, Compression& to) {
     return std::nullopt;
 }
 
-Wrong readVersion(const std::string& value, std::uint64_t& to) {
+ValueProblem readVersion(const std::string& value, std::uint64_t& to) {
     const auto version = parseInteger<std::uint64_t>(value, 16);
     if (!version || *version > INT64_MAX)
         return Core::tr("the version must be a hexadecimal number; correct it, or remove the line");
@@ -100,7 +100,7 @@ Wrong readVersion(const std::string& value, std::uint64_t& to) {
     return std::nullopt;
 }
 
-Wrong readInterval(const std::string& value, std::chrono::milliseconds& to) {
+ValueProblem readInterval(const std::string& value, std::chrono::milliseconds& to) {
     constexpr std::int64_t kLongestMs = 100 * 365 * 24 * kHourMs;
     const std::size_t end = std::min(value.find_first_not_of("+-0123456789"), value.size());
     const auto count = wholeNumber(std::string_view(value).substr(0, end));
@@ -133,7 +133,7 @@ std::optional<Sentence> obsoleteTlsWarning(std::string_view key, const std::stri
                     text(names));
 }
 
-Wrong readSuperDigest(const std::string& value, std::string& to) {
+ValueProblem readSuperDigest(const std::string& value, std::string& to) {
     const auto colon = value.find(':');
     if (!value.empty() && (colon == std::string::npos || colon == 0 || colon + 1 == value.size()))
         return Core::tr("the value must have the form user:digest, where digest is the Base64-encoded hash "
@@ -142,7 +142,7 @@ Wrong readSuperDigest(const std::string& value, std::string& to) {
 }
 
 // Java ignores the case of algorithm names.
-Wrong readDigestAlgorithm(const std::string& value, std::string& to) {
+ValueProblem readDigestAlgorithm(const std::string& value, std::string& to) {
     std::string name = uppered(value);
     if (name == "SHA" || name == "SHA-1") name = "SHA1";
     if (std::find(kDigestAlgorithms.begin(), kDigestAlgorithms.end(), name) == kDigestAlgorithms.end())
@@ -152,7 +152,7 @@ Wrong readDigestAlgorithm(const std::string& value, std::string& to) {
     return std::nullopt;
 }
 
-Wrong readStoreType(const std::string& value, std::string& to) {
+ValueProblem readStoreType(const std::string& value, std::string& to) {
     std::string type = uppered(value);
     if (type == "BCFKS")
         return Core::tr(
@@ -164,7 +164,7 @@ Wrong readStoreType(const std::string& value, std::string& to) {
     return std::nullopt;
 }
 
-Wrong readProtocols(const std::string& value, std::vector<std::string>& to) {
+ValueProblem readProtocols(const std::string& value, std::vector<std::string>& to) {
     std::vector<std::string> names;
     (void)readNames(value, names);
     if (names.empty()) return Core::tr("no protocol is listed; use TLSv1.2, TLSv1.3 or both");
@@ -176,7 +176,7 @@ Wrong readProtocols(const std::string& value, std::vector<std::string>& to) {
     return std::nullopt;
 }
 
-Wrong readCipherSuites(const std::string& value, std::vector<std::string>& to) {
+ValueProblem readCipherSuites(const std::string& value, std::vector<std::string>& to) {
     std::vector<std::string> names;
     (void)readNames(value, names);
     // A signalling value such as TLS_EMPTY_RENEGOTIATION_INFO_SCSV is not a cipher. OpenSSL sends it by
@@ -192,14 +192,14 @@ Wrong readCipherSuites(const std::string& value, std::vector<std::string>& to) {
 }
 
 // As in Java, this is the highest allowed version. ssl.enabledProtocols overrides it.
-Wrong readNewestProtocol(const std::string& value, std::vector<std::string>& to) {
+ValueProblem readNewestProtocol(const std::string& value, std::vector<std::string>& to) {
     if (value != "TLSv1.2" && value != "TLSv1.3" && value != "TLS" && !isObsoleteProtocol(value))
         return Core::tr("unsupported protocol; use TLSv1.3 or TLSv1.2");
     if (to.empty() && value == "TLSv1.2") to = {value};
     return std::nullopt;
 }
 
-Wrong readClientAuth(const std::string& value, ClientAuth& to) {
+ValueProblem readClientAuth(const std::string& value, ClientAuth& to) {
     const std::string who = uppered(value);
     if (who == "NONE")
         to = ClientAuth::None;
@@ -212,7 +212,7 @@ Wrong readClientAuth(const std::string& value, ClientAuth& to) {
     return std::nullopt;
 }
 
-Wrong readHandshakeTimeout(const std::string& value, std::chrono::milliseconds& to) {
+ValueProblem readHandshakeTimeout(const std::string& value, std::chrono::milliseconds& to) {
     const auto ms = decodedNumber(value);
     if (!ms || *ms < 1 || *ms > INT_MAX)
         return Core::tr("the value must be a positive number of milliseconds");
@@ -250,7 +250,7 @@ std::string versionText(std::uint64_t version) {
     return hex(Zxid(static_cast<std::int64_t>(version))).substr(2);
 }
 
-std::optional<bool> truth(std::string_view value) {
+std::optional<bool> parseBoolean(std::string_view value) {
     const std::string word = lowered(std::string(value));
     if (word == "true") return true;
     if (word == "false") return false;

@@ -10,34 +10,34 @@ namespace zk::config {
 
 // A lower-case message that explains why a value is invalid and how to correct it. Empty if the value is
 // valid.
-using Wrong = std::optional<Sentence>;
+using ValueProblem = std::optional<Sentence>;
 
-Wrong readText(const std::string& value, std::string& to);               // Copies the value unchanged.
-Wrong readHost(const std::string& value, std::string& to);               // Removes IPv6 brackets.
-Wrong readNames(const std::string& value, std::vector<std::string>& to); // Splits the value at commas.
-Wrong readShare(const std::string& value, double& to);                   // Accepts a number from 0 to 1.
-Wrong readFactor(const std::string& value, double& to);                  // Accepts any number.
-Wrong readCommandUrl(const std::string& value, std::string& to);
-Wrong readCompression(const std::string& value, Compression& to);
-Wrong readVersion(const std::string& value, std::uint64_t& to); // Accepts a hexadecimal number.
+ValueProblem readText(const std::string& value, std::string& to);               // Copies the value unchanged.
+ValueProblem readHost(const std::string& value, std::string& to);               // Removes IPv6 brackets.
+ValueProblem readNames(const std::string& value, std::vector<std::string>& to); // Splits the value at commas.
+ValueProblem readFraction(const std::string& value, double& to); // Accepts a number from 0 to 1.
+ValueProblem readFactor(const std::string& value, double& to);   // Accepts any number.
+ValueProblem readCommandUrl(const std::string& value, std::string& to);
+ValueProblem readCompression(const std::string& value, Compression& to);
+ValueProblem readVersion(const std::string& value, std::uint64_t& to); // Accepts a hexadecimal number.
 // Reads hours, or a number with a unit: ms, s, m, h or d. A negative number counts as 0.
-Wrong readInterval(const std::string& value, std::chrono::milliseconds& to);
+ValueProblem readInterval(const std::string& value, std::chrono::milliseconds& to);
 // Writes whole hours without a unit, as Apache ZooKeeper 3.9 requires.
 std::string intervalText(std::chrono::milliseconds interval);
 // Returns a warning if `key` lists protocols or cipher suites, and `value` names SSL, TLS before 1.2 or an
 // obsolete suite. Those are accepted, but never offered.
 std::optional<Sentence> obsoleteTlsWarning(std::string_view key, const std::string& value);
 
-Wrong readSuperDigest(const std::string& value, std::string& to);
-Wrong readDigestAlgorithm(const std::string& value, std::string& to);
+ValueProblem readSuperDigest(const std::string& value, std::string& to);
+ValueProblem readDigestAlgorithm(const std::string& value, std::string& to);
 
-Wrong readStoreType(const std::string& value, std::string& to);
-Wrong readProtocols(const std::string& value, std::vector<std::string>& to);
+ValueProblem readStoreType(const std::string& value, std::string& to);
+ValueProblem readProtocols(const std::string& value, std::vector<std::string>& to);
 // Leaves out obsolete suites and Java's pseudo-suites. net::TlsContext checks the remaining names.
-Wrong readCipherSuites(const std::string& value, std::vector<std::string>& to);
-Wrong readNewestProtocol(const std::string& value, std::vector<std::string>& to);
-Wrong readClientAuth(const std::string& value, ClientAuth& to);
-Wrong readHandshakeTimeout(const std::string& value, std::chrono::milliseconds& to);
+ValueProblem readCipherSuites(const std::string& value, std::vector<std::string>& to);
+ValueProblem readNewestProtocol(const std::string& value, std::vector<std::string>& to);
+ValueProblem readClientAuth(const std::string& value, ClientAuth& to);
+ValueProblem readHandshakeTimeout(const std::string& value, std::chrono::milliseconds& to);
 
 std::string text(const std::string& value);
 std::string text(const std::vector<std::string>& names);
@@ -49,6 +49,6 @@ std::string text(std::chrono::milliseconds time);
 std::string versionText(std::uint64_t version);
 
 // Parses "true" or "false", ignoring case.
-std::optional<bool> truth(std::string_view value);
+std::optional<bool> parseBoolean(std::string_view value);
 
 } // namespace zk::config

@@ -1,6 +1,6 @@
 #include "client/multi_reply.h"
 #include "client/session_call.h"
-#include "tree/quota_fault.h"
+#include "tree/quota_data.h"
 
 #include <algorithm>
 #include <limits>
@@ -61,7 +61,7 @@ OpCode createCode(CreateMode mode, OpCode plain) {
     return mode == CreateMode::Container ? OpCode::CreateContainer : plain;
 }
 
-// Applies tree::quotaFault() to an encoded request, so that chroots and raw requests are covered.
+// Applies tree::quotaDataProblem() to an encoded request, so that chroots and raw requests are covered.
 Sentence quotaFaultOfRequest(OpCode op, std::string_view body) {
     if (op == OpCode::Multi && body.find("/zookeeper_") != std::string_view::npos) {
         const auto operations = jute::decodeMulti(body);
@@ -74,7 +74,7 @@ Sentence quotaFaultOfRequest(OpCode op, std::string_view body) {
     if (!creates && op != OpCode::SetData) return {};
     jute::Reader in(body); // Each of these requests starts with the path and the value.
     const auto path = in.buffer();
-    return tree::quotaFault(path.value_or(""), in.buffer());
+    return tree::quotaDataProblem(path.value_or(""), in.buffer());
 }
 
 // An Answer that is only ever called with an error.

@@ -14,41 +14,41 @@ void PolledElection::start(Instant now, Zxid lastLogged, std::int64_t currentEpo
     own_ = vote_ = isVoter() ? Vote{options_.self, lastLogged, 0, currentEpoch} : nobodysVote(0);
     ready_ = {};
     ready_.connectAll = true;
-    askAll(now);
+    queryAll(now);
 }
 
-void PolledElection::say(Sid to, const Vote& vote) {
+void PolledElection::sendVote(Sid to, const Vote& vote) {
     ready_.send.push_back({to, {state_, vote, 2, options_.config}});
 }
 
 // --- Polling ---
 
-void PolledElection::askAll(Instant now) {
+void PolledElection::queryAll(Instant now) {
     ++round_;
     answers_.clear();
     if (isVoter()) answers_[options_.self] = vote_;
     const std::set<Sid>& voters = options_.quorum.voters();
     unasked_.assign(voters.rbegin(), voters.rend());
     std::erase(unasked_, options_.self);
-    askNext(now);
+    queryNext(now);
 }
 
-void PolledElection::askNext(Instant now) {
+void PolledElection::queryNext(Instant now) {
     if (unasked_.empty()) return count(now);
     asked_ = unasked_.back();
     unasked_.pop_back();
-    wakeAt_ = now + kAnswerWait;
-    say(asked_, nobodysVote(round_));
+    wakeAt_ = now + kResponseTimeout;
+    sendVote(asked_, nobodysVote(round_));
 }
 
 void PolledElection::receive(Instant now, Sid from, const Notification& notification) {
     if (!started_ || from == options_.self) return;
     tracer_.tell(trace::VoteReceived{from, notification.state, notification.vote});
     if (notification.vote.leader == kNobody) {
-        if (isVoter()) say(from, vote_);
+        if (isVoter()) sendVote(from, vote_);
     } else if (looking() && from == asked_) {
         answers_[from] = notification.vote;
-        askNext(now);
+        queryNext(now);
     }
 }
 
@@ -56,15 +56,15 @@ void PolledElection::receive(Instant now, Sid from, const Notification& notifica
 // message, which may be a response to the peer's own query.
 void PolledElection::reachable(Sid peer) {
     const bool isFirstConnection = connected_.insert(peer).second;
-    if (!isFirstConnection && peer == asked_) say(peer, nobodysVote(round_));
+    if (!isFirstConnection && peer == asked_) sendVote(peer, nobodysVote(round_));
 }
 
 void PolledElection::tick(Instant now) {
     if (!started_ || !looking() || now < wakeAt_) return;
     if (asked_ == 0)
-        askAll(now);
+        queryAll(now);
     else
-        askNext(now);
+        queryNext(now);
 }
 
 // --- Counting ---

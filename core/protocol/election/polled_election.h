@@ -17,7 +17,8 @@ namespace zk::election {
 
 class PolledElection final : public Election {
   public:
-    static constexpr Duration kAnswerWait = std::chrono::milliseconds(200), kPause = std::chrono::seconds(1);
+    static constexpr Duration kResponseTimeout = std::chrono::milliseconds(200),
+                              kPause = std::chrono::seconds(1);
 
     PolledElection(ElectionOptions options, trace::Tracer& tracer);
 
@@ -36,9 +37,9 @@ class PolledElection final : public Election {
 
   private:
     bool isVoter() const { return options_.quorum.isVoter(options_.self); }
-    void say(Sid to, const Vote& vote);
-    void askAll(Instant now);
-    void askNext(Instant now);
+    void sendVote(Sid to, const Vote& vote);
+    void queryAll(Instant now);
+    void queryNext(Instant now);
     void count(Instant now);
     void decide(const Vote& vote);
 

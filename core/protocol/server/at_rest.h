@@ -12,13 +12,13 @@
 namespace zk::server {
 
 enum class AtRest {
-    Look,    // Reads the data without changing any transaction.
+    Inspect, // Reads the data without changing any transaction.
     Wipe,    // Deletes everything except the server ID.
     Advance, // Appends one transaction, as if a leader had logged it and crashed before sending it.
 };
 
 // The epoch and zxid that the server will vote with.
-struct DataEnd {
+struct AtRestResult {
     std::int64_t epoch = 0;
     Zxid zxid;
     Sentence told;                         // Describes the change. Empty if nothing was changed.
@@ -27,7 +27,7 @@ struct DataEnd {
 
 // Returns the store's errors, including Locked. Advance creates or updates the znode /only-on-N. The caller
 // must ensure that no other server uses the same zxid (see ensemble/group.cpp).
-Result<DataEnd> workAtRest(storage::Disk& disk, storage::StoreOptions options,
-                           const config::ServerConfig& config, AtRest what, WallTime wall);
+Result<AtRestResult> workAtRest(storage::Disk& disk, storage::StoreOptions options,
+                                const config::ServerConfig& config, AtRest what, WallTime wall);
 
 } // namespace zk::server

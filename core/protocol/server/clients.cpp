@@ -57,7 +57,7 @@ Connection* Clients::connectionOf(SessionId session) {
     return place == bySession_.end() ? nullptr : find(place->second);
 }
 
-void Clients::dirty(ClientLink& link) {
+void Clients::markDirty(ClientLink& link) {
     if (link.dirty) return;
     link.dirty = true;
     common_.ready.dirty.push_back(&link);
@@ -159,12 +159,12 @@ void Clients::close(Connection& connection) {
     connection.exchange.reset();
     connection.link.listing = false;
     if (std::exchange(connection.throttledSince, {}) && std::erase(throttled_, connection.link.id) == 0)
-        pipeline_.giveBackPlace(); // readOn() had reserved a slot for it.
+        pipeline_.giveBackPlace(); // resumeThrottled() had reserved a slot for it.
     watches_.remove(connection.link.id);
     const auto place = bySession_.find(connection.session);
     if (place != bySession_.end() && place->second == connection.link.id) bySession_.erase(place);
     connection.link.closing = true;
-    dirty(connection.link);
+    markDirty(connection.link);
 }
 
 void Clients::refuse(Connection& connection, const Sentence& why) {
@@ -360,7 +360,7 @@ void Clients::finishOpen(Connection& connection, bool valid) {
     writeConnectResponse(connection.link.out, response);
     ++packetsSent_;
     ++connection.sent;
-    dirty(connection.link);
+    markDirty(connection.link);
     if (!valid) return close(connection);
     connection.stage = Connection::Stage::Open;
     if (connection.mustAuthenticate)

@@ -48,7 +48,7 @@ class Requests {
     // Calls Clients::synced() once this server has applied everything that the leader has committed so far.
     virtual void sync(const WriteRequest& request, const Origin& origin) = 0;
     // Closes a read-only session.
-    virtual void closeReader(SessionId session) = 0;
+    virtual void closeReadOnlySession(SessionId session) = 0;
     // Returns the size of the uncommitted writes of this server's clients, including disconnected ones.
     virtual std::size_t writeBytes() const = 0;
 };
@@ -66,9 +66,11 @@ class Clients {
     Instant wakeAt() const;
     // Resumes throttled connections for which the pipeline has room. Call it once per turn of the driver's
     // event loop (see node.h).
-    void readOn();
-    // Returns true if readOn() would resume a connection.
-    bool mayReadOn() const { return !throttled_.empty() && pipeline_.hasRoom() && writeRoom() > 0; }
+    void resumeThrottled();
+    // Returns true if resumeThrottled() would resume a connection.
+    bool canResumeThrottled() const {
+        return !throttled_.empty() && pipeline_.hasRoom() && writeCapacity() > 0;
+    }
     // Continues the responses that were waiting for their clients to read. Call it once per turn.
     void continueListings();
 
@@ -123,7 +125,7 @@ class Clients {
     void close(Connection& connection);
     void pause(Connection& connection);
     void resume(Connection& connection);
-    void dirty(ClientLink& link);
+    void markDirty(ClientLink& link);
     Connection* find(std::uint64_t connection);
     Connection* connectionOf(SessionId session);
 
@@ -145,7 +147,7 @@ class Clients {
     void admitEarly();
     bool entersPipeline(const Connection& connection, jute::OpCode op) const;
     // Returns how many more bytes of writes the server accepts now.
-    std::size_t writeRoom() const;
+    std::size_t writeCapacity() const;
     // Returns true at globalOutstandingLimit. Connections with a request in flight are then paused.
     bool isOverLimit() const {
         const int limit = common_.config.globalOutstandingLimit;
@@ -163,15 +165,15 @@ class Clients {
     void request(Connection& connection, std::string_view payload);
     void submit(Connection& connection, std::int32_t xid, jute::OpCode op, std::string_view body);
     void submitSync(Connection& connection, std::int32_t xid, std::string_view body);
-    void answerRead(Connection& connection, std::string& out, std::int32_t xid, jute::OpCode op,
-                    std::string_view body, Instant since);
-    void answerUnknown(Connection& connection, std::string& out, std::int32_t xid, jute::OpCode op);
-    void answerEmpty(Connection& connection, std::int32_t xid, jute::OpCode op, jute::ErrorCode err);
-    void closeReader(Connection& connection, std::int32_t xid);
+    void respondToRead(Connection& connection, std::string& out, std::int32_t xid, jute::OpCode op,
+                       std::string_view body, Instant since);
+    void respondToUnknown(Connection& connection, std::string& out, std::int32_t xid, jute::OpCode op);
+    void respondWithoutBody(Connection& connection, std::int32_t xid, jute::OpCode op, jute::ErrorCode err);
+    void closeReadOnlySession(Connection& connection, std::int32_t xid);
     template <class Write>
-    void answer(const Origin& origin, Write write);
+    void respond(const Origin& origin, Write write);
     void drain(Connection& connection, bool mayWait = true);
-    void answered(Connection& connection, jute::OpCode op, std::int32_t xid, Zxid zxid, Instant since);
+    void recordResponse(Connection& connection, jute::OpCode op, std::int32_t xid, Zxid zxid, Instant since);
     void countResponse(std::size_t size);
     void probeResponse(const Connection& connection, std::int32_t xid, Zxid zxid, jute::ErrorCode err) {
         if (probe_ != nullptr) [[unlikely]]

@@ -48,7 +48,7 @@ void Clients::respondAtOnce(Connection& connection, std::int32_t xid, ErrorCode 
     probeResponse(connection, xid, Zxid(), err);
     ++packetsSent_;
     ++connection.sent;
-    dirty(connection.link);
+    markDirty(connection.link);
 }
 
 void Clients::addIdentities(Connection& connection, const std::vector<jute::Id>& identities) {

@@ -22,7 +22,7 @@ constexpr std::size_t kResumedBytes = std::size_t{64} * 1024;
 
 // --- The limits of the server ---
 
-std::size_t Clients::writeRoom() const {
+std::size_t Clients::writeCapacity() const {
     const std::size_t limit = common_.config.buffers.writes;
     return limit - std::min(limit, requests_.writeBytes());
 }
@@ -34,7 +34,7 @@ bool Clients::entersPipeline(const Connection& connection, OpCode op) const {
 }
 
 // Returns true if the request can be processed now. Otherwise leaves it unread: a session request waits for a
-// leader, and a throttled request waits until readOn() finds room for it in the pipeline.
+// leader, and a throttled request waits until resumeThrottled() finds room for it in the pipeline.
 bool Clients::admit(Connection& connection, std::string_view payload) {
     if (connection.stage == Connection::Stage::New && service_ == Service::Nobody &&
         common_.now < turnsAwayAt_) {
@@ -57,7 +57,7 @@ bool Clients::admit(Connection& connection, std::string_view payload) {
         return false;
     }
     const bool hasPlace = !counted || since || (throttled_.empty() && pipeline_.hasRoom());
-    if (hasPlace && (!isWrite(op) || writeRoom() > 0)) {
+    if (hasPlace && (!isWrite(op) || writeCapacity() > 0)) {
         if (since) common_.measures.add(Summary::RequestThrottleQueueTime, common_.now - *since);
         return true;
     }
@@ -70,8 +70,8 @@ bool Clients::admit(Connection& connection, std::string_view payload) {
     return false;
 }
 
-void Clients::readOn() {
-    for (std::size_t expected = 0; mayReadOn() && expected < writeRoom();) {
+void Clients::resumeThrottled() {
+    for (std::size_t expected = 0; canResumeThrottled() && expected < writeCapacity();) {
         Connection& first = *find(throttled_.front());
         throttled_.pop_front();
         pipeline_.keepPlace();

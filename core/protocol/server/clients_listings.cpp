@@ -40,7 +40,7 @@ void Clients::continueListings() {
             continue;
         }
         if (link.out.size() < kListingOutput) {
-            dirty(link);
+            markDirty(link);
             if (!connection->listing->walk->next(link.out, kListedInATurn)) {
                 endListing(*connection);
                 continue;

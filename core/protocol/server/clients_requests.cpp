@@ -13,9 +13,9 @@ using jute::OpCode;
 
 namespace {
 
-enum class Way { Write, Sync, Read, Ping, SetWatches, Auth, Sasl, Unknown };
+enum class RequestKind { Write, Sync, Read, Ping, SetWatches, Auth, Sasl, Unknown };
 
-Way wayOf(OpCode op) {
+RequestKind requestKindOf(OpCode op) {
     switch (op) {
     case OpCode::Create:
     case OpCode::Create2:
@@ -27,20 +27,20 @@ Way wayOf(OpCode op) {
     case OpCode::SetAcl:
     case OpCode::Multi:
     case OpCode::Reconfig:
-    case OpCode::CloseSession: return Way::Write;
-    case OpCode::Sync: return Way::Sync;
-    case OpCode::Ping: return Way::Ping;
+    case OpCode::CloseSession: return RequestKind::Write;
+    case OpCode::Sync: return RequestKind::Sync;
+    case OpCode::Ping: return RequestKind::Ping;
     case OpCode::SetWatches:
-    case OpCode::SetWatches2: return Way::SetWatches;
-    case OpCode::Auth: return Way::Auth;
-    case OpCode::Sasl: return Way::Sasl;
+    case OpCode::SetWatches2: return RequestKind::SetWatches;
+    case OpCode::Auth: return RequestKind::Auth;
+    case OpCode::Sasl: return RequestKind::Sasl;
     // Since Apache 3.9.3 and 3.8.5, check is valid only inside a multi.
-    default: return isRead(op) ? Way::Read : Way::Unknown;
+    default: return isRead(op) ? RequestKind::Read : RequestKind::Unknown;
     }
 }
 
 // Returns true for the reads whose path and data Apache counts in its metrics.
-bool isOfOneZnode(OpCode op) {
+bool readsOneZnode(OpCode op) {
     return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren ||
            op == OpCode::GetChildren2;
 }
@@ -61,7 +61,7 @@ constexpr std::size_t kHeaderSize = 8; // The size of a request header.
 // --- Requests ---
 
 bool Clients::isWrite(OpCode op) {
-    return wayOf(op) == Way::Write;
+    return requestKindOf(op) == RequestKind::Write;
 }
 
 void Clients::request(Connection& connection, std::string_view payload) {
@@ -72,24 +72,24 @@ void Clients::request(Connection& connection, std::string_view payload) {
     const std::string_view body = in.rest();
     if (probe_ != nullptr) [[unlikely]]
         probe_->requested(connection.link, xid, op, body);
-    const Way way = wayOf(op);
-    if (way == Way::Auth) return authenticate(connection, xid, body);
-    if (way == Way::Sasl) return saslRequest(connection, xid, body);
+    const RequestKind way = requestKindOf(op);
+    if (way == RequestKind::Auth) return authenticate(connection, xid, body);
+    if (way == RequestKind::Sasl) return saslRequest(connection, xid, body);
     if (connection.mustAuthenticate) return refuseUnauthenticated(connection, xid);
     const ErrorCode session = requests_.touch(connection.session, connection.timeoutMs);
     if (session == ErrorCode::SessionExpired) return;
     // For a write, a moved session is detected while the transaction is prepared.
-    if (session == ErrorCode::SessionMoved && way != Way::Write)
+    if (session == ErrorCode::SessionMoved && way != RequestKind::Write)
         return refuse(connection, Core::tr("the client's session has moved to another server"));
     if (service_ == Service::Readers) {
-        if (op == OpCode::CloseSession) return closeReader(connection, xid);
-        if (way == Way::Write || way == Way::Sync || op == OpCode::Check)
-            return answerEmpty(connection, xid, op, ErrorCode::NotReadOnly);
+        if (op == OpCode::CloseSession) return closeReadOnlySession(connection, xid);
+        if (way == RequestKind::Write || way == RequestKind::Sync || op == OpCode::Check)
+            return respondWithoutBody(connection, xid, op, ErrorCode::NotReadOnly);
     }
-    if (way == Way::Write && isWhole(op, body)) return submit(connection, xid, op, body);
-    if (way == Way::Sync) return submitSync(connection, xid, body);
+    if (way == RequestKind::Write && isWhole(op, body)) return submit(connection, xid, op, body);
+    if (way == RequestKind::Sync) return submitSync(connection, xid, body);
     if (connection.pending.empty() && !connection.listing)
-        return answerRead(connection, connection.link.out, xid, op, body, common_.now);
+        return respondToRead(connection, connection.link.out, xid, op, body, common_.now);
     const std::size_t responseSize =
         expectedResponseSize(history_.tree(), connection.session, op, body, connection.largestWrite);
     enqueue(connection, xid, op, Pending::Kind::Waiting, payload.size(), responseSize).bytes = body;
@@ -114,7 +114,7 @@ void Clients::submitSync(Connection& connection, std::int32_t xid, std::string_v
 // --- Responses ---
 
 // Updates the statistics for a response that has just been written.
-void Clients::answered(Connection& connection, OpCode op, std::int32_t xid, Zxid zxid, Instant since) {
+void Clients::recordResponse(Connection& connection, OpCode op, std::int32_t xid, Zxid zxid, Instant since) {
     const std::int64_t latencyMs =
         std::chrono::duration_cast<std::chrono::milliseconds>(common_.now - since).count();
     latency_.add(latencyMs);
@@ -132,7 +132,7 @@ void Clients::countResponse(std::size_t size) {
     bytesSent_ += static_cast<std::int64_t>(size);
 }
 
-void Clients::answerUnknown(Connection& connection, std::string& out, std::int32_t xid, OpCode op) {
+void Clients::respondToUnknown(Connection& connection, std::string& out, std::int32_t xid, OpCode op) {
     Reply reply(out, xid, Zxid(-1), ErrorCode::Unimplemented);
     reply.finish();
     probeResponse(connection, xid, Zxid(-1), ErrorCode::Unimplemented);
@@ -140,14 +140,14 @@ void Clients::answerUnknown(Connection& connection, std::string& out, std::int32
 }
 
 // Responds to a request that needs no transaction.
-void Clients::answerRead(Connection& connection, std::string& out, std::int32_t xid, OpCode op,
-                         std::string_view body, Instant since) {
-    const Way way = wayOf(op);
+void Clients::respondToRead(Connection& connection, std::string& out, std::int32_t xid, OpCode op,
+                            std::string_view body, Instant since) {
+    const RequestKind way = requestKindOf(op);
     const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);
-    dirty(connection.link);
-    answered(connection, op, xid, zxid, since);
+    markDirty(connection.link);
+    recordResponse(connection, op, xid, zxid, since);
     common_.measures.readAnswered(since);
-    if (way == Way::Unknown) return answerUnknown(connection, out, xid, op);
+    if (way == RequestKind::Unknown) return respondToUnknown(connection, out, xid, op);
     const bool mayList = (op == OpCode::GetChildren || op == OpCode::GetChildren2) && !connection.listing;
     const tree::Znode* listed = nullptr;
     const ReadContext context{history_.tree(),
@@ -159,7 +159,7 @@ void Clients::answerRead(Connection& connection, std::string& out, std::int32_t 
                               mayList ? &listed : nullptr,
                               common_.config.limits.multiRead};
     ErrorCode err = ErrorCode::Ok;
-    if (way == Way::SetWatches) {
+    if (way == RequestKind::SetWatches) {
         err = setWatches(context, op, body, [&](jute::EventType type, const std::string& path) {
             // A deleted znode has no ACL, and any client can find out that it does not exist.
             const tree::Znode* const znode = context.tree.find(path);
@@ -167,19 +167,19 @@ void Clients::answerRead(Connection& connection, std::string& out, std::int32_t 
                    Zxid(-1));
         });
     }
-    Reply reply(out, way == Way::Ping ? jute::kXidPing : xid, zxid);
-    if (way == Way::Read) err = read(context, op, body, out);
-    if (way == Way::Write) err = ErrorCode::MarshallingError;
+    Reply reply(out, way == RequestKind::Ping ? jute::kXidPing : xid, zxid);
+    if (way == RequestKind::Read) err = read(context, op, body, out);
+    if (way == RequestKind::Write) err = ErrorCode::MarshallingError;
     probeResponse(connection, xid, zxid, err);
     if (listed != nullptr) return beginListing(connection, reply, *listed, op == OpCode::GetChildren2);
     if (err != ErrorCode::Ok) reply.fail(err, op == OpCode::MultiRead);
     const std::size_t size = reply.finish();
     countResponse(size);
-    if (err == ErrorCode::Ok && isOfOneZnode(op)) common_.measures.readOf(body, dataBytes(op, size));
+    if (err == ErrorCode::Ok && readsOneZnode(op)) common_.measures.readOf(body, dataBytes(op, size));
 }
 
 // Sends a response without a body, after the responses to earlier requests.
-void Clients::answerEmpty(Connection& connection, std::int32_t xid, OpCode op, ErrorCode err) {
+void Clients::respondWithoutBody(Connection& connection, std::int32_t xid, OpCode op, ErrorCode err) {
     const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);
     std::string bytes;
     Reply reply(bytes, xid, zxid, err);
@@ -188,14 +188,14 @@ void Clients::answerEmpty(Connection& connection, std::int32_t xid, OpCode op, E
         connection.output() += bytes;
     else
         enqueue(connection, xid, op, Pending::Kind::Answered, 0).bytes = std::move(bytes);
-    dirty(connection.link);
-    answered(connection, op, xid, zxid, common_.now);
+    markDirty(connection.link);
+    recordResponse(connection, op, xid, zxid, common_.now);
     probeResponse(connection, xid, zxid, err);
 }
 
-void Clients::closeReader(Connection& connection, std::int32_t xid) {
-    answerEmpty(connection, xid, OpCode::CloseSession, ErrorCode::Ok);
-    requests_.closeReader(connection.session);
+void Clients::closeReadOnlySession(Connection& connection, std::int32_t xid) {
+    respondWithoutBody(connection, xid, OpCode::CloseSession, ErrorCode::Ok);
+    requests_.closeReadOnlySession(connection.session);
     if (connection.pending.empty() && !connection.listing)
         close(connection);
     else
@@ -204,7 +204,7 @@ void Clients::closeReader(Connection& connection, std::int32_t xid) {
 
 // Writes the response to an asynchronous request. It is buffered while earlier requests are still pending.
 template <class Write>
-void Clients::answer(const Origin& origin, Write write) {
+void Clients::respond(const Origin& origin, Write write) {
     Connection* const found = find(origin.connection);
     if (found == nullptr) {
         if (origin.connection != 0) ++common_.counters[Counter::StaleReplies];
@@ -221,14 +221,14 @@ void Clients::answer(const Origin& origin, Write write) {
     if (pending == connection.pending.begin()) {
         const Pending first = dequeue(connection);
         zxid = write(connection.output(), first);
-        dirty(connection.link);
+        markDirty(connection.link);
     } else {
         std::string bytes;
         zxid = write(bytes, *pending);
         pending->bytes = std::move(bytes);
         pending->kind = Pending::Kind::Answered;
     }
-    answered(connection, op, xid, zxid, since);
+    recordResponse(connection, op, xid, zxid, since);
     if (op == OpCode::Sync) {
         common_.measures.readAnswered(since);
     } else {
@@ -252,11 +252,11 @@ void Clients::drain(Connection& connection, bool mayWait) {
         if (connection.unsent() >= limits.clientUnread)
             return refuse(connection, Core::tr("the client is not reading its responses"));
         const Pending first = dequeue(connection);
-        dirty(connection.link);
+        markDirty(connection.link);
         if (first.kind == Pending::Kind::Answered)
             connection.output() += first.bytes;
         else {
-            answerRead(connection, connection.output(), first.xid, first.op, first.bytes, first.since);
+            respondToRead(connection, connection.output(), first.xid, first.op, first.bytes, first.since);
             measures.add(Summary::ReadCommitprocTime, common_.now - first.since);
             ++reads;
         }
@@ -270,7 +270,7 @@ void Clients::drain(Connection& connection, bool mayWait) {
 
 void Clients::synced(const Origin& origin) {
     executeEarlierReads(find(origin.connection));
-    answer(origin, [&](std::string& out, const Pending& pending) {
+    respond(origin, [&](std::string& out, const Pending& pending) {
         const Connection& connection = *find(origin.connection);
         const Zxid zxid = std::max(history_.tree().lastZxid(), connection.seen);
         Reply reply(out, pending.xid, zxid);
@@ -316,7 +316,7 @@ void Clients::committed(const Origin& origin, const jute::TxnHeader& header, con
             refuse(*connection, Core::tr("the client's session has moved to another server"));
         return;
     }
-    answer(origin, [&](std::string& out, const Pending& pending) {
+    respond(origin, [&](std::string& out, const Pending& pending) {
         Reply reply(out, pending.xid, header.zxid);
         jute::Writer writer(out);
         if (err == ErrorCode::Ok) {
@@ -374,7 +374,7 @@ void Clients::notifyWatchers(const std::vector<tree::Change>& changes, Zxid zxid
             Connection* const connection = find(watcher);
             if (connection == nullptr) return;
             notify(*connection, connection->output(), change.type, change.path, change.readers.get(), zxid);
-            dirty(connection->link);
+            markDirty(connection->link);
         };
         watches_.trigger(change.type, change.path, std::cref(tell));
         common_.measures.watchesFired(change.type, fired);

@@ -94,7 +94,7 @@ void Following::linkReceived(LinkId link, std::string_view bytes) {
     if (link == link_)
         learner_.received(common_.now, bytes);
     else
-        port_.keepEarly(link, bytes);
+        port_.bufferEarlyInput(link, bytes);
 }
 
 void Following::linkClosed(LinkId link, const Sentence& why) {

@@ -13,7 +13,7 @@ namespace {
 // The size of a znode in a snapshot, excluding its path and data.
 constexpr std::size_t kZnodeBytes = 76;
 
-bool isWorthIt(std::size_t bytes, const tree::DataTree& tree, double factor) {
+bool isCheaperThanSnapshot(std::size_t bytes, const tree::DataTree& tree, double factor) {
     const std::size_t snapshot = tree.approximateDataSize() + tree.znodeCount() * kZnodeBytes;
     return factor == 0 || static_cast<double>(bytes) <= static_cast<double>(snapshot) * factor;
 }
@@ -119,7 +119,7 @@ void Leading::establish() {
     history_.activateMembers(leader_.lastProposed());
     announceMembers();
     history_.setLastProposed(leader_.lastProposed());
-    takeAuthority();
+    startProposing();
     servingSince_ = common_.now;
 }
 
@@ -225,8 +225,9 @@ Sentence Leading::membersChanged() {
 
 void Leading::readMissed(const zab::MissedAsk& wanted) {
     if (!port_.links().contains(wanted.link)) return;
-    Missed& missed =
-        missed_.try_emplace(wanted.link, Missed{{wanted.after}, {wanted.after}, common_.now}).first->second;
+    MissedRange& missed =
+        missed_.try_emplace(wanted.link, MissedRange{{wanted.after}, {wanted.after}, common_.now})
+            .first->second;
     missed.isMeasured = !wanted.maySnapshot;
     if (wanted.after < missed.next.after)
         missed.next = {wanted.after};
@@ -238,7 +239,7 @@ void Leading::readMissed(const zab::MissedAsk& wanted) {
 void Leading::missedRead(const LogPiece& piece) {
     const auto found = missed_.find(piece.learner);
     if (found == missed_.end()) return;
-    Missed& missed = found->second;
+    MissedRange& missed = found->second;
     missed.next = piece.next;
     if (!missed.isMeasured) {
         missed.bytes += piece.bytes;
@@ -246,7 +247,8 @@ void Leading::missedRead(const LogPiece& piece) {
         const double factor = config.snapshotSizeFactor;
         // The learner receives nothing during the scan, and times out after initLimit.
         const bool isLate = common_.now - missed.since > config.tickTime * config.initLimit / 2;
-        if (!piece.leadsOn || isLate || factor < 0 || !isWorthIt(missed.bytes, history_.tree(), factor)) {
+        if (!piece.leadsOn || isLate || factor < 0 ||
+            !isCheaperThanSnapshot(missed.bytes, history_.tree(), factor)) {
             missed_.erase(found);
             return leader_.missed(common_.now, piece.learner, {});
         }

@@ -36,7 +36,7 @@ class Leading final : public Proposing {
 
   private:
     // The part of the log that a learner lacks. It is read twice: to measure its size, and then to send it.
-    struct Missed {
+    struct MissedRange {
         storage::LogPlace begin, next;
         Instant since;
         std::size_t bytes = 0;
@@ -59,7 +59,7 @@ class Leading final : public Proposing {
     bool exhausted_ = false;                // True if the epoch has no more zxids.
     std::map<std::uint64_t, Origin> syncs_; // Syncs of local clients, keyed by the leader's token.
     std::uint64_t lastSync_ = 0;
-    std::map<LinkId, Missed> missed_;
+    std::map<LinkId, MissedRange> missed_;
 };
 
 } // namespace zk::server

@@ -59,7 +59,7 @@ void Looking::openSession(SessionId session, std::int32_t timeoutMs, std::uint64
     clients_.opened(connection, readers_.has_value());
 }
 
-void Looking::closeReader(SessionId session) {
+void Looking::closeReadOnlySession(SessionId session) {
     if (readers_) readers_->remove(session);
 }
 

@@ -14,9 +14,9 @@ class Looking final : public State {
     Instant wakeAt() const override;
     void leave() override;
     void linkAccepted(LinkId link) override;
-    void linkReceived(LinkId link, std::string_view bytes) override { port_.keepEarly(link, bytes); }
+    void linkReceived(LinkId link, std::string_view bytes) override { port_.bufferEarlyInput(link, bytes); }
     void openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) override;
-    void closeReader(SessionId session) override;
+    void closeReadOnlySession(SessionId session) override;
 
   private:
     Instant earlyUntil_ = kNever; // Learners that connected early are disconnected at this time.

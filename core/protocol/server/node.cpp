@@ -63,12 +63,12 @@ bool Node::Impl::handsBatch() {
 Ready Node::Impl::take() {
     common.ready.wakeAt = kNever;
     role.pump();
-    clients.readOn();
+    clients.resumeThrottled();
     role.current().endTurn(handsBatch());
     common.ready.wakeAt = wakeAt();
     clients.continueListings();
     // What was committed or answered just now may have made room for them.
-    common.ready.again = common.ready.again || clients.mayReadOn();
+    common.ready.again = common.ready.again || clients.canResumeThrottled();
     for (ClientLink* const link : common.ready.dirty)
         link->dirty = false;
     return std::exchange(common.ready, {});

@@ -6,35 +6,36 @@ namespace zk::server {
 
 using jute::OpCode;
 
-void Proposing::takeAuthority() {
-    authority_ = std::make_unique<Authority>(history_.tree(), common_.config, common_.now);
-    sessions_ = &authority_->sessions;
+void Proposing::startProposing() {
+    proposer_ = std::make_unique<ProposerState>(history_.tree(), common_.config, common_.now);
+    sessions_ = &proposer_->sessions;
     serving_ = true;
 }
 
 void Proposing::tick() {
-    if (!authority_) return;
-    for (const SessionId session : authority_->sessions.takeExpired(common_.now)) {
+    if (!proposer_) return;
+    for (const SessionId session : proposer_->sessions.takeExpired(common_.now)) {
         ++common_.counters[Counter::StaleSessionsExpired];
-        write({session, 0, OpCode::CloseSession, {}, &kNobody, kOwnerNone}, {});
+        write({session, 0, OpCode::CloseSession, {}, &kNoIdentities, kOwnerNone}, {});
     }
-    while (const auto path = authority_->reaper.next(history_.tree(), common_.now, common_.wall))
-        write({0, 0, OpCode::DeleteContainer, jute::encode(jute::PathRecord{*path}), &kNobody, kOwnerSelf},
+    while (const auto path = proposer_->reaper.next(history_.tree(), common_.now, common_.wall))
+        write({0, 0, OpCode::DeleteContainer, jute::encode(jute::PathRecord{*path}), &kNoIdentities,
+               kOwnerSelf},
               {});
 }
 
 void Proposing::expireSession(SessionId session) {
-    if (!authority_ || !authority_->sessions.isOpen(session)) return;
+    if (!proposer_ || !proposer_->sessions.isOpen(session)) return;
     ++common_.counters[Counter::StaleSessionsExpired];
-    write({session, 0, OpCode::CloseSession, {}, &kNobody, kOwnerNone}, {});
+    write({session, 0, OpCode::CloseSession, {}, &kNoIdentities, kOwnerNone}, {});
 }
 
 Instant Proposing::wakeAt() const {
-    return authority_ ? std::min(authority_->sessions.nextExpiry(), authority_->reaper.nextAt()) : kNever;
+    return proposer_ ? std::min(proposer_->sessions.nextExpiry(), proposer_->reaper.nextAt()) : kNever;
 }
 
 zab::TxnBytes Proposing::prepare(const WriteRequest& request, const Origin& origin, Zxid zxid) {
-    Preparer& preparer = authority_->preparer;
+    Preparer& preparer = proposer_->preparer;
     zab::TxnBytes txn =
         history_.propose(zxid, preparer.prepare(request, zxid, common_.wall, common_.now), origin);
     if (origin.connection != 0) writeBytes_ += zab::costOf(*txn);
@@ -59,25 +60,25 @@ void Proposing::quotaExceeded(const QuotaExcess& excess) {
 }
 
 Origin Proposing::applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) {
-    authority_->preparer.applied(committed.zxid);
+    proposer_->preparer.applied(committed.zxid);
     if (committed.origin.connection != 0) writeBytes_ -= zab::costOf(*committed.bytes);
     common_.measures.applied(txn, kind() == trace::ServerState::Leading, false);
     if (txn.header.type == static_cast<std::int32_t>(OpCode::CloseSession))
-        authority_->sessions.remove(txn.header.clientId);
+        proposer_->sessions.remove(txn.header.clientId);
     return committed.origin;
 }
 
 void Proposing::describe(admin::NodeStatus& status, admin::Parts parts) const {
     State::describe(status, parts);
-    if (!authority_ || !parts.has(admin::Part::Measures)) return;
-    status.counters[Counter::OutstandingChangesQueued] = authority_->preparer.changes();
-    status.counters[Counter::OutstandingChangesRemoved] = authority_->preparer.changesApplied();
+    if (!proposer_ || !parts.has(admin::Part::Measures)) return;
+    status.counters[Counter::OutstandingChangesQueued] = proposer_->preparer.changes();
+    status.counters[Counter::OutstandingChangesRemoved] = proposer_->preparer.changesApplied();
 }
 
 // --- Standalone ---
 
 Standalone::Standalone(const StateContext& context) : Proposing(context, trace::ServerState::Standalone) {
-    takeAuthority();
+    startProposing();
 }
 
 void Standalone::write(const WriteRequest& request, const Origin& origin) {
@@ -105,7 +106,7 @@ void Standalone::endTurn(bool submitsBatch) {
     const bool commits = !submitsBatch || submittedLast_;
     submittedLast_ = submitsBatch && !submittedLast_;
     std::size_t left =
-        commits ? std::clamp(history_.waiting().size() / 2, kCommitsInATurn, kMostCommitsInATurn) : 0;
+        commits ? std::clamp(history_.waiting().size() / 2, kCommitsPerTurn, kMaxCommitsPerTurn) : 0;
     for (; left > 0 && mayCommit(); --left) {
         const TxnHistory::Waiting first = history_.takeFirst();
         common_.tracer.tell(trace::Committed{first.zxid});

@@ -2,13 +2,13 @@
 // expire sessions and delete containers. Standalone also commits the transactions, once they are durable.
 #pragma once
 
-#include "server/authority.h"
+#include "server/proposer_state.h"
 #include "server/state.h"
 
 namespace zk::server {
 
 // Bounds for the number of transactions that a standalone server commits in one turn.
-inline constexpr std::size_t kCommitsInATurn = 128, kMostCommitsInATurn = 1024;
+inline constexpr std::size_t kCommitsPerTurn = 128, kMaxCommitsPerTurn = 1024;
 
 class Proposing : public State {
   public:
@@ -21,7 +21,7 @@ class Proposing : public State {
 
   protected:
     // Starts to serve, with the sessions that are in the tree.
-    void takeAuthority();
+    void startProposing();
     // Turns the request into a transaction, adds it to TxnHistory and returns it. Precondition: isServing().
     zab::TxnBytes prepare(const WriteRequest& request, const Origin& origin, Zxid zxid);
     Origin applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) override;
@@ -29,7 +29,7 @@ class Proposing : public State {
   private:
     void quotaExceeded(const QuotaExcess& excess);
 
-    std::unique_ptr<Authority> authority_; // Null until the server serves clients.
+    std::unique_ptr<ProposerState> proposer_; // Null until the server serves clients.
     Instant quotaLogAt_{};
 };
 

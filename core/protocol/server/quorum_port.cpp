@@ -24,7 +24,7 @@ void QuorumPort::hangUp(LinkId link) {
     if (links_.erase(link) > 0) common_.ready.hangUp.push_back(link);
 }
 
-void QuorumPort::keepEarly(LinkId link, std::string_view bytes) {
+void QuorumPort::bufferEarlyInput(LinkId link, std::string_view bytes) {
     constexpr std::size_t kEarlyBytes = 64 * 1024;
     std::string& early = links_.at(link).early;
     if (early.size() + bytes.size() <= kEarlyBytes) {

@@ -30,7 +30,7 @@ class QuorumPort {
     void sendAfterSync(LinkId link, zab::Output output);
     void hangUp(LinkId link);
     // Buffers the input of a learner that has connected early, or closes the link if there is too much input.
-    void keepEarly(LinkId link, std::string_view bytes);
+    void bufferEarlyInput(LinkId link, std::string_view bytes);
     // Closes the links that other servers have opened.
     void hangUpIncoming();
     // Closes the links, except the incoming ones if `keepIncoming` is true, and starts a new term.

@@ -86,7 +86,7 @@ void Role::leave(bool keepIncoming) {
     if (isServing()) unavailableSince_ = common_.now;
     state_->leave();
     port_.hangUpAll(keepIncoming);
-    context_.snapshots.stopBeginning();
+    context_.snapshots.cancelPending();
 }
 
 // If the last leader has named its successor, no votes are needed.
@@ -106,7 +106,7 @@ void Role::lookForLeader(Sentence why, std::optional<Sid> successor) {
 }
 
 void Role::startElection() {
-    spreadMembers();
+    propagateMembers();
     // The last zxid is unknown while the log is being truncated, so the vote has to wait.
     if (!history_.isTruncating())
         election_->start(common_.now, history_.lastLogged(), history_.currentEpoch());
@@ -166,7 +166,7 @@ void Role::stop() {
 // --- The disk ---
 
 // Logs the disk's warnings and crashes if it failed. Returns true if the server is still alive.
-bool Role::survives(Performed& performed) {
+bool Role::checkDiskResult(Performed& performed) {
     for (Sentence& warning : performed.warnings)
         common_.tracer.log(trace::Severity::Warning, std::move(warning));
     if (state() == ServerState::Crashed) return false;
@@ -179,11 +179,11 @@ bool Role::survives(Performed& performed) {
 }
 
 void Role::snapshotStored(Performed performed) {
-    if (survives(performed)) context_.snapshots.backgroundDone();
+    if (checkDiskResult(performed)) context_.snapshots.backgroundDone();
 }
 
 void Role::stored(std::uint64_t batch, Performed performed) {
-    if (!survives(performed)) return;
+    if (!checkDiskResult(performed)) return;
     if (performed.snapshotPending) context_.snapshots.backgroundBegun();
     common_.measures.batchStored();
     const bool truncated = performed.recovered != nullptr;
@@ -248,7 +248,7 @@ void Role::quorumClosed(LinkId link, const Sentence& why) {
 // --- Membership changes ---
 
 // Passes the current members to the driver and the election. Returns true if more than their version differs.
-bool Role::spreadMembers() {
+bool Role::propagateMembers() {
     const Membership& members = common_.members;
     const std::map<Sid, config::Server>& everyone = common_.ready.members.emplace(members.everyone());
     common_.ready.pendingElection = members.pendingElectionAddresses();
@@ -270,7 +270,7 @@ bool Role::spreadMembers() {
 // The server keeps its state, or starts an election if the change affects it.
 void Role::applyMembers() {
     history_.saveMembers();
-    const bool differs = spreadMembers();
+    const bool differs = propagateMembers();
     if (Sentence advice = common_.members.takeOutdatedConfigWarning())
         common_.tracer.log(trace::Severity::Warning, std::move(advice));
     if (Sentence why = state_->membersChanged())

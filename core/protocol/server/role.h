@@ -53,7 +53,7 @@ class Role final : public Requests {
     }
     void write(const WriteRequest& request, const Origin& origin) override { state_->write(request, origin); }
     void sync(const WriteRequest& request, const Origin& origin) override { state_->sync(request, origin); }
-    void closeReader(SessionId session) override { state_->closeReader(session); }
+    void closeReadOnlySession(SessionId session) override { state_->closeReadOnlySession(session); }
     std::size_t writeBytes() const override { return state_->writeBytes(); }
 
   private:
@@ -71,9 +71,9 @@ class Role final : public Requests {
     void takeRole(const election::Decision& decision);
     void serve();
     void end(trace::ServerState state, Sentence why);
-    bool survives(Performed& performed);
+    bool checkDiskResult(Performed& performed);
 
-    bool spreadMembers();
+    bool propagateMembers();
     void applyMembers();
     void adoptMembersFromVote(Sid from, const std::string& text);
     void notePendingFromVote(Sid from, const election::Notification& notification);

@@ -40,7 +40,7 @@ void Snapshots::write(Done done) {
     if (!view_) begin();
 }
 
-void Snapshots::stopBeginning() {
+void Snapshots::cancelPending() {
     notify(std::exchange(next_, {}), {});
 }
 

@@ -27,7 +27,7 @@ class Snapshots {
     // Writes a snapshot, after the one in progress if there is one. Call it only while serving.
     void write(Done done);
     // Called when the server stops serving. Cancels the snapshots that have not started yet.
-    void stopBeginning();
+    void cancelPending();
     // Abandons the snapshot in progress, because the tree is being replaced.
     void abandon();
     // Called when the driver starts or finishes background writes. See Performed::snapshotPending.

@@ -13,7 +13,7 @@ namespace zk::server {
 void State::openSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) {
     std::string body;
     jute::Writer(body).i32(timeoutMs);
-    write({session, 0, jute::OpCode::CreateSession, body, &kNobody, kOwnerSelf}, {connection, 0});
+    write({session, 0, jute::OpCode::CreateSession, body, &kNoIdentities, kOwnerSelf}, {connection, 0});
 }
 
 void State::reopenSession(SessionId session, std::int32_t timeoutMs, std::uint64_t connection) {

@@ -66,7 +66,7 @@ class State : public Requests {
     jute::ErrorCode touch(SessionId session, std::int32_t timeoutMs) override;
     void write(const WriteRequest& /*request*/, const Origin& /*origin*/) override {}
     void sync(const WriteRequest& /*request*/, const Origin& /*origin*/) override {}
-    void closeReader(SessionId /*session*/) override {}
+    void closeReadOnlySession(SessionId /*session*/) override {}
     std::size_t writeBytes() const override { return writeBytes_; }
     // Expires a session before its timeout, if this state decides about expiry.
     virtual void expireSession(SessionId /*session*/) {}
@@ -93,7 +93,7 @@ class State : public Requests {
     virtual void syncDue(std::uint64_t /*token*/) {}
 
     // The identities of a request that the server makes itself.
-    static inline const std::vector<jute::Id> kNobody;
+    static inline const std::vector<jute::Id> kNoIdentities;
 
     Common& common_;
     TxnHistory& history_;

@@ -28,7 +28,7 @@ struct LogRecord {
 // Returns true if all bytes are zero, or if there are none.
 bool allZero(std::string_view bytes);
 
-struct LogReading {
+struct LogReadOptions {
     // LogFile reads `leastWindow` bytes at once, and doubles that up to `mostWindow` while reading is
     // sequential.
     std::size_t leastWindow = 1 << 20, mostWindow = 1 << 20;
@@ -39,7 +39,7 @@ class LogFile {
   public:
     // `file` must outlive this object. Bytes beyond `size` are ignored. All functions fail with Errc::Io if
     // the file cannot be read or has become shorter.
-    LogFile(File& file, std::string path, std::uint64_t size, LogReading reading = {})
+    LogFile(File& file, std::string path, std::uint64_t size, LogReadOptions reading = {})
         : file_(file), path_(std::move(path)), size_(size), reading_(reading) {}
 
     const std::string& path() const { return path_; }
@@ -64,7 +64,7 @@ class LogFile {
     File& file_;
     std::string path_;
     std::uint64_t size_;
-    LogReading reading_;
+    LogReadOptions reading_;
     std::string window_;
     std::uint64_t windowAt_ = 0;
 };

@@ -84,7 +84,7 @@ struct ZnodeBatch {
 };
 
 // A batch is large enough to be worth starting a thread. The pool gets enough memory in advance for two.
-constexpr std::size_t kBatchBytes = 2 * 1024 * 1024, kSpareBlocks = 2 * kBatchBytes / kPages;
+constexpr std::size_t kBatchBytes = 2 * 1024 * 1024, kSpareBlocks = 2 * kBatchBytes / kPageBlockBytes;
 
 // The path table is sized for the whole snapshot once this fraction of it (1/32) has been loaded.
 constexpr std::size_t kSampleFraction = 32;
@@ -144,7 +144,7 @@ Loader::Loader(TreeOptions options, StartJob startJob) : state_(std::make_unique
 Loader::~Loader() {
     state_->jobs.clear();
     for (void* const block : state_->freshBlocks)
-        giveBackPages(block);
+        freePages(block);
 }
 
 void Loader::expectSize(std::uint64_t bytes) {
@@ -263,7 +263,7 @@ Result<void> Loader::State::submitBatch(bool inBackground) {
     jobs.push_back(startJob([this] { inserted = insertBatch(); }));
     jobs.push_back(startJob([this, spare] {
         while (spare + freshBlocks.size() < kSpareBlocks)
-            takeResidentPages(freshBlocks);
+            allocateResidentPages(freshBlocks);
     }));
     return {};
 }

@@ -8,13 +8,13 @@
 
 namespace zk::tree {
 
-inline constexpr std::size_t kPages = 256 * 1024;
+inline constexpr std::size_t kPageBlockBytes = 256 * 1024;
 
-// Allocates kPages bytes, aligned to kPages. Throws std::bad_alloc on failure.
-void* takePages();
+// Allocates a block of kPageBlockBytes, aligned to its size. Throws std::bad_alloc on failure.
+void* allocatePages();
 // Adds several such blocks to `blocks`, and touches them so that their first use causes no page faults. If
 // the system has huge pages, the blocks share one. Each block is still given back separately.
-void takeResidentPages(std::vector<void*>& blocks);
-void giveBackPages(void* pages) noexcept;
+void allocateResidentPages(std::vector<void*>& blocks);
+void freePages(void* pages) noexcept;
 
 } // namespace zk::tree

@@ -31,11 +31,11 @@ char* mapAligned(std::size_t size) {
 
 } // namespace
 
-void* takePages() {
-    return mapAligned(kPages);
+void* allocatePages() {
+    return mapAligned(kPageBlockBytes);
 }
 
-void takeResidentPages(std::vector<void*>& blocks) {
+void allocateResidentPages(std::vector<void*>& blocks) {
     constexpr std::size_t kHugePage = 2 * 1024 * 1024, kSmallPage = 4096;
     char* const pages = mapAligned(kHugePage);
 #if defined(MADV_HUGEPAGE)
@@ -43,12 +43,12 @@ void takeResidentPages(std::vector<void*>& blocks) {
 #endif
     for (std::size_t at = 0; at < kHugePage; at += kSmallPage)
         pages[at] = 0;
-    for (std::size_t at = 0; at < kHugePage; at += kPages)
+    for (std::size_t at = 0; at < kHugePage; at += kPageBlockBytes)
         blocks.push_back(pages + at);
 }
 
-void giveBackPages(void* pages) noexcept {
-    ::munmap(pages, kPages);
+void freePages(void* pages) noexcept {
+    ::munmap(pages, kPageBlockBytes);
 }
 
 } // namespace zk::tree

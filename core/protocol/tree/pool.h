@@ -22,7 +22,7 @@ class Pool {
     Pool& operator=(const Pool&) = delete;
     ~Pool() {
         for (Chunk* const chunk : chunks_)
-            giveBackPages(chunk);
+            freePages(chunk);
         releaseSpare();
     }
 
@@ -58,13 +58,13 @@ class Pool {
         remove(chunk);
     }
     // Bytes that the system has given for it.
-    std::size_t size() const { return chunks_.size() * kPages; }
+    std::size_t size() const { return chunks_.size() * kPageBlockBytes; }
 
     // Blocks from pages.h that the pool owns, and uses for its next chunks before it allocates any.
     std::vector<void*>& spare() { return spare_; }
     void releaseSpare() {
         for (void* const pages : std::exchange(spare_, {}))
-            giveBackPages(pages);
+            freePages(pages);
     }
 
   private:
@@ -79,7 +79,7 @@ class Pool {
         std::uint32_t blockSize, cut = sizeof(Chunk), used = 0;
 
         explicit Chunk(std::size_t size) : blockSize(static_cast<std::uint32_t>(size)) {}
-        bool isFull() const { return free == nullptr && cut + blockSize > kPages; }
+        bool isFull() const { return free == nullptr && cut + blockSize > kPageBlockBytes; }
         void* take() {
             ++used;
             if (free != nullptr) return std::exchange(free, free->next);
@@ -95,11 +95,11 @@ class Pool {
     static constexpr std::size_t roundUp(std::size_t size) { return classOf(size) * kStep; }
     static Chunk& chunkOf(void* block) {
         const auto place = reinterpret_cast<std::uintptr_t>(block);
-        return *reinterpret_cast<Chunk*>(place - place % kPages);
+        return *reinterpret_cast<Chunk*>(place - place % kPageBlockBytes);
     }
 
     Chunk* add(std::size_t blockSize) {
-        if (spare_.empty()) spare_.push_back(takePages());
+        if (spare_.empty()) spare_.push_back(allocatePages());
         Chunk* const chunk = new (spare_.back()) Chunk(blockSize);
         spare_.pop_back();
         chunk->place = chunks_.size();
@@ -110,7 +110,7 @@ class Pool {
         chunks_.back()->place = chunk.place;
         chunks_[chunk.place] = chunks_.back();
         chunks_.pop_back();
-        giveBackPages(&chunk);
+        freePages(&chunk);
     }
 
     std::vector<Chunk*> chunks_;

@@ -34,7 +34,8 @@ constexpr std::size_t kKinds = 22;
 constexpr std::int32_t kAcknowledged = 11;
 
 constexpr std::string_view kStarted = "started", kByItsClient = "by its client",
-                           kNotByItsClient = "by expiry, or by a client of another server", kAndWhy = ": ";
+                           kNotByItsClient = "by expiry, or by a client of another server",
+                           kReasonSeparator = ": ";
 
 // Returns the record's `text` for an event that has no text field of its own.
 std::string textOf(const trace::SyncStarted& event) {
@@ -47,7 +48,7 @@ std::string textOf(const trace::LinkUp& event) {
     return std::string(name(event.port));
 }
 std::string textOf(const trace::LinkDown& event) {
-    return std::string(name(event.port)) + std::string(kAndWhy) + event.why.english();
+    return std::string(name(event.port)) + std::string(kReasonSeparator) + event.why.english();
 }
 std::string textOf(const trace::Logged& event) {
     return event.operation + ' ' + event.path;
@@ -68,7 +69,8 @@ void takeText(const std::string& text, trace::LinkUp& event) {
 }
 void takeText(const std::string& text, trace::LinkDown& event) {
     event.port = portOf(text);
-    event.why = Sentence::data(text.substr(std::min(text.size(), name(event.port).size() + kAndWhy.size())));
+    event.why =
+        Sentence::data(text.substr(std::min(text.size(), name(event.port).size() + kReasonSeparator.size())));
 }
 void takeText(const std::string& text, trace::Logged& event) {
     const std::size_t space = text.find(' ');
@@ -202,7 +204,7 @@ class Table {
 
 // Returns a default-constructed event of that kind, or null if the kind is unknown.
 template <std::size_t... kinds>
-std::optional<trace::What> ofKind(std::int32_t kind, std::index_sequence<kinds...>) {
+std::optional<trace::What> eventOfKind(std::int32_t kind, std::index_sequence<kinds...>) {
     std::optional<trace::What> made;
     (void)((static_cast<std::int32_t>(kinds) == kind && (made.emplace(std::in_place_index<kinds>), true)) ||
            ...);
@@ -234,8 +236,9 @@ Result<trace::Event> decodeEvent(std::string_view bytes) {
     if (in.left() > 0) jute::read(in, record.said);
     if (!in.ok()) return jute::malformed(EventRecord::kName, in.offset());
     const bool isLater = record.kind == kAcknowledged && record.state != 0;
-    auto what = isLater ? ofKind(record.state, std::make_index_sequence<std::variant_size_v<trace::What>>())
-                        : ofKind(record.kind, std::make_index_sequence<kKinds>());
+    auto what = isLater
+                    ? eventOfKind(record.state, std::make_index_sequence<std::variant_size_v<trace::What>>())
+                    : eventOfKind(record.kind, std::make_index_sequence<kKinds>());
     if (!what) return jute::malformed(Core::tr("an event of type %1", record.kind), 0);
     std::visit(Table<Unpack>(record), *what);
     if (std::holds_alternative<trace::Log>(*what) && record.text == kStarted) what = trace::Started{};

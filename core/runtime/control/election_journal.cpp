@@ -26,7 +26,7 @@ void ElectionJournal::take(const ensemble::EnsembleView& view, Instant now) {
 }
 
 void ElectionJournal::take(const trace::Event& event) {
-    if (!ensemble::isOfElection(event)) return;
+    if (!ensemble::isElectionEvent(event)) return;
     keepLatestView();
     add(false, {}, {}, encodeEvent(event));
 }

@@ -28,7 +28,7 @@ void RemoteFaults::received(std::string_view bytes) {
     if (sink_) sink_(std::move(*report));
 }
 
-void RemoteFaults::ask(const FaultRequest& request, Done done) {
+void RemoteFaults::sendRequest(const FaultRequest& request, Done done) {
     send_(request, [done = std::move(done)](const Sentence& problem, const std::string&) { done(problem); });
 }
 
@@ -41,18 +41,18 @@ void RemoteFaults::sessions(std::function<void(Result<std::vector<ensemble::LabS
 }
 
 void RemoteFaults::inject(ensemble::Fault fault, Done done) {
-    ask(requestFor(fault), std::move(done));
+    sendRequest(requestFor(fault), std::move(done));
 }
 
 void RemoteFaults::clear(Done done) {
-    ask(faultRequest(FaultOp::Clear), std::move(done));
+    sendRequest(faultRequest(FaultOp::Clear), std::move(done));
 }
 
 ensemble::Subscription RemoteFaults::trace(SessionId session, TraceSink request, Done started) {
     auto subscription = subscribers_.add(session, std::move(request));
     const std::lock_guard lock(mutex_);
     traced_.insert(session);
-    ask(faultRequest(FaultOp::Trace, session, true), std::move(started));
+    sendRequest(faultRequest(FaultOp::Trace, session, true), std::move(started));
     return subscription;
 }
 
@@ -71,7 +71,7 @@ void RemoteFaults::setFaults(ensemble::FaultPlan plan, ensemble::ReportSink sink
     request.body = encodePlan(plan);
     const std::lock_guard lock(mutex_);
     sink_ = std::move(sink);
-    ask(request, [done = std::move(done)](const Sentence&) { done(); });
+    sendRequest(request, [done = std::move(done)](const Sentence&) { done(); });
 }
 
 void RemoteFaults::querySessions(ensemble::SessionQuery query,

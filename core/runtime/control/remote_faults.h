@@ -31,7 +31,7 @@ class RemoteFaults final : public ensemble::FaultInjector, public ensemble::Serv
                        std::function<void(ensemble::ServerSessions)> done) override;
 
   private:
-    void ask(const FaultRequest& request, Done done);
+    void sendRequest(const FaultRequest& request, Done done);
     void endUnusedTraces();
 
     const Send send_;

@@ -28,7 +28,7 @@ Availability availabilityOf(const std::vector<ServerView>& servers, const Links&
     ElectionScene scene;
     std::set<Sid> electing;
     for (const ServerView& server : servers) {
-        scene.seat(server.sid, server);
+        scene.setSeat(server.sid, server);
         SceneServer& seated = scene.servers.at(server.sid);
         seated.state = server.state;
         seated.epoch = server.epoch;
@@ -48,8 +48,8 @@ Availability availabilityOf(const std::vector<ServerView>& servers, const Links&
     using enum Availability::Kind;
     const Prediction prediction = scene.predict();
     if (prediction.kind == Prediction::Kind::TooFew) return {TooFew};
-    if (prediction.kind == Prediction::Kind::Apart) return {Partitioned};
-    if (prediction.kind == Prediction::Kind::Leads && leader != nullptr) return {Serving, leader->sid};
+    if (prediction.kind == Prediction::Kind::Partitioned) return {Partitioned};
+    if (prediction.kind == Prediction::Kind::HasLeader && leader != nullptr) return {Serving, leader->sid};
     return {scene.isMajority(electing) ? Electing : Waiting};
 }
 

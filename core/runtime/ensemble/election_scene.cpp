@@ -23,10 +23,10 @@ using trace::Vote;
 using trace::VoteReceived;
 using trace::VoteSent;
 
-Edge edgeOf(const Vote& better, const Vote& other) {
-    if (better.peerEpoch != other.peerEpoch) return Edge::Epoch;
-    if (better.zxid != other.zxid) return Edge::Zxid;
-    return better.leader != other.leader ? Edge::Id : Edge::None;
+DecidingField decidingFieldOf(const Vote& better, const Vote& other) {
+    if (better.peerEpoch != other.peerEpoch) return DecidingField::Epoch;
+    if (better.zxid != other.zxid) return DecidingField::Zxid;
+    return better.leader != other.leader ? DecidingField::Id : DecidingField::None;
 }
 
 bool SceneServer::isUp() const {
@@ -35,9 +35,9 @@ bool SceneServer::isUp() const {
 
 // --- Membership ---
 
-void ElectionScene::seat(Sid sid, const Seat& seat) {
+void ElectionScene::setSeat(Sid sid, const Seat& seat) {
     static_cast<Seat&>(servers[sid]) = seat;
-    seatAll();
+    updateQuorum();
 }
 
 void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
@@ -46,10 +46,10 @@ void ElectionScene::setSeats(const std::map<Sid, Seat>& seats) {
                   [&](const auto& cut) { return !seats.contains(cut.first) || !seats.contains(cut.second); });
     for (const auto& [sid, seat] : seats)
         static_cast<Seat&>(servers[sid]) = seat;
-    seatAll();
+    updateQuorum();
 }
 
-void ElectionScene::seatAll() {
+void ElectionScene::updateQuorum() {
     for (auto& [sid, server] : servers)
         if (server.observer)
             server.before.reset(); // A former voter's next vote is not the result of a comparison.
@@ -61,18 +61,18 @@ bool ElectionScene::votesInGroups() const {
 }
 
 // Computes the same sums that Quorum uses to decide on a majority.
-std::vector<Share> ElectionScene::shares(const std::set<Sid>& votes) const {
+std::vector<VoteShare> ElectionScene::shares(const std::set<Sid>& votes) const {
     const bool grouped = votesInGroups();
-    std::map<std::optional<std::int64_t>, Share> all;
+    std::map<std::optional<std::int64_t>, VoteShare> all;
     for (const Sid sid : quorum_.voters()) {
         const Seat& seat = servers.at(sid);
         const std::int64_t weight = grouped ? seat.weight : 1;
-        Share& share = all[seat.group];
+        VoteShare& share = all[seat.group];
         share.group = seat.group;
         share.all += weight;
         if (votes.contains(sid)) share.votes += weight;
     }
-    std::vector<Share> counted;
+    std::vector<VoteShare> counted;
     for (const auto& [group, share] : all)
         if (share.all > 0) counted.push_back(share);
     return counted;
@@ -121,7 +121,7 @@ void ElectionScene::take(const Event& event) {
         settle(server, event);
         trackSessions(event);
     }
-    if (event.is<VoteSent, VoteReceived>()) updateLastWait(event.server, event.at);
+    if (event.is<VoteSent, VoteReceived>()) updateFinalizeWait(event.server, event.at);
     if (event.is<StateChanged, Serving>()) updateTimeouts(event.at);
 }
 
@@ -135,7 +135,7 @@ void ElectionScene::changeState(SceneServer& server, const StateChanged& changed
     server.state = changed.state;
     if (keepsEverything) return;
     server.epoch = changed.epoch;
-    server.lastWait = server.notice = {};
+    server.finalizeWait = server.resendWait = {};
     switch (changed.state) {
     case ServerState::Looking: server.phase = Phase::Election; break;
     case ServerState::Standalone: server.phase = Phase::Broadcast; return;
@@ -164,11 +164,12 @@ void ElectionScene::recordVote(SceneServer& server, Instant at, const Vote& vote
         server.before = server.vote;
         server.vote = vote;
         server.joined = false;
-        server.lastWait = {};
-        if (!server.polls) server.notice = {at, at + kFirstNotice};
-    } else if (at >= server.notice.until) {
-        const Duration longer = std::min(2 * (server.notice.until - server.notice.from), kLongestNotice);
-        server.notice = {at, at + longer};
+        server.finalizeWait = {};
+        if (!server.polls) server.resendWait = {at, at + kFirstResendDelay};
+    } else if (at >= server.resendWait.until) {
+        const Duration longer =
+            std::min(2 * (server.resendWait.until - server.resendWait.from), kLongestResendDelay);
+        server.resendWait = {at, at + longer};
     }
 }
 
@@ -200,8 +201,8 @@ void ElectionScene::receiveVote(Sid sid, Instant at, const VoteReceived& receive
 bool ElectionScene::waitsAt(Instant moment) const {
     return std::ranges::any_of(servers,
                                [moment](const auto& each) {
-                                   return each.second.lastWait.runsAt(moment) ||
-                                          each.second.patience.runsAt(moment);
+                                   return each.second.finalizeWait.runsAt(moment) ||
+                                          each.second.silenceTimeout.runsAt(moment);
                                }) ||
            std::ranges::any_of(sessions,
                                [moment](const auto& each) { return each.second.left.runsAt(moment); });
@@ -218,12 +219,12 @@ std::set<Sid> ElectionScene::supporters(Sid of) const {
 }
 
 // The final wait starts when a quorum shares this server's vote, and is cancelled if that quorum is lost.
-void ElectionScene::updateLastWait(Sid sid, Instant at) {
+void ElectionScene::updateFinalizeWait(Sid sid, Instant at) {
     SceneServer& server = servers.at(sid);
     if (server.polls || server.state != ServerState::Looking || !quorum_.contains(supporters(sid)))
-        server.lastWait = {};
-    else if (server.lastWait.from == kNever)
-        server.lastWait = {at, at + kLastWait};
+        server.finalizeWait = {};
+    else if (server.finalizeWait.from == kNever)
+        server.finalizeWait = {at, at + kFinalizeWait};
 }
 
 void ElectionScene::decide(Sid sid, const ElectionDecided& decided) {
@@ -243,7 +244,7 @@ void ElectionScene::adoptDecision(Sid sid) {
         server.joined = true;
     }
     server.vote = server.decision;
-    server.lastWait = server.notice = {};
+    server.finalizeWait = server.resendWait = {};
 }
 
 // Handles the events after an election: the new epoch, synchronisation, then client writes.
@@ -271,7 +272,7 @@ void ElectionScene::setLink(Sid from, Sid to, bool cut, Instant at) {
 
 // Returns true if the server is waiting for a silent leader, or for silent followers that its quorum needs.
 // Stopped servers do not count as silent, because their closed connections are noticed immediately.
-bool ElectionScene::hearsTooFew(Sid sid) const {
+bool ElectionScene::lacksQuorumContact(Sid sid) const {
     const SceneServer& server = servers.at(sid);
     if (!server.isUp() || !server.vote) return false;
     const Sid leader = server.vote->leader;
@@ -292,10 +293,10 @@ bool ElectionScene::hearsTooFew(Sid sid) const {
 
 void ElectionScene::updateTimeouts(Instant at) {
     for (auto& [sid, server] : servers) {
-        if (server.silence == Duration(0) || !hearsTooFew(sid))
-            server.patience = {};
-        else if (server.patience.from == kNever)
-            server.patience = {at, at + server.silence};
+        if (server.silence == Duration(0) || !lacksQuorumContact(sid))
+            server.silenceTimeout = {};
+        else if (server.silenceTimeout.from == kNever)
+            server.silenceTimeout = {at, at + server.silence};
     }
 }
 
@@ -331,7 +332,7 @@ void ElectionScene::abandon(Sid server, Instant at) {
 
 // --- Prediction ---
 
-std::pair<Sid, std::set<Sid>> ElectionScene::front() const {
+std::pair<Sid, std::set<Sid>> ElectionScene::frontRunner() const {
     std::map<Sid, std::set<Sid>> votes;
     for (const auto& [sid, server] : servers)
         if (server.vote && !server.observer && server.isUp()) votes[server.vote->leader].insert(sid);
@@ -342,7 +343,7 @@ std::pair<Sid, std::set<Sid>> ElectionScene::front() const {
 }
 
 // Returns the leader that has a quorum, if any. A joining server follows it, whatever its own zxid.
-std::optional<Sid> ElectionScene::standingLeader() const {
+std::optional<Sid> ElectionScene::establishedLeader() const {
     for (const auto& [leader, server] : servers) {
         if (server.state != ServerState::Leading && server.state != ServerState::Standalone) continue;
         std::set<Sid> with = {leader};
@@ -356,7 +357,7 @@ std::optional<Sid> ElectionScene::standingLeader() const {
 
 // Votes propagate. A server that is only indirectly connected to the best candidate still votes for it, and
 // discovers afterwards that it cannot reach it.
-std::set<Sid> ElectionScene::reachedOver(Sid from) const {
+std::set<Sid> ElectionScene::reachableFrom(Sid from) const {
     std::set<Sid> reached = {from};
     for (std::vector<Sid> open = {from}; !open.empty();) {
         const Sid next = open.back();
@@ -378,28 +379,28 @@ Prediction ElectionScene::predict() const {
         else
             made.out.insert(sid);
     }
-    if (const auto leader = standingLeader()) {
-        made.kind = Prediction::Kind::Leads;
+    if (const auto leader = establishedLeader()) {
+        made.kind = Prediction::Kind::HasLeader;
         made.leader = *leader;
         return made;
     }
     if (!quorum_.contains(running())) return made;
-    made.kind = Prediction::Kind::Apart;
+    made.kind = Prediction::Kind::Partitioned;
     std::ranges::sort(candidates, [this](const Vote& one, const Vote& other) {
         return election::beats(one, other, quorum_);
     });
     const auto best = std::ranges::find_if(
-        candidates, [this](const Vote& each) { return quorum_.contains(reachedOver(each.leader)); });
+        candidates, [this](const Vote& each) { return quorum_.contains(reachableFrom(each.leader)); });
     if (best == candidates.end()) return made;
     made.leader = best->leader;
     std::set<Sid> with;
     for (const Vote& each : candidates)
         (joined(best->leader, each.leader) ? with : made.out).insert(each.leader);
     if (!quorum_.contains(with)) return made;
-    made.kind = Prediction::Kind::Will;
+    made.kind = Prediction::Kind::WillLead;
     const auto next = std::find_if(best + 1, candidates.end(),
                                    [&](const Vote& each) { return with.contains(each.leader); });
-    if (next != candidates.end()) made.edge = edgeOf(*best, *next);
+    if (next != candidates.end()) made.edge = decidingFieldOf(*best, *next);
     return made;
 }
 

@@ -21,14 +21,14 @@ namespace zk::ensemble {
 enum class Phase { Down, Election, Discovery, Synchronisation, Broadcast };
 
 // The field that decides between two votes: the first one that differs, in this order.
-enum class Edge { None, Epoch, Zxid, Id };
-Edge edgeOf(const trace::Vote& better, const trace::Vote& other);
+enum class DecidingField { None, Epoch, Zxid, Id };
+DecidingField decidingFieldOf(const trace::Vote& better, const trace::Vote& other);
 
 // The interval during which a timer runs.
-struct Wait {
+struct TimerInterval {
     Instant from = kNever, until = kNever;
     bool runsAt(Instant moment) const { return from <= moment && moment < until; }
-    bool operator==(const Wait&) const = default;
+    bool operator==(const TimerInterval&) const = default;
 };
 
 struct SceneServer : Seat {
@@ -44,10 +44,10 @@ struct SceneServer : Seat {
     std::optional<Vote> decision;     // The vote with which the server last ended an election.
     bool joined = false;              // True if the server joined an elected leader, even with a better vote.
     std::map<Sid, Vote> heard;        // The latest vote received from each other server.
-    Wait lastWait;                    // The server awaits a better vote after a quorum agrees.
-    Wait notice;                      // The server resends its vote when this timer ends.
-    Wait patience;                    // The timeout for a silent leader or silent followers.
-    bool polls = false; // True for the older election, which has neither `notice` nor `lastWait`.
+    TimerInterval finalizeWait;       // The server awaits a better vote after a quorum agrees.
+    TimerInterval resendWait;         // The server resends its vote when this timer ends.
+    TimerInterval silenceTimeout;     // The timeout for a silent leader or silent followers.
+    bool polls = false; // True for the older election, which has neither `resendWait` nor `finalizeWait`.
     SceneLog log;
 
     bool isUp() const;
@@ -57,33 +57,34 @@ struct SceneServer : Seat {
 // A client session. It expires if no server receives anything from the client for `timeout`.
 struct SceneSession {
     Duration timeout{};
-    Sid server = 0; // The server that the client last connected to.
-    Wait left;      // The expiry timer runs while the client is disconnected.
+    Sid server = 0;     // The server that the client last connected to.
+    TimerInterval left; // The expiry timer runs while the client is disconnected.
     bool operator==(const SceneSession&) const = default;
 };
 
 // The weight of some votes and the total weight, either of all voters or of one voting group. A majority is
 // more than half of the total.
-struct Share {
+struct VoteShare {
     std::optional<std::int64_t> group;
     std::int64_t votes = 0, all = 0;
     std::int64_t needed() const { return all / 2 + 1; }
     bool isEnough() const { return votes >= needed(); }
-    bool operator==(const Share&) const = default;
+    bool operator==(const VoteShare&) const = default;
 };
 
 // A Prediction states which server will become leader, or why none will.
 struct Prediction {
     enum class Kind {
-        TooFew, // The running servers are not a quorum.
-        Apart,  // A quorum is running, but too few can reach each other or their candidate.
-        Leads,  // A leader already has a quorum.
-        Will,
+        TooFew,      // The running servers are not a quorum.
+        Partitioned, // A quorum is running, but too few can reach each other or their candidate.
+        HasLeader,   // A leader already has a quorum.
+        WillLead,
     };
     Kind kind = Kind::TooFew;
-    Sid leader = 0;         // The server that a quorum votes for, or 0.
-    Edge edge = Edge::None; // `leader` beats the runner-up in this field. None if there is no runner-up.
-    std::set<Sid> out;      // Voters that are down or that `leader` cannot reach.
+    Sid leader = 0; // The server that a quorum votes for, or 0.
+    DecidingField edge =
+        DecidingField::None; // `leader` beats the runner-up in this field. None if there is no runner-up.
+    std::set<Sid> out;       // Voters that are down or that `leader` cannot reach.
     bool operator==(const Prediction&) const = default;
 };
 
@@ -92,9 +93,9 @@ class ElectionScene {
     using Vote = trace::Vote;
 
     // The default delays of both Apache ZooKeeper and Vivarium.
-    static constexpr Duration kLastWait = std::chrono::milliseconds(200);
-    static constexpr Duration kFirstNotice = std::chrono::milliseconds(200);
-    static constexpr Duration kLongestNotice = std::chrono::seconds(60);
+    static constexpr Duration kFinalizeWait = std::chrono::milliseconds(200);
+    static constexpr Duration kFirstResendDelay = std::chrono::milliseconds(200);
+    static constexpr Duration kLongestResendDelay = std::chrono::seconds(60);
 
     // More sessions than this would clutter the classroom.
     static constexpr std::size_t kMostSessions = 32;
@@ -108,12 +109,14 @@ class ElectionScene {
         Sid leader = 0;
         Prediction expected;
         bool heard = true; // True if the leader had received the predicted winner's vote.
-        bool cameTrue() const { return expected.kind != Prediction::Kind::Will || expected.leader == leader; }
+        bool cameTrue() const {
+            return expected.kind != Prediction::Kind::WillLead || expected.leader == leader;
+        }
         bool operator==(const Outcome&) const = default;
     };
     std::optional<Outcome> outcome;
 
-    void seat(Sid sid, const Seat& seat);
+    void setSeat(Sid sid, const Seat& seat);
     // Replaces the list of servers. Those that remain keep their state.
     void setSeats(const std::map<Sid, Seat>& seats);
     void take(const trace::Event& event);
@@ -129,7 +132,7 @@ class ElectionScene {
     bool votesInGroups() const;
     bool isMajority(const std::set<Sid>& votes) const { return quorum_.contains(votes); }
     // Returns how close these votes are to a majority: one share, or one per voting group in group order.
-    std::vector<Share> shares(const std::set<Sid>& votes) const;
+    std::vector<VoteShare> shares(const std::set<Sid>& votes) const;
     // Returns true if the link between two servers works in both directions.
     bool joined(Sid one, Sid other) const {
         return !cuts.contains({one, other}) && !cuts.contains({other, one});
@@ -139,7 +142,7 @@ class ElectionScene {
     // Returns the servers that server `of` knows to vote for the same candidate as it does, including itself.
     std::set<Sid> supporters(Sid of) const;
     // Returns the candidate with the most votes among the running voters, and the servers that vote for it.
-    std::pair<Sid, std::set<Sid>> front() const;
+    std::pair<Sid, std::set<Sid>> frontRunner() const;
     Prediction predict() const;
     bool operator==(const ElectionScene&) const = default;
 
@@ -150,7 +153,7 @@ class ElectionScene {
     void recordVote(SceneServer& server, Instant at, const Vote& vote);
     void sendVote(SceneServer& server, Instant at, const Vote& vote);
     void receiveVote(Sid sid, Instant at, const trace::VoteReceived& received);
-    void updateLastWait(Sid sid, Instant at);
+    void updateFinalizeWait(Sid sid, Instant at);
     void decide(Sid sid, const trace::ElectionDecided& decided);
     void adoptDecision(Sid sid);
     void settle(SceneServer& server, const trace::Event& event);
@@ -158,10 +161,10 @@ class ElectionScene {
     void trackSessions(const trace::Event& event);
     void abandon(Sid server, Instant at);
     void updateTimeouts(Instant at);
-    bool hearsTooFew(Sid sid) const;
-    std::optional<Sid> standingLeader() const;
-    std::set<Sid> reachedOver(Sid from) const;
-    void seatAll();
+    bool lacksQuorumContact(Sid sid) const;
+    std::optional<Sid> establishedLeader() const;
+    std::set<Sid> reachableFrom(Sid from) const;
+    void updateQuorum();
 
     Quorum quorum_;
 };

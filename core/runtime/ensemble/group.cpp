@@ -29,13 +29,13 @@ class Outcomes {
     std::function<void(Sentence)> done_;
 };
 
-Member::Done oneOf(std::size_t count, std::function<void(Sentence)> done) {
+Member::Done afterAll(std::size_t count, std::function<void(Sentence)> done) {
     return [outcomes = std::make_shared<Outcomes>(count, std::move(done))](const Sentence& problem) {
         outcomes->add(problem);
     };
 }
 
-void ask(Member& member, Verb verb, Member::Done done) {
+void dispatchVerb(Member& member, Verb verb, Member::Done done) {
     switch (verb) {
     case Verb::Restart:
         member.act(Verb::Stop, [](const Sentence&) {});
@@ -44,9 +44,9 @@ void ask(Member& member, Verb verb, Member::Done done) {
         if (!isRunning(member.view().state)) return member.act(verb, std::move(done));
         // Only the disk shows which of the last transactions have survived. If it cannot be read, the next
         // start reports that.
-        const Member::Done each = oneOf(2, std::move(done));
+        const Member::Done each = afterAll(2, std::move(done));
         member.act(verb, each);
-        return member.workAtRest(AtRest::Look, [each](const Sentence&) { each({}); });
+        return member.workAtRest(AtRest::Inspect, [each](const Sentence&) { each({}); });
     }
     case Verb::Wipe: return member.workAtRest(AtRest::Wipe, std::move(done));
     case Verb::Advance: return member.workAtRest(AtRest::Advance, std::move(done));
@@ -67,7 +67,7 @@ Sentence joined(const Sentence& problems, const Sentence& problem) {
     return Core::tr("%1\n%2", problems, problem);
 }
 
-Sentence takenZxid(const std::vector<ServerView>& servers, Sid sid) {
+Sentence zxidConflict(const std::vector<ServerView>& servers, Sid sid) {
     const ServerView& self = *std::ranges::find(servers, sid, &ServerView::sid);
     for (const ServerView& other : servers) {
         if (other.zxid > self.zxid)
@@ -114,7 +114,7 @@ void Group::act(Verb verb, std::int64_t operand, std::function<void(Sentence)> d
             done(Core::tr("There is no server %1 in this ensemble.", sid));
         });
     if (verb == Verb::Advance && !isRunning(member->view().state)) return advance(sid, std::move(done));
-    ask(*member, verb, std::move(done));
+    dispatchVerb(*member, verb, std::move(done));
 }
 
 void Group::advance(Sid sid, std::function<void(Sentence)> done) {
@@ -126,17 +126,17 @@ void Group::advance(Sid sid, std::function<void(Sentence)> done) {
             return member->sid() == sid || !isRunning(member->view().state);
         });
     }
-    const Member::Done each = oneOf(resting.size(), [this, sid, done = std::move(done)](Sentence problem) {
+    const Member::Done each = afterAll(resting.size(), [this, sid, done = std::move(done)](Sentence problem) {
         // Leave the member's thread, because a member must not be destroyed on its own thread.
         post([this, sid, done, problem = std::move(problem)] {
             const auto member = find(sid);
             if (problem || !member) return done(problem);
-            if (const Sentence taken = takenZxid(view().servers, sid)) return done(taken);
-            ask(*member, Verb::Advance, done);
+            if (const Sentence taken = zxidConflict(view().servers, sid)) return done(taken);
+            dispatchVerb(*member, Verb::Advance, done);
         });
     });
     for (const auto& member : resting)
-        member->workAtRest(AtRest::Look, each);
+        member->workAtRest(AtRest::Inspect, each);
 }
 
 void Group::actOnAll(Verb verb, std::function<void(Sentence)> done) {
@@ -147,9 +147,9 @@ void Group::actOnAll(Verb verb, std::function<void(Sentence)> done) {
                              [&](const auto& member) { return applies(verb, member->view().state); });
     }
     if (chosen.empty()) return post([done = std::move(done)] { done({}); });
-    const Member::Done each = oneOf(chosen.size(), std::move(done));
+    const Member::Done each = afterAll(chosen.size(), std::move(done));
     for (const auto& member : chosen)
-        ask(*member, verb, each);
+        dispatchVerb(*member, verb, each);
 }
 
 void Group::actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Sentence)> done) {
@@ -160,7 +160,7 @@ void Group::actOnLink(LinkVerb verb, Sid from, Sid to, std::function<void(Senten
                           "this ensemble.",
                           from, to));
         });
-    const Member::Done each = oneOf(2, std::move(done));
+    const Member::Done each = afterAll(2, std::move(done));
     {
         const std::lock_guard lock(mutex_); // Both ends must see changes in the same order.
         if (verb == LinkVerb::Cut)

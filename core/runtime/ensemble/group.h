@@ -42,7 +42,7 @@ Sentence joined(const Sentence& problems, const Sentence& problem);
 // Verb::Advance appends one transaction to a stopped server's log. Returns an error if another server uses,
 // or may yet use, the zxid that server `sid` would give it. Two servers would then hold different
 // transactions under one zxid and never detect it.
-Sentence takenZxid(const std::vector<ServerView>& servers, Sid sid);
+Sentence zxidConflict(const std::vector<ServerView>& servers, Sid sid);
 
 // A subclass creates the members. Its destructor must call end(), because the members may use its fields.
 class Group : public Ensemble {

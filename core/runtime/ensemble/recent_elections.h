@@ -10,7 +10,7 @@
 namespace zk::ensemble {
 
 // Returns true if the replay of an election needs this event. All others are routine.
-inline bool isOfElection(const trace::Event& event) {
+inline bool isElectionEvent(const trace::Event& event) {
     return !trace::isOfTransaction(event) &&
            !event.is<trace::Log, trace::SessionOpened, trace::SessionClosed, trace::ClientConnected,
                      trace::ClientDisconnected, trace::LinkUp, trace::LinkDown, trace::DigestMismatch>();

@@ -3,7 +3,7 @@
 #include "base/address.h"
 #include "config/server_line.h"
 #include "election/connection.h"
-#include "election/courier.h"
+#include "election/vote_queue.h"
 #include "host/delay_line.h"
 #include "net/clock.h"
 
@@ -74,7 +74,7 @@ struct ElectionLinks::Peer {
     bool calledMeanwhile = false; // it waits for our call, which may have set out before it listened
     Instant dialledAt{};
     std::unique_ptr<net::Timer> redial; // Null unless another attempt to connect has been scheduled.
-    election::Courier courier;
+    election::VoteQueue courier;
     std::unique_ptr<DelayLine> delayed; // Null until one of its messages is delayed.
     Sentence trouble; // why the last attempt to connect failed: told once
 };

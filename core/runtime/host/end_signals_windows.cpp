@@ -39,16 +39,16 @@ struct EndSignals::Impl {
     }
 
     // Calls the handler. Returns false if there is none any more.
-    static bool tell(int number) {
+    static bool callHandler(int number) {
         const std::lock_guard lock(mutex);
         if (living == nullptr) return false;
         if (const auto arrived = std::exchange(living->arrived, nullptr)) arrived(number);
         return true;
     }
-    static void CALLBACK fromProcess(void*, BOOLEAN) { tell(SIGTERM); }
+    static void CALLBACK fromProcess(void*, BOOLEAN) { callHandler(SIGTERM); }
     static BOOL WINAPI fromConsole(DWORD what) {
         const bool asked = what == CTRL_C_EVENT || what == CTRL_BREAK_EVENT;
-        if (!tell(asked ? SIGINT : SIGTERM)) return FALSE;
+        if (!callHandler(asked ? SIGINT : SIGTERM)) return FALSE;
         if (!asked) Sleep(INFINITE);
         return TRUE;
     }

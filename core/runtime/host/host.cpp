@@ -202,7 +202,7 @@ struct Host::Impl : trace::Sink {
         done({});
     }
 
-    void workAtRest(const std::function<Result<server::DataEnd>()>& work, const Done& done) {
+    void workAtRest(const std::function<Result<server::AtRestResult>()>& work, const Done& done) {
         if (run) return done(Core::tr("Server %1 is running. Stop it first.", sid));
         const auto end = work();
         if (!end) return done(end.error().sentence());
@@ -288,7 +288,7 @@ void Host::resume(Done done) {
     impl_->request([impl = impl_.get(), done = std::move(done)] { impl->resume(done); });
 }
 
-void Host::workAtRest(std::function<Result<server::DataEnd>()> work, Done done) {
+void Host::workAtRest(std::function<Result<server::AtRestResult>()> work, Done done) {
     impl_->request([impl = impl_.get(), work = std::move(work), done = std::move(done)] {
         impl->workAtRest(work, done);
     });

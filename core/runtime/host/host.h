@@ -59,7 +59,7 @@ class Host {
     void pause(Done done);
     void resume(Done done);
     // Runs `work` on the data, unless the server runs. The view then tells what came of it.
-    void workAtRest(std::function<Result<server::DataEnd>()> work, Done done);
+    void workAtRest(std::function<Result<server::AtRestResult>()> work, Done done);
     // From now on its links to these servers are cut and no others, also when it starts anew.
     void cutOff(CutPeers peers, Done done);
     // These implement ensemble::ServerFaults for a lab. A paused server applies the plan when it resumes.

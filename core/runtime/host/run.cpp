@@ -130,7 +130,8 @@ Sentence Run::ofThisServer(const Sentence& port) const {
 void Run::registerAsRunning() {
     sign_.reset();
     if (config_.keepsHistory)
-        sign_ = std::make_unique<RunningSign>(config_, clientPort(), secureClientPort(), mistake_.english());
+        sign_ = std::make_unique<ServerRegistration>(config_, clientPort(), secureClientPort(),
+                                                     mistake_.english());
 }
 
 void Run::reportMistake(Sentence mistake) {

@@ -88,7 +88,7 @@ class Run : public Turn {
     std::unique_ptr<server::Node> node_;
     std::unique_ptr<DiskQueue> queue_;
     std::unique_ptr<AdminServer> admin_;
-    std::unique_ptr<RunningSign> sign_;                          // null: its data is in memory
+    std::unique_ptr<ServerRegistration> sign_;                   // null: its data is in memory
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for what was posted to the loop
     net::Timer timer_;
     Instant wakeAt_ = kNever;

@@ -18,17 +18,17 @@ using boost::property_tree::ptree;
 
 namespace {
 
-fs::path signs() {
+fs::path registryDirectory() {
     return pathOf(lab::userFolder()) / "running";
 }
 
-std::string wholePath(const std::string& path) {
+std::string absolutePathOf(const std::string& path) {
     std::error_code unknown;
     const fs::path whole = fs::weakly_canonical(pathOf(path), unknown);
     return path.empty() || unknown ? path : whole.string();
 }
 
-std::optional<RunningServer> readSign(const fs::path& file) {
+std::optional<RunningServer> readRegistration(const fs::path& file) {
     try {
         ptree tree;
         boost::property_tree::read_json(file.string(), tree);
@@ -54,9 +54,10 @@ std::vector<RunningServer> runningServers() {
     std::vector<RunningServer> running;
     std::vector<fs::path> dead;
     std::error_code none;
-    for (fs::directory_iterator entry(signs(), none), end; !none && entry != end; entry.increment(none)) {
+    for (fs::directory_iterator entry(registryDirectory(), none), end; !none && entry != end;
+         entry.increment(none)) {
         if (entry->path().extension() != ".json") continue; // The file is still being written.
-        auto server = readSign(entry->path());
+        auto server = readRegistration(entry->path());
         if (!server) continue;
         if (storage::lockOwner(server->dataDir) == server->process)
             running.push_back(std::move(*server));
@@ -70,9 +71,9 @@ std::vector<RunningServer> runningServers() {
     return running;
 }
 
-RunningSign::RunningSign(const config::ServerConfig& config, std::uint16_t clientPort,
-                         std::uint16_t secureClientPort, const std::string& mistake) {
-    const std::string dataDir = wholePath(config.dataDir);
+ServerRegistration::ServerRegistration(const config::ServerConfig& config, std::uint16_t clientPort,
+                                       std::uint16_t secureClientPort, const std::string& mistake) {
+    const std::string dataDir = absolutePathOf(config.dataDir);
     ptree tree;
     tree.put("process", processId());
     if (!config.standalone()) tree.put("sid", *config.self);
@@ -83,18 +84,18 @@ RunningSign::RunningSign(const config::ServerConfig& config, std::uint16_t clien
         tree.put("secureClientPort", secureClientPort);
     }
     tree.put("dataDir", dataDir);
-    tree.put("config", wholePath(config.file));
+    tree.put("config", absolutePathOf(config.file));
     if (!mistake.empty()) tree.put("mistake", mistake);
     std::error_code failed;
-    fs::create_directories(signs(), failed);
+    fs::create_directories(registryDirectory(), failed);
     // The file is named after the data directory, which only one server can use at a time.
-    file_ = (signs() / (std::to_string(std::hash<std::string>()(dataDir)) + ".json")).string();
+    file_ = (registryDirectory() / (std::to_string(std::hash<std::string>()(dataDir)) + ".json")).string();
     std::ostringstream text; // write_json() throws if its stream fails, but the server runs without the file.
     boost::property_tree::write_json(text, tree);
     (void)storage::replaceFile(*storage::systemDisk(), file_, text.str(), {.syncs = false});
 }
 
-RunningSign::~RunningSign() {
+ServerRegistration::~ServerRegistration() {
     std::error_code gone;
     fs::remove(pathOf(file_), gone);
 }

@@ -22,14 +22,14 @@ struct RunningServer {
 std::vector<RunningServer> runningServers();
 
 // Registers a server for the lifetime of this object.
-class RunningSign {
+class ServerRegistration {
   public:
     // Takes the ports that were actually bound. 0 means that the server has no such port.
-    RunningSign(const config::ServerConfig& config, std::uint16_t clientPort, std::uint16_t secureClientPort,
-                const std::string& mistake);
-    ~RunningSign();
-    RunningSign(const RunningSign&) = delete;
-    RunningSign& operator=(const RunningSign&) = delete;
+    ServerRegistration(const config::ServerConfig& config, std::uint16_t clientPort,
+                       std::uint16_t secureClientPort, const std::string& mistake);
+    ~ServerRegistration();
+    ServerRegistration(const ServerRegistration&) = delete;
+    ServerRegistration& operator=(const ServerRegistration&) = delete;
 
   private:
     std::string file_;

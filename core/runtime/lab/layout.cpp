@@ -182,7 +182,7 @@ Result<std::vector<Server>> readLayout(storage::Disk& disk, const std::string& l
     for (const std::string& name : *names) {
         const auto sid = sidOfDirectory(name);
         const std::string directory = lab + "/" + name;
-        if (!sid || !isThere(disk, directory + "/zoo.cfg")) continue;
+        if (!sid || !isKnownToExist(disk, directory + "/zoo.cfg")) continue;
         auto server = readServer(disk, directory, *sid);
         if (!server) return server.error();
         servers.push_back(std::move(*server));

@@ -34,8 +34,8 @@ Server serverLike(const std::string& lab, Sid sid, const config::ServerConfig& m
 
 } // namespace
 
-Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Server> servers, bool observer,
-                                        const PortIsFree& isFree) {
+Result<std::vector<Server>> withNewServer(const std::string& lab, std::vector<Server> servers, bool observer,
+                                          const PortIsFree& isFree) {
     if (servers.size() >= kMostServers)
         return invalidChange(Core::tr("A lab can have at most %1 servers.", kMostServers));
     config::ServerConfig& first = servers.front().config;
@@ -109,7 +109,7 @@ Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) 
     return servers;
 }
 
-std::vector<Server> standaloneIfAlone(std::vector<Server> servers) {
+std::vector<Server> standaloneIfSingle(std::vector<Server> servers) {
     if (servers.size() != 1 || servers.front().config.servers.size() != 1) return servers;
     assignMembers(servers, {}); // The server keeps its id.
     servers.front().config.standaloneEnabled = true;

@@ -10,12 +10,12 @@
 namespace zk::lab {
 
 // Returns the servers with a new, empty one appended. Fails with Contradiction if the lab cannot grow.
-Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Server> servers, bool observer,
-                                        const PortIsFree& isFree);
+Result<std::vector<Server>> withNewServer(const std::string& lab, std::vector<Server> servers, bool observer,
+                                          const PortIsFree& isFree);
 // Fails with Missing if there is no such server, and with Contradiction if no voter would remain.
 Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid);
 // Makes the only server of an ensemble standalone. Returns any other lab unchanged.
-std::vector<Server> standaloneIfAlone(std::vector<Server> servers);
+std::vector<Server> standaloneIfSingle(std::vector<Server> servers);
 // Assigns consecutive client ports from `first`. Fails with Contradiction if any would be invalid.
 Result<std::vector<Server>> withClientPorts(std::vector<Server> servers, std::uint16_t first);
 

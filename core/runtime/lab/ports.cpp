@@ -17,8 +17,8 @@ std::uint16_t Ports::take(std::uint16_t wanted) {
     return wanted;
 }
 
-std::uint16_t freeRow(const PortIsFree& isFree, std::uint16_t from, int count,
-                      const std::set<std::uint16_t>& taken) {
+std::uint16_t findFreePortRange(const PortIsFree& isFree, std::uint16_t from, int count,
+                                const std::set<std::uint16_t>& taken) {
     constexpr int kStep = 100;
     for (int first = from; first + count - 1 <= kLastPort; first += kStep) {
         int free = 0;

@@ -35,7 +35,7 @@ class Ports {
 
 // Returns the first of `count` consecutive ports that are free and not in `taken`. Tries `from`, then higher
 // ports in steps of 100. Returns 0 if there is no such range.
-std::uint16_t freeRow(const PortIsFree& isFree, std::uint16_t from, int count,
-                      const std::set<std::uint16_t>& taken);
+std::uint16_t findFreePortRange(const PortIsFree& isFree, std::uint16_t from, int count,
+                                const std::set<std::uint16_t>& taken);
 
 } // namespace zk::lab

@@ -45,9 +45,9 @@ Relocation::Relocation(storage::Disk& disk, const std::string& serverDirectory)
          end = data.rfind('/', end - 1)) {
         const std::string ancestor = data.substr(0, end), rest = data.substr(end);
         if (isSameDirectory(ancestor, lab_)) return;
-        const bool isCopied = isThere(disk, ancestor + server_ + "/zoo.cfg");
-        const bool isMoved =
-            rest.starts_with(server_ + "/") && !isThere(disk, data) && isThere(disk, lab_ + rest);
+        const bool isCopied = isKnownToExist(disk, ancestor + server_ + "/zoo.cfg");
+        const bool isMoved = rest.starts_with(server_ + "/") && !isKnownToExist(disk, data) &&
+                             isKnownToExist(disk, lab_ + rest);
         if (!isCopied && !isMoved) continue; // The user may have chosen a directory that belongs to no lab.
         former_ = ancestor;
         return;
@@ -57,12 +57,12 @@ Relocation::Relocation(storage::Disk& disk, const std::string& serverDirectory)
 std::string Relocation::input(const std::string& path) const {
     const std::string name = pathText(pathOf(path).filename());
     const bool isDynamic = isDynamicConfigName(name);
-    if (isDynamic && isThere(disk_, lab_ + server_ + "/" + name)) return lab_ + server_ + "/" + name;
-    if (isCredentialsPath(path) && (isNeeded() || !isThere(disk_, path)))
+    if (isDynamic && isKnownToExist(disk_, lab_ + server_ + "/" + name)) return lab_ + server_ + "/" + name;
+    if (isCredentialsPath(path) && (isNeeded() || !isKnownToExist(disk_, path)))
         return credentialsPathIn(lab_, path);
     if (!isNeeded()) return path;
     const std::string own = rebased(path, former_, lab_);
-    return isDynamic || name == "myid" || isThere(disk_, own) ? own : path;
+    return isDynamic || name == "myid" || isKnownToExist(disk_, own) ? own : path;
 }
 
 Result<void> Relocation::apply(config::ServerConfig& config) const {
@@ -96,7 +96,7 @@ bool isSameDirectory(const std::string& one, const std::string& other) {
     return one == other || std::filesystem::equivalent(pathOf(one), pathOf(other), missing);
 }
 
-bool isThere(storage::Disk& disk, const std::string& path) {
+bool isKnownToExist(storage::Disk& disk, const std::string& path) {
     const auto there = disk.exists(path);
     return there && *there;
 }

@@ -32,6 +32,6 @@ void rebasePaths(config::ServerConfig& config, const std::string& from, const st
 // Returns true if the paths are equal, or lead to the same existing directory.
 bool isSameDirectory(const std::string& one, const std::string& other);
 // Returns true if the file or directory is known to exist.
-bool isThere(storage::Disk& disk, const std::string& path);
+bool isKnownToExist(storage::Disk& disk, const std::string& path);
 
 } // namespace zk::lab

@@ -297,7 +297,7 @@ std::uint16_t SavedLabs::findClientPorts(std::uint16_t from, int count) const {
     if (const auto labs = list())
         for (const ensemble::SavedLab& lab : *labs)
             taken.insert(lab.clientPorts.begin(), lab.clientPorts.end());
-    return freeRow(isFree_, from, count, taken);
+    return findFreePortRange(isFree_, from, count, taken);
 }
 
 ensemble::LabOptions SavedLabs::withPorts(ensemble::LabOptions options, const std::string& directory) const {
@@ -308,7 +308,7 @@ ensemble::LabOptions SavedLabs::withPorts(ensemble::LabOptions options, const st
                        (options.directory.empty() || !options.name.empty());
     const int count = options.servers + options.observers;
     options.clientPort =
-        saved ? findClientPorts(kClientPort, count) : freeRow(isFree_, kClientPort, count, {});
+        saved ? findClientPorts(kClientPort, count) : findFreePortRange(isFree_, kClientPort, count, {});
     return options;
 }
 

@@ -1,7 +1,7 @@
 // The group is a job object. Windows kills its processes when the job's only handle is closed.
 #include "launch/process_group.h"
 
-#include "launch/unseen.h"
+#include "launch/no_console_window.h"
 
 #include <windows.h>
 
@@ -23,7 +23,7 @@ ProcessGroup::ProcessGroup(const std::string& path, const std::vector<std::strin
                            process::async_pipe& err, std::error_code& error)
     : guard_(std::make_unique<Guard>()),
       child_(process::exe = path, process::args = arguments, environment, (process::std_in < process::null),
-             (process::std_out > out), (process::std_err > err), kUnseen, error) {
+             (process::std_out > out), (process::std_err > err), kNoConsoleWindow, error) {
     if (!error && guard_->setLimits(JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE))
         ::AssignProcessToJobObject(guard_->job, child_.native_handle());
 }

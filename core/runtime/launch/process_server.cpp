@@ -2,8 +2,8 @@
 
 #include "control/attached.h"
 #include "launch/boost_process.h"
+#include "launch/no_console_window.h"
 #include "launch/serve_for_parent.h"
-#include "launch/unseen.h"
 #include "net/clock.h"
 
 #include <boost/asio/io_context.hpp>
@@ -58,10 +58,10 @@ ensemble::ServerView ProcessServer::view() const {
         running.electionPort = view.electionPort;
         return running;
     }
-    view.state = rest_.state;
-    view.epoch = rest_.epoch;
-    view.zxid = rest_.zxid;
-    view.problem = rest_.problem;
+    view.state = lastState_.state;
+    view.epoch = lastState_.epoch;
+    view.zxid = lastState_.zxid;
+    view.problem = lastState_.problem;
     return view;
 }
 
@@ -80,7 +80,7 @@ Sentence ProcessServer::perform(Verb verb) {
     case Verb::Stop: // After the server has stopped, the process has nothing to clean up and can be killed.
         if (!process_) return {};
         if (Sentence problem = forward(verb)) return problem;
-        rest(ServerState::Stopped, {});
+        setLastState(ServerState::Stopped, {});
         return {};
     case Verb::Crash:
         if (process_) crashed({});
@@ -91,13 +91,13 @@ Sentence ProcessServer::perform(Verb verb) {
 
 Sentence ProcessServer::start() {
     if (ensemble::isRunning(view().state)) return Core::tr("Server %1 is already running.", sid());
-    if (process_) rest(view().state, {}); // The server crashed inside its process.
+    if (process_) setLastState(view().state, {}); // The server crashed inside its process.
     Sentence problem = launch();
     if (problem) makeTracer().log(trace::Severity::Error, problem);
     if (!problem) problem = forward(LinkVerb::Cut, cuts_);
     if (!problem) process_->server->serverFaults().setFaults(faults_, reportSink_, [] {});
     if (!problem) problem = forward(Verb::Start);
-    if (problem) rest(ServerState::Stopped, problem);
+    if (problem) setLastState(ServerState::Stopped, problem);
     return problem;
 }
 
@@ -105,22 +105,23 @@ void ProcessServer::workAtRest(server::AtRest what, Done done) {
     thread_.post([this, what, done = std::move(done)] {
         if (ensemble::isRunning(view().state))
             return done(Core::tr("Server %1 is running. Stop it first.", sid()));
-        if (process_) rest(view().state, {}); // The server crashed inside its process.
+        if (process_) setLastState(view().state, {}); // The server crashed inside its process.
         const auto end = workOnData(*storage::privateDisk(), what);
         if (!end) return done(end.error().sentence());
         {
             const std::lock_guard lock(mutex_);
-            rest_.epoch = end->epoch;
-            rest_.zxid = end->zxid;
+            lastState_.epoch = end->epoch;
+            lastState_.zxid = end->zxid;
             if (end->told) {
-                rest_.state = ServerState::Stopped;
-                rest_.problem = {};
+                lastState_.state = ServerState::Stopped;
+                lastState_.problem = {};
             }
         }
         changed_();
         if (end->logged) makeTracer().tell(*end->logged);
         if (end->told)
-            makeTracer().tell(trace::StateChanged{rest_.state, rest_.zxid, rest_.epoch, end->told});
+            makeTracer().tell(
+                trace::StateChanged{lastState_.state, lastState_.zxid, lastState_.epoch, end->told});
         done({});
     });
 }
@@ -192,14 +193,14 @@ Sentence ProcessServer::launch() {
     auto started = std::make_unique<Process>();
     started->child = process::child(
         process::exe = program_, process::args = std::vector<std::string>{kServeForParent, server.configFile},
-        process::std_in<process::null, process::std_out> out, kUnseen, error);
+        process::std_in<process::null, process::std_out> out, kNoConsoleWindow, error);
     startLock.unlock();
     if (error) return Core::tr("Cannot start the process for server %1 (%2): %3", sid(), program_, error);
     std::string line;
     boost::asio::async_read_until(out, boost::asio::dynamic_buffer(line, kFirstLineMax), '\n',
                                   [](const boost::system::error_code&, std::size_t) {});
     context.run_for(kResponseTimeout);
-    const auto pass = readPass(line);
+    const auto pass = parseChildEndpoint(line);
     if (!pass) return Core::tr("The process of server %1 failed to initialise: %2", sid(), pass.error());
     auto attached = control::attach(pass->port, pass->token, kResponseTimeout);
     if (!attached)
@@ -224,7 +225,7 @@ void ProcessServer::followTransactions() {
 }
 
 // Sends a request to the child process and waits for the result. Returns an empty message on success.
-Sentence ProcessServer::ask(const Request& request) {
+Sentence ProcessServer::sendRequest(const Request& request) {
     if (!process_) return Core::tr("Server %1 is not running.", sid());
     const auto promise = std::make_shared<std::promise<Sentence>>();
     auto outcome = promise->get_future();
@@ -235,27 +236,28 @@ Sentence ProcessServer::ask(const Request& request) {
 }
 
 Sentence ProcessServer::forward(Verb verb) {
-    return ask([&](ensemble::Ensemble& server, Done done) { server.act(verb, sid(), std::move(done)); });
+    return sendRequest(
+        [&](ensemble::Ensemble& server, Done done) { server.act(verb, sid(), std::move(done)); });
 }
 
 Sentence ProcessServer::forward(LinkVerb verb, const ensemble::Links& links) {
     Sentence problem;
     for (const ensemble::Link& link : links)
         if (!problem)
-            problem = ask([&](ensemble::Ensemble& server, Done done) {
+            problem = sendRequest([&](ensemble::Ensemble& server, Done done) {
                 server.actOnLink(verb, link.from, link.to, std::move(done));
             });
     return problem;
 }
 
 // Terminates the process and records the last known state of the server.
-void ProcessServer::rest(ServerState state, Sentence problem) {
+void ProcessServer::setLastState(ServerState state, Sentence problem) {
     const ensemble::ServerView last = view();
     std::unique_ptr<Process> ended;
     {
         const std::lock_guard lock(mutex_);
         ended = std::move(process_);
-        rest_ = {state, last.epoch, last.zxid, std::move(problem)};
+        lastState_ = {state, last.epoch, last.zxid, std::move(problem)};
     }
     if (ended) {
         std::error_code ignored;
@@ -269,8 +271,8 @@ void ProcessServer::rest(ServerState state, Sentence problem) {
 void ProcessServer::crashed(const Sentence& problem) {
     // Take the time now: a new leader may be elected before the process is reaped.
     trace::Tracer then = makeTracer();
-    rest(ServerState::Crashed, problem);
-    then.tell(trace::StateChanged{ServerState::Crashed, rest_.zxid, rest_.epoch,
+    setLastState(ServerState::Crashed, problem);
+    then.tell(trace::StateChanged{ServerState::Crashed, lastState_.zxid, lastState_.epoch,
                                   problem ? problem : Core::tr("killed")});
 }
 

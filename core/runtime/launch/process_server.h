@@ -38,7 +38,7 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
   private:
     struct Process;
     // The server's last known state, used while it has no process.
-    struct Rest {
+    struct LastState {
         trace::ServerState state = trace::ServerState::Stopped;
         std::int64_t epoch = 0;
         Zxid zxid;
@@ -56,10 +56,10 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     Sentence launch();
     void followTransactions();
     using Request = std::function<void(ensemble::Ensemble& server, Done done)>;
-    Sentence ask(const Request& request);
+    Sentence sendRequest(const Request& request);
     Sentence forward(ensemble::Verb verb);
     Sentence forward(ensemble::LinkVerb verb, const ensemble::Links& links);
-    void rest(trace::ServerState state, Sentence problem);
+    void setLastState(trace::ServerState state, Sentence problem);
     void crashed(const Sentence& problem);
     trace::Tracer makeTracer();
 
@@ -71,8 +71,9 @@ class ProcessServer : public local::LabMember, private ensemble::Observer, priva
     net::LoopThread thread_;
 
     mutable std::mutex mutex_; // Guards the members below. Only thread_ modifies them.
-    Rest rest_;
-    // Null if no process is running. Declared after rest_, because it reports changes until it is destroyed.
+    LastState lastState_;
+    // Null if no process is running. Declared after lastState_, because it reports changes until it is
+    // destroyed.
     std::unique_ptr<Process> process_;
     const ensemble::Subscription wanting_; // Declared last, because its callback reads process_.
 };

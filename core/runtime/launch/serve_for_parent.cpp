@@ -17,19 +17,19 @@ namespace zk::launch {
 
 namespace {
 
-constexpr std::string_view kServes = "serves";
+constexpr std::string_view kReadyWord = "serves";
 
 // Presents this process's only server as an ensemble for the control port. The parent manages the other
 // servers, so links refer to servers outside this process, and the membership cannot be changed.
-class OnlyServer : public ensemble::Group {
+class SingleServerGroup : public ensemble::Group {
   public:
-    OnlyServer(const lab::Server& server, const std::string& password)
+    SingleServerGroup(const lab::Server& server, const std::string& password)
         : Group({}, server.directory), sid_(server.sid()) {
         setMembers({std::make_shared<local::HostedServer>(
             server, ports_, std::nullopt, observers_, [this] { observers_.changed(); },
             config::ElectionWay::Prompt, password)});
     }
-    ~OnlyServer() override {
+    ~SingleServerGroup() override {
         thread_.finish();
         end();
     }
@@ -73,20 +73,20 @@ std::optional<int> serveForParent(int argc, char** argv) {
     if (!parsed) return printError(parsed.error());
     host::Quit quit;
     const std::string token = lab::newToken(); // It is also the password of the lab's superuser.
-    OnlyServer server({pathOf(file).parent_path().generic_string(), file, parsed->config}, token);
+    SingleServerGroup server({pathOf(file).parent_path().generic_string(), file, parsed->config}, token);
     const auto control = control::ControlServer::open(server, token, &server.serverFaults());
     if (!control) return printError(control.error());
     (*control)->onLeft([&quit] { quit.request(); });
-    std::cout << kServes << ' ' << (*control)->port() << ' ' << token << std::endl;
+    std::cout << kReadyWord << ' ' << (*control)->port() << ' ' << token << std::endl;
     quit.wait();
     return 0;
 }
 
-Result<ParentsPass> readPass(const std::string& printed) {
+Result<ChildEndpoint> parseChildEndpoint(const std::string& printed) {
     std::istringstream words(printed);
     std::string serves;
-    ParentsPass pass;
-    if (words >> serves >> pass.port >> pass.token && serves == kServes) return pass;
+    ChildEndpoint pass;
+    if (words >> serves >> pass.port >> pass.token && serves == kReadyWord) return pass;
     const std::string line = printed.substr(0, printed.find('\n'));
     return Error{Errc::Malformed,
                  line.empty() ? Core::tr("the process produced no output") : Sentence::data(line)};

@@ -20,11 +20,11 @@ inline constexpr const char* kServeForParent = "serve-for-parent";
 std::optional<int> serveForParent(int argc, char** argv);
 
 // The port and token that the parent needs to attach to the child's control port.
-struct ParentsPass {
+struct ChildEndpoint {
     std::uint16_t port = 0;
     std::string token;
 };
 // Parses the first line that the child printed. Fails with Malformed and the child's error message.
-Result<ParentsPass> readPass(const std::string& printed);
+Result<ChildEndpoint> parseChildEndpoint(const std::string& printed);
 
 } // namespace zk::launch

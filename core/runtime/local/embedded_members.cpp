@@ -93,7 +93,7 @@ Sentence EmbeddedEnsemble::add(bool observer) {
     const std::size_t running = rollout_.running().size();
     if (const auto fits = checkFileBudget(before->size() + 1, running, makeMember_ && !memory_); !fits)
         return fits.error().sentence();
-    const auto after = lab::withAnother(directory_, *before, observer, net::portIsFree);
+    const auto after = lab::withNewServer(directory_, *before, observer, net::portIsFree);
     if (!after) return after.error().sentence();
     const lab::Server& added = after->back();
     if (running > 0 && !before->front().config.standalone()) {
@@ -148,7 +148,7 @@ Sentence EmbeddedEnsemble::remove(Sid sid) {
     if (!after) return after.error().sentence();
     const auto removed = std::ranges::find(*before, sid, &lab::Server::sid);
     if (rollout_.running().empty()) {
-        if (Sentence problem = rewrite(*before, lab::standaloneIfAlone(*after))) return problem;
+        if (Sentence problem = rewrite(*before, lab::standaloneIfSingle(*after))) return problem;
         const auto deleted = removed == before->end() ? Result<void>() : removeFiles(*removed);
         return deleted ? Sentence() : deleted.error().sentence();
     }

@@ -99,7 +99,7 @@ Sentence EmbeddedEnsemble::restartWith(const Servers& before, const Servers& aft
                 crossing = true;
     if (const auto saved = lab::saveLayout(*disk_, after); !saved) return saved.error().sentence();
     take(after);
-    return rollout_.renew(changed, quorum, crossing);
+    return rollout_.restartServers(changed, quorum, crossing);
 }
 
 } // namespace zk::local

@@ -9,7 +9,7 @@ namespace zk::local {
 namespace {
 // The listen backlog. If it is full, a connection attempt is dropped and retried only after a second, so a
 // server that starts with the others would miss their election.
-constexpr int kEarlyCallers = 128;
+constexpr int kListenBacklog = 128;
 } // namespace
 
 struct HeldPorts::Claim {
@@ -28,7 +28,7 @@ bool HeldPorts::hold(const std::string& host, std::uint16_t port) {
     if (held_.contains(port)) return false;
     auto claim = claimed_.contains(port) ? claimed_[port] : std::make_shared<Claim>(loop_, port);
     if (claim->error == boost::asio::error::address_in_use || !net::portIsFree(host, port)) return false;
-    auto listener = net::Listener::open(loop_, host, port, kEarlyCallers, Core::tr("port"));
+    auto listener = net::Listener::open(loop_, host, port, kListenBacklog, Core::tr("port"));
     if (!listener) return false; // Another process took the port first.
     held_.emplace(port, std::move(*listener));
     claimed_[port] = std::move(claim);

@@ -348,7 +348,7 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
     const auto directory = lab::SavedLabs(net::portIsFree).placeOf(wanted);
     if (!directory) return directory.error();
     return soon([&]() -> Result<std::shared_ptr<control::AttachedEnsemble>> {
-        if (lab::isThere(*disk, lab::passFile(*directory)) && storage::lockOwner(*directory))
+        if (lab::isKnownToExist(*disk, lab::passFile(*directory)) && storage::lockOwner(*directory))
             return attachTo(*disk, *directory);
         if (const auto pass = findRegistered(*directory))
             if (auto attached = control::attach(pass->port, pass->token, kAttachPatience)) return attached;

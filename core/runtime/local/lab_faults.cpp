@@ -178,16 +178,17 @@ void LabFaults::apply(Done done) {
     const ensemble::ReportSink sink = [this](ensemble::RequestReport report) {
         if (reports_.put(std::move(report))) thread_.post([this] { deliverReports(); });
     };
-    askAll([&](Sid sid, ensemble::ServerFaults& server,
-               const Respond& respond) { server.setFaults(planFor(sid), sink, [respond] { respond({}); }); },
-           [done = std::move(done)](Round& round) {
-               if (!done) return;
-               if (round.waiting.empty()) return done({});
-               done(
-                   Core::tr("Server %1 is not responding. The change will take effect there when it responds "
-                            "or restarts.",
-                            *round.waiting.begin()));
-           });
+    queryAll(
+        [&](Sid sid, ensemble::ServerFaults& server, const Respond& respond) {
+            server.setFaults(planFor(sid), sink, [respond] { respond({}); });
+        },
+        [done = std::move(done)](Round& round) {
+            if (!done) return;
+            if (round.waiting.empty()) return done({});
+            done(Core::tr("Server %1 is not responding. The change will take effect there when it responds "
+                          "or restarts.",
+                          *round.waiting.begin()));
+        });
 }
 
 void LabFaults::publish() {
@@ -275,8 +276,8 @@ void LabFaults::endRound(std::uint64_t id) {
     if (const auto ended = rounds_.extract(id)) ended.mapped().then(ended.mapped());
 }
 
-void LabFaults::askAll(const std::function<void(Sid, ensemble::ServerFaults&, Respond)>& ask,
-                       std::function<void(Round&)> then) {
+void LabFaults::queryAll(const std::function<void(Sid, ensemble::ServerFaults&, Respond)>& ask,
+                         std::function<void(Round&)> then) {
     const std::uint64_t id = beginRound(timeout_, std::move(then));
     for (const auto& entry : servers_) {
         const Sid sid = entry.first;
@@ -297,9 +298,9 @@ void LabFaults::askAll(const std::function<void(Sid, ensemble::ServerFaults&, Re
 }
 
 void LabFaults::survey(const SessionQuery& query, std::function<void(const SessionSurvey&)> then) {
-    askAll([&](Sid, ensemble::ServerFaults& server,
-               Respond respond) { server.querySessions(query, std::move(respond)); },
-           [then = std::move(then)](Round& round) { then(SessionSurvey(std::move(round.responses))); });
+    queryAll([&](Sid, ensemble::ServerFaults& server,
+                 Respond respond) { server.querySessions(query, std::move(respond)); },
+             [then = std::move(then)](Round& round) { then(SessionSurvey(std::move(round.responses))); });
 }
 
 } // namespace zk::local

@@ -44,8 +44,8 @@ class LabFaults final : public ensemble::FaultInjector {
     };
     std::uint64_t beginRound(Duration timeout, std::function<void(Round&)> then);
     void endRound(std::uint64_t id);
-    void askAll(const std::function<void(Sid, ensemble::ServerFaults&, Respond)>& ask,
-                std::function<void(Round&)> then);
+    void queryAll(const std::function<void(Sid, ensemble::ServerFaults&, Respond)>& ask,
+                  std::function<void(Round&)> then);
     void survey(const ensemble::SessionQuery& query, std::function<void(const SessionSurvey&)> then);
 
     Sentence missingTarget(const ensemble::Fault& fault) const;

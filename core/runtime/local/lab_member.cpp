@@ -6,7 +6,7 @@
 
 namespace zk::local {
 
-Result<server::DataEnd> LabMember::workOnData(storage::Disk& disk, server::AtRest what) const {
+Result<server::AtRestResult> LabMember::workOnData(storage::Disk& disk, server::AtRest what) const {
     const auto parsed = host::loadConfig(disk, configured().configFile);
     if (!parsed) return parsed.error();
     return server::workAtRest(disk, host::storeOptions(parsed->config), parsed->config, what, net::wallNow());

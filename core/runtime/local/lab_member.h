@@ -30,7 +30,7 @@ class LabMember : public ensemble::Member, public ensemble::ServerFaults {
     }
 
     // Inspects or changes the server's data on `disk`. The data must not be open elsewhere.
-    Result<server::DataEnd> workOnData(storage::Disk& disk, server::AtRest what) const;
+    Result<server::AtRestResult> workOnData(storage::Disk& disk, server::AtRest what) const;
 
     HeldPorts& ports_;
     ensemble::Observers& observers_;

@@ -120,7 +120,7 @@ void Rollout::pause(Duration duration) {
     wakeUp_.wait_for(lock, duration, [this] { return closed_; });
 }
 
-Sentence Rollout::renew(std::set<Sid> servers, const Quorum& quorum, bool together) {
+Sentence Rollout::restartServers(std::set<Sid> servers, const Quorum& quorum, bool together) {
     std::set<Sid> left = common(servers, running());
     if (together || !canSpareOne(quorum)) {
         const Sentence problems = restartTogether(left, [] { return Sentence(); });

@@ -35,7 +35,7 @@ class Rollout {
     // Restarts those of `servers` that are running, and waits until they serve clients. If the quorum
     // survives the loss of any one server, they restart one at a time, the leader last. Otherwise they
     // restart together.
-    Sentence renew(std::set<Sid> servers, const Quorum& quorum, bool together = false);
+    Sentence restartServers(std::set<Sid> servers, const Quorum& quorum, bool together = false);
     // Stops the running servers, calls `work`, and starts them again even if it fails. Returns all errors.
     Sentence whileStopped(const std::function<Sentence()>& work);
     // Waits until these servers serve clients with a member list of at least this version. It does not wait

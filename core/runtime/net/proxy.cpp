@@ -19,8 +19,9 @@ namespace {
 
 constexpr std::uint16_t kSocksPort = 1080;
 constexpr std::size_t kSocksNameMax = 255;
-constexpr char kSocksVersion = 5, kNoLogin = 0, kSocksConnect = 1, kGranted = 0, kServerRefuses = 5;
-constexpr char kOfIpv4 = 1, kOfName = 3, kOfIpv6 = 4; // SOCKS address types
+constexpr char kSocksVersion = 5, kNoAuthentication = 0, kSocksConnect = 1, kGranted = 0,
+               kConnectionRefused = 5;
+constexpr char kAddressTypeIpv4 = 1, kAddressTypeName = 3, kAddressTypeIpv6 = 4; // SOCKS address types
 
 // Splits a list at semicolons and spaces.
 std::vector<std::string> entriesOf(std::string list) {
@@ -61,11 +62,11 @@ std::string socksRequest(const client::Address& server) {
     boost::system::error_code isName;
     const auto address = boost::asio::ip::make_address(server.host, isName);
     if (isName)
-        append(kOfName, static_cast<char>(server.host.size()) + server.host);
+        append(kAddressTypeName, static_cast<char>(server.host.size()) + server.host);
     else if (address.is_v4())
-        append(kOfIpv4, address.to_v4().to_bytes());
+        append(kAddressTypeIpv4, address.to_v4().to_bytes());
     else
-        append(kOfIpv6, address.to_v6().to_bytes());
+        append(kAddressTypeIpv6, address.to_v6().to_bytes());
     return request + static_cast<char>(server.port >> 8) + static_cast<char>(server.port);
 }
 
@@ -73,7 +74,11 @@ std::string socksRequest(const client::Address& server) {
 bool isWholeSocksReply(std::string_view reply) {
     if (reply.size() < 5) return false;
     const std::size_t name = 1 + static_cast<unsigned char>(reply[4]);
-    return reply.size() >= 4 + (reply[3] == kOfIpv4 ? 4 : reply[3] == kOfIpv6 ? 16 : name) + 2;
+    return reply.size() >= 4 +
+                               (reply[3] == kAddressTypeIpv4   ? 4
+                                : reply[3] == kAddressTypeIpv6 ? 16
+                                                               : name) +
+                               2;
 }
 
 } // namespace
@@ -102,17 +107,17 @@ ClientDial::ClientDial(Loop& loop, client::Address server, Duration patience, Di
     deadline_.at(now() + patience, [this] { lost(Core::tr("timed out waiting for a response")); });
     const auto dialled = [this](Result<std::unique_ptr<Stream>> stream) {
         if (stream)
-            greet(std::move(*stream));
+            startHandshake(std::move(*stream));
         else
             lost(stream.error().sentence());
     };
     dial_ = std::make_unique<Dial>(loop, proxy_->host, proxy_->port, patience, dialled, turn);
 }
 
-void ClientDial::greet(std::unique_ptr<Stream> stream) {
+void ClientDial::startHandshake(std::unique_ptr<Stream> stream) {
     if (server_.host.size() > kSocksNameMax) return lost(Core::tr("unknown host name"));
     stream_ = std::move(stream);
-    out_ = {kSocksVersion, 1, kNoLogin};
+    out_ = {kSocksVersion, 1, kNoAuthentication};
     stream_->start(*this, out_);
     stream_->flush();
 }
@@ -123,13 +128,13 @@ void ClientDial::received(std::string_view bytes) {
     if (in_.size() < 2) return;
     if (in_[0] != kSocksVersion) return lost(Core::tr("the proxy does not support SOCKS 5"));
     if (!std::exchange(asked_, true)) {
-        if (in_[1] != kNoLogin)
+        if (in_[1] != kNoAuthentication)
             return lost(Core::tr("the proxy requires authentication, which is not supported"));
         in_.clear();
         out_ += socksRequest(server_);
         return stream_->flush();
     }
-    if (in_[1] == kServerRefuses)
+    if (in_[1] == kConnectionRefused)
         return fail(make_error_code(boost::asio::error::connection_refused),
                     Core::tr("connection refused (nothing is listening on that port)"));
     if (in_[1] != kGranted)

@@ -29,7 +29,7 @@ class ClientDial : StreamUser {
                const ProxySettings& settings = systemProxies());
 
   private:
-    void greet(std::unique_ptr<Stream> stream);
+    void startHandshake(std::unique_ptr<Stream> stream);
     void received(std::string_view bytes) override;
     void lost(const Sentence& why) override;
     void fail(const boost::system::error_code& code, const Sentence& why);

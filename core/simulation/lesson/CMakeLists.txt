@@ -24,7 +24,7 @@ ${rows}    };
 } // namespace zk::lesson
 ")
 zk_module(lesson
-  SOURCES acts.cpp client_tracker.cpp clients.cpp conditions.cpp fields.cpp phrase.cpp player.cpp reader.cpp
+  SOURCES actions.cpp client_tracker.cpp clients.cpp conditions.cpp fields.cpp phrase.cpp player.cpp reader.cpp
           spelling.cpp views.cpp yaml_errors.cpp yaml_tree.cpp znodes.cpp ${shipped}
   DEPENDS shell ensemble)
 target_include_directories(zk_lesson PRIVATE ${YAML_INCLUDE})

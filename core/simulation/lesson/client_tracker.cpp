@@ -24,22 +24,22 @@ SceneClient::State sceneStateOf(const client::Status& status) {
 
 } // namespace
 
-std::optional<SceneWatch> watchSetBy(const Act::OfClient& act, const shell::Outcome& outcome) {
+std::optional<SceneWatch> watchSetBy(const Action::ByClient& action, const shell::Outcome& outcome) {
     using Kind = SceneWatch::Kind;
     using shell::Verb;
-    const shell::Command& command = act.command;
+    const shell::Command& command = action.command;
     const Verb verb = command.spec->verb;
     if (verb != Verb::AddWatch && (!command.has("w") || command.has("R"))) return std::nullopt;
     const std::string path = verb == Verb::Config ? "/zookeeper/config" : command.arguments.at(0);
     if (outcome.status != shell::kStatusOk) {
         const Error noNode{client::toErrorCode(jute::ErrorCode::NoNode), {}};
         if (verb != Verb::Stat || outcome.err != shell::errorText(noNode, path)) return std::nullopt;
-        return SceneWatch{act.client, path, Kind::Exists};
+        return SceneWatch{action.client, path, Kind::Exists};
     }
     if (verb == Verb::AddWatch)
-        return SceneWatch{act.client, path,
+        return SceneWatch{action.client, path,
                           command.text("m") == "PERSISTENT" ? Kind::Persistent : Kind::Recursive};
-    return SceneWatch{act.client, path, verb == Verb::Ls ? Kind::Children : Kind::Data};
+    return SceneWatch{action.client, path, verb == Verb::Ls ? Kind::Children : Kind::Data};
 }
 
 ClientTracker::Open* ClientTracker::find(Connection id) {

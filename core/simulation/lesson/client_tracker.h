@@ -14,7 +14,7 @@
 namespace zk::lesson {
 
 // Returns the watch that a command has set, judging by its outcome.
-std::optional<SceneWatch> watchSetBy(const Act::OfClient& act, const shell::Outcome& outcome);
+std::optional<SceneWatch> watchSetBy(const Action::ByClient& action, const shell::Outcome& outcome);
 
 class ClientTracker {
   public:

@@ -113,7 +113,7 @@ class SceneReplay {
 
 } // namespace
 
-ClientScene clientsAt(const Lesson& lesson, std::span<const Played> played, std::size_t step,
+ClientScene clientsAt(const Lesson& lesson, std::span<const StepResult> played, std::size_t step,
                       Instant moment) {
     if (step >= played.size() || step >= lesson.steps.size()) return {};
     moment = std::max(moment, played[step].from);

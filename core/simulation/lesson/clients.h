@@ -12,7 +12,7 @@
 
 namespace zk::lesson {
 
-struct Played;
+struct StepResult;
 
 struct SceneClient {
     enum class State { Connecting, Connected, Disconnected, Expired, Closed };
@@ -79,6 +79,7 @@ struct ClientChange {
 // Returns the scene at a moment of a step. `played` has the results of the lesson's first steps, and `step`
 // is an index into it. The scene is empty if that step has not been played. A moment outside the step counts
 // as its start or its end. The time taken is proportional to the number of changes up to that moment.
-ClientScene clientsAt(const Lesson& lesson, std::span<const Played> played, std::size_t step, Instant moment);
+ClientScene clientsAt(const Lesson& lesson, std::span<const StepResult> played, std::size_t step,
+                      Instant moment);
 
 } // namespace zk::lesson

@@ -15,7 +15,7 @@ namespace {
 
 struct ConditionRow {
     Form form;
-    bool (*holds)(const Given& given, const Situation& now);
+    bool (*holds)(const Placeholders& given, const Situation& now);
     Topic topic = Topic::Servers;
 };
 
@@ -25,29 +25,30 @@ bool isTrueOfAll(const std::vector<Sid>& sids, const ElectionScene& scene, const
 
 // Returns the candidate that a majority votes for, or 0.
 Sid majorityFor(const ElectionScene& scene) {
-    const auto [leader, voters] = scene.front();
+    const auto [leader, voters] = scene.frontRunner();
     return static_cast<int>(voters.size()) >= scene.needed() ? leader : 0;
 }
 
-bool isTold(const Given& given, const Situation& now) {
-    const auto matches = [&](const Said& said) {
-        return !said.typed && said.client == given.client &&
+bool isTold(const Placeholders& given, const Situation& now) {
+    const auto matches = [&](const TranscriptLine& line) {
+        return !line.typed && line.client == given.client &&
                std::ranges::all_of(given.words, [&](const std::string& word) {
-                   return said.text.find(word) != std::string::npos;
+                   return line.text.find(word) != std::string::npos;
                });
     };
-    return std::ranges::any_of(now.said, matches) || std::ranges::any_of(now.saidEarly, matches);
+    return std::ranges::any_of(now.transcript, matches) || std::ranges::any_of(now.earlyTranscript, matches);
 }
 
-bool isToldNothing(const Given& given, const Situation& now) {
-    return std::ranges::none_of(now.said,
-                                [&](const Said& said) { return !said.typed && said.client == given.client; });
+bool isToldNothing(const Placeholders& given, const Situation& now) {
+    return std::ranges::none_of(now.transcript, [&](const TranscriptLine& line) {
+        return !line.typed && line.client == given.client;
+    });
 }
 
 // Returns true if each of the first servers has sent, or received, the message. If the line has a second list
 // of servers, each of those must have been at the other end.
 template <bool Received>
-bool hasExchanged(const Given& given, const Situation& now) {
+bool hasExchanged(const Placeholders& given, const Situation& now) {
     const auto exchanged = [&](Sid sid, std::optional<Sid> peer) {
         return std::ranges::any_of(now.messages, [&](const Message& each) {
             const Sid own = Received ? each.to : each.from, other = Received ? each.from : each.to;
@@ -71,13 +72,13 @@ const ensemble::LogEntry* latestEntry(const SceneServer& server, const std::stri
 }
 
 template <bool Logged>
-bool hasLogged(const Given& given, const Situation& now) {
+bool hasLogged(const Placeholders& given, const Situation& now) {
     return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
         return (latestEntry(one, given.path) != nullptr) == Logged;
     });
 }
 
-bool hasCommitted(const Given& given, const Situation& now) {
+bool hasCommitted(const Placeholders& given, const Situation& now) {
     return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
         const ensemble::LogEntry* const entry = latestEntry(one, given.path);
         return entry != nullptr && entry->committed;
@@ -86,19 +87,19 @@ bool hasCommitted(const Given& given, const Situation& now) {
 
 constexpr std::array kConditions{
     ConditionRow{{"SERVERS is/are STATE", "1 and 2 are LOOKING", "All of these servers are in this state."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene,
                                         [&](const SceneServer& one) { return one.state == given.state; });
                  }},
     ConditionRow{{"nobody is STATE", "nobody is LEADING", "No server is in this state."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      return std::ranges::none_of(now.scene.servers, [&](const auto& each) {
                          return each.second.state == given.state;
                      });
                  }},
     ConditionRow{{"SERVERS vote/votes for SERVER", "1 and 2 vote for 3",
                   "These servers currently vote for this candidate."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
                          return one.vote && one.vote->leader == given.servers[1][0];
                      });
@@ -106,23 +107,23 @@ constexpr std::array kConditions{
                  Topic::Votes},
     ConditionRow{{"SERVER has a majority", "3 has a majority",
                   "A majority of the voting servers vote for this candidate."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      return majorityFor(now.scene) == given.servers[0][0];
                  },
                  Topic::Votes},
     ConditionRow{
         {"nobody has a majority", "nobody has a majority", "No candidate has a majority of the votes."},
-        [](const Given&, const Situation& now) { return majorityFor(now.scene) == 0; },
+        [](const Placeholders&, const Situation& now) { return majorityFor(now.scene) == 0; },
         Topic::Votes},
     ConditionRow{{"SERVERS serve/serves", "all serve", "These servers are serving clients."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [](const SceneServer& one) {
                          return one.phase == Phase::Broadcast && one.isUp();
                      });
                  }},
     ConditionRow{
         {"epoch is NUMBER", "epoch is 2", "The leader has this epoch, and a majority has accepted it."},
-        [](const Given& given, const Situation& now) {
+        [](const Placeholders& given, const Situation& now) {
             return std::ranges::any_of(now.scene.servers, [&](const auto& each) {
                 const SceneServer& one = each.second;
                 return one.state == ServerState::Leading && one.epoch == given.number &&
@@ -131,7 +132,7 @@ constexpr std::array kConditions{
         }},
     ConditionRow{{"SERVERS is/are in round NUMBER", "1 is in round 2",
                   "These servers are voting in this election round (logical clock)."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      return isTrueOfAll(given.servers[0], now.scene, [&](const SceneServer& one) {
                          return one.vote && one.vote->round == given.number;
                      });
@@ -139,7 +140,7 @@ constexpr std::array kConditions{
                  Topic::Votes},
     ConditionRow{{"SERVERS have/has the same log", "all have the same log",
                   "The logs of these servers end with the same zxid."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      const Zxid first = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[0], now.scene,
                                         [&](const SceneServer& one) { return one.zxid == first; });
@@ -147,7 +148,7 @@ constexpr std::array kConditions{
                  Topic::Zxids},
     ConditionRow{{"SERVER is ahead of SERVERS", "5 is ahead of 1 and 2",
                   "The first server has a higher last zxid than each of the other listed servers."},
-                 [](const Given& given, const Situation& now) {
+                 [](const Placeholders& given, const Situation& now) {
                      const Zxid ahead = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[1], now.scene,
                                         [&](const SceneServer& one) { return one.zxid < ahead; });
@@ -198,12 +199,12 @@ constexpr std::array kConditions{
         {"CLIENT is told WORDS", "B is told Created", "The same as `receives`."}, isTold, Topic::Client},
     ConditionRow{{"TIME has/have passed", "3 s have passed",
                   "The given time has passed since the step's last action finished."},
-                 [](const Given& given, const Situation& now) { return now.passed >= given.time; },
+                 [](const Placeholders& given, const Situation& now) { return now.passed >= given.time; },
                  Topic::Time},
 };
 
 // Returns nothing if the line has none of the forms.
-std::optional<Result<Condition>> matchCondition(const std::string& line, const Seats& seats) {
+std::optional<Result<Condition>> matchCondition(const std::string& line, const ServerCounts& seats) {
     Sentence wrong;
     for (const ConditionRow& row : kConditions) {
         if (const auto given = match(row.form.form, line, seats, wrong)) {
@@ -228,7 +229,7 @@ std::span<const Form> conditionForms() {
     return kForms;
 }
 
-Result<Condition> parseCondition(const std::string& line, const Seats& seats) {
+Result<Condition> parseCondition(const std::string& line, const ServerCounts& seats) {
     if (auto condition = matchCondition(line, seats)) return std::move(*condition);
     const Sentence cause = explainMismatch(line, conditionForms(), [&](const std::string& corrected) {
         const auto condition = matchCondition(corrected, seats);

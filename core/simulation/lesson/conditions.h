@@ -15,12 +15,12 @@
 namespace zk::lesson {
 
 // A command that a client ran, or output that it received.
-struct Said {
+struct TranscriptLine {
     Instant at{};
     std::string client;
     std::string text;
     bool typed = false;
-    bool operator==(const Said&) const = default;
+    bool operator==(const TranscriptLine&) const = default;
 };
 
 // A message between two servers, which has been sent or received.
@@ -34,11 +34,11 @@ struct Message {
 // The state that conditions are evaluated against.
 struct Situation {
     const ensemble::ElectionScene& scene;
-    std::span<const Said> said;          // This covers the time since the start of the step.
-    Duration passed{0};                  // The time counts from the end of the step's last action.
-    std::span<const Message> messages{}; // Each message since the previous step is listed once.
+    std::span<const TranscriptLine> transcript; // This covers the time since the start of the step.
+    Duration passed{0};                         // The time counts from the end of the step's last action.
+    std::span<const Message> messages{};        // Each message since the previous step is listed once.
     // This output of earlier steps also counts as received in this step, because it may have arrived early.
-    std::span<const Said> saidEarly{};
+    std::span<const TranscriptLine> earlyTranscript{};
 };
 
 struct Condition {
@@ -53,7 +53,7 @@ struct Condition {
 
 std::span<const Form> conditionForms();
 // Fails with Errc::Malformed and a description of the error if the line is not a valid condition.
-Result<Condition> parseCondition(const std::string& line, const Seats& seats);
+Result<Condition> parseCondition(const std::string& line, const ServerCounts& seats);
 // Returns true if one of the conditions is about a message between servers, or about an entry in a log.
 bool followsProtocol(const std::vector<Condition>& all);
 // Returns the lines of the conditions that are not met, separated by commas.

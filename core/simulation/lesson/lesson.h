@@ -2,7 +2,7 @@
 // are plain values: read() creates them from a file, and Player runs them.
 #pragma once
 
-#include "lesson/acts.h"
+#include "lesson/actions.h"
 #include "lesson/conditions.h"
 
 #include <map>
@@ -34,7 +34,7 @@ enum class View { Votes, Logs, Timeline, Clients };
 
 struct Step {
     Text title, text;
-    std::vector<Act> acts;
+    std::vector<Action> actions;
     std::vector<Condition> until; // The step ends when all of these are true at the same time.
     Duration within = std::chrono::seconds(30);
     int slower = 100; // The factor by which playback is slowed down.
@@ -55,7 +55,7 @@ struct Step {
 struct Lesson {
     Text title, about;
     Text group; // The heading under which the gallery lists the lesson. It may be empty.
-    Seats seats;
+    ServerCounts seats;
     std::uint64_t seed = 1;     // The random seed of the simulated ensemble.
     bool olderElection = false; // The servers use PolledElection instead of FastElection.
     std::vector<Step> steps;

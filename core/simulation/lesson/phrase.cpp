@@ -40,9 +40,9 @@ bool isOneOf(std::string_view word, std::string_view choice) {
 }
 
 // Matches a line against one form. Holds the remaining words and the placeholder values found so far.
-class Reading {
+class LineMatcher {
   public:
-    Reading(std::string_view line, const Words& words, const Seats& seats)
+    LineMatcher(std::string_view line, const Words& words, const ServerCounts& seats)
         : line_(line), left_(words), seats_(seats) {}
 
     bool take(std::string_view part) {
@@ -68,11 +68,11 @@ class Reading {
     }
     bool isAtEnd() const { return left_.empty(); }
 
-    Given given;
+    Placeholders given;
     Sentence wrong; // The first error.
 
   private:
-    void say(Sentence what) {
+    void fail(Sentence what) {
         if (!wrong) wrong = std::move(what);
     }
     bool takeRest() {
@@ -93,9 +93,9 @@ class Reading {
         if (std::ranges::any_of(word, [](char each) { return each < 'A' || each > 'Z'; })) return false;
         for (int each = 0; each <= static_cast<int>(ServerState::Paused); ++each)
             if (given.state = static_cast<ServerState>(each); name(given.state) == word) return true;
-        say(Core::tr("Unknown server state %1. Use LOOKING, FOLLOWING, LEADING, OBSERVING, STOPPED, CRASHED "
-                     "or PAUSED.",
-                     word));
+        fail(Core::tr("Unknown server state %1. Use LOOKING, FOLLOWING, LEADING, OBSERVING, STOPPED, CRASHED "
+                      "or PAUSED.",
+                      word));
         return true;
     }
     bool takeMessage(std::string_view word) {
@@ -104,15 +104,15 @@ class Reading {
         if (known)
             given.message = *known;
         else
-            say(known.error().sentence());
+            fail(known.error().sentence());
         return true;
     }
     bool takePath(std::string_view word) {
         given.path = word;
         if (const Sentence fault = tree::pathFault(word))
-            say(Core::tr("%1: %2", word, fault));
+            fail(Core::tr("%1: %2", word, fault));
         else if (word.size() > trace::kForeignLimit)
-            say(Core::tr("The path in a condition must not be longer than %1 bytes.", trace::kForeignLimit));
+            fail(Core::tr("The path in a condition must not be longer than %1 bytes.", trace::kForeignLimit));
         return true;
     }
     bool takeVerb(std::string_view word) {
@@ -133,8 +133,8 @@ class Reading {
     void checkServer(Sid sid) {
         const std::vector<Sid> all = seats_.all();
         if (std::ranges::find(all, sid) == all.end())
-            say(Core::tr("Server %1 does not exist. The server IDs in this lesson range from 1 to %2.", sid,
-                         all.size()));
+            fail(Core::tr("Server %1 does not exist. The server IDs in this lesson range from 1 to %2.", sid,
+                          all.size()));
     }
     bool takeServers(std::size_t most) {
         std::vector<Sid> named;
@@ -160,21 +160,21 @@ class Reading {
 
     const std::string_view line_;
     std::span<const std::string_view> left_;
-    const Seats& seats_;
+    const ServerCounts& seats_;
 };
 
 } // namespace
 
-std::vector<Sid> Seats::all() const {
+std::vector<Sid> ServerCounts::all() const {
     std::vector<Sid> sids(static_cast<std::size_t>(servers + observers));
     std::iota(sids.begin(), sids.end(), Sid(1));
     return sids;
 }
 
-std::optional<Given> match(std::string_view form, std::string_view line, const Seats& seats,
-                           Sentence& wrong) {
+std::optional<Placeholders> match(std::string_view form, std::string_view line, const ServerCounts& seats,
+                                  Sentence& wrong) {
     const Words words = wordsOf(line);
-    Reading reading(line, words, seats);
+    LineMatcher reading(line, words, seats);
     for (const std::string_view part : wordsOf(form))
         if (!reading.take(part)) return std::nullopt;
     if (!reading.isAtEnd()) return std::nullopt;

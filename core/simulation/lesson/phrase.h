@@ -15,14 +15,14 @@
 namespace zk::lesson {
 
 // The servers of a lesson. Voters have the IDs 1, 2 and so on, and observers come after them.
-struct Seats {
+struct ServerCounts {
     int servers = 3, observers = 0;
     std::vector<Sid> all() const;
-    bool operator==(const Seats&) const = default;
+    bool operator==(const ServerCounts&) const = default;
 };
 
 // The values of a form's placeholders.
-struct Given {
+struct Placeholders {
     std::vector<std::vector<Sid>> servers; // Each SERVERS ("1, 2 and 3", "all") and SERVER, in order.
     bool all = false;                      // SERVERS was written as "all".
     std::string client;
@@ -39,7 +39,8 @@ struct Given {
 
 // Returns the placeholder values, or nothing if the line does not match the form. If the line has this form
 // but a value is invalid, also sets `wrong` to the error.
-std::optional<Given> match(std::string_view form, std::string_view line, const Seats& seats, Sentence& wrong);
+std::optional<Placeholders> match(std::string_view form, std::string_view line, const ServerCounts& seats,
+                                  Sentence& wrong);
 
 // Parses a duration such as "3 s", "200 ms" or "2 min". Returns nothing if it is invalid or over one hour.
 std::optional<Duration> parseTime(std::string_view text);

@@ -1,7 +1,7 @@
 #include "lesson/player.h"
 
 #include "ensemble/group.h"
-#include "lesson/player_watch.h"
+#include "lesson/player_monitor.h"
 #include "shell/print.h"
 #include "shell/run.h"
 
@@ -21,9 +21,9 @@ using ensemble::Timeline;
 namespace {
 
 // A simulation advances in steps of this length, so an action follows its trigger within this time.
-constexpr Duration kMoment = 1ms;
+constexpr Duration kTimeSlice = 1ms;
 // The step length for Step::precise. It must not exceed the shortest delay of the simulated network.
-constexpr Duration kPreciseMoment = 100us;
+constexpr Duration kPreciseTimeSlice = 100us;
 // If a client has no response after this time, the step continues and the request stays pending.
 constexpr Duration kResponseTimeout = 2s;
 
@@ -62,35 +62,37 @@ struct Player::Client {
     std::weak_ptr<const void> alive; // Expires when the dialer destroys the client.
 };
 
-Player::Player(const Seats& seats, std::uint64_t seed, ensemble::Stage::Opened on)
-    : seed_(seed), on_(std::move(on)), watch_(std::make_shared<Watch>(seats, on_.ensemble->timeline())),
-      events_(on_.ensemble->subscribe(*watch_)), transactions_(on_.ensemble->listenToTransactions(*watch_)) {}
+Player::Player(const ServerCounts& seats, std::uint64_t seed, ensemble::Stage::Opened on)
+    : seed_(seed), on_(std::move(on)),
+      monitor_(std::make_shared<StepMonitor>(seats, on_.ensemble->timeline())),
+      events_(on_.ensemble->subscribe(*monitor_)),
+      transactions_(on_.ensemble->listenToTransactions(*monitor_)) {}
 
 Player::~Player() = default;
 
-void Player::giveUp() {
-    watch_->givenUp = true;
+void Player::cancel() {
+    monitor_->cancelled = true;
 }
 
 Instant Player::now() const {
-    return watch_->now();
+    return monitor_->now();
 }
 
-void Player::pass() {
-    passUntil(now() + kMoment, precise_ ? kPreciseMoment : kMoment);
+void Player::advance() {
+    advanceUntil(now() + kTimeSlice, precise_ ? kPreciseTimeSlice : kTimeSlice);
 }
 
 // A simulation stops before `end` if the step's conditions are met after a slice. Real time just passes.
-void Player::passUntil(Instant end, Duration slice) {
+void Player::advanceUntil(Instant end, Duration slice) {
     Timeline* const timeline = on_.ensemble->timeline();
-    if (timeline == nullptr) return watch_->glance();
+    if (timeline == nullptr) return monitor_->waitBriefly();
     const auto tree = waitFor<Timeline::Znodes>([&](const auto& done) {
         runInSlices(
-            *timeline, end, slice, [watch = watch_] { return watch->givenUp || watch->isMet(); },
+            *timeline, end, slice, [watch = monitor_] { return watch->cancelled || watch->isMet(); },
             [timeline, done] { timeline->znodes(done); });
     });
     if (!tree) return;
-    auto [seen, at] = watch_->track([&](ClientTracker& tracker) { return tracker.sample(*tree, now()); });
+    auto [seen, at] = monitor_->track([&](ClientTracker& tracker) { return tracker.sample(*tree, now()); });
     if (seen == znodes_) return;
     znodeChanges_.push_back(changeBetween(znodes_, seen, at));
     znodes_ = std::move(seen);
@@ -98,38 +100,38 @@ void Player::passUntil(Instant end, Duration slice) {
 
 // --- Actions ---
 
-Sentence Player::carryOut(const Act::OnServers& act, Played&) {
+Sentence Player::perform(const Action::OnServers& action, StepResult&) {
     using Done = std::function<void(Sentence)>;
-    if (act.all)
-        return waitFor<Sentence>([&](Done done) { on_.ensemble->actOnAll(act.verb, std::move(done)); });
+    if (action.all)
+        return waitFor<Sentence>([&](Done done) { on_.ensemble->actOnAll(action.verb, std::move(done)); });
     Sentence problems;
-    for (const Sid sid : act.servers)
+    for (const Sid sid : action.servers)
         problems = ensemble::joined(problems, waitFor<Sentence>([&](Done done) {
-                                        on_.ensemble->act(act.verb, sid, std::move(done));
+                                        on_.ensemble->act(action.verb, sid, std::move(done));
                                     }));
     return problems;
 }
 
-Sentence Player::carryOut(const Act::OnLinks& act, Played& played) {
-    const bool cut = act.verb == LinkVerb::Cut;
-    for (const ensemble::Link& link : act.links) {
-        if (!watch_->setLink(link, cut)) continue;
+Sentence Player::perform(const Action::OnLinks& action, StepResult& played) {
+    const bool cut = action.verb == LinkVerb::Cut;
+    for (const ensemble::Link& link : action.links) {
+        if (!monitor_->setLink(link, cut)) continue;
         played.links.push_back({now(), link, cut});
         if (const Sentence problem = waitFor<Sentence>([&](std::function<void(Sentence)> done) {
-                on_.ensemble->actOnLink(act.verb, link.from, link.to, std::move(done));
+                on_.ensemble->actOnLink(action.verb, link.from, link.to, std::move(done));
             }))
             return problem;
     }
     return {};
 }
 
-Player::Client& Player::connect(const Act::OfClient& act) {
-    auto& known = clients_[act.client];
+Player::Client& Player::connect(const Action::ByClient& action) {
+    auto& known = clients_[action.client];
     if (known != nullptr) return *known;
     const std::vector<ensemble::ServerView> servers = on_.ensemble->view().servers;
     client::Options options;
     for (const ensemble::ServerView& server : servers)
-        if (!act.at || server.sid == *act.at)
+        if (!action.at || server.sid == *action.at)
             options.connect.servers.push_back({server.host, server.clientPort});
     options.seed = seed_ + clients_.size();
     struct Last { // The last status that the client reported.
@@ -137,8 +139,9 @@ Player::Client& Player::connect(const Act::OfClient& act) {
         bool met = false; // True after the first change of state.
     };
     const auto last = std::make_shared<Last>();
-    const auto id = watch_->track([&](ClientTracker& tracker) { return tracker.connect(act.client, now()); });
-    const auto onStatus = [watch = watch_, name = act.client, id, servers,
+    const auto id =
+        monitor_->track([&](ClientTracker& tracker) { return tracker.connect(action.client, now()); });
+    const auto onStatus = [watch = monitor_, name = action.client, id, servers,
                            last](const client::Status& status) {
         const auto server = std::ranges::find_if(servers, [&](const ensemble::ServerView& each) {
             return status.server == client::Address{each.host, each.clientPort};
@@ -147,7 +150,7 @@ Player::Client& Player::connect(const Act::OfClient& act) {
         watch->track([&](ClientTracker& tracker) { tracker.setStatus(id, status, sid, watch->now()); });
         if (status.state == std::exchange(last->state, status.state)) return;
         if (std::exchange(last->met, true))
-            watch->say(name, std::string(shell::zkCliName(status.state)), false);
+            watch->addLine(name, std::string(shell::zkCliName(status.state)), false);
     };
     known = std::make_shared<Client>(Client{on_.dialer->dial(std::move(options), onStatus), id, last});
     return *known;
@@ -167,39 +170,39 @@ void Player::submit(Client& sender, std::function<void(client::Client&)> request
 }
 
 // If there is no quorum, the response may arrive after the next action has started.
-Sentence Player::carryOut(const Act::OfClient& act, Played&) {
+Sentence Player::perform(const Action::ByClient& action, StepResult&) {
     const Instant asked = now(); // Read first, because a simulated client advances time on its own thread.
-    watch_->say(act.client, act.line, true);
-    if (act.command.spec->verb == shell::Verb::Quit) {
-        watch_->track([&](ClientTracker& tracker) { tracker.quit(act.client, act.line, asked); });
-        clients_.erase(act.client);
-        passUntil(asked + kMoment, kMoment);
+    monitor_->addLine(action.client, action.line, true);
+    if (action.command.spec->verb == shell::Verb::Quit) {
+        monitor_->track([&](ClientTracker& tracker) { tracker.quit(action.client, action.line, asked); });
+        clients_.erase(action.client);
+        advanceUntil(asked + kTimeSlice, kTimeSlice);
         return {};
     }
-    const auto number =
-        watch_->track([&](ClientTracker& tracker) { return tracker.command(act.client, act.line, asked); });
+    const auto number = monitor_->track(
+        [&](ClientTracker& tracker) { return tracker.command(action.client, action.line, asked); });
     const auto answered = std::make_shared<std::atomic<bool>>(false);
-    Client& sender = connect(act);
-    submit(sender, [watch = watch_, act, id = sender.id, number, answered](client::Client& client) {
+    Client& sender = connect(action);
+    submit(sender, [watch = monitor_, action, id = sender.id, number, answered](client::Client& client) {
         const auto added = std::make_shared<std::optional<SceneWatch>>(); // Known once there is a response.
-        const auto watched = [watch, name = act.client, id, added](const client::WatchEvent& event) {
+        const auto watched = [watch, name = action.client, id, added](const client::WatchEvent& event) {
             if (*added)
                 watch->track(
                     [&](ClientTracker& tracker) { tracker.notify(id, **added, event, watch->now()); });
-            watch->say(name, std::string(jute::name(event.type)) + " " + event.path, false);
+            watch->addLine(name, std::string(jute::name(event.type)) + " " + event.path, false);
         };
-        shell::Runner{client, false, watched}.run(act.command, [=](const shell::Outcome& outcome) {
-            *added = watchSetBy(act, outcome);
+        shell::Runner{client, false, watched}.run(action.command, [=](const shell::Outcome& outcome) {
+            *added = watchSetBy(action, outcome);
             watch->track([&](ClientTracker& tracker) {
                 tracker.respond(id, number, outcome.out + outcome.err, *added, watch->now());
             });
-            watch->say(act.client, outcome.out + outcome.err, false);
+            watch->addLine(action.client, outcome.out + outcome.err, false);
             *answered = true;
         });
     });
-    passUntil(awaitsResponse_ ? asked + kMoment : asked, kMoment);
-    while (awaitsResponse_ && !*answered && now() - asked < kResponseTimeout && !watch_->givenUp)
-        pass();
+    advanceUntil(awaitsResponse_ ? asked + kTimeSlice : asked, kTimeSlice);
+    while (awaitsResponse_ && !*answered && now() - asked < kResponseTimeout && !monitor_->cancelled)
+        advance();
     return {};
 }
 
@@ -211,58 +214,59 @@ void Player::awaitStartedServers() {
     };
     const Instant since = now();
     while (std::ranges::any_of(on_.ensemble->view().servers, isJoining) && now() - since < kResponseTimeout &&
-           !watch_->givenUp)
-        pass();
+           !monitor_->cancelled)
+        advance();
 }
 
 // --- Steps ---
 
-Played Player::play(const Step& step) {
+StepResult Player::play(const Step& step) {
     // Advances time first, so that this step's actions do not share an instant with the end of the previous
     // step.
     const bool wasPrecise = std::exchange(precise_, step.precise);
     if (std::exchange(hasPlayed_, true))
-        passUntil(now() + (wasPrecise || precise_ ? Duration(1us) : kMoment), kMoment);
-    Played played;
+        advanceUntil(now() + (wasPrecise || precise_ ? Duration(1us) : kTimeSlice), kTimeSlice);
+    StepResult played;
     played.from = now();
     const bool ofProtocol = followsProtocol(step.until);
-    watch_->beginStep(step);
+    monitor_->beginStep(step);
     bool startedServers = false; // True if the previous action did.
-    for (const Act& act : step.acts) {
-        if (watch_->givenUp) break; // The user has taken over the ensemble.
-        if (startedServers && std::holds_alternative<Act::OfClient>(act.what) && !on_.ensemble->timeline())
+    for (const Action& action : step.actions) {
+        if (monitor_->cancelled) break; // The user has taken over the ensemble.
+        if (startedServers && std::holds_alternative<Action::ByClient>(action.what) &&
+            !on_.ensemble->timeline())
             awaitStartedServers();
-        const auto* const onServers = std::get_if<Act::OnServers>(&act.what);
+        const auto* const onServers = std::get_if<Action::OnServers>(&action.what);
         startedServers = onServers != nullptr && onServers->verb == ensemble::Verb::Start;
-        const bool alreadyMet = watch_->beginAct(step.until);
+        const bool alreadyMet = monitor_->beginAction(step.until);
         // The step may have to end while the last action's request is still in progress.
-        awaitsResponse_ = !ofProtocol || alreadyMet || &act != &step.acts.back();
+        awaitsResponse_ = !ofProtocol || alreadyMet || &action != &step.actions.back();
         const Sentence problem =
-            std::visit([&](const auto& what) { return carryOut(what, played); }, act.what);
+            std::visit([&](const auto& what) { return perform(what, played); }, action.what);
         if (!problem) continue;
-        played.problem = Core::tr("“%1”: %2", act.line, problem);
+        played.problem = Core::tr("“%1”: %2", action.line, problem);
         break;
     }
     if (!played.problem) played.problem = await(step);
     played.until = now();
     // Real servers run ahead of the event that ended the step, and what they sent since counts for the next.
     const bool runsAhead = on_.ensemble->timeline() == nullptr && endsAtAnEvent(step.until);
-    if (!isIdle(step)) watch_->countMessagesFrom(runsAhead ? Instant() : played.until - kPreciseMoment);
-    played.said = watch_->saidInStep();
+    if (!isIdle(step)) monitor_->countMessagesFrom(runsAhead ? Instant() : played.until - kPreciseTimeSlice);
+    played.transcript = monitor_->stepTranscript();
     played.znodeChanges = std::exchange(znodeChanges_, {});
-    played.clientChanges = watch_->track([](ClientTracker& tracker) { return tracker.takeChanges(); });
+    played.clientChanges = monitor_->track([](ClientTracker& tracker) { return tracker.takeChanges(); });
     return played;
 }
 
 Sentence Player::await(const Step& step) {
     const Instant since = now();
-    watch_->await(step.until);
-    while (!watch_->isMet() && now() - since < step.within && !watch_->givenUp)
-        pass();
-    const bool met = watch_->isMet();
-    const std::string open = watch_->unmetNow(step.until);
+    monitor_->await(step.until);
+    while (!monitor_->isMet() && now() - since < step.within && !monitor_->cancelled)
+        advance();
+    const bool met = monitor_->isMet();
+    const std::string open = monitor_->unmetNow(step.until);
     if (met) return {};
-    if (watch_->givenUp) return Core::tr("The lesson was cancelled.");
+    if (monitor_->cancelled) return Core::tr("The lesson was cancelled.");
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(now() - since).count();
     if (open.empty())
         return Core::tr("Timed out after %1 s. The step's conditions were never all true at the same time.",
@@ -275,17 +279,17 @@ Sentence Player::check(const std::vector<Condition>& conditions) {
     if (conditions.empty()) return {};
     std::string open;
     // Real servers keep running and a write may be in flight, so the check is retried for a while.
-    for (const Instant since = now();; pass()) {
-        watch_->takeAllAsOneStep();
-        open = watch_->unmetNow(conditions);
+    for (const Instant since = now();; advance()) {
+        monitor_->takeAllAsOneStep();
+        open = monitor_->unmetNow(conditions);
         if (open.empty() || on_.ensemble->timeline() != nullptr || now() - since >= kResponseTimeout) break;
     }
     return open.empty() ? Sentence()
                         : Core::tr("The final check of the lesson failed. Unmet conditions: %1.", open);
 }
 
-Story play(const Lesson& lesson, ensemble::Stage::Opened on) {
-    Story story;
+LessonResult play(const Lesson& lesson, ensemble::Stage::Opened on) {
+    LessonResult story;
     Player player(lesson.seats, lesson.seed, std::move(on));
     for (const Step& step : lesson.steps) {
         story.steps.push_back(player.play(step));

@@ -19,9 +19,9 @@
 namespace zk::lesson {
 
 // The result of a step, apart from the events that the servers report themselves.
-struct Played {
+struct StepResult {
     Instant from{}, until{};
-    std::vector<Said> said; // The clients' commands and output.
+    std::vector<TranscriptLine> transcript; // The clients' commands and output.
     // The changes since the previous step ended, in order. Only a simulated ensemble reports them.
     std::vector<ZnodeChange> znodeChanges;
     std::vector<ClientChange> clientChanges; // These cover the same period. See clientsAt().
@@ -37,35 +37,35 @@ struct Played {
 class Player {
   public:
     // The ensemble must have the lesson's servers, and all of them must be stopped.
-    Player(const Seats& seats, std::uint64_t seed, ensemble::Stage::Opened on);
+    Player(const ServerCounts& seats, std::uint64_t seed, ensemble::Stage::Opened on);
     // Closes the sessions of the remaining clients.
     ~Player();
 
-    Played play(const Step& step);
+    StepResult play(const Step& step);
     // Returns an error that lists the unmet conditions, or an empty message if all are met. Conditions on
     // clients apply to their output in the whole lesson.
     Sentence check(const std::vector<Condition>& conditions);
     // Cancels the step in progress, which soon returns with an error. May be called from any thread.
-    void giveUp();
+    void cancel();
 
   private:
-    class Watch;
+    class StepMonitor;
     struct Client;
 
     Instant now() const;
-    void pass();
-    void passUntil(Instant end, Duration slice);
-    Sentence carryOut(const Act::OnServers& act, Played& played);
-    Sentence carryOut(const Act::OnLinks& act, Played& played);
-    Sentence carryOut(const Act::OfClient& act, Played& played);
-    Client& connect(const Act::OfClient& act);
+    void advance();
+    void advanceUntil(Instant end, Duration slice);
+    Sentence perform(const Action::OnServers& action, StepResult& played);
+    Sentence perform(const Action::OnLinks& action, StepResult& played);
+    Sentence perform(const Action::ByClient& action, StepResult& played);
+    Client& connect(const Action::ByClient& action);
     void submit(Client& sender, std::function<void(client::Client&)> request);
     void awaitStartedServers();
     Sentence await(const Step& step);
 
     const std::uint64_t seed_;
     const ensemble::Stage::Opened on_;
-    const std::shared_ptr<Watch> watch_;
+    const std::shared_ptr<StepMonitor> monitor_;
     ensemble::Subscription events_, transactions_;
     std::map<std::string, std::shared_ptr<Client>> clients_;
     Znodes znodes_;                         // This is the latest sample.
@@ -76,10 +76,10 @@ class Player {
 };
 
 // The result of each step of a lesson, up to and including the first step that failed.
-struct Story {
-    std::vector<Played> steps;
+struct LessonResult {
+    std::vector<StepResult> steps;
     Sentence problem; // This names the error and its step, and is empty on success.
 };
-Story play(const Lesson& lesson, ensemble::Stage::Opened on);
+LessonResult play(const Lesson& lesson, ensemble::Stage::Opened on);
 
 } // namespace zk::lesson

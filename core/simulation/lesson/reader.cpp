@@ -66,7 +66,7 @@ class LessonReader : private FieldReader {
   private:
     // Parses one line or a list of lines, and passes each valid one to `take` with its node.
     template <class T>
-    void lines(YamlNode node, Result<T> (*parse)(const std::string&, const Seats&), const auto& take) {
+    void lines(YamlNode node, Result<T> (*parse)(const std::string&, const ServerCounts&), const auto& take) {
         bool isFirst = true;
         for (const YamlNode each : node.items()) {
             if (faults.size() > kMostFaults) return;
@@ -103,26 +103,27 @@ class LessonReader : private FieldReader {
         }
     }
 
-    std::vector<Act> acts(YamlNode node) {
-        std::vector<Act> all;
-        lines<Act>(node, parseAct, [&](Act act, YamlNode where) {
-            if (const auto* const one = std::get_if<Act::OfClient>(&act.what)) meet(*one, act.line, where);
-            all.push_back(std::move(act));
+    std::vector<Action> actions(YamlNode node) {
+        std::vector<Action> all;
+        lines<Action>(node, parseAction, [&](Action action, YamlNode where) {
+            if (const auto* const one = std::get_if<Action::ByClient>(&action.what))
+                registerClient(*one, action.line, where);
+            all.push_back(std::move(action));
         });
         return all;
     }
     // A client's server is chosen when the client connects, and cannot change until it quits.
-    void meet(const Act::OfClient& act, const std::string& line, YamlNode where) {
-        clients_.insert(act.client);
-        if (act.command.spec->verb == shell::Verb::Quit) {
-            connected_.erase(act.client);
+    void registerClient(const Action::ByClient& action, const std::string& line, YamlNode where) {
+        clients_.insert(action.client);
+        if (action.command.spec->verb == shell::Verb::Quit) {
+            connected_.erase(action.client);
             return;
         }
-        const auto [before, isNew] = connected_.try_emplace(act.client, act.at);
-        if (!isNew && act.at && act.at != before->second)
+        const auto [before, isNew] = connected_.try_emplace(action.client, action.at);
+        if (!isNew && action.at && action.at != before->second)
             fail(where, Core::tr("“%1”: Client %2 is already connected. To use server %3, specify it in the "
                                  "client's first command.",
-                                 line, act.client, *act.at));
+                                 line, action.client, *action.at));
     }
     void requireClient(const std::string& client, const std::string& line, YamlNode where) {
         if (!clients_.contains(client))
@@ -211,7 +212,7 @@ class LessonReader : private FieldReader {
         made.title = requiredText(keys, "title");
         made.text = text(keys["text"]);
         checkWidth(keys, "text", made.text, kCaptionWidth);
-        made.acts = acts(keys["do"]);
+        made.actions = actions(keys["do"]);
         made.until = conditions(keys["until"]);
         if (const YamlNode within = keys["within"]; !within.isNull()) {
             const auto time = parseTime(within.scalar());
@@ -295,7 +296,7 @@ class LessonReader : private FieldReader {
         for (auto each = lesson_.steps.rbegin(); each != lesson_.steps.rend(); ++each) {
             const bool follows = followsProtocol(each->until);
             each->precise = follows || nextFollows;
-            if (!each->acts.empty() || !each->until.empty()) nextFollows = follows;
+            if (!each->actions.empty() || !each->until.empty()) nextFollows = follows;
         }
     }
 

@@ -22,7 +22,7 @@ bool isAsciiDigit(char each) {
     return each >= '0' && each <= '9';
 }
 
-bool isSmallLetter(char each) {
+bool isAsciiLower(char each) {
     return each >= 'a' && each <= 'z';
 }
 
@@ -37,7 +37,7 @@ std::vector<std::string_view> vocabularyOf(std::span<const Form> forms) {
         for (std::string_view rest = form.form; !rest.empty();) {
             const std::string_view word = rest.substr(0, rest.find_first_of(" /"));
             rest.remove_prefix(std::min(word.size() + 1, rest.size()));
-            if (isSmallLetter(word.front()) && std::ranges::find(words, word) == words.end())
+            if (isAsciiLower(word.front()) && std::ranges::find(words, word) == words.end())
                 words.push_back(word);
         }
     for (const ensemble::LabCommand& command : ensemble::labCommands())
@@ -54,8 +54,8 @@ std::string withMissingSpaces(const std::string& line) {
     std::string spaced;
     for (const char each : line) {
         const char last = spaced.empty() ? ' ' : spaced.back();
-        if ((isAsciiDigit(last) && isSmallLetter(each)) ||
-            (isAsciiDigit(each) && (isSmallLetter(last) || last == ',')))
+        if ((isAsciiDigit(last) && isAsciiLower(each)) ||
+            (isAsciiDigit(each) && (isAsciiLower(last) || last == ',')))
             spaced += ' ';
         spaced += each;
     }
@@ -101,7 +101,7 @@ Sentence explainMismatch(const std::string& line, std::span<const Form> forms,
     }
     if (const std::string spaced = withMissingSpaces(line); isValid(spaced))
         return Core::tr("A space is missing. Write “%1”.", spaced);
-    if (isSmallLetter(line.front()))
+    if (isAsciiLower(line.front()))
         if (const std::string named = char(line.front() - 'a' + 'A') + line.substr(1); isValid(named))
             return Core::tr("A client's name must start with a capital letter. Write “%1”.", named);
     if (const auto character = lookAlike(line)) return Core::tr("Invalid character: %1.", *character);

@@ -15,8 +15,8 @@ struct Subjects {
     std::set<std::string> clients;
 
     void add(const Step& step) {
-        for (const Act& act : step.acts)
-            std::visit([this](const auto& what) { addAct(what); }, act.what);
+        for (const Action& action : step.actions)
+            std::visit([this](const auto& what) { addAction(what); }, action.what);
         for (const Condition& condition : step.until)
             addCondition(condition);
         for (const std::string& message : step.messages)
@@ -28,19 +28,19 @@ struct Subjects {
     }
 
   private:
-    void addAct(const Act::OnServers& act) {
-        logs = logs || act.verb == ensemble::Verb::Advance;
-        faults = faults || act.verb != ensemble::Verb::Start;
+    void addAction(const Action::OnServers& action) {
+        logs = logs || action.verb == ensemble::Verb::Advance;
+        faults = faults || action.verb != ensemble::Verb::Start;
         servers = true;
     }
-    void addAct(const Act::OnLinks&) { faults = servers = true; }
-    void addAct(const Act::OfClient& act) {
+    void addAction(const Action::OnLinks&) { faults = servers = true; }
+    void addAction(const Action::ByClient& action) {
         using shell::Verb;
-        const Verb verb = act.command.spec->verb;
+        const Verb verb = action.command.spec->verb;
         writes = writes || verb == Verb::Create || verb == Verb::Set || verb == Verb::Delete ||
                  verb == Verb::DeleteAll || verb == Verb::SetAcl || verb == Verb::Cp;
-        recipes = recipes || act.command.has("w") || act.command.has("e") || verb == Verb::AddWatch;
-        clients.insert(act.client);
+        recipes = recipes || action.command.has("w") || action.command.has("e") || verb == Verb::AddWatch;
+        clients.insert(action.client);
     }
     void addMessage(std::string_view name) { (name == "VOTE" ? votes : logs) = true; }
     void addCondition(const Condition& condition) {

@@ -16,7 +16,7 @@ namespace zk::lesson {
 
 namespace {
 
-constexpr std::size_t kNowhere = std::string_view::npos;
+constexpr std::size_t kNotFound = std::string_view::npos;
 // Each correction parses the text again, so these limit the time for one error.
 constexpr std::size_t kMostCorrectionBytes = 8 * 1024 * 1024, kMostCorrections = 200, kCorrectedLines = 12;
 constexpr std::ptrdiff_t kMostCorrectedBrackets = 1000;
@@ -72,7 +72,7 @@ Sentence mistakeInLine(std::string_view line, std::span<const std::string_view> 
     if (line.starts_with("```"))
         return Core::tr("Invalid YAML: this line is a Markdown code fence. Remove it.");
     if (isStructural(content)) {
-        if (withTabs && indentation.find('\t') != kNowhere)
+        if (withTabs && indentation.find('\t') != kNotFound)
             return Core::tr("Invalid YAML: this line is indented with a tab. Indent it with spaces only.");
         if (const auto odd = lookAlike(indentation)) return Core::tr("Invalid YAML: %1.", *odd);
     }
@@ -105,7 +105,7 @@ std::optional<Fault> findMisalignedDash(std::string_view previous, std::string_v
     const std::size_t above = indentationOf(previous), below = indentationOf(line);
     const std::string_view item = previous.substr(above);
     if (below <= above || !item.starts_with("- ") || !line.substr(below).starts_with("- ") ||
-        item.find_first_of(":#") != kNowhere || item.find_first_not_of(" -") != 2)
+        item.find_first_of(":#") != kNotFound || item.find_first_not_of(" -") != 2)
         return std::nullopt;
     if (above % 2 == 1) return Fault{number - 1, wrongIndentation(above, below)};
     return Fault{number, wrongIndentation(below, above)};
@@ -155,8 +155,8 @@ class Corrector {
             const Sentence cause = Core::tr("Invalid YAML: replace the full-width character “%1” with “%2”.",
                                             wide, plain.substr(0, 1));
             std::string all(line);
-            for (std::size_t at = line.rfind(wide); at != kNowhere;
-                 at = at == 0 ? kNowhere : line.rfind(wide, at - 1)) {
+            for (std::size_t at = line.rfind(wide); at != kNotFound;
+                 at = at == 0 ? kNotFound : line.rfind(wide, at - 1)) {
                 attempt(number, std::string(line).replace(at, wide.size(), plain), cause);
                 all.replace(at, wide.size(), plain);
             }
@@ -164,7 +164,7 @@ class Corrector {
         }
         std::string straight(line);
         for (const std::string_view curly : {"“", "”"})
-            for (std::size_t at = 0; (at = straight.find(curly, at)) != kNowhere;)
+            for (std::size_t at = 0; (at = straight.find(curly, at)) != kNotFound;)
                 straight.replace(at, curly.size(), "\"");
         if (straight != line)
             attempt(
@@ -177,7 +177,7 @@ class Corrector {
         if (std::ranges::count(line, '"') % 2 == 0) return;
         const Sentence cause = Core::tr("Invalid YAML: a quotation mark on this line is not closed.");
         attempt(number, line + '"', cause);
-        for (std::size_t at = 0; (at = line.find_first_of(",]}", at)) != kNowhere; ++at)
+        for (std::size_t at = 0; (at = line.find_first_of(",]}", at)) != kNotFound; ++at)
             attempt(number, std::string(line).insert(at, "\""), cause);
     }
 
@@ -188,7 +188,7 @@ class Corrector {
             const Sentence cause =
                 Core::tr("Invalid YAML: the “%1” on this line has no closing “%2”.", pair[0], pair[1]);
             attempt(number, line + pair[1], cause);
-            for (std::size_t at = 0; (at = line.find_first_of(",]}", at)) != kNowhere; ++at)
+            for (std::size_t at = 0; (at = line.find_first_of(",]}", at)) != kNotFound; ++at)
                 attempt(number, std::string(line).insert(at, 1, pair[1]), cause);
         }
     }
@@ -272,7 +272,7 @@ Fault explainFailure(std::string_view text, ParseFailure failure) {
     const std::string_view line = lines[failure.line], rest = fromColumn(line, failure.column);
     const std::string_view before = line.substr(0, line.size() - rest.size());
     // An error after the first key of a line is in its value, so the indentation is not the cause.
-    const bool inValue = before.find(':') != kNowhere;
+    const bool inValue = before.find(':') != kNotFound;
     const std::string_view start =
         lines[failure.kind == YAML_SCANNER_ERROR ? failure.contextLine : failure.line];
     const bool structural = isStructural(start.substr(indentationOf(start)));
@@ -293,7 +293,7 @@ Fault explainFailure(std::string_view text, ParseFailure failure) {
         return {number,
                 Core::tr("Invalid YAML: text follows a closing quotation mark. Put the whole text in one "
                          "pair of quotation marks, or separate list items with a comma.")};
-    if (!rest.empty() && std::string_view(":[]{}@`%*&!|>?").find(rest[0]) != kNowhere)
+    if (!rest.empty() && std::string_view(":[]{}@`%*&!|>?").find(rest[0]) != kNotFound)
         return {number,
                 Core::tr("Invalid YAML: “%1” has a special meaning here. If it is part of a text, put the "
                          "whole text in quotation marks.",
@@ -320,15 +320,15 @@ std::optional<Fault> findSyntaxError(std::string_view text) {
 std::vector<Fault> findMistypedLines(std::string_view text, std::span<const std::string_view> keys,
                                      bool withTabs) {
     std::vector<Fault> found;
-    std::size_t blockIndentation = kNowhere; // Lines that are indented further than this are text.
+    std::size_t blockIndentation = kNotFound; // Lines that are indented further than this are text.
     int number = 0;
     std::string_view latest;
     for (const std::string_view line : splitAt(text, '\n')) {
         ++number;
         const std::string_view previous = std::exchange(latest, line);
         const std::size_t spaces = indentationOf(line);
-        if (spaces == line.size() || (blockIndentation != kNowhere && spaces > blockIndentation)) continue;
-        blockIndentation = opensTextBlock(line) ? line.find_first_not_of(" -") : kNowhere;
+        if (spaces == line.size() || (blockIndentation != kNotFound && spaces > blockIndentation)) continue;
+        blockIndentation = opensTextBlock(line) ? line.find_first_not_of(" -") : kNotFound;
         if (Sentence mistake = mistakeInLine(line, keys, withTabs))
             found.push_back({number, std::move(mistake)});
         else if (auto misaligned = findMisalignedDash(previous, line, number))

@@ -9,7 +9,7 @@
 namespace zk::recording {
 
 using ensemble::ElectionScene;
-using ensemble::isOfElection;
+using ensemble::isElectionEvent;
 using ensemble::Phase;
 using ensemble::SceneServer;
 using jute::PacketType;
@@ -24,7 +24,7 @@ using StepKind = ElectionStep::Kind;
 // progress.
 constexpr Duration kElectionSilence = std::chrono::seconds(1), kHandshakeSilence = std::chrono::seconds(30);
 // A fault counts as the cause of an election that begins this soon after it, or after a timeout.
-constexpr Duration kCauseReach = std::chrono::seconds(5);
+constexpr Duration kCauseWindow = std::chrono::seconds(5);
 // The events of a lab can arrive this late without making the index start again.
 constexpr Duration kLateEvents = std::chrono::seconds(2);
 // The gap between steps leaves room for the step with the first votes, which is inserted later.
@@ -104,7 +104,7 @@ void eraseRoutineEvents(std::vector<Event>& events, Instant until) {
     std::vector<Event> kept;
     std::set<Sid> committed; // These servers have a later commit before the next event that stays.
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
-        if (event->at >= until || isOfElection(*event))
+        if (event->at >= until || isElectionEvent(*event))
             committed.clear();
         else if (!event->is<trace::Committed>() || !committed.insert(event->server).second)
             continue;
@@ -117,9 +117,9 @@ void eraseRoutineEvents(std::vector<Event>& events, Instant until) {
 
 void ElectionNarrator::take(const Event& event, ElectionScene& scene) {
     const auto found = scene.servers.find(event.server);
-    if (found == scene.servers.end() || found->second.inferred || !isOfElection(event))
+    if (found == scene.servers.end() || found->second.inferred || !isElectionEvent(event))
         return scene.take(event);
-    reach(event.at);
+    endIfIdle(event.at);
     const SceneServer before = found->second;
     scene.take(event);
     const SceneServer& server = found->second;
@@ -162,15 +162,15 @@ void ElectionNarrator::take(const Event& event, ElectionScene& scene) {
         last.messages.push_back(messageOf(event));
         return;
     }
-    noteOutlook(event.at, scene);
+    updateOutlook(event.at, scene);
 }
 
 void ElectionNarrator::take(const Link& link, ElectionScene& scene) {
-    reach(link.at);
+    endIfIdle(link.at);
     scene.setLink(link.from, link.to, link.cut, link.at);
     addFault(
         {.kind = link.cut ? StepKind::LinksCut : StepKind::LinksRestored, .from = link.at, .until = link.at});
-    noteOutlook(link.at, scene);
+    updateOutlook(link.at, scene);
 }
 
 void ElectionNarrator::changeState(const Event& event, const SceneServer& before) {
@@ -188,7 +188,7 @@ void ElectionNarrator::changeState(const Event& event, const SceneServer& before
     if (state != ServerState::Looking) return;
 
     // The silence began up to half a tick before the fault, so the timeout seems shorter than it is.
-    const ensemble::Wait& silence = before.patience;
+    const ensemble::TimerInterval& silence = before.silenceTimeout;
     const bool timedOut = silence.from != kNever && event.at - silence.from >= before.silence / 2;
     const ElectionStep looking = stepFor(StepKind::Looking);
     const bool isFirst = !current_;
@@ -222,10 +222,10 @@ void ElectionNarrator::decide(const Event& event, const SceneServer& before, con
         if (link.first == event.server && heard.first == vote.leader) step.messages.push_back(heard.second);
     begin(step, false);
     const bool isFirst = current_->steps.empty() || current_->steps.back().kind < StepKind::FinalWait;
-    if (isFirst && before.lastWait.until <= event.at) {
-        ElectionStep wait = stepOf(StepKind::FinalWait, before.lastWait.from, event.server);
+    if (isFirst && before.finalizeWait.until <= event.at) {
+        ElectionStep wait = stepOf(StepKind::FinalWait, before.finalizeWait.from, event.server);
         wait.until = event.at - kStepGap;
-        wait.length = event.at - before.lastWait.from;
+        wait.length = event.at - before.finalizeWait.from;
         append(wait);
     }
     add(step);
@@ -285,7 +285,7 @@ void ElectionNarrator::begin(const ElectionStep& first, bool timedOut) {
     if (!fault || hasStarted) return;
     // After links are restored, a LOOKING server may not repeat its vote for a long time.
     const bool wasAwaited = fault->kind == StepKind::LinksRestored && first.kind != StepKind::Looking;
-    if (timedOut || wasAwaited || first.from - fault->until <= kCauseReach) append(*fault);
+    if (timedOut || wasAwaited || first.from - fault->until <= kCauseWindow) append(*fault);
 }
 
 // After a decision, the steps follow the fastest server. A slower one joins the step that it catches up with.
@@ -318,19 +318,19 @@ void ElectionNarrator::append(ElectionStep step) {
     current_->steps.push_back(std::move(step));
 }
 
-void ElectionNarrator::noteOutlook(Instant at, const ElectionScene& scene) {
+void ElectionNarrator::updateOutlook(Instant at, const ElectionScene& scene) {
     active_ = at;
     expectsMore_ = false;
     looking_.clear();
     for (const auto& [sid, server] : scene.servers) {
         if (server.state == ServerState::Looking) looking_.insert(sid);
-        expectsMore_ = expectsMore_ || isInTransition(scene, server) || server.patience.from != kNever;
+        expectsMore_ = expectsMore_ || isInTransition(scene, server) || server.silenceTimeout.from != kNever;
     }
     // Servers that are stopped together are often LOOKING for a moment, which is not worth a replay.
     if (current_ && decided_.empty() && scene.running().empty()) current_.reset();
 }
 
-void ElectionNarrator::reach(Instant now) {
+void ElectionNarrator::endIfIdle(Instant now) {
     if (!current_ || now - active_ < (expectsMore_ ? kHandshakeSilence : kElectionSilence)) return;
     ElectionStep step{.kind = StepKind::NoLeader, .from = active_, .until = active_};
     for (const Sid sid : looking_)
@@ -366,7 +366,7 @@ void ElectionIndex::Position::advance(const Source& source, Instant until) {
         narrator.take(source.events[events], scene);
     }
     applyChanges(until);
-    narrator.reach(until);
+    narrator.endIfIdle(until);
     at = until;
 }
 

@@ -97,7 +97,7 @@ class ElectionNarrator {
     void take(const trace::Event& event, ensemble::ElectionScene& scene);
     void take(const Link& link, ensemble::ElectionScene& scene);
     // Ends the current election if nothing has happened in it for too long before `now`.
-    void reach(Instant now);
+    void endIfIdle(Instant now);
     // Removes and returns the elections that have ended.
     std::vector<Election> takeEnded() { return std::exchange(ended_, {}); }
     // Returns the election that is in progress.
@@ -113,7 +113,7 @@ class ElectionNarrator {
     void begin(const ElectionStep& first, bool timedOut);
     void add(const ElectionStep& step);
     void append(ElectionStep step);
-    void noteOutlook(Instant at, const ensemble::ElectionScene& scene);
+    void updateOutlook(Instant at, const ensemble::ElectionScene& scene);
     void end();
 
     std::vector<Election> ended_;

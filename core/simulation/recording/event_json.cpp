@@ -13,7 +13,7 @@ namespace json = boost::json;
 
 namespace {
 
-constexpr std::int64_t kWholeInDouble = std::int64_t(1) << 53;
+constexpr std::int64_t kMaxExactInteger = std::int64_t(1) << 53;
 constexpr std::string_view kHex = "0x";
 
 bool takeHex(std::string_view text, std::int64_t& into) {
@@ -58,7 +58,7 @@ bool takeName(const json::value& value, Enum& into, Enum first, Enum last) {
 } // namespace
 
 json::value toJson(std::int64_t value) {
-    if (value < -kWholeInDouble || value > kWholeInDouble) return json::value(hex(value));
+    if (value < -kMaxExactInteger || value > kMaxExactInteger) return json::value(hex(value));
     return value;
 }
 json::value toJson(Zxid value) {

@@ -21,7 +21,8 @@ using storage::Compression;
 
 namespace {
 
-// The records that a file can contain in addition to the events of common/trace.
+// The records that a file can contain in addition to the events of common/trace. The file stores their
+// names, so they must not be renamed.
 struct LinkCut {
     Sid from = 0, to = 0;
     ZK_FIELDS(LinkCut, from, to);
@@ -52,7 +53,7 @@ struct Server {
     ZK_FIELDS(Server, sid, observer, state, serving, epoch, zxid);
 };
 
-constexpr std::string_view kSign = "vivarium", kRecording = "recording", kGzip = "\x1f\x8b";
+constexpr std::string_view kSignature = "vivarium", kRecording = "recording", kGzip = "\x1f\x8b";
 constexpr std::size_t kPiece = 4 * 1024; // Compressed bytes to decompress at a time.
 constexpr std::size_t kLongestLine = 16 * kMiB, kMostEmptyLines = 1000; // The latter in a row.
 // Limits timestamps, so that sums of them cannot overflow an Instant.
@@ -100,14 +101,14 @@ json::object lineOf(const ServerView& view) {
     return withSeat(std::move(line), view);
 }
 
-json::object head(const Recorded& recorded) {
+json::object headerOf(const Recorded& recorded) {
     json::array servers;
     for (const ServerView& each : recorded.servers)
         servers.push_back(lineOf(each));
     const bool hasLogged = std::ranges::any_of(
         recorded.events, [](const trace::Event& event) { return event.is<trace::Logged>(); });
     const int version = !recorded.members.empty() ? kVersion : hasLogged ? 2 : 1;
-    return {{kSign, kRecording}, {"version", version}, {"servers", std::move(servers)}};
+    return {{kSignature, kRecording}, {"version", version}, {"servers", std::move(servers)}};
 }
 
 // --- Reading ---
@@ -131,7 +132,7 @@ class Parser {
             if (begun_)
                 damaged(Core::tr("the next line is longer than %1 MiB", kLongestLine / kMiB));
             else
-                isNone();
+                refuseUnknownFormat();
         }
         if ((bytes_ += bytes.size()) > kMostBytes && !wrong_) wrong_ = tooLargeError(file_, kMostBytes);
         return !ended_ && !wrong_;
@@ -142,7 +143,7 @@ class Parser {
     Result<Recorded> finish() {
         decoder_.finish(text_);
         if (!text_.empty() && !ended_ && !wrong_) take(text_);
-        if (!wrong_ && !begun_) isNone();
+        if (!wrong_ && !begun_) refuseUnknownFormat();
         if (!wrong_ && !ended_)
             refuse(Core::tr("The recording %1 is truncated: it stops at line %2 without an End record. Copy "
                             "the original file again.",
@@ -160,7 +161,7 @@ class Parser {
 
   private:
     void refuse(const Sentence& why) { wrong_ = Error{Errc::Malformed, why}; }
-    void isNone() {
+    void refuseUnknownFormat() {
         refuse(Core::tr("%1 is not a Vivarium recording. To create a recording, use the classroom or “viv "
                         "ensemble record”.",
                         file_));
@@ -175,7 +176,7 @@ class Parser {
     void take(std::string_view text) {
         ++line_;
         if (text.find_first_not_of(" \t") == std::string_view::npos) {
-            if (++emptyLines_ > kMostEmptyLines) isNone();
+            if (++emptyLines_ > kMostEmptyLines) refuseUnknownFormat();
             return;
         }
         emptyLines_ = 0;
@@ -185,22 +186,22 @@ class Parser {
         const json::value value = json::parse(text, wrong, {}, options);
         const bool isFirst = !std::exchange(begun_, true);
         if (wrong || !value.is_object()) {
-            if (isFirst) return isNone();
+            if (isFirst) return refuseUnknownFormat();
             return damaged(Core::tr("the line is not a JSON object"));
         }
         if (isFirst)
-            takeHead(value.get_object());
+            takeHeader(value.get_object());
         else
             takeLine(value.get_object());
     }
 
-    void takeHead(const json::object& line) {
-        const json::value* const sign = line.if_contains(kSign);
+    void takeHeader(const json::object& line) {
+        const json::value* const sign = line.if_contains(kSignature);
         const json::value* const version = line.if_contains("version");
         std::int32_t number = 0;
         if (sign == nullptr || *sign != json::value(kRecording) || version == nullptr ||
             !fromJson(*version, number))
-            return isNone();
+            return refuseUnknownFormat();
         if (number < 1 || number > kVersion)
             return refuse(Core::tr("The recording %1 has format version %2, but this program supports only "
                                    "versions 1 to %3. Open it with a newer version of Vivarium.",
@@ -217,15 +218,15 @@ class Parser {
 
     // Reads an optional field. Returns false if it is present but invalid.
     template <class T>
-    static bool takeIfThere(const json::object& line, std::string_view name, T& into) {
+    static bool takeOptional(const json::object& line, std::string_view name, T& into) {
         const json::value* const found = line.if_contains(name);
         return found == nullptr || fromJson(*found, into);
     }
     static bool takeSeat(const json::object& line, ensemble::Seat& view) {
         std::int64_t group = 0, silenceMs = 0;
-        if (!takeIfThere(line, "observer", view.observer) || !takeIfThere(line, "weight", view.weight) ||
-            !takeIfThere(line, "group", group) || !takeIfThere(line, "silenceMs", silenceMs) ||
-            !takeIfThere(line, "inferred", view.inferred) || silenceMs < 0 ||
+        if (!takeOptional(line, "observer", view.observer) || !takeOptional(line, "weight", view.weight) ||
+            !takeOptional(line, "group", group) || !takeOptional(line, "silenceMs", silenceMs) ||
+            !takeOptional(line, "inferred", view.inferred) || silenceMs < 0 ||
             silenceMs > std::chrono::duration_cast<std::chrono::milliseconds>(kLongest).count())
             return false;
         if (line.contains("group")) view.group = group;
@@ -358,7 +359,7 @@ std::string write(const Recorded& recorded) {
     for (const Note& note : recorded.notes)
         lines.add(note.at, lines.at(note.at), Noted{note.text});
     lines.add(recorded.end, lines.at(recorded.end), End{});
-    std::string text = json::serialize(head(recorded)) + "\n";
+    std::string text = json::serialize(headerOf(recorded)) + "\n";
     lines.appendTo(text);
     return text;
 }

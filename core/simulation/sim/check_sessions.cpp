@@ -20,12 +20,12 @@ std::string named(int number) {
 class ASessionIsServedInOrder : public Checker {
   public:
     void connected(int number, SessionId session) override {
-        Seen& seen = seen_[number];
+        ClientState& seen = clients_[number];
         if (seen.session != session) seen.write = {};
         seen.session = session;
     }
-    void answered(int number, const Request& request, const Answer& answer) override {
-        Seen& seen = seen_[number];
+    void answered(int number, const Request& request, const Response& answer) override {
+        ClientState& seen = clients_[number];
         if (answer.xid != request.xid)
             wrong(named(number) + " received the response with xid " + std::to_string(answer.xid) +
                   ", but expected xid " + std::to_string(request.xid));
@@ -45,20 +45,20 @@ class ASessionIsServedInOrder : public Checker {
     }
 
   private:
-    struct Seen {
+    struct ClientState {
         SessionId session = 0;
         Zxid write; // The session's last write.
         std::int64_t number = -1;
     };
-    std::map<int, Seen> seen_;
+    std::map<int, ClientState> clients_;
 };
 
 // Checks that a client never sees older state than it has already seen, even after changing servers.
 class ReadsNeverGoBack : public Checker {
   public:
-    void answered(int number, const Request& request, const Answer& answer) override {
+    void answered(int number, const Request& request, const Response& answer) override {
         if (answer.error == ErrorCode::SessionExpired) return;
-        Seen& seen = seen_[number];
+        ClientState& seen = clients_[number];
         if (answer.zxid < seen.zxid)
             wrong(named(number) + " had already seen zxid " + hex(seen.zxid) +
                   ", but a server responded with the older zxid " + hex(answer.zxid));
@@ -72,11 +72,11 @@ class ReadsNeverGoBack : public Checker {
     }
 
   private:
-    struct Seen {
+    struct ClientState {
         Zxid zxid;
         std::map<std::string, Zxid> changed; // The newest mzxid seen for each register.
     };
-    std::map<int, Seen> seen_;
+    std::map<int, ClientState> clients_;
 };
 
 // Checks that a client receives the watch event before it sees the watched znode's new data, or the response
@@ -89,7 +89,7 @@ class AWatchComesBeforeTheReply : public Checker {
         watches.session = session;
     }
     void notified(int number, const std::string& path) override { watches_[number].since.erase(path); }
-    void answered(int number, const Request& request, const Answer& answer) override {
+    void answered(int number, const Request& request, const Response& answer) override {
         if (answer.error != ErrorCode::Ok) return;
         auto& since = watches_[number].since;
         const Zxid changed = request.op == OpCode::GetData   ? answer.changed
@@ -112,7 +112,7 @@ class AWatchComesBeforeTheReply : public Checker {
 
 class NothingIsRefusedWithoutReason : public Checker {
   public:
-    void answered(int number, const Request& request, const Answer& answer) override {
+    void answered(int number, const Request& request, const Response& answer) override {
         if (answer.error == ErrorCode::Ok || answer.error == ErrorCode::SessionExpired) return;
         const bool mayBeMissing =
             request.op == OpCode::Exists || (request.op == OpCode::GetData && !request.own);

@@ -16,7 +16,7 @@ using jute::OpCode;
 // Checks that every acknowledged write is in every server's tree at the end of the run.
 class NothingAcknowledgedIsLost : public Checker {
   public:
-    void answered(int client, const Request& request, const Answer& answer) override {
+    void answered(int client, const Request& request, const Response& answer) override {
         if (answer.error != ErrorCode::Ok) return;
         if (request.op == OpCode::SetData) numbers_[SimClient::registerOf(client)] = request.value;
         if (request.op == OpCode::Create && !request.ephemeral && !made_.insert(answer.path).second)
@@ -49,7 +49,7 @@ class NothingAcknowledgedIsLost : public Checker {
 class EphemeralsLiveAsLongAsTheirSession : public Checker {
   public:
     void connected(int client, SessionId session) override { sessions_[client] = session; }
-    void answered(int client, const Request& request, const Answer& answer) override {
+    void answered(int client, const Request& request, const Response& answer) override {
         const SessionId session = sessions_[client];
         if (request.op == OpCode::CloseSession && answer.error == ErrorCode::Ok) closed_.insert(session);
         if (request.ephemeral && answer.error == ErrorCode::Ok) owners_[answer.path] = session;

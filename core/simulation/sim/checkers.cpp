@@ -69,7 +69,7 @@ void Checkers::connected(int client, SessionId session) {
         checker->connected(client, session);
 }
 
-void Checkers::answered(int client, const Request& request, const Answer& answer) {
+void Checkers::answered(int client, const Request& request, const Response& answer) {
     for (const auto& checker : checkers_)
         checker->answered(client, request, answer);
 }

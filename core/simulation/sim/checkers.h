@@ -4,7 +4,7 @@
 // on purpose, and fails for a promise that no such bug breaks.
 #pragma once
 
-#include "sim/witness.h"
+#include "sim/client_observer.h"
 #include "sim/world.h"
 
 #include <memory>
@@ -17,7 +17,7 @@ namespace zk::sim {
 
 using Violations = std::vector<std::string>;
 
-class Checker : public Witness {
+class Checker : public ClientObserver {
   public:
     virtual void event(const trace::Event& /*event*/, const World& /*world*/) {}
     // A server hands a transaction to its disk. A commit may come before this: a quorum of others was
@@ -44,7 +44,7 @@ struct Promise {
 std::span<const Promise> promises();
 
 // All of them over one run.
-class Checkers : public Witness {
+class Checkers : public ClientObserver {
   public:
     // Listens to what the servers append and do. Their events are handed to event().
     explicit Checkers(World& world);
@@ -55,7 +55,7 @@ class Checkers : public Witness {
     Violations violations() const;
 
     void connected(int client, SessionId session) override;
-    void answered(int client, const Request& request, const Answer& answer) override;
+    void answered(int client, const Request& request, const Response& answer) override;
     void notified(int client, const std::string& path) override;
     void puzzled(int client, const std::string& by) override;
 

@@ -116,7 +116,7 @@ void Network::hangUp(Sid from, std::uint64_t link) {
 }
 
 void Network::sendElection(Sid from, Sid to, std::string payload) {
-    election::Courier& courier = couriers_[{from, to}];
+    election::VoteQueue& courier = couriers_[{from, to}];
     courier.send(std::move(payload));
     if (!canConnect(from, to, trace::Port::Election)) return at(from).electionUndelivered(from, to);
     std::string message = *courier.take();
@@ -127,7 +127,7 @@ void Network::sendElection(Sid from, Sid to, std::string payload) {
 void Network::connectElection(Sid from, Sid to) {
     if (!isUp(from) || !canConnect(from, to, trace::Port::Election)) return;
     at(from).electionConnected(from, to);
-    election::Courier& courier = couriers_.at({from, to});
+    election::VoteQueue& courier = couriers_.at({from, to});
     courier.connected();
     if (auto message = courier.take()) deliverElection(from, to, std::move(*message));
 }

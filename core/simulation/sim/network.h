@@ -7,7 +7,7 @@
 #include "base/ids.h"
 #include "base/rng.h"
 #include "base/sentence.h"
-#include "election/courier.h"
+#include "election/vote_queue.h"
 #include "sim/scheduler.h"
 #include "trace/trace.h"
 
@@ -152,7 +152,7 @@ class Network {
     std::map<std::pair<Sid, std::uint64_t>, std::pair<PipePtr, int>>
         pipes_;                                           // (server, link) -> pipe and which end
     std::map<std::pair<Sid, Sid>, Instant> electionLast_; // messages of a pair keep their order
-    std::map<std::pair<Sid, Sid>, election::Courier> couriers_;
+    std::map<std::pair<Sid, Sid>, election::VoteQueue> couriers_;
     Tamper tamper_, electionTamper_;
     std::map<Sid, NetworkEnds*> players_;
 };

@@ -43,7 +43,7 @@ void RewindableWorld::begin() {
 bool RewindableWorld::stepWorld(Instant limit) {
     if (!world_->scheduler().step(limit)) return false;
     ++events_;
-    look();
+    refreshServers();
     return true;
 }
 
@@ -74,7 +74,7 @@ void RewindableWorld::replayTo(Instant moment) {
             ZK_ASSERT(stepWorld(operation.at));
         if (now() < operation.at) ZK_ASSERT(!stepWorld(operation.at));
         operation.what();
-        look();
+        refreshServers();
     }
     while (stepWorld(moment)) {
     }
@@ -89,7 +89,7 @@ void RewindableWorld::replayTo(Instant moment) {
 void RewindableWorld::perform(std::function<void()> what) {
     what();
     operations_.push_back({events_, now(), std::move(what)});
-    look();
+    refreshServers();
 }
 
 // --- Servers ---
@@ -104,19 +104,19 @@ Sentence RewindableWorld::act(Verb verb, Sid sid) {
     const bool isAtRest = verb == Verb::Wipe || verb == Verb::Advance;
     if (isAtRest && ensemble::isRunning(state)) return Core::tr("Server %1 is running. Stop it first.", sid);
     if (verb == Verb::Advance)
-        if (Sentence taken = ensemble::takenZxid(servers_, sid)) return taken;
-    perform([this, verb, sid] { carryOut(verb, sid); });
+        if (Sentence taken = ensemble::zxidConflict(servers_, sid)) return taken;
+    perform([this, verb, sid] { runCommand(verb, sid); });
     return verb == Verb::Start || isAtRest ? server(sid).problem : Sentence();
 }
 
-void RewindableWorld::carryOut(Verb verb, Sid sid) {
+void RewindableWorld::runCommand(Verb verb, Sid sid) {
     ServerView& view = server(sid);
     const bool runs = world_->isUp(sid);
     const std::size_t faults = world_->faults().size();
     switch (verb) {
     case Verb::Start:
         view.problem = {};
-        view.state = ServerState::Looking; // look() detects a failed start.
+        view.state = ServerState::Looking; // refreshServers() detects a failed start.
         return world_->start(sid);
     case Verb::Stop:
         if (!runs) return;
@@ -128,7 +128,7 @@ void RewindableWorld::carryOut(Verb verb, Sid sid) {
         if (!runs) return;
         world_->crash(sid);
         reportState(sid, ServerState::Crashed, Core::tr("killed"));
-        if (const auto end = world_->workAtRest(sid, server::AtRest::Look)) {
+        if (const auto end = world_->workAtRest(sid, server::AtRest::Inspect)) {
             view.epoch = end->epoch;
             view.zxid = end->zxid;
         }
@@ -192,7 +192,7 @@ ensemble::Timeline::Znodes RewindableWorld::znodes() const {
 }
 
 // Updates the server views. A server that was running and no longer exists has failed on its own.
-void RewindableWorld::look() {
+void RewindableWorld::refreshServers() {
     for (ServerView& view : servers_) {
         const server::Node* const node = world_->node(view.sid);
         const bool serving = node != nullptr && node->serving();

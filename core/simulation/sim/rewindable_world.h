@@ -56,9 +56,9 @@ class RewindableWorld : public ClientSide {
     void replayTo(Instant moment);
     void perform(std::function<void()> what);
     bool stepWorld(Instant limit);
-    void carryOut(ensemble::Verb verb, Sid sid);
+    void runCommand(ensemble::Verb verb, Sid sid);
     void workAtRest(server::AtRest what, Sid sid);
-    void look();
+    void refreshServers();
     void handleEvent(const trace::Event& event);
     void reportState(Sid sid, trace::ServerState state, Sentence why);
     ensemble::ServerView& server(Sid sid) { return servers_[static_cast<std::size_t>(sid - 1)]; }

@@ -107,7 +107,7 @@ void print(Instant at, const std::string& what) {
 // Who uses the ensemble.
 class Users {
   public:
-    Users(World& world, Witness& witness, const RunOptions& options, bool readOnly, Rng& rng) {
+    Users(World& world, ClientObserver& witness, const RunOptions& options, bool readOnly, Rng& rng) {
         for (int number = 0; number < options.clients; ++number)
             clients_.push_back(std::make_unique<SimClient>(
                 world, witness, number, options.clients, rng.fork(),

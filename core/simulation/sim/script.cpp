@@ -11,7 +11,7 @@ constexpr std::chrono::milliseconds kClientSession{4000};
 constexpr std::chrono::seconds kClientTimeout{20}; // How long the client waits for a response.
 
 // Uses constant delays, so that events occur in textbook order. Seeded runs cover random timing.
-WorldOptions regular(int servers, int observers) {
+WorldOptions constantDelayOptions(int servers, int observers) {
     WorldOptions options;
     options.servers = servers;
     options.observers = observers;
@@ -46,7 +46,8 @@ Result<std::string> Script::play(const std::string& command) {
         if (first < 1 || observers < 0 || first + observers > kMostServers)
             return wrong(Core::tr("the number of servers must be from 1 to %1", kMostServers));
         session_.reset();
-        world_ = std::make_unique<World>(regular(static_cast<int>(first), static_cast<int>(observers)));
+        world_ = std::make_unique<World>(
+            constantDelayOptions(static_cast<int>(first), static_cast<int>(observers)));
         world_->onEvent(onEvent_);
         return std::string();
     }

@@ -40,7 +40,7 @@ class SimEnsemble : public ensemble::Group, public ensemble::Forkable, private e
     struct Machine : ensemble::Member {
         Machine(SimEnsemble& of, Sid sid) : Member(sid), owner(of) {}
         void workAtRest(server::AtRest what, Done done) override {
-            if (what == server::AtRest::Look) return owner.post([done = std::move(done)] { done({}); });
+            if (what == server::AtRest::Inspect) return owner.post([done = std::move(done)] { done({}); });
             act(what == server::AtRest::Wipe ? Verb::Wipe : Verb::Advance, std::move(done));
         }
         void cut(const ensemble::Links& links, Done done) override {

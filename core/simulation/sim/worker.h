@@ -11,7 +11,7 @@ namespace zk::sim {
 
 class Worker {
   public:
-    Worker() : thread_([this] { live(); }) {}
+    Worker() : thread_([this] { run(); }) {}
     ~Worker() { finish(); }
 
     // May be called on any thread. Work posted after finish() never runs.
@@ -35,7 +35,7 @@ class Worker {
     }
 
   private:
-    void live() {
+    void run() {
         std::unique_lock lock(mutex_);
         for (;;) {
             posted_.wait(lock, [this] { return finished_ || !work_.empty(); });

@@ -39,7 +39,7 @@ std::int64_t numberIn(std::string_view data) {
     return number;
 }
 
-SimClient::SimClient(World& world, Witness& witness, int number, int clients, Rng rng, bool heavy)
+SimClient::SimClient(World& world, ClientObserver& witness, int number, int clients, Rng rng, bool heavy)
     : world_(world), witness_(witness), number_(number), clients_(clients), rng_(rng),
       path_(registerOf(number)), heavy_(heavy) {}
 
@@ -290,7 +290,7 @@ void SimClient::answered(std::string_view payload) {
         return witness_.puzzled(number_, "an unexpected response: " + jute::describe(header));
     const Request request = std::move(asked_.front());
     asked_.pop_front();
-    Answer answer{header.xid, header.zxid, static_cast<ErrorCode>(header.err), {}, -1, {}};
+    Response answer{header.xid, header.zxid, static_cast<ErrorCode>(header.err), {}, -1, {}};
     if (answer.error == ErrorCode::Ok && request.op == OpCode::Create) answer.path = in.ustring();
     if (answer.error == ErrorCode::Ok && request.op == OpCode::GetData) {
         jute::GetDataResponse data;
@@ -312,7 +312,7 @@ void SimClient::answered(std::string_view payload) {
     }
 }
 
-void SimClient::remember(const Request& request, const Answer& answer) {
+void SimClient::remember(const Request& request, const Response& answer) {
     if (request.path == path_ && request.op == OpCode::Create)
         made_ = answer.error == ErrorCode::Ok || answer.error == ErrorCode::NodeExists;
     if (answer.error != ErrorCode::Ok) return;

@@ -1,4 +1,4 @@
-// Workload: simulated clients that write, read and watch, and tell a Witness how they are served.
+// Workload: simulated clients that write, read and watch, and tell a ClientObserver how they are served.
 //
 // A client owns a znode, its register, which only it writes, with rising numbers; below it stand its other
 // znodes. It sends one to three requests in one piece and thinks once all are answered. It speaks the client
@@ -8,7 +8,7 @@
 // A heavy client sends long pipelines with large values instead, and reads its responses slowly.
 #pragma once
 
-#include "sim/witness.h"
+#include "sim/client_observer.h"
 #include "sim/world.h"
 
 #include <deque>
@@ -28,7 +28,7 @@ class SimClient {
     static constexpr int kHeavyClients = 2;                    // The number of heavy clients in a run.
 
     // One of `clients`, which are numbered from 0: it reads the registers of all.
-    SimClient(World& world, Witness& witness, int number, int clients, Rng rng, bool heavy = false);
+    SimClient(World& world, ClientObserver& witness, int number, int clients, Rng rng, bool heavy = false);
 
     void start() { connect(); }
     // Sends nothing new and closes its connection; its session is left to expire.
@@ -51,7 +51,7 @@ class SimClient {
     void received(std::string_view bytes);
     void handshake(std::string_view payload);
     void answered(std::string_view payload);
-    void remember(const Request& request, const Answer& answer);
+    void remember(const Request& request, const Response& answer);
     // Calls off whatever else was to happen, and lets this happen then.
     void next(Duration delay, void (SimClient::*what)());
 
@@ -68,7 +68,7 @@ class SimClient {
     void create(const std::string& name, jute::CreateMode mode);
 
     World& world_;
-    Witness& witness_;
+    ClientObserver& witness_;
     const int number_, clients_;
     Rng rng_;
     const std::string path_;

@@ -199,11 +199,11 @@ void World::mendDisk(Sid sid) {
     if (std::exchange(at.diskFails, false)) at.disk->goOn();
 }
 
-Result<server::DataEnd> World::workAtRest(Sid sid, server::AtRest what) {
+Result<server::AtRestResult> World::workAtRest(Sid sid, server::AtRest what) {
     Machine& at = machine(sid);
     ZK_ASSERT(!at.node);
     // Opening the store repairs a torn log. A look uses a copy, so that the server's next start does that.
-    const auto copy = what == server::AtRest::Look ? at.disk->survivors() : nullptr;
+    const auto copy = what == server::AtRest::Inspect ? at.disk->survivors() : nullptr;
     return server::workAtRest(copy ? *copy : *at.disk, storeOptions(at.config), at.config, what,
                               scheduler_.wall());
 }

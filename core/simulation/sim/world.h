@@ -109,7 +109,7 @@ class World : public ClientSide, private NetworkEnds {
     // The machines that were spare at first.
     std::set<Sid> spares() const;
     // On the disk of a machine on which no server runs.
-    Result<server::DataEnd> workAtRest(Sid sid, server::AtRest what);
+    Result<server::AtRestResult> workAtRest(Sid sid, server::AtRest what);
     Network& network() { return network_; }
     const Network& network() const { return network_; }
     bool canAddress(Sid from, Sid to, trace::Port port) const override;

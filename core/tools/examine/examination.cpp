@@ -244,7 +244,7 @@ class Walk {
         begin();
         if (options_.identities.empty()) {
             return read(options_.sasl
-                            ? ofLogin(*options_.sasl)
+                            ? loginFinding(*options_.sasl)
                             : skipped(Step::Authentication, Core::tr("this connection has no credentials")));
         }
         authenticate();
@@ -269,7 +269,8 @@ class Walk {
         clock_.cancel();
         Finding made = ofAuthentication(accepted_, status_);
         if (made.outcome != Outcome::Failed) {
-            if (options_.sasl) made.result = Core::tr("%1; %2", ofLogin(*options_.sasl).result, made.result);
+            if (options_.sasl)
+                made.result = Core::tr("%1; %2", loginFinding(*options_.sasl).result, made.result);
             return read(made);
         }
         tell(made);
@@ -299,7 +300,7 @@ class Walk {
     }
 
     void reportLoginFailure(const client::Status& status, ServerMechanism mechanism) {
-        tell(ofLoginFailure(status, options_, mechanism));
+        tell(loginFailureFinding(status, options_, mechanism));
         tell(skipped(Step::Read, Core::tr("the connection is not authenticated")));
         end();
     }

@@ -14,7 +14,7 @@ bool logsInWith(const client::Options& options, SaslLogin::Mechanism mechanism) 
     return options.sasl && options.sasl->login.mechanism == mechanism;
 }
 
-LoginVerdict ofRequiredLogin(const client::Options& options, ServerMechanism mechanism) {
+LoginVerdict requiredLoginVerdict(const client::Options& options, ServerMechanism mechanism) {
     if (options.sasl || mechanism == ServerMechanism::None)
         return {
             Core::tr("the server requires authentication with a scheme other than sasl"),
@@ -34,7 +34,7 @@ LoginVerdict ofRequiredLogin(const client::Options& options, ServerMechanism mec
 }
 
 // The client and the server use different mechanisms.
-std::optional<LoginVerdict> ofOtherMechanism(const client::Options& options, ServerMechanism mechanism) {
+std::optional<LoginVerdict> otherMechanismVerdict(const client::Options& options, ServerMechanism mechanism) {
     if (mechanism == ServerMechanism::Kerberos && logsInWith(options, SaslLogin::Mechanism::Digest))
         return LoginVerdict{
             Core::tr("the server uses Kerberos, but this connection uses DIGEST-MD5"),
@@ -46,7 +46,7 @@ std::optional<LoginVerdict> ofOtherMechanism(const client::Options& options, Ser
     return std::nullopt;
 }
 
-LoginVerdict ofServerWithoutSasl(const client::Options& options) {
+LoginVerdict noSaslVerdict(const client::Options& options) {
     if (logsInWith(options, SaslLogin::Mechanism::Digest))
         return {Core::tr("the server has no SASL, or FIPS mode disables DIGEST-MD5 there"),
                 Core::tr("If the server's JAAS file has a Server section, start the server with "
@@ -59,10 +59,10 @@ LoginVerdict ofServerWithoutSasl(const client::Options& options) {
 
 LoginVerdict verdictOfLogin(const client::Status& status, const client::Options& options,
                             ServerMechanism mechanism) {
-    if (status.authProblem == AuthProblem::Required) return ofRequiredLogin(options, mechanism);
-    if (auto verdict = ofOtherMechanism(options, mechanism)) return std::move(*verdict);
+    if (status.authProblem == AuthProblem::Required) return requiredLoginVerdict(options, mechanism);
+    if (auto verdict = otherMechanismVerdict(options, mechanism)) return std::move(*verdict);
     switch (status.authProblem) {
-    case AuthProblem::ServerWithoutSasl: return ofServerWithoutSasl(options);
+    case AuthProblem::ServerWithoutSasl: return noSaslVerdict(options);
     case AuthProblem::WrongPassword:
         return {Core::tr("the server rejected the user name or the password"),
                 Core::tr("Check both. The Server section of the server's JAAS file must have the option "
@@ -118,7 +118,7 @@ bool dependsOnMechanism(const client::Status& status) {
            status.authProblem == AuthProblem::NoTicket || status.authProblem == AuthProblem::WrongPrincipal;
 }
 
-ensemble::Finding ofLogin(const SaslOptions& options) {
+ensemble::Finding loginFinding(const SaslOptions& options) {
     const SaslLogin& login = options.login;
     const Sentence result = login.mechanism == SaslLogin::Mechanism::Digest
                                 ? Core::tr("logged in as %1 with DIGEST-MD5", login.user)
@@ -128,8 +128,8 @@ ensemble::Finding ofLogin(const SaslOptions& options) {
     return authenticationFinding(ensemble::Finding::Outcome::Fine, {result, {}});
 }
 
-ensemble::Finding ofLoginFailure(const client::Status& status, const client::Options& options,
-                                 ServerMechanism mechanism) {
+ensemble::Finding loginFailureFinding(const client::Status& status, const client::Options& options,
+                                      ServerMechanism mechanism) {
     return authenticationFinding(ensemble::Finding::Outcome::Failed,
                                  verdictOfLogin(status, options, mechanism));
 }

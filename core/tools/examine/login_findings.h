@@ -11,13 +11,13 @@ enum class ServerMechanism { Unknown, None, Digest, Kerberos };
 // Sends the empty token that starts DIGEST-MD5, and derives the mechanism from the reply. A server that uses
 // Kerberos rejects it and closes the connection. `done` is called once, from a callback of the client.
 void askForMechanism(client::Client& client, std::function<void(ServerMechanism)> done);
-// Returns true if ofLoginFailure() can be more specific about this status when it knows the mechanism.
+// Returns true if loginFailureFinding() can be more specific about this status when it knows the mechanism.
 bool dependsOnMechanism(const client::Status& status);
 
 // Returns the finding for a successful login.
-ensemble::Finding ofLogin(const SaslOptions& options);
+ensemble::Finding loginFinding(const SaslOptions& options);
 // Returns the finding for a session whose state is AuthFailed, or whose login has stalled.
-ensemble::Finding ofLoginFailure(const client::Status& status, const client::Options& options,
-                                 ServerMechanism mechanism);
+ensemble::Finding loginFailureFinding(const client::Status& status, const client::Options& options,
+                                      ServerMechanism mechanism);
 
 } // namespace zk::examine

@@ -42,7 +42,7 @@ HistoryPoint historyPointOf(const Member& member, Duration interval) {
     point.states = 1U << static_cast<int>(member.state);
     point.zxid = member.zxid;
     for (std::size_t i = 0; i < kMetrics; ++i)
-        if (const auto& value = member.values[i]; value && std::abs(*value) <= kLargestFigure)
+        if (const auto& value = member.values[i]; value && std::abs(*value) <= kLargestValue)
             point.values[i] = Extremes{*value, *value};
     return point;
 }

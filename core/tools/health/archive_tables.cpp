@@ -68,7 +68,7 @@ HistoryPoint loadedPoint(const SqlStatement& row, int column) {
     column += 3;
     for (auto& value : point.values) {
         const double low = row.real(column), high = row.real(column + 1);
-        if (!row.isNull(column) && std::abs(low) <= kLargestFigure && std::abs(high) <= kLargestFigure)
+        if (!row.isNull(column) && std::abs(low) <= kLargestValue && std::abs(high) <= kLargestValue)
             value = Extremes{low, high};
         column += 2;
     }

@@ -95,7 +95,7 @@ std::string chartAxisLabel(double value, double step) {
     for (const auto& [unit, suffix] : {std::pair(1e9, "G"), std::pair(1e6, "M"), std::pair(1e3, "k")})
         if (value >= unit && value >= 1e4 && std::fmod(step, unit / 10) == 0)
             return plainNumber(value / unit, 1) + suffix;
-    return figureLabel(value);
+    return valueLabel(value);
 }
 
 // Chooses a value axis of two equal, round steps that covers the values.
@@ -156,7 +156,7 @@ Sentence metricTitle(Metric metric) {
     return {};
 }
 
-std::string figureLabel(double value) {
+std::string valueLabel(double value) {
     const double size = std::abs(value);
     std::string text = plainNumber(value, size < 1 ? 2 : size < 100 ? 1 : 0);
     const std::size_t sign = text.starts_with('-') ? 1 : 0;
@@ -166,7 +166,7 @@ std::string figureLabel(double value) {
 }
 
 std::string zxidLabel(Zxid zxid) {
-    return std::to_string(zxid.epoch()) + "\u00b7" + figureLabel(zxid.counter());
+    return std::to_string(zxid.epoch()) + "\u00b7" + valueLabel(zxid.counter());
 }
 
 Chart chartOf(const MetricHistory& history, Metric metric) {
@@ -227,11 +227,11 @@ std::vector<ChartTick> chartTicks(WallTime from, WallTime to, int limit,
         const std::int64_t time = local - offsetMs(local - firstOffset);
         if (time > to.ms) break;
         if (time < from.ms || (!ticks.empty() && time <= ticks.back().time.ms)) continue;
-        using Shows = ChartTick::Shows;
+        using Unit = ChartTick::Unit;
         const bool isDate = local % kChartDayMs == 0 && stepMs >= 3'600'000;
-        ticks.push_back({WallTime{time}, isDate            ? Shows::Date
-                                         : stepMs < 60'000 ? Shows::Seconds
-                                                           : Shows::Minutes});
+        ticks.push_back({WallTime{time}, isDate            ? Unit::Date
+                                         : stepMs < 60'000 ? Unit::Seconds
+                                                           : Unit::Minutes});
     }
     return ticks;
 }

@@ -11,7 +11,7 @@ namespace zk::health {
 // Returns the title of the metric's chart, with its unit.
 Sentence metricTitle(Metric metric);
 // Returns a value as charts and reports show it, such as "0.05", "1.2" or "1,204".
-std::string figureLabel(double value);
+std::string valueLabel(double value);
 // Returns a zxid as its epoch and counter, such as "7·918,402".
 std::string zxidLabel(Zxid zxid);
 
@@ -84,9 +84,9 @@ std::vector<ChartKey> chartKeys(const MetricHistory& history, const std::vector<
 
 // A label on a time axis.
 struct ChartTick {
-    enum class Shows { Seconds, Minutes, Date };
+    enum class Unit { Seconds, Minutes, Date };
     WallTime time;
-    Shows shows = Shows::Minutes;
+    Unit shows = Unit::Minutes;
 };
 // Returns at most `limit` ticks at round local times. `utcOffset` returns the time zone's offset at a time.
 std::vector<ChartTick> chartTicks(WallTime from, WallTime to, int limit,

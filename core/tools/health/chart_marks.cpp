@@ -94,7 +94,7 @@ std::vector<ChartEnd> chartEnds(const MetricHistory& history) {
             history.to.ms - last->time.ms > (history.step + 2 * last->interval).count()) {
             end.status = Core::tr("last seen");
         } else if (lag && lag->low > 0) {
-            end.status = Core::tr("%1 behind", (history.polled ? "≥ " : "") + figureLabel(lag->low));
+            end.status = Core::tr("%1 behind", (history.polled ? "≥ " : "") + valueLabel(lag->low));
             end.isBehind = true;
         } else {
             end.inSync = isInSync(history.members[member], *last);

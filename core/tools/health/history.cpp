@@ -64,7 +64,7 @@ std::string isoUtcTime(WallTime time) {
 
 std::string plainNumber(double value, int decimals) {
     const long long scale = std::llround(std::pow(10.0, decimals));
-    const long long scaled = std::llround(std::fmin(std::abs(value), kLargestFigure) * double(scale));
+    const long long scaled = std::llround(std::fmin(std::abs(value), kLargestValue) * double(scale));
     std::string text = value < 0 && scaled != 0 ? "-" : "";
     text += std::to_string(scaled / scale);
     if (scaled % scale == 0) return text;

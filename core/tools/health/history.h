@@ -87,7 +87,7 @@ std::string stateNames(const HistoryPoint& point);
 std::string isoUtcTime(WallTime time);
 
 // The largest magnitude of a value that is stored or formatted.
-inline constexpr double kLargestFigure = 1e15;
+inline constexpr double kLargestValue = 1e15;
 
 // Returns a number with a decimal point in any locale, without an exponent and without trailing zeros.
 // `decimals` is between 0 and 3.

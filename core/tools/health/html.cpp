@@ -185,7 +185,7 @@ class HtmlReportWriter {
                 htmlStateTone(member.state), "'>", text(htmlStateWord(member.state)),
                 "</b></td><td class='number'>", member.zxid ? zxidLabel(*member.zxid) : unknown, "</td>");
             for (std::size_t i = 1; i < kMetrics; ++i)
-                add("<td class='number'>", member.values[i] ? figureLabel(*member.values[i]) : unknown,
+                add("<td class='number'>", member.values[i] ? valueLabel(*member.values[i]) : unknown,
                     "</td>");
             add("<td>", member.version.empty() ? unknown : htmlEscaped(member.version), "</td></tr>\n");
         }
@@ -242,9 +242,9 @@ class HtmlReportWriter {
              chartTicks(chart.from, chart.to, 4, [this](WallTime) { return input_.utcOffset; })) {
             const std::string time = localTime(tick.time);
             add("<text x='", x(tick.time), "' y='", y(0), "' dy='16' text-anchor='middle'>",
-                tick.shows == ChartTick::Shows::Date
+                tick.shows == ChartTick::Unit::Date
                     ? time.substr(5, 5)
-                    : time.substr(11, tick.shows == ChartTick::Shows::Seconds ? 8 : 5),
+                    : time.substr(11, tick.shows == ChartTick::Unit::Seconds ? 8 : 5),
                 "</text>\n");
         }
         for (const WallTime election : elections)

@@ -80,7 +80,7 @@ constexpr std::size_t kLongestResponseLine = 1024, kLongestResponseWord = 64, kL
 constexpr std::string_view kConnectionCount = "num_alive_connections";
 
 template <std::size_t size>
-std::string_view usualName(std::string_view name, const NameAlias (&aliases)[size]) {
+std::string_view canonicalName(std::string_view name, const NameAlias (&aliases)[size]) {
     for (const auto& [alias, usual] : aliases)
         if (name == alias) return usual;
     return name;
@@ -106,7 +106,7 @@ boost::json::value responseJson(std::string_view text) {
 
 // Returns the name under which the metric is kept, or an empty name if it is not kept.
 std::string_view sampledName(std::string_view name) {
-    name = usualName(name, kMetricAliases);
+    name = canonicalName(name, kMetricAliases);
     return std::binary_search(std::begin(kSampledMetrics), std::end(kSampledMetrics), name)
                ? name
                : std::string_view();
@@ -294,7 +294,7 @@ std::optional<std::int64_t> adminInteger(const boost::json::object& object, std:
 }
 
 // Returns true if the object has the server's mode.
-bool parseAdminFigures(const boost::json::object& object, Sample& sample) {
+bool parseAdminMetrics(const boost::json::object& object, Sample& sample) {
     for (const auto& field : object)
         sampleNumber(sampledName(field.key()), field.value(), sample);
     if (const auto version = adminText(object, "version"); !version.empty()) sampleVersion(version, sample);
@@ -343,11 +343,11 @@ bool parseAdminConnections(const boost::json::object& object, Sample& sample) {
 bool parseAdminObject(Topic topic, const boost::json::object& object, Sample& sample) {
     if (topic == Topic::Settings) return parseAdminSettings(object, sample);
     if (topic == Topic::Clients) return parseAdminConnections(object, sample);
-    const bool hasMode = parseAdminFigures(object, sample);
+    const bool hasMode = parseAdminMetrics(object, sample);
     if (topic == Topic::Metrics) return hasMode;
     if (topic == Topic::Directories) return sample.metrics.contains("datadir_size");
     const boost::json::value* const stats = object.if_contains("server_stats");
-    return stats && stats->is_object() && parseAdminFigures(stats->get_object(), sample);
+    return stats && stats->is_object() && parseAdminMetrics(stats->get_object(), sample);
 }
 
 } // namespace
@@ -408,7 +408,7 @@ ServerSettings parseSettings(std::string_view text) {
         std::string_view line = takeUntil(text, '\n');
         if (line.size() > kLongestResponseLine || line.find('=') == std::string_view::npos) continue;
         const std::string_view key = trimmed(takeUntil(line, '='));
-        settings.emplace(usualName(key, kSettingAliases), trimmed(line));
+        settings.emplace(canonicalName(key, kSettingAliases), trimmed(line));
     }
     return settings;
 }

@@ -73,7 +73,7 @@ std::vector<ConfiguredServer> configuredServers(const ServerSettings& lines) {
     return servers;
 }
 
-void Roster::Sightings::takeIdentity(const Sample& sample, std::optional<Sid> reportedId) {
+void Roster::RecentPolls::takeIdentity(const Sample& sample, std::optional<Sid> reportedId) {
     constexpr int kSharedPolls = 120;
     if (!isServing(sample.state)) {
         id.reset();
@@ -142,7 +142,7 @@ bool Roster::compareZxids(const std::string& key, const Sample& sample) {
     constexpr std::chrono::milliseconds kSameRound{200}; // Within one round, a follower may trail the others.
     if (!sample.zxid) return false;
     if (std::ranges::count(givenAddresses(), key, rosterKey) == 0) {
-        Sightings& own = sightings_[key];
+        RecentPolls& own = sightings_[key];
         own.zxid = sample.zxid;
         own.givenZxid = givenZxid_;
         own.at = sample.at;
@@ -226,13 +226,13 @@ std::vector<Roster::Candidate> Roster::configuredCandidates(std::vector<client::
         else
             distinct.push_back(each);
     }
-    dropStrangers(distinct, probes);
+    dropNonMembers(distinct, probes);
     return distinct;
 }
 
 // Turns the configured addresses that may lead to unrelated servers into probes. If the user gave one of the
 // configured addresses, they mean the same on this machine. Otherwise the servers' zxids must show that.
-void Roster::dropStrangers(std::vector<Candidate>& configured, std::vector<client::Address>& probes) {
+void Roster::dropNonMembers(std::vector<Candidate>& configured, std::vector<client::Address>& probes) {
     bool direct = false, someInStep = false;
     for (const Candidate& server : configured) {
         someInStep = someInStep || server.facts->inStep;

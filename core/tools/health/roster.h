@@ -71,7 +71,7 @@ class Roster {
         bool operator==(const Facts&) const = default;
     };
     // The recent polls of one address.
-    struct Sightings {
+    struct RecentPolls {
         std::optional<Sid> id; // `id` and `followedEpoch` are reset when the server stops serving.
         std::optional<std::int64_t> followedEpoch; // The server was last a follower in this epoch.
         int sharedPolls = 0;                       // The address counts as shared for this many more polls.
@@ -98,7 +98,7 @@ class Roster {
     std::vector<client::Address> givenAddresses() const;
     bool compareZxids(const std::string& key, const Sample& sample);
     Candidate candidate(const client::Address& address);
-    void dropStrangers(std::vector<Candidate>& configured, std::vector<client::Address>& probes);
+    void dropNonMembers(std::vector<Candidate>& configured, std::vector<client::Address>& probes);
     std::vector<Candidate> configuredCandidates(std::vector<client::Address>& probes);
     std::vector<Candidate> givenCandidates(const std::vector<Candidate>& configured,
                                            std::vector<client::Address>& probes);
@@ -111,7 +111,7 @@ class Roster {
     client::Address source_; // The server that reported `servers_`.
     bool fromZnode_ = false;
     std::map<std::string, Facts> facts_; // The keys of both maps are canonical addresses.
-    std::map<std::string, Sightings> sightings_;
+    std::map<std::string, RecentPolls> sightings_;
     std::optional<Zxid> givenZxid_; // The latest zxid from an address that the user gave.
 };
 

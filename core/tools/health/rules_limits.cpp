@@ -23,7 +23,7 @@ struct Margin {
 constexpr Margin kResourceMargin{0.8, 0.8, 0}, kPacketMargin{0.8, 0.25, kWeekSeconds};
 constexpr Margin kZxidMargin{0.95, 0.5, kWeekSeconds}, kSequenceMargin{0.9, 0.5, 4 * kWeekSeconds};
 
-struct Approach {
+struct LimitUsage {
     double value = 0, limit = 0;
     std::optional<double> perSecond;
 
@@ -40,12 +40,12 @@ struct Approach {
 
 // Calls `describe` for the znodes near a limit: those that have a finding, and the closest others.
 template <class Measure, class Describe>
-void forCloseZnodes(const Situation& situation, const Alarm& alarm, const Margin& margin, Measure measure,
-                    Describe describe) {
+void forZnodesNearLimit(const Situation& situation, const Alarm& alarm, const Margin& margin, Measure measure,
+                        Describe describe) {
     constexpr std::size_t kMostFindings = 5;
-    std::vector<std::pair<Approach, const ZnodeTrend*>> close;
+    std::vector<std::pair<LimitUsage, const ZnodeTrend*>> close;
     for (const auto& [path, znode] : situation.znodes)
-        if (const Approach approach = measure(znode);
+        if (const LimitUsage approach = measure(znode);
             approach.isWithin(margin, alarm.active(path) != nullptr))
             close.emplace_back(approach, &znode);
     std::stable_sort(close.begin(), close.end(),
@@ -85,7 +85,7 @@ void checkConnections(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
         if (!each.serves()) alarm.withdraw(subjectOf(each));
         if (!each.serves()) continue;
-        const Approach perHost{static_cast<double>(each.mostConnections), connectionLimitOf(each), {}};
+        const LimitUsage perHost{static_cast<double>(each.mostConnections), connectionLimitOf(each), {}};
         const bool close = perHost.isWithin(kResourceMargin, alarm.active(subjectOf(each)) != nullptr);
         const double rejected = each.sumSince(situation.ago(kPolls), &Reading::rejectedConnections);
         if (!close && rejected < 3) continue;
@@ -113,9 +113,9 @@ void checkConnections(const Situation& situation, Alarm& alarm) {
 void checkDescriptors(const Situation& situation, Alarm& alarm) {
     for (const MemberTrend& each : situation.members) {
         if (!each.serves()) alarm.withdraw(subjectOf(each));
-        const Approach files{each.metric("open_file_descriptor_count").value_or(0),
-                             each.metric("max_file_descriptor_count").value_or(0),
-                             {}};
+        const LimitUsage files{each.metric("open_file_descriptor_count").value_or(0),
+                               each.metric("max_file_descriptor_count").value_or(0),
+                               {}};
         if (!files.isWithin(kResourceMargin, alarm.active(subjectOf(each)) != nullptr)) continue;
         Finding& finding = alarm.raise(
             each, Core::tr("Server %1 is running out of file descriptors", shortName(each.member)),
@@ -170,9 +170,9 @@ void checkValues(const Situation& situation, Alarm& alarm) {
     const auto limit = static_cast<double>(situation.packetLimit);
     const auto measure = [&](const ZnodeTrend& znode) {
         const auto bytes = static_cast<double>(znode.size.valueBytes);
-        return Approach{bytes, limit, relevantRate(znode.valueBytes, bytes, limit)};
+        return LimitUsage{bytes, limit, relevantRate(znode.valueBytes, bytes, limit)};
     };
-    const auto describe = [&](const ZnodeTrend& znode, const Approach& size) -> Finding& {
+    const auto describe = [&](const ZnodeTrend& znode, const LimitUsage& size) -> Finding& {
         const std::string& path = znode.size.path;
         return alarm.raise(path,
                            size.isReached() ? Core::tr("The value of %1 exceeds the packet limit", path)
@@ -183,19 +183,19 @@ void checkValues(const Situation& situation, Alarm& alarm) {
                            Core::tr("It has %1, and the limit is %2 (jute.maxbuffer).", sizeText(size.value),
                                     sizeText(limit)));
     };
-    forCloseZnodes(situation, alarm, kPacketMargin, measure, describe);
+    forZnodesNearLimit(situation, alarm, kPacketMargin, measure, describe);
 }
 
 void checkChildLists(const Situation& situation, Alarm& alarm) {
     const auto limit = static_cast<double>(situation.packetLimit);
     const auto measure = [&](const ZnodeTrend& znode) {
-        Approach size{static_cast<double>(znode.size.listBytes), limit, {}};
+        LimitUsage size{static_cast<double>(znode.size.listBytes), limit, {}};
         if (const auto rate = relevantRate(znode.children, size.value, limit);
             rate && znode.size.children > 0)
             size.perSecond = *rate * size.value / static_cast<double>(znode.size.children);
         return size;
     };
-    const auto describe = [&](const ZnodeTrend& znode, const Approach& size) -> Finding& {
+    const auto describe = [&](const ZnodeTrend& znode, const LimitUsage& size) -> Finding& {
         const std::string& path = znode.size.path;
         Sentence evidence = Core::tr(
             "Listing its %1 {child|children} takes about %2, and the limit is %3 (jute.maxbuffer).",
@@ -210,7 +210,7 @@ void checkChildLists(const Situation& situation, Alarm& alarm) {
                                : Core::tr("The child list of %1 is near the packet limit", path),
                            evidence);
     };
-    forCloseZnodes(situation, alarm, kPacketMargin, measure, describe);
+    forZnodesNearLimit(situation, alarm, kPacketMargin, measure, describe);
 }
 
 // The counter of a standalone server carries into the epoch without harm, and Keeper's zxids have no epoch.
@@ -219,7 +219,7 @@ void checkZxid(const Situation& situation, Alarm& alarm) {
     if (!reference) return alarm.withdraw(kEnsemble);
     const Member& member = reference->member;
     if (!member.zxid || member.state == State::Standalone || member.product == Product::Keeper) return;
-    Approach counter{static_cast<double>(member.zxid->counter()), 0xffff'ffffu, {}};
+    LimitUsage counter{static_cast<double>(member.zxid->counter()), 0xffff'ffffu, {}};
     counter.perSecond = relevantRate(situation.zxidCounter, counter.value, counter.limit);
     if (!counter.isWithin(kZxidMargin, alarm.active(kEnsemble) != nullptr)) return;
     Sentence evidence =
@@ -241,9 +241,9 @@ void checkSequences(const Situation& situation, Alarm& alarm) {
     constexpr double kLimit = 0x7fff'ffff;
     const auto measure = [&](const ZnodeTrend& znode) {
         const auto next = static_cast<double>(znode.size.sequence);
-        return Approach{next, kLimit, relevantRate(znode.sequence, next, kLimit)};
+        return LimitUsage{next, kLimit, relevantRate(znode.sequence, next, kLimit)};
     };
-    const auto describe = [&](const ZnodeTrend& znode, const Approach& next) -> Finding& {
+    const auto describe = [&](const ZnodeTrend& znode, const LimitUsage& next) -> Finding& {
         const std::string& path = znode.size.path;
         Sentence evidence =
             Core::tr("The next number is %1 of %2. Beyond that, sequential names are repeated "
@@ -259,7 +259,7 @@ void checkSequences(const Situation& situation, Alarm& alarm) {
                                : Core::tr("The sequence numbers under %1 are close to overflowing", path),
                            evidence);
     };
-    forCloseZnodes(situation, alarm, kSequenceMargin, measure, describe);
+    forZnodesNearLimit(situation, alarm, kSequenceMargin, measure, describe);
 }
 
 } // namespace zk::health::rules

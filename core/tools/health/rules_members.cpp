@@ -33,7 +33,7 @@ Sentence describeProblem(const Member& member) {
 
 // Returns true if the last two polls showed the same zxid and znode count. The server does not read the two
 // atomically, so they can be compared only while nothing is written.
-bool isAtRest(const MemberTrend& trend) {
+bool isUnchanged(const MemberTrend& trend) {
     if (!trend.serves() || !trend.before(0).continues) return false;
     const Reading &now = trend.before(0), &earlier = trend.before(1);
     return now.zxid && now.znodes && now.zxid == earlier.zxid && now.znodes == earlier.znodes;
@@ -115,7 +115,7 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
         if (!each.serves()) continue;
         const Reading& reading = each.before(0);
         // Different versions have different built-in znodes.
-        const bool comparable = leader && leader != &each && isAtRest(*leader) && isAtRest(each) &&
+        const bool comparable = leader && leader != &each && isUnchanged(*leader) && isUnchanged(each) &&
                                 leader->before(0).zxid == reading.zxid &&
                                 leader->member.product == each.member.product &&
                                 leader->member.version == each.member.version;

@@ -5,13 +5,13 @@
 
 namespace zk::health {
 
-std::vector<SessionInfo> SessionBook::take(const client::Address& member, const Sample& sample,
-                                           bool clientsHidden) {
+std::vector<SessionInfo> SessionTracker::take(const client::Address& member, const Sample& sample,
+                                              bool clientsHidden) {
     ++samples_;
     note(member, sample);
     if (sample.connections)
         for (const ClientConnection& connection : *sample.connections)
-            if (connection.session != 0) see(member, sample, connection);
+            if (connection.session != 0) recordConnection(member, sample, connection);
 
     const bool mayBeHidden =
         clientsHidden || sample.state == State::NotResponding ||
@@ -42,20 +42,20 @@ std::vector<SessionInfo> SessionBook::take(const client::Address& member, const 
     return ended;
 }
 
-void SessionBook::remove(const client::Address& member) {
+void SessionTracker::remove(const client::Address& member) {
     std::erase_if(sources_, [&](const Source& each) { return each.address == member; });
     for (auto& [id, entry] : entries_)
         if (entry.ending == 0 && entry.info.server == member) end(entry);
     dropOldestEnded();
 }
 
-void SessionBook::setMonitorSession(SessionId id) {
+void SessionTracker::setMonitorSession(SessionId id) {
     if (std::exchange(monitor_, id) == id) return;
     if (const auto found = entries_.find(id); found != entries_.end()) found->second.info.isMonitor = true;
     list_.reset();
 }
 
-SessionList SessionBook::list() {
+SessionList SessionTracker::list() {
     if (list_) return list_;
     auto all = std::make_shared<std::vector<SessionInfo>>();
     all->reserve(entries_.size());
@@ -65,7 +65,7 @@ SessionList SessionBook::list() {
     return list_;
 }
 
-void SessionBook::note(const client::Address& member, const Sample& sample) {
+void SessionTracker::note(const client::Address& member, const Sample& sample) {
     const auto found = std::ranges::find(sources_, member, &Source::address);
     (found != sources_.end() ? *found : sources_.emplace_back()) =
         Source{member, isServing(sample.state), sample.connections.has_value()};
@@ -75,8 +75,8 @@ void SessionBook::note(const client::Address& member, const Sample& sample) {
         servingSince_ = sample.at;
 }
 
-void SessionBook::see(const client::Address& member, const Sample& sample,
-                      const ClientConnection& connection) {
+void SessionTracker::recordConnection(const client::Address& member, const Sample& sample,
+                                      const ClientConnection& connection) {
     auto found = entries_.lower_bound(connection.session);
     const bool isNew = found == entries_.end() || found->first != connection.session;
     if (isNew && entries_.size() - ended_.size() >= kOpenKept) return;
@@ -117,7 +117,7 @@ void SessionBook::see(const client::Address& member, const Sample& sample,
     list_.reset();
 }
 
-void SessionBook::end(Entry& entry) {
+void SessionTracker::end(Entry& entry) {
     entry.info.status = SessionInfo::Status::Ended;
     entry.info.requestsPerSecond.reset();
     entry.info.queued = 0;
@@ -126,7 +126,7 @@ void SessionBook::end(Entry& entry) {
     list_.reset();
 }
 
-void SessionBook::dropOldestEnded() {
+void SessionTracker::dropOldestEnded() {
     while (ended_.size() > kEndedKept) {
         entries_.erase(ended_.begin()->second);
         ended_.erase(ended_.begin());

@@ -1,5 +1,5 @@
-// SessionBook joins the client connections that the members report into one list of sessions, and remembers
-// each session's address after the session has ended. It performs no I/O. Use it on one thread.
+// SessionTracker joins the client connections that the members report into one list of sessions, and
+// remembers each session's address after the session has ended. It performs no I/O. Use it on one thread.
 #pragma once
 
 #include "health/sample.h"
@@ -27,7 +27,7 @@ struct SessionInfo {
 // An immutable list that may be shared between threads. It is sorted by session id.
 using SessionList = std::shared_ptr<const std::vector<SessionInfo>>;
 
-class SessionBook {
+class SessionTracker {
   public:
     // The number of ended sessions that are kept in memory. The oldest ones are dropped first.
     static constexpr std::size_t kEndedKept = 10'000;
@@ -65,7 +65,8 @@ class SessionBook {
     };
 
     void note(const client::Address& member, const Sample& sample);
-    void see(const client::Address& member, const Sample& sample, const ClientConnection& connection);
+    void recordConnection(const client::Address& member, const Sample& sample,
+                          const ClientConnection& connection);
     void end(Entry& entry);
     void dropOldestEnded();
 

@@ -90,7 +90,7 @@ struct Situation {
     Series writes, watches;        // Transactions per second, and the watches on all members.
     Trend znodeCount, dataBytes, zxidCounter;
     std::map<std::string, ZnodeTrend> znodes; // The key is the path.
-    mutable SessionBook sessions;             // This is mutable because listing the sessions updates a cache.
+    mutable SessionTracker sessions;          // This is mutable because listing the sessions updates a cache.
 };
 
 } // namespace zk::health::rules

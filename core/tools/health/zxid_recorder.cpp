@@ -170,9 +170,9 @@ void ZxidRecorder::addPhases(MetricHistory& history, const Server& server, Insta
             history.notes.push_back(
                 {recordedTime(from),
                  recordedTime(from),
-                 Core::tr("Server %1 caught up %2 transactions", member.id.value_or(0), figureLabel(missed)),
+                 Core::tr("Server %1 caught up %2 transactions", member.id.value_or(0), valueLabel(missed)),
                  history.members.size() - 1,
-                 {Core::tr("caught up %1 transactions", figureLabel(missed))}});
+                 {Core::tr("caught up %1 transactions", valueLabel(missed))}});
     }
 }
 

@@ -131,15 +131,15 @@ Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, 
     return std::move(run.report);
 }
 
-bool CheckReport::sound() const {
+bool CheckReport::isClean() const {
     return std::ranges::all_of(findings,
                                [](const Finding& each) { return each.severity == Finding::Severity::Note; });
 }
 
 Sentence CheckReport::summary() const {
     if (verdicts.empty())
-        return sound() ? Core::tr("The file is sound.") : Core::tr("The file has problems.");
-    if (sound()) return Core::tr("The directory is sound. A server would start on it with all data.");
+        return isClean() ? Core::tr("The file is sound.") : Core::tr("The file has problems.");
+    if (isClean()) return Core::tr("The directory is sound. A server would start on it with all data.");
     const auto count = [this](Verdict::Outcome outcome) {
         return static_cast<std::size_t>(std::ranges::count(verdicts, outcome, &Verdict::outcome));
     };

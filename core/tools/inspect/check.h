@@ -99,7 +99,7 @@ struct CheckReport {
     bool misplacedFiles = false; // True if logs are in the snapshot directory, or the other way round.
 
     // Returns true if there are no findings other than notes.
-    bool sound() const;
+    bool isClean() const;
     // Returns the result in one sentence.
     Sentence summary() const;
 };

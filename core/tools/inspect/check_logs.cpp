@@ -15,8 +15,8 @@ constexpr std::uint64_t kCheckedLogHeaderBytes = 16, kCheckedRecordPrefixBytes =
 
 // What Apache's FileTxnIterator does at one place in a log.
 struct ApacheReaction {
-    enum class Kind { ReadsOn, SkipsRestOfLog, Fails };
-    Kind kind = Kind::ReadsOn;
+    enum class Kind { Continues, SkipsRestOfLog, Fails };
+    Kind kind = Kind::Continues;
     const char* error = "";
     ServerSet stops = kApacheServers;
 };
@@ -28,7 +28,7 @@ ApacheReaction apacheReactionToHeader(storage::File& file, bool isLastLog) {
     if (header->size() < kCheckedLogHeaderBytes)
         return {Fails, "EOFException", header->empty() && isLastLog ? kApache38Servers : kApacheServers};
     if (!header->starts_with("ZKLG")) return {Fails, "invalid magic number"};
-    return {ReadsOn};
+    return {Continues};
 }
 
 ApacheReaction apacheReactionToRecord(storage::File& file, std::uint64_t offset, std::uint64_t limit) {
@@ -48,7 +48,7 @@ ApacheReaction apacheReactionToRecord(storage::File& file, std::uint64_t offset,
     if (!bytes) return {Fails};
     if (adler32(*bytes) != loadBigEndian<std::uint64_t>(prefix->data())) return {Fails, "CRC check failed"};
     // If the record is valid, a running server has completed it since the directory was opened.
-    return {jute::decodeTxn(*bytes) ? ReadsOn : Fails};
+    return {jute::decodeTxn(*bytes) ? Continues : Fails};
 }
 
 Finding findingOfDamage(const Damage& damage, const DataDirectory& directory) {
@@ -153,7 +153,7 @@ void LogChecker::followApache(std::size_t index) {
             else
                 reaction = apacheReactionToRecord(**file, damage.offset, run_.apacheLimit());
         }
-        if (reaction.kind == ApacheReaction::Kind::ReadsOn) continue;
+        if (reaction.kind == ApacheReaction::Kind::Continues) continue;
         log.apacheEnd = std::clamp(damage.next, log.first, log.end);
         if (reaction.kind == ApacheReaction::Kind::Fails) {
             effects_[place].stops |= reaction.stops;

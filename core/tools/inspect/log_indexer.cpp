@@ -67,7 +67,7 @@ class LogIndexer {
         if (!opened) return opened.error();
         const auto size = (*opened)->size();
         if (!size) return size.error();
-        storage::LogFile log(**opened, file().path, *size, kInspectedLogReading);
+        storage::LogFile log(**opened, file().path, *size, kInspectReadOptions);
         const auto header = log.view(0, storage::kLogHeader);
         if (!header) return header.error();
         if (header->size() < storage::kLogHeader) {
@@ -79,7 +79,7 @@ class LogIndexer {
             list(Damage::Kind::BadHeader, 0, storage::kLogHeader,
                  Core::tr("%1 does not start with the header of a transaction log.", file().path));
         searchBudget_ = 8 * std::min<std::uint64_t>(*size, INT64_MAX / 16) +
-                        4 * std::uint64_t{kInspectedLogReading.largestTxn};
+                        4 * std::uint64_t{kInspectReadOptions.largestTxn};
         return readRecords(log);
     }
 
@@ -222,7 +222,7 @@ class LogIndexer {
     }
 
     Result<bool> isZeroFrom(storage::LogFile& log, std::uint64_t from) {
-        for (std::uint64_t step = kInspectedLogReading.leastWindow; from < log.size(); step = kReportBytes) {
+        for (std::uint64_t step = kInspectReadOptions.leastWindow; from < log.size(); step = kReportBytes) {
             if (auto going = report(from); !going) return going.error();
             if (auto zero = log.isZero(from, from + step); !zero || !*zero) return zero;
             from += step;
@@ -257,14 +257,14 @@ class LogIndexer {
         const auto plausible = [this](std::string_view headers) {
             const char* const txn = headers.data() + storage::kRecordHeader;
             const auto length = loadBigEndian<std::int32_t>(headers.data() + storage::kChecksum);
-            if (length > kInspectedLogReading.largestTxn || searchBudget_ == 0 ||
+            if (length > kInspectReadOptions.largestTxn || searchBudget_ == 0 ||
                 !TxnDecoder::isTxnType(loadBigEndian<std::int32_t>(txn + storage::kTypeInTxn)) ||
                 Zxid(loadBigEndian<std::int64_t>(txn + storage::kZxidInTxn)) <= previous_)
                 return false;
             spend(static_cast<std::uint64_t>(length));
             return true;
         };
-        std::uint64_t step = kInspectedLogReading.leastWindow;
+        std::uint64_t step = kInspectReadOptions.leastWindow;
         for (std::uint64_t from = offset_ + 1; from < log.size() && searchBudget_ > 0; step = kReportBytes) {
             if (auto going = report(from); !going) return going.error();
             const auto found = log.findRecord(from, from + step, plausible);

@@ -17,7 +17,7 @@ bool hasKnownDigest(const jute::Txn& txn) {
 
 // A request that the leader refused is logged as an error, which is not a misfit. The configuration znode
 // does not exist in the snapshots of 3.4.
-bool isMisfit(const tree::OpResult& result) {
+bool isInconsistent(const tree::OpResult& result) {
     return result.err != jute::ErrorCode::Ok && result.type != jute::OpCode::Error &&
            result.type != jute::OpCode::Multi && result.type != jute::OpCode::Reconfig;
 }
@@ -93,7 +93,7 @@ Result<ReplayEvidence> replayLogs(const DataDirectory& directory, tree::DataTree
     const auto take = [&](Position position, const jute::Txn& txn) {
         if (txn.header.zxid > from) {
             const tree::Applied applied = tree.apply(txn, false);
-            if (isMisfit(applied.result) || std::ranges::any_of(applied.parts, isMisfit))
+            if (isInconsistent(applied.result) || std::ranges::any_of(applied.parts, isInconsistent))
                 evidence.lastMisfit = position;
         }
         if (hasKnownDigest(txn)) {

@@ -200,7 +200,7 @@ bool PastTree::hasTtlZnodes() const {
     return false;
 }
 
-Result<acts::Branch> PastTree::branch(const std::string& path, const OnProgress& progress) const {
+Result<acts::Branch> PastTree::subtree(const std::string& path, const OnProgress& progress) const {
     const tree::Znode* const root = tree::isValidPath(path) ? tree_->find(path) : nullptr;
     if (root == nullptr)
         return Error{client::toErrorCode(jute::ErrorCode::NoNode),

@@ -33,7 +33,7 @@ class HighestZxidTaker : public storage::SnapshotTaker {
         }
         if (section_ == Section::Done) return bytes.size() - rest.size();
         pending_.erase(0, pending_.size() - rest.size());
-        if (pending_.size() > static_cast<std::size_t>(kInspectedLogReading.largestTxn))
+        if (pending_.size() > static_cast<std::size_t>(kInspectReadOptions.largestTxn))
             return jute::malformed("DataNode", 0);
         return bytes.size();
     }
@@ -118,7 +118,7 @@ Zxid firstZxidInLog(const std::string& path) {
     const auto size = (*file)->size();
     if (!size) return {};
     const auto record =
-        storage::LogFile(**file, path, *size, kInspectedLogReading).recordAt(storage::kLogHeader);
+        storage::LogFile(**file, path, *size, kInspectReadOptions).recordAt(storage::kLogHeader);
     return record ? record->zxid : Zxid();
 }
 

@@ -128,7 +128,7 @@ Result<void> TxnCursor::enterBlockOf(Position position) {
         if (!file) return file.error();
         const auto size = (*file)->size();
         if (!size) return size.error();
-        log_ = std::make_unique<storage::LogFile>(**file, path, *size, kInspectedLogReading);
+        log_ = std::make_unique<storage::LogFile>(**file, path, *size, kInspectReadOptions);
         file_ = std::move(*file);
     }
     block_ = &block;

@@ -32,7 +32,7 @@ class ChunkedArray {
 };
 
 // Records of up to 256 MiB are read. A greater length counts as damage, so that memory use is bounded.
-inline constexpr storage::LogReading kInspectedLogReading{4096, 256 << 10, 256 << 20};
+inline constexpr storage::LogReadOptions kInspectReadOptions{4096, 256 << 10, 256 << 20};
 
 class TxnIndex {
   public:

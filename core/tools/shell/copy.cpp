@@ -286,7 +286,7 @@ void runCp(const Task& given) {
 void runImport(const Task& task) {
     const std::vector<std::string>& given = task.command.arguments;
     if ((given.size() > 1 && !znodeArgument(task, given[1])) || !mayWriteZnodes(task)) return;
-    readExportFile(task, given[0], [task](formats::BranchFile file) {
+    readExportFile(task, given[0], [task](formats::SubtreeFile file) {
         const std::vector<std::string>& arguments = task.command.arguments;
         const std::string place = acts::commonPlace(file.branch.roots);
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.

@@ -1,5 +1,5 @@
 // create: creates one znode and, with -p, its missing ancestors.
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 #include "shell/print.h"
 #include "shell/task.h"
 #include "tree/path.h"

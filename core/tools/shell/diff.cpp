@@ -118,7 +118,7 @@ void openOperand(const Task& task, const std::string& argument,
     const std::string name = argument.substr(argument.starts_with("file://") ? 7
                                              : argument.starts_with("file:") ? 5
                                                                              : 0);
-    readExportFile(task, name, [name, then](formats::BranchFile file) {
+    readExportFile(task, name, [name, then](formats::SubtreeFile file) {
         const auto source = std::make_shared<const acts::Branch>(std::move(file.branch));
         then({name, {acts::commonPlace(source->roots), nullptr, source}});
     });

@@ -49,7 +49,7 @@ Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::Branc
     Outcome outcome = omissionsOutcome(*source);
     const Outcome::Stream stream = [source, form = requestedForm(task, {}),
                                     oneLine = task.json](const formats::TextSink& print) {
-        formats::writeBranch(*source, form, [&](std::string_view piece) {
+        formats::writeSubtree(*source, form, [&](std::string_view piece) {
             std::string text(piece);
             if (oneLine) std::erase(text, '\n'); // Line breaks within JSON strings are escaped.
             return print(text);
@@ -67,11 +67,11 @@ Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::Branc
 }
 
 Result<std::uint64_t> writeExportFile(const Task& task, const acts::Branch& source, const std::string& file) {
-    if (task.command.has("n")) return formats::writeBranch(source, requestedForm(task, file), {});
+    if (task.command.has("n")) return formats::writeSubtree(source, requestedForm(task, file), {});
     // The file may have appeared while the subtree was being read.
     if (const Sentence problem = outputFileProblem(file, task.command.has("f")))
         return Error{Errc::Malformed, problem};
-    return formats::saveBranchFile(file, source, requestedForm(task, file), task.stopped);
+    return formats::saveSubtreeFile(file, source, requestedForm(task, file), task.stopped);
 }
 
 Result<Outcome> exportToFile(const Task& task, const acts::Branch& source, const std::string& file) {

@@ -162,18 +162,18 @@ Sentence inputFileProblem(const std::string& file, bool console) {
 }
 
 void readExportFile(const Task& task, const std::string& name,
-                    std::function<void(formats::BranchFile)> then) {
+                    std::function<void(formats::SubtreeFile)> then) {
     if (!mayReadFile(task, name)) return;
     offload(
         task,
-        [task, name]() -> formats::BranchFile {
+        [task, name]() -> formats::SubtreeFile {
             const std::string file = pathText(fileArgument(name));
             if (const Sentence problem = inputFileProblem(file, task.environment.console))
                 return {{}, problem};
             if (task.command.spec->verb == Verb::Import) return formats::openFileOrFolder(file, task.stopped);
-            return formats::openBranchFile(file);
+            return formats::openSubtreeFile(file);
         },
-        [task, then = std::move(then)](formats::BranchFile file) {
+        [task, then = std::move(then)](formats::SubtreeFile file) {
             if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
             if (file.problem) return task.fail("File", file.problem);
             then(std::move(file));

@@ -2,7 +2,7 @@
 // Call the functions on the client's thread.
 #pragma once
 
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 #include "shell/task.h"
 
 #include <filesystem>
@@ -70,7 +70,8 @@ class SubtreeRun {
 void readSubtree(const Task& task, const std::string& root, bool recursive,
                  std::function<void(acts::Branch)> then);
 // Reads an export file or, for import, a folder in the background. It fails in the same way as readSubtree().
-void readExportFile(const Task& task, const std::string& name, std::function<void(formats::BranchFile)> then);
+void readExportFile(const Task& task, const std::string& name,
+                    std::function<void(formats::SubtreeFile)> then);
 // Returns the number of ephemeral znodes that were skipped, and a line for each other omission.
 std::string skippedText(const acts::Branch& source);
 

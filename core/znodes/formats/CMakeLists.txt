@@ -1,6 +1,6 @@
 # File and value formats that the console and the command line share.
 zk_module(formats
-  SOURCES branch_file.cpp branch_json.cpp branch_lines.cpp branch_writer.cpp branch_zkui.cpp branch_zoonavigator.cpp
+  SOURCES subtree_file.cpp subtree_json.cpp subtree_lines.cpp subtree_writer.cpp subtree_zkui.cpp subtree_zoonavigator.cpp
           folder_reader.cpp folder_writer.cpp json_merge.cpp json_stream.cpp packing.cpp space_file.cpp znode_text.cpp
   DEPENDS acts storage
   EXTERNAL Boost::json fmt::fmt)

@@ -6,7 +6,7 @@
 // The functions block, keep no state and may be called on any thread.
 #pragma once
 
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 
 namespace zk::formats {
 
@@ -16,8 +16,8 @@ inline constexpr std::string_view kFolderValueFile = "zknode.data";
 inline constexpr std::uint64_t kFolderLimit = std::uint64_t{256} << 20;
 
 // Reads a folder as a subtree without ACLs, whose root is "/" followed by the folder's name. The paths of the
-// omissions are relative to the folder. If `path` is not a folder, the function calls openBranchFile().
-BranchFile openFileOrFolder(const std::string& path, const acts::Stopped& stopped = {});
+// omissions are relative to the folder. If `path` is not a folder, the function calls openSubtreeFile().
+SubtreeFile openFileOrFolder(const std::string& path, const acts::Stopped& stopped = {});
 
 struct FolderOptions {
     bool dryRun = false; // If true, nothing is written, and the report is a prediction.

@@ -3,8 +3,8 @@
 #include "base/join.h"
 #include "base/path.h"
 #include "base/text_file.h"
-#include "formats/branch_entry.h"
 #include "formats/folder.h"
+#include "formats/subtree_entry.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ class FolderReader {
   public:
     explicit FolderReader(acts::Stopped stopped) : stopped_(std::move(stopped)) {}
 
-    BranchFile read(const fs::path& folder) {
+    SubtreeFile read(const fs::path& folder) {
         std::string root = "/" + pathText(folder.filename());
         if (root == "/" || !tree::isValidPath(root)) root = "/folder";
         if (const Sentence problem = addFolder(folder, root))
@@ -106,10 +106,10 @@ class FolderReader {
 
 } // namespace
 
-BranchFile openFileOrFolder(const std::string& path, const acts::Stopped& stopped) {
+SubtreeFile openFileOrFolder(const std::string& path, const acts::Stopped& stopped) {
     std::error_code error; // Opening the path as a file reports the problem.
     fs::path folder = pathOf(path);
-    if (!fs::is_directory(folder, error)) return openBranchFile(path);
+    if (!fs::is_directory(folder, error)) return openSubtreeFile(path);
     if (!folder.has_filename()) folder = folder.parent_path();
     if (folder.filename() == "." || folder.filename() == "..") folder = fs::canonical(folder, error);
     return FolderReader(stopped).read(folder);

@@ -53,7 +53,7 @@ std::vector<Contender> contendersIn(const Names& names, const std::string& path)
 }
 
 // Returns the reason why the clients may not agree with the order of the sequence numbers, if there is one.
-Sentence doubtAbout(const std::vector<Contender>& all) {
+Sentence orderWarning(const std::vector<Contender>& all) {
     const auto overflowed = [](const Contender& each) { return each.number < 0 || each.number == INT32_MAX; };
     const auto foreign = [&](const Contender& each) {
         return each.naming->library != all[0].naming->library;
@@ -124,7 +124,7 @@ std::optional<Summary> summariseLock(Reader& reader, const std::string& path) {
     const std::vector<Contender> all = contendersIn(*names, path);
     if (all.empty() || all.size() * 2 < names->size()) return std::nullopt;
     const LockNaming& naming = *all.front().naming;
-    const Sentence doubt = doubtAbout(all);
+    const Sentence doubt = orderWarning(all);
     const LockLine line = readLockLine(reader, path, all, !doubt.empty());
     const bool distinctive = all.front().name.starts_with("_c_") || naming.marker.starts_with("__");
     if (!distinctive && line.ephemeral == 0 && line.persistent > 0) return std::nullopt;

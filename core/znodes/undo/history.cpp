@@ -34,8 +34,8 @@ std::string encodeChange(const Change& change) {
     std::string bytes;
     jute::Writer out(bytes);
     out.i32(static_cast<std::int32_t>(change.kind));
-    out.i32(static_cast<std::int32_t>(change.stage == Change::Stage::UnderWay ? Change::Stage::Done
-                                                                              : change.stage));
+    out.i32(static_cast<std::int32_t>(change.stage == Change::Stage::InProgress ? Change::Stage::Done
+                                                                                : change.stage));
     out.i64(change.atMs);
     jute::write(out, change.roots);
     out.i64(static_cast<std::int64_t>(change.count));
@@ -70,7 +70,7 @@ std::optional<Change> decodeChange(std::string_view bytes) {
     if (acts::Images images = readStoredImages(in); !images.empty())
         change.before = std::make_shared<acts::Images>(std::move(images));
     if (!in.ok() || change.roots.empty() || kind < 0 || kind > static_cast<int>(Change::Kind::Write) ||
-        stage < 0 || stage > static_cast<int>(Change::Stage::InPart))
+        stage < 0 || stage > static_cast<int>(Change::Stage::Partial))
         return {};
     change.kind = static_cast<Change::Kind>(kind);
     change.stage = static_cast<Change::Stage>(stage);

@@ -13,8 +13,8 @@ namespace zk::undo {
 
 // A Change holds the data needed to undo one edit. The enumerators' values are part of the file format.
 struct Change {
-    enum class Kind { Set, Create, Acl, Delete, PutBack, Quota, Write };
-    enum class Stage { Done, UnderWay, Undone, InPart };
+    enum class Kind { Set, Create, Acl, Delete, Restore, Quota, Write };
+    enum class Stage { Done, InProgress, Undone, Partial };
     // One version of a znode's value or ACL. The czxid distinguishes znodes that had the same path.
     struct Mark {
         Zxid czxid;

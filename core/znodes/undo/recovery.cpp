@@ -60,8 +60,8 @@ Change changeOf(const Operation& operation, acts::Images images) {
 
 } // namespace
 
-void findWhatWasDone(client::Client& client, const Operation& operation, OperationLog::Contents contents,
-                     client::Callback<Change> done) {
+void findAppliedChange(client::Client& client, const Operation& operation, OperationLog::Contents contents,
+                       client::Callback<Change> done) {
     const auto state = std::make_shared<Comparison>();
     state->contents = std::move(contents);
     for (const Image& image : state->contents.wanted)

@@ -9,7 +9,7 @@ namespace zk::undo {
 // Calls `done` with the change that the operation made. Its `before` is null if it changed nothing. A znode
 // that was created or overwritten counts only if it still has the contents that the operation wrote. Runs on
 // the client's thread, and writes nothing. It fails if the connection is lost.
-void findWhatWasDone(client::Client& client, const Operation& operation, OperationLog::Contents contents,
-                     client::Callback<Change> done);
+void findAppliedChange(client::Client& client, const Operation& operation, OperationLog::Contents contents,
+                       client::Callback<Change> done);
 
 } // namespace zk::undo

@@ -21,7 +21,7 @@
 namespace zk::viv {
 
 TEST_F(ServerCommands, CheckPrintsWhatWasUnderstoodAndStartsNothing) {
-    const std::string file = alone("a", "tickTime=1234\nnoKey=1\nssl.keyStore.password=secret\n");
+    const std::string file = standalone("a", "tickTime=1234\nnoKey=1\nssl.keyStore.password=secret\n");
     const Ran checked = runViv({"server", "check", file});
     EXPECT_EQ(checked.status, 0) << checked.err;
     EXPECT_TRUE(has(checked.out, "tickTime=1234\n")) << checked.out;
@@ -32,9 +32,9 @@ TEST_F(ServerCommands, CheckPrintsWhatWasUnderstoodAndStartsNothing) {
     const Ran wrong = runViv({"server", "check", write("wrong.cfg", "tickTime=never\n")});
     EXPECT_EQ(wrong.status, 1);
     EXPECT_TRUE(has(wrong.err, "wrong.cfg:1: ")) << wrong.err;
-    const Ran store =
-        runViv({"server", "check",
-                alone("b", "secureClientPort=1\nssl.clientAuth=none\nssl.keyStore.location=/none.pem\n")});
+    const Ran store = runViv(
+        {"server", "check",
+         standalone("b", "secureClientPort=1\nssl.clientAuth=none\nssl.keyStore.location=/none.pem\n")});
     EXPECT_EQ(store.status, 1);
     EXPECT_TRUE(has(store.err, "/none.pem")) << store.err;
 }
@@ -66,7 +66,7 @@ TEST_F(ServerCommands, TheConfigurationMayBeLeftOut) {
 }
 
 TEST_F(ServerCommands, PropertiesOfTheEnvironmentCount) {
-    const std::string file = alone("a");
+    const std::string file = standalone("a");
     const Variable server("SERVER_JVMFLAGS", "-Xmx1g -Dzookeeper.snapCount=1111 -Dzookeeper.tickTime=1111");
     const Variable both("JVMFLAGS", "-Dzookeeper.snapCount=2222 -Dlog4j.x=y");
     const Ran environment = runViv({"server", "check", file});
@@ -77,7 +77,7 @@ TEST_F(ServerCommands, PropertiesOfTheEnvironmentCount) {
 }
 
 TEST_F(ServerCommands, StatusAndStopWorkWhateverTheJvmOptionsAre) {
-    const std::string file = alone("a");
+    const std::string file = standalone("a");
     for (const char* options :
          {"-Dzookeeper.sessionRequireClientSASLAuth=true", "-Djava.security.auth.login.config=/",
           "-Dzookeeper.secureClientPort=1", "-Dzookeeper.dynamicConfigFile=/none",
@@ -92,7 +92,7 @@ TEST_F(ServerCommands, StatusAndStopWorkWhateverTheJvmOptionsAre) {
 }
 
 TEST_F(ServerCommands, StatusAndStopWorkWhateverHappensToTheConfiguration) {
-    const std::string file = alone("a");
+    const std::string file = standalone("a");
     const std::string dataDir = "dataDir=" + data("a") + "\n",
                       client = "clientPort=" + std::to_string(port) + "\n";
     const std::string valid = dataDir + client + "preAllocSize=64\n";
@@ -127,26 +127,26 @@ TEST_F(ServerCommands, StatusAndStopWorkWhateverHappensToTheConfiguration) {
 
 TEST_F(ServerCommands, AMemberWithoutAListOfServersDoesNotSilentlyRunStandalone) {
     const std::string dynamic = "dynamicConfigFile=" + write("members", "# No servers\n") + "\n";
-    const Ran warned = runViv({"server", "check", alone("a", dynamic)});
+    const Ran warned = runViv({"server", "check", standalone("a", dynamic)});
     EXPECT_EQ(warned.status, 0);
     EXPECT_TRUE(has(warned.err, data("members") + " defines no ensemble")) << warned.err;
     for (const std::string& list : {dynamic, std::string()}) {
-        const Ran refused = start(alone("a", list + "standaloneEnabled=false\n"));
+        const Ran refused = start(standalone("a", list + "standaloneEnabled=false\n"));
         EXPECT_EQ(refused.status, 1);
         EXPECT_TRUE(has(refused.err, "requires at least one server.N line")) << refused.err;
     }
-    EXPECT_FALSE(has(runViv({"server", "check", alone("a")}).err, "standalone"));
+    EXPECT_FALSE(has(runViv({"server", "check", standalone("a")}).err, "standalone"));
     write("a/version-2/currentEpoch", "3");
-    EXPECT_TRUE(has(runViv({"server", "check", alone("a")}).err, "comes from a member of an ensemble"));
+    EXPECT_TRUE(has(runViv({"server", "check", standalone("a")}).err, "comes from a member of an ensemble"));
 }
 
 TEST_F(ServerCommands, AJaasFileIsNeededOnlyToStartAndNoPasswordIsPrinted) {
     const std::string jaas = write("jaas.conf", "Server { org.apache.zookeeper.server.auth.DigestLoginModule "
                                                 "required user_super=\"hush1\"; };");
     const std::string file =
-        alone("a", "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n"
-                   "sessionRequireClientSASLAuth=true\nSASLAuthenticationProvider.superPassword=hush2\n"
-                   "ssl.quorum.keyStore.password=hush3\nssl.quorum.trustStore.password=hush4\n");
+        standalone("a", "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n"
+                        "sessionRequireClientSASLAuth=true\nSASLAuthenticationProvider.superPassword=hush2\n"
+                        "ssl.quorum.keyStore.password=hush3\nssl.quorum.trustStore.password=hush4\n");
     EXPECT_TRUE(has(runViv({"server", "check", file}).err, "pass the file with --jaas"));
     const Ran check = runViv({"server", "check", "--jaas", jaas, file});
     EXPECT_EQ(check.status, 0) << check.err;
@@ -165,7 +165,7 @@ TEST_F(ServerCommands, AJaasFileIsNeededOnlyToStartAndNoPasswordIsPrinted) {
 }
 
 TEST_F(ServerCommands, RestartLeavesAServerRunningThatCouldNotStartAgain) {
-    const std::string file = alone("a");
+    const std::string file = standalone("a");
     ASSERT_EQ(start(file).status, 0);
     const Variable flags("JVMFLAGS", "-Dzookeeper.sessionRequireClientSASLAuth=true");
     const Ran restart = runViv({"server", "restart", file});
@@ -175,7 +175,7 @@ TEST_F(ServerCommands, RestartLeavesAServerRunningThatCouldNotStartAgain) {
 }
 
 TEST_F(ServerCommands, TheShellDoesNotConnectInPlainTextIfTlsWasRequested) {
-    ASSERT_EQ(start(alone("a")).status, 0);
+    ASSERT_EQ(start(standalone("a")).status, 0);
     const std::string server = "127.0.0.1:" + std::to_string(port);
     const auto create = [&](const std::string& flag, const std::string& file) {
         return runViv({"shell", "-server", server, flag, file, "create", "/plain"});
@@ -193,7 +193,7 @@ TEST_F(ServerCommands, TheShellDoesNotConnectInPlainTextIfTlsWasRequested) {
 
 TEST_F(ServerCommands, ListTellsWhoRunsAndForgetsWhoCrashed) {
     EXPECT_TRUE(has(runViv({"server", "list"}).out, "None of your Vivarium servers")) << "none yet";
-    const std::string file = alone("a");
+    const std::string file = standalone("a");
     ASSERT_EQ(start(file).status, 0);
     const int first = port;
     const Ran lab =
@@ -224,7 +224,7 @@ TEST_F(ServerCommands, ListTellsWhoRunsAndForgetsWhoCrashed) {
 TEST_F(ServerCommands, AServerRunsEvenIfItCannotBeListed) {
     fs::create_directories(folder / "home/vivarium");
     std::ofstream(folder / "home/vivarium/running") << "This file prevents the directory from being created.";
-    const Ran ran = start(alone("a"));
+    const Ran ran = start(standalone("a"));
     ASSERT_EQ(ran.status, 0) << ran.err;
     EXPECT_EQ(runViv({"shell", "-server", "127.0.0.1:" + std::to_string(port), "ls", "/"}).out,
               "[zookeeper]\n");
@@ -294,8 +294,8 @@ TEST_F(ServerCommands, AForwardedAddressIsNotBlamedOnMyidAlone) {
 
 TEST_F(ServerCommands, ASharedDataLogDirIsNamed) {
     const std::string shared = "dataLogDir=" + data("logs") + "\n";
-    ASSERT_EQ(start(alone("a", shared)).status, 0);
-    const Ran second = start(alone("b", shared));
+    ASSERT_EQ(start(standalone("a", shared)).status, 0);
+    const Ran second = start(standalone("b", shared));
     EXPECT_TRUE(has(second.err, "Each server needs its own dataLogDir")) << second.err;
 }
 
@@ -316,7 +316,7 @@ TEST_F(ServerCommands, StatusNamesSwappedServerIds) {
 }
 
 TEST_F(ServerCommands, EveryWayToStartPrintsTheWarnings) {
-    const std::string file = alone("a", "maxClientConnections=5\n");
+    const std::string file = standalone("a", "maxClientConnections=5\n");
     const char* const warning = "unknown key maxClientConnections";
     EXPECT_TRUE(has(start(file).err, warning));
     EXPECT_TRUE(has(runViv({"server", "restart", file}).err, warning));
@@ -324,7 +324,7 @@ TEST_F(ServerCommands, EveryWayToStartPrintsTheWarnings) {
 }
 
 TEST_F(ServerCommands, InAContainerAWarningAppearsOnlyInTheLog) {
-    const std::string file = alone("a", "maxClientConnections=5\n");
+    const std::string file = standalone("a", "maxClientConnections=5\n");
     const char* const warning = "unknown key maxClientConnections";
     ASSERT_EQ(start(file).status, 0); // The servers below exit, because this one is running.
     const Variable container("VIV_CONTAINER", "1");
@@ -335,7 +335,7 @@ TEST_F(ServerCommands, InAContainerAWarningAppearsOnlyInTheLog) {
 }
 
 TEST_F(ServerCommands, ADataDirIsForOneServerOnly) {
-    const std::string file = alone("a");
+    const std::string file = standalone("a");
     ASSERT_EQ(start(file).status, 0);
     const std::string copy =
         write("copy.cfg", "dataDir=" + data("a") + "\nclientPort=" + std::to_string(freePort()) + "\n");
@@ -391,7 +391,7 @@ TEST(ShellTells, WhichOtherProgramHasThePort) {
 }
 
 TEST_F(ServerCommands, AChrootThatIsMissingIsNamed) {
-    ASSERT_EQ(start(alone("a")).status, 0);
+    ASSERT_EQ(start(standalone("a")).status, 0);
     const std::string server = "127.0.0.1:" + std::to_string(port);
     const Ran missing = runViv({"shell", "-server", server + "/kafka", "ls", "/"});
     EXPECT_EQ(missing.status, 1);

@@ -50,7 +50,7 @@ class ServerCommands : public testing::Test {
         return (folder / name).string();
     }
     // Configures a standalone server.
-    std::string alone(const std::string& name, const std::string& more = {}) {
+    std::string standalone(const std::string& name, const std::string& more = {}) {
         port = freePort();
         return write(name + ".cfg", "dataDir=" + data(name) + "\nclientPort=" + std::to_string(port) +
                                         "\nclientPortAddress=127.0.0.1\npreAllocSize=64\n" + more);

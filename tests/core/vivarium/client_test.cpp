@@ -10,7 +10,7 @@ namespace vivarium {
 namespace {
 
 using namespace std::chrono_literals;
-constexpr auto kPatience = 60s;
+constexpr auto kTimeout = 60s;
 
 // The code and message of the Error that a call throws.
 template <class Call>
@@ -37,7 +37,7 @@ class Events {
     // Returns the type and path of the next event, such as "created /a".
     std::string next() {
         std::unique_lock lock(mutex_);
-        if (!came_.wait_for(lock, kPatience, [this] { return taken_ < events_.size(); })) return "none came";
+        if (!came_.wait_for(lock, kTimeout, [this] { return taken_ < events_.size(); })) return "none came";
         const Event& event = events_[taken_++];
         static constexpr const char* kNames[] = {"created ", "deleted ", "data ", "children "};
         return kNames[static_cast<int>(event.type)] + event.path;
@@ -172,7 +172,7 @@ TEST_F(ClientTest, AWatcherMayCallTheClient) {
     });
     client.create("/config", "new");
     auto told = read.get_future();
-    ASSERT_EQ(told.wait_for(kPatience), std::future_status::ready);
+    ASSERT_EQ(told.wait_for(kTimeout), std::future_status::ready);
     EXPECT_EQ(told.get(), "new");
 }
 

@@ -96,7 +96,7 @@ void expectInvalid(const Key& key, const std::string& value, const std::string& 
                               !(name == "tickTime" && number == 0);
     if (isStrict(name) && !apacheStarts) {
         EXPECT_EQ(refusal(name, value), report);
-    } else if (protectedBy(name) != Protects::Nothing) {
+    } else if (protectedBy(name) != ProtectedPart::Nothing) {
         EXPECT_EQ(refusal(name, value), report + kUnprotected);
     } else {
         const auto result = parsed(fileWith(name, value)), without = parsed(fileWith("#" + name, value));
@@ -116,7 +116,7 @@ std::string nameOf(const Key& key) {
 }
 
 // Checks that the value is accepted, is written as `line`, and survives a round trip.
-void comesBack(const std::string& name, const std::string& value, const std::string& line) {
+void roundTrips(const std::string& name, const std::string& value, const std::string& line) {
     const auto first = parsed(fileWith(name, value));
     ASSERT_TRUE(first) << first.error().message();
     EXPECT_TRUE(first->warnings.empty()) << first->warnings.front();
@@ -175,7 +175,7 @@ TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
             EXPECT_EQ(row.write(config), std::to_string(value));
             EXPECT_EQ(refusal(name, std::to_string(value)), "");
         }
-        comesBack(name, "2345", name + "=2345");
+        roundTrips(name, "2345", name + "=2345");
         const auto hexadecimal = parsed(fileWith(name, "0x10"));
         EXPECT_EQ(hexadecimal && hexadecimal->warnings.empty(), bounds.digits == Bounds::Digits::Decoded);
     }
@@ -184,7 +184,7 @@ TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
 TEST(Keys, ASwitchAcceptsItsOwnValues) {
     for (const Key& key : rowsOf<Switch>()) {
         // The AdminServer's HTTPS switches depend on other keys. protection_test.cpp checks them.
-        if (isSecurityKey(key) || protectedBy(key.name) == Protects::Admin ||
+        if (isSecurityKey(key) || protectedBy(key.name) == ProtectedPart::Admin ||
             key.name == "admin.portUnification")
             continue;
         const std::string name(key.name);
@@ -197,9 +197,9 @@ TEST(Keys, ASwitchAcceptsItsOwnValues) {
             const std::string line = name + "=" + word;
             const bool isUsual = row.write(ServerConfig()) == word;
             if (name == "observer.syncEnabled")
-                comesBack(name, word, word == "true" ? "" : "syncEnabled=false");
+                roundTrips(name, word, word == "true" ? "" : "syncEnabled=false");
             else
-                comesBack(name, word, isUsual ? "" : line);
+                roundTrips(name, word, isUsual ? "" : line);
         }
         const auto other = parsed(fileWith(name, "17"));
         if (words == Switch::Words::TrueOrFalse) {
@@ -221,17 +221,17 @@ TEST(Keys, TextValuesAreReadRefusedAndWritten) {
         const std::string name = nameOf(key);
         SCOPED_TRACE(name);
         if (const auto* only = std::get_if<Only>(&key.value)) {
-            comesBack(name, std::string(only->value), "");
+            roundTrips(name, std::string(only->value), "");
             expectInvalid(key, "17", ": " + only->otherwise.english());
             continue;
         }
         const auto example = kExamples.find(key.name);
         ASSERT_NE(example, kExamples.end()) << "give this key an example above";
         const auto& [good, bad, written] = example->second;
-        comesBack(name, good, written.value_or(name + "=" + good));
+        roundTrips(name, good, written.value_or(name + "=" + good));
         if (!bad.empty()) {
             const auto result = parsed(fileWith(name, bad));
-            EXPECT_EQ(!result, isStrict(name) || protectedBy(name) != Protects::Nothing) << bad;
+            EXPECT_EQ(!result, isStrict(name) || protectedBy(name) != ProtectedPart::Nothing) << bad;
             const std::string report = result ? result->warnings.at(0).english() : result.error().message();
             EXPECT_TRUE(report.starts_with("zoo.cfg:1: " + name)) << report;
         }

@@ -37,12 +37,13 @@ std::string utf16(const std::string& text, bool marked, bool bigEndian) {
     return out;
 }
 
-const std::string kAlone = "dataDir=/data\nclientPort=2181\n";
+const std::string kStandalone = "dataDir=/data\nclientPort=2181\n";
 const std::string kThree =
-    kAlone + "initLimit=10\nsyncLimit=5\nserver.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n";
+    kStandalone +
+    "initLimit=10\nsyncLimit=5\nserver.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n";
 
 TEST(PlainText, AByteOrderMarkIsNoPartOfTheFirstKey) {
-    const auto result = read("\xEF\xBB\xBFtickTime=3333\r\n" + kAlone);
+    const auto result = read("\xEF\xBB\xBFtickTime=3333\r\n" + kStandalone);
     ASSERT_TRUE(result) << result.error().message();
     EXPECT_EQ(result->config.tickTime.count(), 3333);
     EXPECT_TRUE(result->warnings.empty());
@@ -71,16 +72,17 @@ TEST(PlainText, FullWidthSignsAreNamedWithWhatToWrite) {
     const std::string unknown = "zoo.cfg:3: unknown key tickTime", ignored = ". The setting is ignored";
     const std::string space =
         "the text contains a full-width space (U+3000); remove it or type a normal space";
-    EXPECT_EQ(warning(kAlone + "tickTime＝2000\n"),
+    EXPECT_EQ(warning(kStandalone + "tickTime＝2000\n"),
               unknown + ": ＝ is a full-width character; replace it with =" + ignored);
-    EXPECT_EQ(warning(kAlone + "tickTime：2000\n"),
+    EXPECT_EQ(warning(kStandalone + "tickTime：2000\n"),
               unknown + ": ： is a full-width character; replace it with :" + ignored);
-    EXPECT_EQ(warning(kAlone + "tickTime　= 2000\n"), unknown + "　: " + space + ignored);
-    EXPECT_NE(warning(kAlone + "\u00A0tickTime=2000\n").find("a no-break space (U+00A0)"), std::string::npos);
-    EXPECT_EQ(refusal(kAlone + "tickTime=2000　\n"), "zoo.cfg:3: tickTime=2000　: " + space);
-    EXPECT_EQ(refusal(kAlone + "tickTime=“2000”\n"),
+    EXPECT_EQ(warning(kStandalone + "tickTime　= 2000\n"), unknown + "　: " + space + ignored);
+    EXPECT_NE(warning(kStandalone + "\u00A0tickTime=2000\n").find("a no-break space (U+00A0)"),
+              std::string::npos);
+    EXPECT_EQ(refusal(kStandalone + "tickTime=2000　\n"), "zoo.cfg:3: tickTime=2000　: " + space);
+    EXPECT_EQ(refusal(kStandalone + "tickTime=“2000”\n"),
               "zoo.cfg:3: tickTime=“2000”: “ is a typographic quotation mark; remove it");
-    EXPECT_EQ(refusal(kAlone + "tickTime=\"2000\"\n"),
+    EXPECT_EQ(refusal(kStandalone + "tickTime=\"2000\"\n"),
               "zoo.cfg:3: tickTime=\"2000\": remove the quotation marks around the value");
     EXPECT_EQ(refusal("dataDir＝/data\n"),
               "zoo.cfg:1: unknown key dataDir: ＝ is a full-width character; replace it with =");
@@ -109,7 +111,7 @@ TEST(PlainText, AValueThatIsNotUtf8IsReadAsApacheReadsIt) {
 }
 
 TEST(PlainText, ARemarkBehindAFullWidthSignIsPassedOver) {
-    const auto result = read("＃ 端口：2181\n＃ 目录\n" + kAlone);
+    const auto result = read("＃ 端口：2181\n＃ 目录\n" + kStandalone);
     ASSERT_TRUE(result) << result.error().message();
     ASSERT_EQ(result->warnings.size(), 1U);
     EXPECT_NE(result->warnings[0].english().find("＃ is a full-width character; replace it with #"),
@@ -119,9 +121,9 @@ TEST(PlainText, ARemarkBehindAFullWidthSignIsPassedOver) {
 
 TEST(PlainText, ACommentAfterAValueIsReported) {
     for (const std::string line : {"tickTime=2000 # ms", "server.1=a:2888:3888 (主机名,心跳端口、数据端口)"})
-        EXPECT_TRUE(
-            refusal(kAlone + line + "\n").ends_with(". A comment must be on its own line, starting with #"))
-            << refusal(kAlone + line + "\n");
+        EXPECT_TRUE(refusal(kStandalone + line + "\n")
+                        .ends_with(". A comment must be on its own line, starting with #"))
+            << refusal(kStandalone + line + "\n");
 }
 
 TEST(PlainText, ADirectoryOfThatNameGoesOnWorking) {

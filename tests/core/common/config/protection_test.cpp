@@ -7,11 +7,11 @@
 namespace zk::config {
 namespace {
 
-const std::string kAlone = "dataDir=/data\nclientPort=2181\n";
+const std::string kStandalone = "dataDir=/data\nclientPort=2181\n";
 const std::string kTls =
-    kAlone + "secureClientPort=2281\nssl.keyStore.location=/k\nssl.trustStore.location=/t\n";
+    kStandalone + "secureClientPort=2281\nssl.keyStore.location=/k\nssl.trustStore.location=/t\n";
 const std::string kThree =
-    kAlone + "initLimit=10\nsyncLimit=5\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
+    kStandalone + "initLimit=10\nsyncLimit=5\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
 
 Result<Parsed> parsed(const std::string& text, const Outside& outside = {}) {
     return parse(
@@ -41,25 +41,27 @@ TEST(Protection, AMisspeltRequestIsRefused) {
           "secureClientPort＝2281", "Zookeeper.secureClientPort=2281", "clientportaddress=127.0.0.1",
           "client.portunification=true", "sessionRequireClientSaslAuth=true", "enforce.auth.enable=true",
           "enforce.auth.enabled=yes", "audit.enabled=true"})
-        expectRefused(kAlone, line);
-    EXPECT_NE(
-        parsed(kAlone + "secureclientport=2281\n").error().message().find("did you mean secureClientPort?"),
-        std::string::npos);
+        expectRefused(kStandalone, line);
+    EXPECT_NE(parsed(kStandalone + "secureclientport=2281\n")
+                  .error()
+                  .message()
+                  .find("did you mean secureClientPort?"),
+              std::string::npos);
 }
 
 TEST(Protection, AGeneralRequestForTlsIsRefusedUnlessAPortUsesTls) {
     for (const char* line :
          {"ssl=true", "useSSL=true", "tls.enabled=true", "sslPort=2281", "client.secure=true",
           "zookeeper.ssl.client.enable=true", "tcp_port_secure=9281", "security.protocol=SSL"}) {
-        expectRefused(kAlone, line);
+        expectRefused(kStandalone, line);
         expectWarning(kTls, line);
     }
     expectRefused(kTls, "authentication.enabled=true");
 }
 
 TEST(Protection, ARequestIsRefusedOnlyIfItsPartIsInUse) {
-    const std::string admin = kAlone + "admin.enableServer=true\n";
-    const std::string metrics = kAlone + "metricsProvider.className=PrometheusMetricsProvider\n";
+    const std::string admin = kStandalone + "admin.enableServer=true\n";
+    const std::string metrics = kStandalone + "metricsProvider.className=PrometheusMetricsProvider\n";
     for (const auto& [base, line] : std::initializer_list<std::pair<std::string, std::string>>{
              {kThree, "sslQuorum=yes"},
              {kThree, "sslquorum=true"},
@@ -72,12 +74,13 @@ TEST(Protection, ARequestIsRefusedOnlyIfItsPartIsInUse) {
              {admin, "admin.forcehttps=true"},
              {metrics, "metricsProvider.httpsPort=7001"}}) {
         expectRefused(base, line);
-        expectWarning(kAlone, line);
+        expectWarning(kStandalone, line);
     }
 }
 
 TEST(Protection, HttpsForTheAdminServerNeedsItsStores) {
-    const std::string admin = kAlone + "admin.enableServer=true\n", key = "ssl.quorum.keyStore.location=/k\n";
+    const std::string admin = kStandalone + "admin.enableServer=true\n",
+                      key = "ssl.quorum.keyStore.location=/k\n";
     const std::string stores = key + "ssl.quorum.trustStore.location=/t\n", force = "admin.forceHttps=true\n";
     const std::string need = "admin.needClientAuth=true\n", unified = "admin.portUnification=true\n";
     for (const auto& [lines, advice] : std::initializer_list<std::pair<std::string, std::string>>{
@@ -95,7 +98,7 @@ TEST(Protection, HttpsForTheAdminServerNeedsItsStores) {
     expectWarning(admin + unified + stores, need);
     expectWarning(admin, unified);
     EXPECT_FALSE(parsed(admin + unified).value().config.admin.usesTls());
-    expectWarning(kAlone, force);
+    expectWarning(kStandalone, force);
     const ServerConfig all = parsed(admin + force + unified + need + stores).value().config;
     EXPECT_TRUE(all.admin.forceHttps && all.admin.portUnification && all.admin.needClientAuth);
     EXPECT_EQ(parsed(write(all)).value().config.admin, all.admin);
@@ -120,7 +123,7 @@ TEST(Protection, LinesThatAskForNothingOnlyGiveAWarning) {
                              "secureclientport=", "security.protocol=PLAINTEXT", "＃secureClientPort=2281",
                              ";secureClientPort=2281", "//secureClientPort=2281", "clientportaddress=0.0.0.0",
                              "digestAuthenticationProvider.digestAlg=SHA1"})
-        expectWarning(kAlone, line);
+        expectWarning(kStandalone, line);
     for (const char* line : {"ssl.clientauth=need", "ssl.key.password=a", "ssl.keystore.type=PEM",
                              "ssl.x509.clientCertIdType=SAN", "ssl.keystore.location=/other"})
         expectWarning(kTls, line);
@@ -128,7 +131,7 @@ TEST(Protection, LinesThatAskForNothingOnlyGiveAWarning) {
 }
 
 TEST(Protection, APasswordAfterAFullWidthEqualsSignIsNotKept) {
-    const auto result = parsed(kAlone + "ssl.keyStore.password＝hush\n");
+    const auto result = parsed(kStandalone + "ssl.keyStore.password＝hush\n");
     ASSERT_TRUE(result) << result.error().message();
     EXPECT_EQ(result->warnings.at(0).english().find("hush"), std::string::npos);
     EXPECT_TRUE(result->config.properties.empty());

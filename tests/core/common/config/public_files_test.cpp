@@ -32,7 +32,7 @@ Parsed read(const std::string& name, const std::string& myid = "1") {
     return *result;
 }
 
-bool says(const Parsed& parsed, std::size_t index, const std::string& words) {
+bool contains(const Parsed& parsed, std::size_t index, const std::string& words) {
     return index < parsed.warnings.size() &&
            parsed.warnings[index].english().find(words) != std::string::npos;
 }
@@ -47,7 +47,7 @@ TEST(PublicFiles, TheOfficialImageWithLinesAppended) {
     EXPECT_EQ(config.servers.at(3).quorum, (Endpoint{"zoo3", 2888}));
     EXPECT_TRUE(config.admin.enabled);
     EXPECT_EQ(parsed.warnings.size(), 2U);
-    EXPECT_TRUE(says(parsed, 0, "docker.cfg:15: maxClientCnxns is also set on line 8"));
+    EXPECT_TRUE(contains(parsed, 0, "docker.cfg:15: maxClientCnxns is also set on line 8"));
 }
 
 TEST(PublicFiles, Bitnami) {
@@ -97,7 +97,7 @@ TEST(PublicFiles, ClickHousesOperator) {
     EXPECT_EQ(parsed.config.quorum().weight(1), 10);
     EXPECT_EQ(parsed.config.maxTimeout().count(), 60'000'000);
     EXPECT_EQ(parsed.warnings.size(), 2U);
-    EXPECT_TRUE(says(parsed, 1, "skipACL=true is treated as no"));
+    EXPECT_TRUE(contains(parsed, 1, "skipACL=true is treated as no"));
 }
 
 TEST(PublicFiles, DolphinSchedulersTwoDataDirs) {
@@ -105,7 +105,7 @@ TEST(PublicFiles, DolphinSchedulersTwoDataDirs) {
     EXPECT_EQ(parsed.config.dataDir, "/opt/soft/zookeeper/data");
     EXPECT_EQ(parsed.config.dataLogDir, "/opt/soft/zookeeper/logs");
     EXPECT_EQ(parsed.warnings.size(), 1U);
-    EXPECT_TRUE(says(parsed, 0, "dolphinscheduler.cfg:10: dataDir is also set on line 6"));
+    EXPECT_TRUE(contains(parsed, 0, "dolphinscheduler.cfg:10: dataDir is also set on line 6"));
 }
 
 TEST(PublicFiles, Solr) {
@@ -121,7 +121,7 @@ TEST(PublicFiles, HBasesOneServerRunsAlone) {
     EXPECT_EQ(parsed.config.client, (Endpoint{"", 2181}));
     EXPECT_EQ(parsed.config.maxClientCnxns, 300);
     EXPECT_EQ(parsed.warnings.size(), 1U);
-    EXPECT_TRUE(says(parsed, 0, "so it runs standalone"));
+    EXPECT_TRUE(contains(parsed, 0, "so it runs standalone"));
 }
 
 TEST(PublicFiles, KafkasSampleAndDebians) {

@@ -11,9 +11,9 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-const std::string kAlone = "dataDir=/data\nclientPort=2181\n";
+const std::string kStandalone = "dataDir=/data\nclientPort=2181\n";
 const std::string kThree =
-    kAlone + "initLimit=10\nsyncLimit=5\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
+    kStandalone + "initLimit=10\nsyncLimit=5\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
 const std::string kJaas = "java.security.auth.login.config=/jaas\n";
 const std::string kProvider = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n";
 const std::string kStores = "ssl.quorum.keyStore.location=/k\nssl.quorum.trustStore.location=/t\n";
@@ -150,13 +150,13 @@ TEST(SecurityKeys, EveryKeySetsItsField) {
     EXPECT_EQ(peers.learnerLogin, (SaslLogin{.user = "peer", .password = "hush3"}));
     EXPECT_EQ(peers.servicePrincipal, "zk/_HOST");
     EXPECT_EQ(config.audit, (Audit{true, "/audit", 5, 2, ""}));
-    EXPECT_EQ(accepted(kAlone + "audit.enable=true\n").auditFile(), "/data/zookeeper_audit.log");
+    EXPECT_EQ(accepted(kStandalone + "audit.enable=true\n").auditFile(), "/data/zookeeper_audit.log");
 }
 
 TEST(SecurityKeys, WhatIsWrittenReadsTheSameAndHasNoLogins) {
     for (const std::string& text :
-         {kEveryKey,
-          kAlone + kJaas + kProvider + "sasl.serverconfig=Clients\nsessionRequireClientSASLAuth=true\n"}) {
+         {kEveryKey, kStandalone + kJaas + kProvider +
+                         "sasl.serverconfig=Clients\nsessionRequireClientSASLAuth=true\n"}) {
         const ServerConfig first = accepted(text, kEverySection);
         const std::string written = write(first);
         const ServerConfig second = accepted(written, kEverySection);
@@ -169,31 +169,32 @@ TEST(SecurityKeys, WhatIsWrittenReadsTheSameAndHasNoLogins) {
 }
 
 TEST(SecurityKeys, AnOverriddenPasswordIsNotQuoted) {
-    warned(kAlone + kJaas + kProvider + "SASLAuthenticationProvider.superPassword=hush4\n", "overrides it",
-           kServer,
+    warned(kStandalone + kJaas + kProvider + "SASLAuthenticationProvider.superPassword=hush4\n",
+           "overrides it", kServer,
            {.definitions = {definition("zookeeper.SASLAuthenticationProvider.superPassword=hush5")}});
 }
 
 TEST(SecurityKeys, EnforcementNeedsASchemeThatClientsCanUse) {
     const std::string require = "sessionRequireClientSASLAuth=true\n",
                       enforce = "enforce.auth.enabled=true\n";
-    EXPECT_EQ(accepted(kAlone + kJaas + kProvider + require).sasl.enforcedSchemes, Texts{"sasl"});
-    expectRefused(kAlone + require + kJaas,
+    EXPECT_EQ(accepted(kStandalone + kJaas + kProvider + require).sasl.enforcedSchemes, Texts{"sasl"});
+    expectRefused(kStandalone + require + kJaas,
                   "zoo.cfg:3: sessionRequireClientSASLAuth requires the scheme sasl");
-    expectRefused(kAlone + require + kProvider, "requires a JAAS file with the section Server");
-    expectRefused(kAlone + require + kProvider + kJaas, "the section Server in the JAAS file /jaas",
+    expectRefused(kStandalone + require + kProvider, "requires a JAAS file with the section Server");
+    expectRefused(kStandalone + require + kProvider + kJaas, "the section Server in the JAAS file /jaas",
                   kQuorumServer);
-    expectRefused(kAlone + enforce, "enforce.auth.schemes=sasl");
-    expectRefused(kAlone + enforce + "enforce.auth.schemes=digest, sasl\n" + kProvider,
+    expectRefused(kStandalone + enforce, "enforce.auth.schemes=sasl");
+    expectRefused(kStandalone + enforce + "enforce.auth.schemes=digest, sasl\n" + kProvider,
                   "requires a JAAS file");
-    expectRefused(kAlone + enforce + "enforce.auth.schemes=x509\n", "secureClientPort");
-    expectRefused(kAlone + enforce + "enforce.auth.schemes=world\n", "use sasl, x509, digest or ip");
-    expectRefused(kAlone + enforce +
+    expectRefused(kStandalone + enforce + "enforce.auth.schemes=x509\n", "secureClientPort");
+    expectRefused(kStandalone + enforce + "enforce.auth.schemes=world\n", "use sasl, x509, digest or ip");
+    expectRefused(kStandalone + enforce +
                       "enforce.auth.schemes=digest\nDigestAuthenticationProvider.enabled=false\n",
                   "the scheme digest");
-    warned(kAlone + enforce + "enforce.auth.schemes=ip\n", "admits all clients");
-    EXPECT_EQ(warned(kAlone + "enforce.auth.schemes=digest\n", "no effect").sasl.enforcedSchemes, Texts());
-    const std::string required = kAlone + kJaas + kProvider + require;
+    warned(kStandalone + enforce + "enforce.auth.schemes=ip\n", "admits all clients");
+    EXPECT_EQ(warned(kStandalone + "enforce.auth.schemes=digest\n", "no effect").sasl.enforcedSchemes,
+              Texts());
+    const std::string required = kStandalone + kJaas + kProvider + require;
     EXPECT_EQ(warned(required + enforce + "enforce.auth.schemes=digest\n", "overrides").sasl.enforcedSchemes,
               Texts{"sasl"});
     EXPECT_FALSE(warned(required + "allowSaslFailedClients=true\n", "overrides").sasl.allowFailedClients);
@@ -201,9 +202,10 @@ TEST(SecurityKeys, EnforcementNeedsASchemeThatClientsCanUse) {
 
 TEST(SecurityKeys, RequireClientAuthSchemeEnforcesNothing) {
     const std::string line = "requireClientAuthScheme=sasl\n";
-    EXPECT_EQ(warned(kAlone + kJaas + kProvider + line, "protects nothing").sasl.enforcedSchemes, Texts());
-    expectRefused(kAlone + line, "zoo.cfg:3: requireClientAuthScheme requires a JAAS file");
-    accepted(kAlone + kJaas + kProvider + line + "sessionRequireClientSASLAuth=true\n");
+    EXPECT_EQ(warned(kStandalone + kJaas + kProvider + line, "protects nothing").sasl.enforcedSchemes,
+              Texts());
+    expectRefused(kStandalone + line, "zoo.cfg:3: requireClientAuthScheme requires a JAAS file");
+    accepted(kStandalone + kJaas + kProvider + line + "sessionRequireClientSASLAuth=true\n");
 }
 
 TEST(SecurityKeys, EachQuorumSwitchNeedsThoseBeforeIt) {
@@ -221,7 +223,7 @@ TEST(SecurityKeys, EachQuorumSwitchNeedsThoseBeforeIt) {
     expectRefused(base + enable, "the section QuorumServer", kQuorumLearner);
     expectRefused(base + enable, "QuorumLearner",
                   kQuorumServer + digestSection("QuorumLearner", R"(user_a="hush")"));
-    warned(kAlone + enable, "runs standalone");
+    warned(kStandalone + enable, "runs standalone");
 }
 
 TEST(SecurityKeys, TlsBetweenServersNeedsBothStores) {
@@ -251,36 +253,37 @@ TEST(SecurityKeys, AnUnclearValueOfASwitchIsRefused) {
         EXPECT_EQ(write(accepted(base + "=no\n")), write(accepted(kThree)));
     }
     // Apache ZooKeeper keeps the host here. Removing it would give the user the rights of another name.
-    EXPECT_FALSE(
-        warned(kAlone + "kerberos.removeHostFromPrincipal=TRUE\n", "treated as false").sasl.names.removeHost);
+    EXPECT_FALSE(warned(kStandalone + "kerberos.removeHostFromPrincipal=TRUE\n", "treated as false")
+                     .sasl.names.removeHost);
 }
 
 TEST(SecurityKeys, AnUnusableJaasFileIsRefused) {
-    expectRefused(kAlone + "java.security.auth.login.config=/none\n",
+    expectRefused(kStandalone + "java.security.auth.login.config=/none\n",
                   "zoo.cfg:3: the JAAS file /none does not exist");
-    expectRefused(kAlone + kJaas, "/jaas:1", "Server { a.B required user_ann=\"hush\" }");
-    expectRefused(kAlone + kJaas, "Server", digestSection("Server", R"(username="ann" password="hush")"));
-    expectRefused(kAlone + kJaas + "sasl.serverconfig=Other\n", "requires the section Other");
-    expectRefused(kAlone + kJaas + "fips-mode=true\n", "forbids DIGEST-MD5");
-    expectRefused(kAlone + "security.auth_to_local=RULE\n", "cannot apply this security setting");
-    accepted(kAlone + kJaas + kProvider + "fips-mode=true\n", kerberosSection("Server"));
-    accepted(kAlone + kJaas + kProvider, kServer + "KafkaServer { some.other.Module required; };");
+    expectRefused(kStandalone + kJaas, "/jaas:1", "Server { a.B required user_ann=\"hush\" }");
+    expectRefused(kStandalone + kJaas, "Server",
+                  digestSection("Server", R"(username="ann" password="hush")"));
+    expectRefused(kStandalone + kJaas + "sasl.serverconfig=Other\n", "requires the section Other");
+    expectRefused(kStandalone + kJaas + "fips-mode=true\n", "forbids DIGEST-MD5");
+    expectRefused(kStandalone + "security.auth_to_local=RULE\n", "cannot apply this security setting");
+    accepted(kStandalone + kJaas + kProvider + "fips-mode=true\n", kerberosSection("Server"));
+    accepted(kStandalone + kJaas + kProvider, kServer + "KafkaServer { some.other.Module required; };");
 }
 
 TEST(SecurityKeys, SettingsThatCannotTakeEffectAreReported) {
-    EXPECT_TRUE(warned(kAlone + kJaas, "cannot use the sasl scheme").sasl.login);
-    EXPECT_FALSE(warned(kAlone + kJaas, "has no section Server", kQuorumLearner).sasl.login);
-    warned(kAlone + kProvider, "zoo.cfg:3: clients cannot log in");
-    warned(kAlone + "superUser.7=root\n", "zoo.cfg:3: clients cannot log in");
-    warned(kAlone + "authProvider.1=own.Provider\n", "The setting is ignored");
+    EXPECT_TRUE(warned(kStandalone + kJaas, "cannot use the sasl scheme").sasl.login);
+    EXPECT_FALSE(warned(kStandalone + kJaas, "has no section Server", kQuorumLearner).sasl.login);
+    warned(kStandalone + kProvider, "zoo.cfg:3: clients cannot log in");
+    warned(kStandalone + "superUser.7=root\n", "zoo.cfg:3: clients cannot log in");
+    warned(kStandalone + "authProvider.1=own.Provider\n", "The setting is ignored");
     const ServerConfig config =
-        warned(kAlone + kJaas + kProvider + "SASLAuthenticationProvider.superPassword=hush\n",
+        warned(kStandalone + kJaas + kProvider + "SASLAuthenticationProvider.superPassword=hush\n",
                "does not define user_super", digestSection("Server", R"(user_ann="a")"));
     EXPECT_FALSE(config.sasl.login.value_or(SaslLogin()).users.contains("super"));
 }
 
 TEST(SecurityKeys, TheJaasFileComesFromTheVariablesOfEveryLauncher) {
-    const std::string option = "-Djava.security.auth.login.config=", base = kAlone + kProvider;
+    const std::string option = "-Djava.security.auth.login.config=", base = kStandalone + kProvider;
     for (const char* name :
          {"JVMFLAGS", "SERVER_JVMFLAGS", "JAVA_TOOL_OPTIONS", "KAFKA_OPTS", "EXTRA_ARGS", "JAVA_OPTS"})
         EXPECT_TRUE(accepted(base, kServer, environmentWith({{name, option + "/jaas"}})).sasl.login) << name;
@@ -297,7 +300,8 @@ TEST(SecurityKeys, TheJaasFileComesFromTheVariablesOfEveryLauncher) {
 }
 
 TEST(SecurityKeys, AJaasFileCanReferToSystemProperties) {
-    const std::string base = kAlone + kJaas + kProvider, jaas = kerberosSection("Server", "${conf.dir}/k");
+    const std::string base = kStandalone + kJaas + kProvider,
+                      jaas = kerberosSection("Server", "${conf.dir}/k");
     const std::string options = "-Dconf.dir=/h -Djava.security.krb5.conf=/krb5";
     const ServerConfig config =
         accepted(base, jaas, environmentWith({{"JVMFLAGS", options}, {"KRB5_CONFIG", "/krb5"}}));

@@ -1,4 +1,5 @@
 // Kerberos against a real MIT KDC. Time does not pass in these tests: they edit the times in ticket caches.
+#include "sasl/kerberos.h"
 #include "sasl/library_posix.h"
 #include "sasl/names.h"
 #include "sasl/tickets_linux.h"

@@ -5,7 +5,7 @@
 
 namespace zk::server::testing {
 
-class Noting : public Requests {
+class RecordedRequests : public Requests {
   public:
     void openSession(SessionId, std::int32_t, std::uint64_t connection) override {
         clients->opened(connection, true);
@@ -18,7 +18,7 @@ class Noting : public Requests {
         writes.emplace_back(request.op, origin);
     }
     void sync(const WriteRequest& request, const Origin& origin) override { write(request, origin); }
-    void closeReader(SessionId) override {}
+    void closeReadOnlySession(SessionId) override {}
     std::size_t writeBytes() const override { return 0; }
 
     Clients* clients = nullptr;
@@ -65,7 +65,7 @@ class ClientsTest : public Parts {
     }
 
     using Answers = std::vector<std::pair<std::int32_t, ErrorCode>>;
-    Noting role;
+    RecordedRequests role;
     ClientLink link;
     Clients clients{*common, *history, role, [](std::string_view) { return std::string("word"); }};
 };

@@ -80,7 +80,7 @@ TEST_F(Ordering, TheDiskHasItsNextBatchBeforeTheLastIsAnsweredWhichGoesPieceByPi
     auto& server = world.server();
     ASSERT_EQ(client.create("/a").err, ErrorCode::Ok);
     server.diskHeld = true;
-    const std::size_t count = 2 * kCommitsInATurn - 1;
+    const std::size_t count = 2 * kCommitsPerTurn - 1;
     for (std::size_t index = 0; index < count; ++index)
         client.send(OpCode::SetData, jute::SetDataRequest{"/a", "x", -1});
     world.settle();
@@ -94,7 +94,7 @@ TEST_F(Ordering, TheDiskHasItsNextBatchBeforeTheLastIsAnsweredWhichGoesPieceByPi
     EXPECT_TRUE(ready.again);
     client.read();
     EXPECT_TRUE(client.frames.empty());
-    for (const std::size_t answered : {kCommitsInATurn, count}) {
+    for (const std::size_t answered : {kCommitsPerTurn, count}) {
         const Ready piece = server.node->take();
         EXPECT_TRUE(piece.store.empty());
         EXPECT_EQ(piece.again, answered < count);

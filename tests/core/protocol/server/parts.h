@@ -2,8 +2,8 @@
 #pragma once
 
 #include "driver.h"
-#include "server/authority.h"
 #include "server/history.h"
+#include "server/proposer_state.h"
 
 namespace zk::server::testing {
 
@@ -16,8 +16,8 @@ class Parts : public ::testing::Test {
         common = std::make_unique<Common>(config, 1, trace);
         common->setTime(Instant(std::chrono::seconds(1000)), {1'700'000'000'000});
         history = std::make_unique<TxnHistory>(*common, *recover(*store, config));
-        authority.emplace(history->tree(), common->config, common->now);
-        authority->sessions.open(kSession, 10000, common->now);
+        proposer.emplace(history->tree(), common->config, common->now);
+        proposer->sessions.open(kSession, 10000, common->now);
     }
 
     // Proposes the creation of a znode, as a standalone server does.
@@ -26,13 +26,13 @@ class Parts : public ::testing::Test {
         const std::string body = jute::encode(jute::CreateRequest{path, "", jute::openAcl(), 0});
         const std::vector<jute::Id> nobody;
         history->propose(zxid,
-                         authority->preparer.prepare({kSession, 1, OpCode::Create, body, &nobody, kOwnerSelf},
-                                                     zxid, common->wall, common->now),
+                         proposer->preparer.prepare({kSession, 1, OpCode::Create, body, &nobody, kOwnerSelf},
+                                                    zxid, common->wall, common->now),
                          origin);
         return zxid;
     }
     // Performs all queued disk operations.
-    void workTheDisk() {
+    void runDiskQueue() {
         while (common->store.ready()) {
             std::vector<StoreDuty> duties = common->store.take();
             ASSERT_TRUE(perform(*store, config, duties).result);
@@ -47,7 +47,7 @@ class Parts : public ::testing::Test {
     Recorder trace;
     std::unique_ptr<Common> common;
     std::unique_ptr<TxnHistory> history;
-    std::optional<Authority> authority;
+    std::optional<ProposerState> proposer;
 };
 
 } // namespace zk::server::testing

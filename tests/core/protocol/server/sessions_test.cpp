@@ -1,6 +1,6 @@
 // Sessions: ids and passwords, time-outs, ephemerals, closing, coming back.
 #include "driver.h"
-#include "server/authority.h"
+#include "server/proposer_state.h"
 
 #include <algorithm>
 
@@ -236,7 +236,7 @@ TEST(Orphans, EphemeralsWithoutASessionGoWhenSomebodyDecides) {
     txn.body = jute::CreateTxn{"/lock", "", jute::openAcl(), true, 1};
     (void)tree.apply(txn);
     config::ServerConfig config;
-    Authority authority(tree, config, Instant());
+    ProposerState authority(tree, config, Instant());
     EXPECT_EQ(authority.sessions.takeExpired(Instant() + config.tickTime * 2), std::vector<SessionId>{7});
 }
 

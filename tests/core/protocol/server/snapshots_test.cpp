@@ -14,7 +14,7 @@ class SnapshotsTest : public Parts {
         const TxnHistory::Waiting created = history->takeFirst();
         history->log(created.zxid, created.bytes, true);
         history->apply(created, false);
-        authority->preparer.applied(created.zxid);
+        proposer->preparer.applied(created.zxid);
     }
     std::size_t taken() const { return trace.count<trace::SnapshotTaken>(); }
     Snapshots::Done into(std::vector<std::optional<Zxid>>& told) {
@@ -28,15 +28,15 @@ class SnapshotsTest : public Parts {
 TEST_F(SnapshotsTest, OneBeginsOnceEnoughWasAppliedSinceTheLast) {
     create("/a");
     snapshots.beginIfDue();
-    workTheDisk();
+    runDiskQueue();
     EXPECT_EQ(taken(), 0U);
     for (const char* path : {"/b", "/c", "/d"})
         create(path);
     snapshots.beginIfDue();
-    workTheDisk();
+    runDiskQueue();
     EXPECT_EQ(taken(), 1U);
     snapshots.beginIfDue();
-    workTheDisk();
+    runDiskQueue();
     EXPECT_EQ(taken(), 1U) << "nothing was applied since";
 }
 
@@ -47,7 +47,7 @@ TEST_F(SnapshotsTest, WhoAsksWhileOneIsWrittenGetsTheNext) {
     snapshots.write(into(first));
     create("/later");
     snapshots.write(into(second));
-    workTheDisk();
+    runDiskQueue();
     EXPECT_EQ(first, std::vector{std::optional(before)});
     EXPECT_EQ(second, std::vector{std::optional(history->lastProcessed())});
 }
@@ -58,12 +58,12 @@ TEST_F(SnapshotsTest, WhoWaitsForOneThatIsGivenUpIsToldSo) {
     const std::vector<std::optional<Zxid>> givenUp{std::nullopt};
     snapshots.write(into(first));
     snapshots.write(into(second));
-    snapshots.stopBeginning();
+    snapshots.cancelPending();
     EXPECT_TRUE(first.empty());
     EXPECT_EQ(second, givenUp);
     snapshots.abandon();
     EXPECT_EQ(first, givenUp);
-    workTheDisk();
+    runDiskQueue();
     EXPECT_EQ(taken(), 0U);
 }
 

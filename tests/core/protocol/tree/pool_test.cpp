@@ -60,13 +60,13 @@ TEST(Pool, WhatIsInUseNoLongerGoesBackToTheSystem) {
         blocks.push_back(pool.allocate(200));
     const std::size_t most = pool.size();
     EXPECT_GE(most, 100'000u * 200);
-    EXPECT_LE(most, 100'000u * 200 + 2 * kPages);
+    EXPECT_LE(most, 100'000u * 200 + 2 * kPageBlockBytes);
     void* const kept = blocks[54'321];
     for (void* const block : blocks)
         if (block != kept) pool.release(block, 200);
-    EXPECT_LE(pool.size(), 2 * kPages) << "its own, and one for the next";
+    EXPECT_LE(pool.size(), 2 * kPageBlockBytes) << "its own, and one for the next";
     pool.release(kept, 200);
-    EXPECT_EQ(pool.size(), kPages);
+    EXPECT_EQ(pool.size(), kPageBlockBytes);
     for (int count = 0; count < 100'000; ++count)
         blocks[static_cast<std::size_t>(count)] = pool.allocate(200);
     EXPECT_EQ(pool.size(), most);

@@ -83,7 +83,7 @@ TEST(Control, ALostLinkIsMadeAnewAndTheLabIsNotSaidToHaveEnded) {
     const auto attached = attach(host.port(), "token", kPatience);
     ASSERT_TRUE(attached.has_value()) << attached.error().message();
     ensemble::Ensemble& lab = **attached;
-    Watching watching;
+    EventWatcher watching;
     const auto subscription = lab.subscribe(watching);
     std::promise<std::string> asked;
     lab.act(Verb::Stop, 1, [&](const Sentence& problem) { asked.set_value(problem.english()); });
@@ -231,7 +231,7 @@ TEST(Control, APortServesWhicheverEnsemble) {
     ASSERT_TRUE(server.has_value());
     const auto afar = attach((*server)->port(), "token", kPatience);
     ASSERT_TRUE(afar.has_value()) << afar.error().message();
-    Watching watching;
+    EventWatcher watching;
     const auto events = (*afar)->subscribe(watching), transactions = (*afar)->listenToTransactions(watching);
     ASSERT_EQ(all(**afar, Verb::Start), "");
     ASSERT_TRUE(eventually([&] { return count(**afar, ServerState::Standalone) == 1; }));

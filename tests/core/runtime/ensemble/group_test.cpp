@@ -8,9 +8,9 @@ namespace zk::ensemble {
 namespace {
 
 // Queues the work that members and groups normally do on their own threads, until the test runs it.
-using Later = std::deque<std::function<void()>>;
+using TaskQueue = std::deque<std::function<void()>>;
 
-void runAll(Later& later) {
+void runAll(TaskQueue& later) {
     while (!later.empty()) {
         const auto work = std::move(later.front());
         later.pop_front();
@@ -21,7 +21,7 @@ void runAll(Later& later) {
 // A fake member that logs each request, for example "start 1; ".
 class FakeMember : public Member {
   public:
-    FakeMember(Sid sid, ServerState state, Later& later, std::string& told)
+    FakeMember(Sid sid, ServerState state, TaskQueue& later, std::string& told)
         : Member(sid), later_(later), told_(told), state_(state) {}
     void act(Verb verb, Done done) override {
         const ServerState next = verb == Verb::Stop    ? ServerState::Stopped
@@ -31,10 +31,10 @@ class FakeMember : public Member {
         become(findLabCommand(verb)->name, next, std::move(done));
     }
     void workAtRest(server::AtRest what, Done done) override {
-        if (what == server::AtRest::Look) zxid_ = onDisk;
-        const auto* const name = what == server::AtRest::Look   ? "look"
-                                 : what == server::AtRest::Wipe ? "wipe"
-                                                                : "advance";
+        if (what == server::AtRest::Inspect) zxid_ = onDisk;
+        const auto* const name = what == server::AtRest::Inspect ? "look"
+                                 : what == server::AtRest::Wipe  ? "wipe"
+                                                                 : "advance";
         become(name, state_, std::move(done));
     }
     void cut(const Links& links, Done done) override {
@@ -71,7 +71,7 @@ class FakeMember : public Member {
         });
     }
 
-    Later& later_;
+    TaskQueue& later_;
     std::string& told_;
     ServerState state_;
     Zxid zxid_;
@@ -110,7 +110,7 @@ class FakeGroup : public Group {
         return told;
     }
 
-    Later later;
+    TaskQueue later;
     std::string told;
     std::vector<std::shared_ptr<FakeMember>> all;
 

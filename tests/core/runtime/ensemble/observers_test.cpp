@@ -6,7 +6,7 @@ namespace zk::ensemble {
 namespace {
 
 // Records the notifications that it receives.
-struct Told : Observer {
+struct RecordingObserver : Observer {
     void event(const trace::Event& event) override { text += sentence(event).english() + "; "; }
     void changed() override { text += "changed; "; }
     std::string text;
@@ -18,7 +18,7 @@ trace::Event event(trace::What what) {
 
 TEST(Observers, AreAllToldUntilTheirSubscriptionEnds) {
     Observers observers;
-    Told one, two;
+    RecordingObserver one, two;
     auto first = observers.subscribe(one);
     const auto second = observers.subscribe(two);
     observers.event(event(trace::Serving{1}));
@@ -32,7 +32,7 @@ TEST(Observers, AreAllToldUntilTheirSubscriptionEnds) {
 
 TEST(Observers, HearOfTransactionsIfTheyListen) {
     Observers observers;
-    Told one, two;
+    RecordingObserver one, two;
     const auto first = observers.subscribe(one), second = observers.subscribe(two);
     EXPECT_FALSE(observers.wantTransactions());
     auto listening = observers.listenToTransactions(one);
@@ -48,7 +48,7 @@ TEST(Observers, HearOfTransactionsIfTheyListen) {
 }
 
 TEST(Observers, MayKeepASubscriptionLongerThanTheEnsembleLives) {
-    Told told;
+    RecordingObserver told;
     auto observers = std::make_unique<Observers>();
     auto subscription = observers->subscribe(told);
     observers.reset();

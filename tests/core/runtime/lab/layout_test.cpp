@@ -56,7 +56,7 @@ TEST_F(LayoutTest, AnotherServerTakesTheNextPortsThatAreFree) {
     const auto before = open(3);
     ASSERT_TRUE(before.has_value()) << before.error().message();
     taken = {2891};
-    const auto after = withAnother("/lab", *before, false, isFree);
+    const auto after = withNewServer("/lab", *before, false, isFree);
     ASSERT_TRUE(after.has_value()) << after.error().message();
     EXPECT_EQ(after->back().config.client.port, 2184);
     const config::Server& added = after->front().config.servers.at(4);
@@ -66,10 +66,10 @@ TEST_F(LayoutTest, AnotherServerTakesTheNextPortsThatAreFree) {
 
 TEST_F(LayoutTest, ARowOfFreePortsSkipsWhatIsTakenOrPromised) {
     taken = {2183};
-    EXPECT_EQ(freeRow(isFree, 2181, 2, {}), 2181);
-    EXPECT_EQ(freeRow(isFree, 2181, 3, {}), 2281);
-    EXPECT_EQ(freeRow(isFree, 2181, 3, {2282}), 2381);
-    EXPECT_EQ(freeRow(isFree, 65535, 2, {}), 0);
+    EXPECT_EQ(findFreePortRange(isFree, 2181, 2, {}), 2181);
+    EXPECT_EQ(findFreePortRange(isFree, 2181, 3, {}), 2281);
+    EXPECT_EQ(findFreePortRange(isFree, 2181, 3, {2282}), 2381);
+    EXPECT_EQ(findFreePortRange(isFree, 65535, 2, {}), 0);
 }
 
 class CopiedLab : public LayoutTest {

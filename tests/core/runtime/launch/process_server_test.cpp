@@ -44,7 +44,7 @@ class ProcessLab : public testing::Test {
     }
 
     host::Directory directory;
-    local::Watching watching;
+    local::EventWatcher watching;
     std::shared_ptr<ensemble::Ensemble> lab;
     ensemble::Subscription watched;
 };
@@ -108,7 +108,7 @@ TEST_F(ProcessLab, TellsOfTransactionsWheneverSomebodyBeginsToListen) {
     start(1);
     net::BlockingSession session(local::clientOf(*lab));
     for (int round = 0; round < 2; ++round) {
-        local::Watching listener;
+        local::EventWatcher listener;
         const auto listening = lab->listenToTransactions(listener);
         EXPECT_TRUE(eventually([&] {
             return host::create(session, "/a", "", jute::CreateMode::PersistentSequential) &&

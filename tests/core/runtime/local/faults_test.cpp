@@ -137,7 +137,7 @@ TEST_F(LabFaultsTest, ADelayedLinkHoldsUpAnElection) {
     start(2);
     ASSERT_EQ(all(*lab, Verb::Stop), "");
     ASSERT_EQ(delayLink({1, 2}, ensemble::kLongestFaultDelay), "");
-    Watching watching;
+    EventWatcher watching;
     const auto subscription = lab->subscribe(watching);
     ASSERT_EQ(all(*lab, Verb::Start), "");
     const auto hasVote = [&](Sid receiver, Sid sender) {

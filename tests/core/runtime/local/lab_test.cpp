@@ -14,7 +14,7 @@ TEST(Lab, ThreeServersElectALeaderAndReplicate) {
     auto lab = openLab(options(directory));
     ASSERT_TRUE(lab.has_value()) << lab.error().message();
     ensemble::Ensemble& ensemble = *lab->ensemble;
-    Watching watching;
+    EventWatcher watching;
     const auto subscription = ensemble.subscribe(watching);
     ASSERT_EQ(all(ensemble, Verb::Start), "");
     ASSERT_TRUE(isUp(ensemble, 2)) << watching.record.text();
@@ -66,7 +66,7 @@ TEST(Lab, ServesOnAfterItsLeaderCrashesAndTakesItBack) {
     Directory directory;
     auto lab = openLab(options(directory));
     ensemble::Ensemble& ensemble = *lab->ensemble;
-    Watching watching;
+    EventWatcher watching;
     const auto subscription = ensemble.subscribe(watching);
     ASSERT_EQ(all(ensemble, Verb::Start), "");
     ASSERT_TRUE(isUp(ensemble, 2)) << watching.record.text();
@@ -89,7 +89,7 @@ TEST(Lab, APausedLeaderIsReplacedAndFollowsWhenItWakes) {
     Directory directory;
     auto lab = openLab(options(directory));
     ensemble::Ensemble& ensemble = *lab->ensemble;
-    Watching watching;
+    EventWatcher watching;
     const auto subscription = ensemble.subscribe(watching);
     ASSERT_EQ(all(ensemble, Verb::Start), "");
     ASSERT_TRUE(isUp(ensemble, 2)) << watching.record.text();
@@ -308,7 +308,7 @@ TEST(Lab, AnotherOpenerAttachesAndSeesTheSame) {
     ensemble::Ensemble& remote = *second->ensemble;
     EXPECT_EQ(remote.view().connectString, lab->ensemble->view().connectString);
 
-    Watching watching;
+    EventWatcher watching;
     const auto subscription = remote.subscribe(watching);
     ASSERT_EQ(all(remote, Verb::Start), "");
     ASSERT_TRUE(isUp(remote, 2)) << watching.record.text();
@@ -350,7 +350,7 @@ TEST(Lab, ASavedLabTruncatesADivergedLogAndReportsItsEntries) {
     const auto lab = openLab(options(directory));
     ASSERT_TRUE(lab.has_value()) << lab.error().message();
     ensemble::Ensemble& ensemble = *lab->ensemble;
-    Watching watching;
+    EventWatcher watching;
     const auto events = ensemble.subscribe(watching), transactions = ensemble.listenToTransactions(watching);
     ASSERT_EQ(all(ensemble, Verb::Start), ""); // All three must end with the same log.
     ASSERT_TRUE(isUp(ensemble, 2));

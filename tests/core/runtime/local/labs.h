@@ -83,7 +83,7 @@ inline bool createSoon(BlockingSession& session, const std::string& path, const 
     });
 }
 
-class Watching : public ensemble::Observer {
+class EventWatcher : public ensemble::Observer {
   public:
     void event(const trace::Event& event) override { record.event(event); }
     void changed() override { ++changes; }
@@ -110,7 +110,7 @@ inline void expectResizingWithoutRestarts(ensemble::Ensemble& ensemble) {
         ASSERT_TRUE(createSoon(*sessions.back(), "/before", ""));
     }
     *interruptions = 0;
-    Watching watching;
+    EventWatcher watching;
     const ensemble::Subscription subscription = ensemble.subscribe(watching);
     const auto change = [&](const std::function<void(std::function<void(Sentence)>)>& request) {
         EXPECT_EQ(outcome(request), "") << watching.record.text();

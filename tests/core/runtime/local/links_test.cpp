@@ -16,7 +16,7 @@ bool serves(const ensemble::Ensemble& ensemble, Sid sid) {
 }
 
 // A cut is applied at the server that opened the connection, which can be either end of the link.
-void loseAndTakeBack(ensemble::Ensemble& ensemble, const Watching& watching, bool leaderIsDeaf) {
+void loseAndRecover(ensemble::Ensemble& ensemble, const EventWatcher& watching, bool leaderIsDeaf) {
     const Sid first = leader(ensemble);
     Sid other = first == 1 ? 2 : 1;
     const ensemble::Link cut = leaderIsDeaf ? ensemble::Link{other, first} : ensemble::Link{first, other};
@@ -33,12 +33,12 @@ TEST(Links, AServerThatDoesNotHearItsLeaderServesAgainOnceItDoes) {
     Directory directory;
     auto lab = openLab(options(directory));
     ensemble::Ensemble& ensemble = *lab->ensemble;
-    Watching watching;
+    EventWatcher watching;
     const auto subscription = ensemble.subscribe(watching);
     ASSERT_EQ(all(ensemble, Verb::Start), "");
     ASSERT_TRUE(isUp(ensemble, 2)) << watching.record.text();
-    loseAndTakeBack(ensemble, watching, false);
-    loseAndTakeBack(ensemble, watching, true);
+    loseAndRecover(ensemble, watching, false);
+    loseAndRecover(ensemble, watching, true);
 }
 
 TEST(Links, StayCutWhenAServerStartsAnewAlsoFromAnotherProcess) {

@@ -33,7 +33,7 @@ class Writer {
         return acknowledged_;
     }
     // Returns true once more writes have succeeded.
-    bool goesOn() {
+    bool makesProgress() {
         const int before = count_;
         return eventually([&] { return count_ > before + 1; });
     }
@@ -78,11 +78,11 @@ void growAndShrink(ensemble::Ensemble& ensemble, ensemble::Ensemble& asked) {
     ASSERT_EQ(all(ensemble, Verb::Start), "");
     ASSERT_TRUE(isUp(ensemble, 2));
     Writer writer(clientOf(ensemble));
-    ASSERT_TRUE(writer.goesOn());
+    ASSERT_TRUE(writer.makesProgress());
     for (const int followers : {3, 4}) {
         ASSERT_EQ(add(asked), "");
         ASSERT_TRUE(isUp(ensemble, followers));
-        EXPECT_TRUE(writer.goesOn());
+        EXPECT_TRUE(writer.makesProgress());
     }
     for (const auto& server : ensemble.view().servers) { // each knows all the others
         BlockingSession session(clientOf(ensemble, server.sid));
@@ -92,10 +92,10 @@ void growAndShrink(ensemble::Ensemble& ensemble, ensemble::Ensemble& asked) {
     }
     ASSERT_EQ(remove(asked, leader(ensemble)), "");
     ASSERT_TRUE(isUp(ensemble, 3));
-    EXPECT_TRUE(writer.goesOn());
+    EXPECT_TRUE(writer.makesProgress());
     ASSERT_EQ(remove(asked, ensemble.view().servers.front().sid), "");
     ASSERT_TRUE(isUp(ensemble, 2));
-    EXPECT_TRUE(writer.goesOn());
+    EXPECT_TRUE(writer.makesProgress());
     const std::set<std::string> acknowledged = writer.stop();
     ASSERT_EQ(ensemble.view().servers.size(), 3U);
     for (const auto& server : ensemble.view().servers)
@@ -295,7 +295,7 @@ TEST_F(Members, ARejoinTimeoutNamesTheCutLinksAndHowToRestoreThem) {
     ASSERT_TRUE(eventually([&] { return ensemble.view().servers.front().state == ServerState::Looking; }));
     const Quorum voters(std::set<Sid>{1, 2, 3});
     Rollout rollout(ensemble, std::chrono::milliseconds(50));
-    const std::string message = rollout.renew(std::set<Sid>{1}, voters).english();
+    const std::string message = rollout.restartServers(std::set<Sid>{1}, voters).english();
     for (const char* expected : {"Server 1 is still not serving", "from server 2 to server 1 is cut",
                                  "viv ensemble heal 2 1", "viv ensemble heal 3 1"})
         EXPECT_NE(message.find(expected), std::string::npos) << message;
@@ -323,7 +323,7 @@ TEST(LabSettings, AChangeRestartsOneServerAtATime) {
     ensemble::Ensemble& lab = *opened->ensemble;
     ASSERT_EQ(all(lab, Verb::Start), "");
     ASSERT_TRUE(isUp(lab, 2));
-    Watching watching;
+    EventWatcher watching;
     const ensemble::Subscription subscription = lab.subscribe(watching);
     ensemble::LabChange change;
     change.settings["maxClientCnxns"] = "0";

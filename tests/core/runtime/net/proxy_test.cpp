@@ -13,7 +13,7 @@ namespace {
 
 using namespace std::string_literals;
 
-std::string wayTo(const std::string& host, const ProxySettings& settings) {
+std::string proxyChosenFor(const std::string& host, const ProxySettings& settings) {
     const auto proxy = proxyFor(host, settings);
     return proxy ? client::toString(*proxy) : "directly";
 }
@@ -58,21 +58,21 @@ struct ScriptedProxy : StreamUser {
 };
 
 TEST(Proxy, OnlyThatForSocksCounts) {
-    EXPECT_EQ(wayTo("zk.test", {}), "directly");
-    EXPECT_EQ(wayTo("zk.test", {"web:3128", ""}), "directly");
-    EXPECT_EQ(wayTo("zk.test", {"http=web:3128;https=web:3128;socks=", ""}), "directly");
-    EXPECT_EQ(wayTo("zk.test", {"http=web:3128; SOCKS=gate:9050", ""}), "gate:9050");
-    EXPECT_EQ(wayTo("zk.test", {"socks=gate", ""}), "gate:1080");
-    EXPECT_EQ(wayTo("zk.test", {"socks=socks5://[::1]:7", ""}), "[::1]:7");
+    EXPECT_EQ(proxyChosenFor("zk.test", {}), "directly");
+    EXPECT_EQ(proxyChosenFor("zk.test", {"web:3128", ""}), "directly");
+    EXPECT_EQ(proxyChosenFor("zk.test", {"http=web:3128;https=web:3128;socks=", ""}), "directly");
+    EXPECT_EQ(proxyChosenFor("zk.test", {"http=web:3128; SOCKS=gate:9050", ""}), "gate:9050");
+    EXPECT_EQ(proxyChosenFor("zk.test", {"socks=gate", ""}), "gate:1080");
+    EXPECT_EQ(proxyChosenFor("zk.test", {"socks=socks5://[::1]:7", ""}), "[::1]:7");
 }
 
 TEST(Proxy, ThisMachineAndExceptionsAreCalledDirectly) {
     const ProxySettings settings{"socks=gate:1080", "*.Inside.test;192.0.2.*;one.test;<local>"};
     for (const char* host : {"127.0.0.2", "::1", "zk1", "ZK.inside.test", "192.0.2.7", "one.test"})
-        EXPECT_EQ(wayTo(host, settings), "directly") << host;
+        EXPECT_EQ(proxyChosenFor(host, settings), "directly") << host;
     for (const char* host : {"inside.test", "zk.inside.test.test", "none.test", "2001:db8::1"})
-        EXPECT_EQ(wayTo(host, settings), "gate:1080") << host;
-    EXPECT_EQ(wayTo("localhost", {settings.servers, ""}), "directly");
+        EXPECT_EQ(proxyChosenFor(host, settings), "gate:1080") << host;
+    EXPECT_EQ(proxyChosenFor("localhost", {settings.servers, ""}), "directly");
 }
 
 TEST(Proxy, IsAskedForTheServerByItsName) {

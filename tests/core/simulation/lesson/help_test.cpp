@@ -1,6 +1,6 @@
 // Checks that the tables of actions and conditions in resources/help/lessons.md match the code. VIV_REWRITE=1
 // regenerates them. The Chinese page must list the same syntax and examples.
-#include "lesson/acts.h"
+#include "lesson/actions.h"
 #include "lesson/conditions.h"
 #include "tests/manual/generated.h"
 
@@ -18,13 +18,13 @@ std::string tableOf(std::span<const Form> forms) {
 }
 
 TEST(GeneratedReference, LessonActionsAndConditions) {
-    zk::test::expectGeneratedBlock("lessons.md", "actions", tableOf(actForms()));
+    zk::test::expectGeneratedBlock("lessons.md", "actions", tableOf(actionForms()));
     zk::test::expectGeneratedBlock("lessons.md", "conditions", tableOf(conditionForms()));
 }
 
 TEST(Help, TheChinesePageHasTheSameLines) {
     const std::string text = zk::test::manualText("zh_CN/lessons.md");
-    for (const auto forms : {actForms(), conditionForms()})
+    for (const auto forms : {actionForms(), conditionForms()})
         for (const Form& each : forms)
             EXPECT_NE(text.find("| " + std::string(each.form) + " | `" + std::string(each.example) + "` | "),
                       std::string::npos)

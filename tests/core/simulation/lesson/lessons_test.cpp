@@ -49,7 +49,7 @@ TEST_P(Lessons, PassWithTwoSeeds) {
     for (int run = 0; run < 2; ++run, ++lesson.seed) {
         const auto on = sim::openSimulation(lesson.simulation());
         ASSERT_TRUE(on) << on.error().message();
-        const Story story = play(lesson, *on);
+        const LessonResult story = play(lesson, *on);
         ASSERT_EQ(story.problem, "") << "seed " << lesson.seed;
         for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
             if (lesson.steps[step].view != View::Clients) continue;

@@ -1,5 +1,5 @@
 // Tests the parsing of actions and conditions, and the errors for invalid lines.
-#include "lesson/acts.h"
+#include "lesson/actions.h"
 #include "lesson/conditions.h"
 
 #include <gtest/gtest.h>
@@ -10,11 +10,11 @@ namespace {
 using trace::ServerState;
 using trace::Vote;
 
-const Seats kFive{5, 1};
+const ServerCounts kFive{5, 1};
 
-std::string problemOfAct(const std::string& line) {
-    const auto act = parseAct(line, kFive);
-    return act ? std::string() : act.error().message();
+std::string problemOfAction(const std::string& line) {
+    const auto action = parseAction(line, kFive);
+    return action ? std::string() : action.error().message();
 }
 
 std::string problemOfCondition(const std::string& line) {
@@ -23,20 +23,20 @@ std::string problemOfCondition(const std::string& line) {
 }
 
 TEST(Phrases, EveryExampleIsUnderstood) {
-    for (const Form& form : actForms())
-        EXPECT_EQ(problemOfAct(std::string(form.example)), "") << form.example;
+    for (const Form& form : actionForms())
+        EXPECT_EQ(problemOfAction(std::string(form.example)), "") << form.example;
     for (const Form& form : conditionForms())
         EXPECT_EQ(problemOfCondition(std::string(form.example)), "") << form.example;
 }
 
 TEST(Phrases, SayWhatIsWrong) {
-    EXPECT_EQ(problemOfAct("start 7"),
+    EXPECT_EQ(problemOfAction("start 7"),
               "Server 7 does not exist. The server IDs in this lesson range from 1 to 6.");
-    EXPECT_EQ(problemOfAct("jump 1"),
+    EXPECT_EQ(problemOfAction("jump 1"),
               "Unknown action. Examples of valid actions are “start 1”, “cut 1 3” and “A: ls /”.");
-    EXPECT_EQ(problemOfAct("A: create"),
+    EXPECT_EQ(problemOfAction("A: create"),
               "An argument is missing.\ncreate [-s] [-e] [-c] [-t ttl] [-p] path [data|-file file] [acl]");
-    EXPECT_EQ(problemOfAct("A: history"),
+    EXPECT_EQ(problemOfAction("A: history"),
               "The command “history” is available only in the interactive shell, not in a lesson.");
     EXPECT_EQ(problemOfCondition("1 is SLEEPING"), "Unknown server state SLEEPING. Use LOOKING, FOLLOWING, "
                                                    "LEADING, OBSERVING, STOPPED, CRASHED or PAUSED.");
@@ -45,16 +45,16 @@ TEST(Phrases, SayWhatIsWrong) {
 }
 
 TEST(Phrases, ALessonCannotReachLocalFilesOrOtherServers) {
-    for (const char* act : {"A: export / file", "A: import file", "A: diff / file", "A: reconfig -file a.cfg",
-                            "A@1: reconfig -s -file a.cfg"})
-        EXPECT_NE(problemOfAct(act).find("can access local files"), std::string::npos) << act;
+    for (const char* action : {"A: export / file", "A: import file", "A: diff / file",
+                               "A: reconfig -file a.cfg", "A@1: reconfig -s -file a.cfg"})
+        EXPECT_NE(problemOfAction(action).find("can access local files"), std::string::npos) << action;
     // Check what a new shell command can reach before you add it to this list.
     std::string allowed;
     for (const shell::Spec& spec : shell::specs()) {
         std::string line = "A: " + std::string(spec.name);
         for (std::size_t each = 0; each < spec.least; ++each)
             line += " /a";
-        if (problemOfAct(line).empty()) allowed += std::string(spec.name) + " ";
+        if (problemOfAction(line).empty()) allowed += std::string(spec.name) + " ";
     }
     EXPECT_EQ(allowed,
               "addWatch addauth config create delete deleteall delquota get getAcl getAllChildrenNumber "
@@ -63,18 +63,18 @@ TEST(Phrases, ALessonCannotReachLocalFilesOrOtherServers) {
 }
 
 TEST(Phrases, ASplitCutsTheLinksBetweenTheTwoSides) {
-    const auto act = parseAct("split 1 2", {3, 0});
-    ASSERT_TRUE(act);
+    const auto action = parseAction("split 1 2", {3, 0});
+    ASSERT_TRUE(action);
     const std::vector<ensemble::Link> expected{{1, 3}, {3, 1}, {2, 3}, {3, 2}};
-    EXPECT_EQ(std::get<Act::OnLinks>(act->what).links, expected);
+    EXPECT_EQ(std::get<Action::OnLinks>(action->what).links, expected);
 }
 
 TEST(Phrases, IsolateAndReconnectApplyToAllLinksOfEachServer) {
     for (const auto& [line, verb] :
          {std::pair("isolate 1 2", ensemble::LinkVerb::Cut), {"reconnect 1 2", ensemble::LinkVerb::Heal}}) {
-        const auto act = std::get<Act::OnLinks>(parseAct(line, {3, 0}).value().what);
-        EXPECT_EQ(act.verb, verb);
-        EXPECT_EQ(ensemble::Links(act.links.begin(), act.links.end()),
+        const auto action = std::get<Action::OnLinks>(parseAction(line, {3, 0}).value().what);
+        EXPECT_EQ(action.verb, verb);
+        EXPECT_EQ(ensemble::Links(action.links.begin(), action.links.end()),
                   (ensemble::Links{{1, 2}, {1, 3}, {2, 1}, {2, 3}, {3, 1}, {3, 2}}));
     }
 }
@@ -86,7 +86,7 @@ class Conditions : public testing::Test {
         for (const Sid sid : kFive.all()) {
             ensemble::Seat seat;
             seat.observer = sid == 6;
-            scene.seat(sid, seat);
+            scene.setSeat(sid, seat);
         }
         for (const Sid sid : {1, 2, 3}) {
             scene.servers[sid].state = ServerState::Looking;
@@ -97,12 +97,13 @@ class Conditions : public testing::Test {
     }
     bool holds(const std::string& line) const {
         const auto condition = parseCondition(line, kFive);
-        return condition && condition->holds({scene, said, std::chrono::seconds(2), messages});
+        return condition && condition->holds({scene, transcript, std::chrono::seconds(2), messages});
     }
 
     ensemble::ElectionScene scene;
     std::vector<Message> messages{{"COMMIT", 3, 1, false}, {"COMMIT", 3, 2, false}, {"COMMIT", 3, 1, true}};
-    std::vector<Said> said{{{}, "A", "ls /config", true}, {{}, "B", "NodeDataChanged /config", false}};
+    std::vector<TranscriptLine> transcript{{{}, "A", "ls /config", true},
+                                           {{}, "B", "NodeDataChanged /config", false}};
 };
 
 TEST_F(Conditions, AreAskedOfTheServers) {

@@ -20,7 +20,7 @@ Lesson lessonOf(const std::string& steps) {
     return std::move(made.lesson);
 }
 
-Story storyOf(const std::string& steps) {
+LessonResult resultOf(const std::string& steps) {
     const Lesson lesson = lessonOf(steps);
     return play(lesson, *sim::openSimulation({.servers = lesson.seats.servers}));
 }
@@ -44,7 +44,7 @@ void applyChange(Znodes& znodes, const ZnodeChange& change) {
     }
 }
 
-Znodes znodesAfter(const Story& story, std::size_t lastStep) {
+Znodes znodesAfter(const LessonResult& story, std::size_t lastStep) {
     Znodes znodes;
     for (std::size_t step = 0; step <= lastStep; ++step)
         for (const ZnodeChange& change : story.steps[step].znodeChanges)
@@ -52,47 +52,47 @@ Znodes znodesAfter(const Story& story, std::size_t lastStep) {
     return znodes;
 }
 
-std::vector<std::string> toldTo(const std::string& client, const Played& step) {
+std::vector<std::string> outputOf(const std::string& client, const StepResult& step) {
     std::vector<std::string> all;
-    for (const Said& said : step.said)
-        if (!said.typed && said.client == client) all.push_back(said.text);
+    for (const TranscriptLine& line : step.transcript)
+        if (!line.typed && line.client == client) all.push_back(line.text);
     return all;
 }
 
 TEST(Player, SaysWhichConditionDoesNotHold) {
-    const Story story =
-        storyOf("- {title: One, do: start 1, until: [1 is LOOKING, 1 is LEADING], within: 2 s}\n");
+    const LessonResult story =
+        resultOf("- {title: One, do: start 1, until: [1 is LOOKING, 1 is LEADING], within: 2 s}\n");
     EXPECT_EQ(story.problem, "Step 1, “One”: Timed out after 2 s. Unmet conditions: 1 is LEADING.");
 }
 
 TEST(Player, SaysWhatWasRefused) {
-    const Story story = storyOf(kStart + "- {title: Again, do: start 2}\n");
+    const LessonResult story = resultOf(kStart + "- {title: Again, do: start 2}\n");
     EXPECT_EQ(story.problem, "Step 2, “Again”: “start 2”: Server 2 is already running.");
 }
 
 TEST(Player, AStepEndsAtTheMomentThatItWaitsFor) {
-    const Story story = storyOf("- {title: S, do: start all, until: 3 has a majority}\n"
-                                "- {title: T, until: 3 is LEADING}\n");
+    const LessonResult story = resultOf("- {title: S, do: start all, until: 3 has a majority}\n"
+                                        "- {title: T, until: 3 is LEADING}\n");
     ASSERT_FALSE(story.problem) << story.problem;
-    const Duration lastWait = story.steps[1].until - story.steps[1].from;
-    EXPECT_GT(lastWait, std::chrono::milliseconds(190));
-    EXPECT_LT(lastWait, std::chrono::milliseconds(210));
+    const Duration finalizeWait = story.steps[1].until - story.steps[1].from;
+    EXPECT_GT(finalizeWait, std::chrono::milliseconds(190));
+    EXPECT_LT(finalizeWait, std::chrono::milliseconds(210));
 }
 
 TEST(Player, ClientsAreToldWhatTheyAskFor) {
-    const Story story = storyOf(kStart + "- title: W\n"
-                                         "  do:\n"
-                                         "    - A: create /config old\n"
-                                         "    - B@2: get -w /config\n"
-                                         "    - A: set /config new\n"
-                                         "  until: B is told NodeDataChanged /config\n");
+    const LessonResult story = resultOf(kStart + "- title: W\n"
+                                                 "  do:\n"
+                                                 "    - A: create /config old\n"
+                                                 "    - B@2: get -w /config\n"
+                                                 "    - A: set /config new\n"
+                                                 "  until: B is told NodeDataChanged /config\n");
     ASSERT_FALSE(story.problem) << story.problem;
-    EXPECT_EQ(toldTo("B", story.steps[1]), (std::vector<std::string>{"old", "NodeDataChanged /config"}));
-    EXPECT_EQ(story.steps[1].said.at(0).text, "create /config old");
+    EXPECT_EQ(outputOf("B", story.steps[1]), (std::vector<std::string>{"old", "NodeDataChanged /config"}));
+    EXPECT_EQ(story.steps[1].transcript.at(0).text, "create /config old");
 }
 
 TEST(Player, SeesTheZnodesWithTheirOwnersAndWatches) {
-    const Story story = storyOf(
+    const LessonResult story = resultOf(
         kStart +
         "- {title: L, do: [A: create /locks all, A: create -e /locks/a, B: stat -w /locks/a, "
         "C: ls -w /locks, C: stat -w /later, C: get -w /never]}\n"
@@ -107,7 +107,7 @@ TEST(Player, SeesTheZnodesWithTheirOwnersAndWatches) {
 }
 
 TEST(Player, SeesNoZnodeThatIsNotCommitted) {
-    const Story story = storyOf(
+    const LessonResult story = resultOf(
         kStart +
         "- {title: W, do: [A@3: ls /, split 3, A: create /half], until: 3 is LOOKING, within: 60 s}\n");
     ASSERT_FALSE(story.problem) << story.problem;
@@ -117,29 +117,29 @@ TEST(Player, SeesNoZnodeThatIsNotCommitted) {
 
 // The classroom shows this zxid, and a lesson asks which server it will make the leader.
 TEST(Player, ACrashedServerKeepsWhatItHasLoggedAndNotApplied) {
-    const Story story = storyOf(
+    const LessonResult story = resultOf(
         kStart + "- {title: W, do: [A@3: ls /, split 3, A: create /half], until: 3 is ahead of 1 and 2}\n"
                  "- {title: C, do: crash all, until: [all are CRASHED, 3 is ahead of 1 and 2]}\n");
     EXPECT_FALSE(story.problem) << story.problem;
 }
 
 TEST(Player, AnEphemeralGoesWithItsSession) {
-    const Story story = storyOf(kStart + "- title: L\n"
-                                         "  do: [A: create -e /lock, B: stat -w /lock, A: quit]\n"
-                                         "  until: B is told NodeDeleted /lock\n");
+    const LessonResult story = resultOf(kStart + "- title: L\n"
+                                                 "  do: [A: create -e /lock, B: stat -w /lock, A: quit]\n"
+                                                 "  until: B is told NodeDeleted /lock\n");
     EXPECT_FALSE(story.problem) << story.problem;
 }
 
 // Without a quorum, a request stays pending and its response arrives later.
 TEST(Player, AnAnswerMayComeInALaterStep) {
-    const Story story =
-        storyOf(kStart + "- {title: A, do: [crash 1 2, A: create /x], until: A is told nothing}\n"
-                         "- {title: B, do: start 1, until: A is told Created}\n");
+    const LessonResult story =
+        resultOf(kStart + "- {title: A, do: [crash 1 2, A: create /x], until: A is told nothing}\n"
+                          "- {title: B, do: start 1, until: A is told Created}\n");
     EXPECT_FALSE(story.problem) << story.problem;
 }
 
 TEST(Player, TellsWhichLinksWereCutAndWhen) {
-    const Story story = storyOf("- {title: S, do: [cut 1 3, cut 3 1]}\n- {title: H, do: heal all}\n");
+    const LessonResult story = resultOf("- {title: S, do: [cut 1 3, cut 3 1]}\n- {title: H, do: heal all}\n");
     ASSERT_FALSE(story.problem) << story.problem;
     ASSERT_EQ(story.steps[0].links.size(), 2U) << "the second time nothing changed";
     EXPECT_TRUE(story.steps[0].links[0].cut);
@@ -175,7 +175,7 @@ TEST(Player, StopsWhileAMessageIsInFlight) {
         Arrivals arrivals;
         const auto on = *sim::openSimulation({.seed = seed});
         const auto listening = on.ensemble->subscribe(arrivals);
-        const Story story = play(lessonOf(kTruncation), on);
+        const LessonResult story = play(lessonOf(kTruncation), on);
         ASSERT_FALSE(story.problem) << story.problem;
         EXPECT_GT(arrivals.latest.at(jute::PacketType::Trunc), story.steps[3].until);
         EXPECT_LE(arrivals.latest.at(jute::PacketType::Trunc), story.steps[4].until);
@@ -184,7 +184,7 @@ TEST(Player, StopsWhileAMessageIsInFlight) {
 
 TEST(Player, FollowsAWriteMessageByMessage) {
     const Lesson lesson = lessonOf(kOneWrite);
-    const Story story = play(lesson, *sim::openSimulation({}));
+    const LessonResult story = play(lesson, *sim::openSimulation({}));
     ASSERT_FALSE(story.problem) << story.problem;
     const ClientScene proposed = clientsAt(lesson, story.steps, 3, story.steps[3].until);
     EXPECT_EQ(proposed.znodes, Znodes());
@@ -209,8 +209,9 @@ TEST(Player, AcceptsEventsThatRealServersProduceEarly) {
 }
 
 TEST(Player, DoesNotCountTheMessagesOfAnEarlierStep) {
-    const Story story = storyOf(kStart + "- {title: W, do: [A@3: create /x], until: A receives Created}\n"
-                                         "- {title: P, until: 3 has sent PROPOSAL, within: 10 ms}\n");
+    const LessonResult story =
+        resultOf(kStart + "- {title: W, do: [A@3: create /x], until: A receives Created}\n"
+                          "- {title: P, until: 3 has sent PROPOSAL, within: 10 ms}\n");
     EXPECT_EQ(story.steps.size(), 3U);
     EXPECT_TRUE(story.problem);
 }
@@ -233,7 +234,7 @@ class ClientScenes : public testing::Test {
     using State = SceneClient::State;
     using Watches = std::vector<SceneWatch>;
     Lesson lesson;
-    Story story;
+    LessonResult story;
 };
 
 TEST_F(ClientScenes, ShowALockBeingReleased) {
@@ -303,15 +304,15 @@ TEST_F(ClientScenes, KeepAWatchWhileItsClientIsDisconnected) {
 TEST(Player, RepeatsASimulationExactly) {
     const std::string steps =
         kStart + "- {title: W, do: [A: create /a, A: get /a, B: ls /, A: quit, B: ls /]}\n";
-    const Story first = storyOf(steps);
+    const LessonResult first = resultOf(steps);
     for (int each = 0; each < 5; ++each)
-        EXPECT_EQ(storyOf(steps).steps.at(1).said, first.steps.at(1).said);
+        EXPECT_EQ(resultOf(steps).steps.at(1).transcript, first.steps.at(1).transcript);
 }
 
 TEST(Player, CanBeGivenUp) {
     const Lesson lesson = lessonOf("- {title: S, until: 1 is LEADING, within: 60 min}\n");
     Player player(lesson.seats, 1, *sim::openSimulation({}));
-    player.giveUp();
+    player.cancel();
     EXPECT_EQ(player.play(lesson.steps[0]).problem, "The lesson was cancelled.");
 }
 
@@ -319,7 +320,7 @@ TEST(Player, DoesNothingMoreOnceItIsGivenUp) {
     const Lesson lesson = lessonOf("- {title: S, do: start 1, until: 1 is LOOKING}\n");
     const auto on = *sim::openSimulation({});
     Player player(lesson.seats, 1, on);
-    player.giveUp();
+    player.cancel();
     EXPECT_EQ(player.play(lesson.steps[0]).problem, "The lesson was cancelled.");
     EXPECT_EQ(on.ensemble->view().servers.at(0).state, trace::ServerState::Stopped);
 }

@@ -41,10 +41,10 @@ TEST(Reader, ReadsALesson) {
     EXPECT_EQ(lesson.seats.servers, 2);
     const Step& step = lesson.steps.at(0);
     EXPECT_EQ(step.title.in(true), "They start") << "there is no Chinese";
-    ASSERT_EQ(step.acts.size(), 2U);
-    const auto& act = std::get<Act::OfClient>(step.acts[1].what);
-    EXPECT_EQ(act.client, "A");
-    EXPECT_EQ(act.command.arguments, (std::vector<std::string>{"/lock", "a b"}));
+    ASSERT_EQ(step.actions.size(), 2U);
+    const auto& action = std::get<Action::ByClient>(step.actions[1].what);
+    EXPECT_EQ(action.client, "A");
+    EXPECT_EQ(action.command.arguments, (std::vector<std::string>{"/lock", "a b"}));
     EXPECT_EQ(step.until.at(0).line, "2 is LEADING");
     EXPECT_EQ(step.within, std::chrono::seconds(5));
     ASSERT_TRUE(step.question);
@@ -84,7 +84,7 @@ TEST(Reader, TakesFilesAsEditorsSaveThem) {
     const Read made = read(windows);
     EXPECT_TRUE(made.faults.empty());
     EXPECT_EQ(made.lesson.title.en, "Two");
-    EXPECT_EQ(made.lesson.steps.at(0).acts.at(0).line, "start all");
+    EXPECT_EQ(made.lesson.steps.at(0).actions.at(0).line, "start all");
 }
 
 TEST(Reader, FindsEverythingThatIsWrong) {

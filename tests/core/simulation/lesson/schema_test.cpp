@@ -20,8 +20,9 @@ boost::json::value schema() {
 // Returns the list of valid keys from the reader's error about an unknown key.
 std::string wordsAt(const std::string& lesson) {
     for (const Fault& fault : read(lesson).faults) {
-        const std::string said = fault.what.english();
-        if (const auto at = said.find("Valid keys: "); at != std::string::npos) return said.substr(at + 12);
+        const std::string message = fault.what.english();
+        if (const auto at = message.find("Valid keys: "); at != std::string::npos)
+            return message.substr(at + 12);
     }
     return {};
 }

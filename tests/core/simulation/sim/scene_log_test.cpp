@@ -45,7 +45,7 @@ std::string logText(const ElectionScene& scene, Sid sid) {
 ElectionScene sceneOfServers(int count) {
     ElectionScene scene;
     for (Sid sid = 1; sid <= count; ++sid)
-        scene.seat(sid, {});
+        scene.setSeat(sid, {});
     return scene;
 }
 
@@ -256,7 +256,7 @@ TEST(SceneLogsOfOtherSources, EarlierHistoryAndPolledServersShowZxids) {
 
     ensemble::Seat polled;
     polled.inferred = true;
-    scene.seat(2, polled);
+    scene.setSeat(2, polled);
     const auto report = [&](trace::What what) { scene.take({{}, {}, 2, std::move(what)}); };
     report(trace::StateChanged{trace::ServerState::Leading, Zxid(7, 0), 7, {}});
     EXPECT_EQ(logText(scene, 2), "… ");
@@ -296,7 +296,7 @@ TEST(SceneLogsOfOtherSources, RandomFaultsKeepTheSceneAccurate) {
         });
         for (const Sid sid : world.servers())
             world.start(sid);
-        Witness witness;
+        ClientObserver witness;
         SimClient client(world, witness, 0, 1, Rng(seed));
         client.start();
         Nemesis nemesis(world, {}, Rng(seed));

@@ -21,13 +21,13 @@ TEST(World, AServerLosesItsPowerWhileItStartsAlsoAfterAFaultOfItsDisk) {
     EXPECT_LT(started, 2 * kTries) << "now and then it has not read its disk yet";
 }
 
-WorldOptions alone() {
+WorldOptions standalone() {
     WorldOptions options;
     options.servers = 0;
     return options;
 }
 
-class AClientOfAWorld : public testing::Test {
+class WorldClient : public testing::Test {
   protected:
     void SetUp() override {
         world_.start(1);
@@ -36,12 +36,12 @@ class AClientOfAWorld : public testing::Test {
     }
     void letTimePass() { world_.runFor(std::chrono::milliseconds(100)); }
 
-    World world_{alone()};
+    World world_{standalone()};
     ClientId id_ = 0;
     int answers_ = 0, ends_ = 0;
 };
 
-TEST_F(AClientOfAWorld, HearsOnceThatItsConnectionHasEnded) {
+TEST_F(WorldClient, HearsOnceThatItsConnectionHasEnded) {
     world_.pause(1); // The server must not notice before it crashes.
     world_.dropClients(1);
     letTimePass();
@@ -51,7 +51,7 @@ TEST_F(AClientOfAWorld, HearsOnceThatItsConnectionHasEnded) {
     EXPECT_EQ(ends_, 1);
 }
 
-TEST_F(AClientOfAWorld, HearsWhatAServerSaidBeforeItDied) {
+TEST_F(WorldClient, HearsWhatAServerSaidBeforeItDied) {
     world_.feedClient(id_, "srvr");
     world_.turn(1, [](server::Node&) {});
     world_.crash(1);
@@ -60,7 +60,7 @@ TEST_F(AClientOfAWorld, HearsWhatAServerSaidBeforeItDied) {
     EXPECT_EQ(ends_, 1);
 }
 
-TEST_F(AClientOfAWorld, HearsNothingOnceItHasClosed) {
+TEST_F(WorldClient, HearsNothingOnceItHasClosed) {
     world_.feedClient(id_, "srvr");
     world_.turn(1, [](server::Node&) {});
     world_.crash(1);

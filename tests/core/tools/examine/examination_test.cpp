@@ -318,7 +318,7 @@ TEST(LoginFindings, AServerThatEnforcesAnotherSchemeIsNotSaidToRequireSasl) {
     client::Status status;
     status.state = client::SessionState::AuthFailed;
     status.authProblem = client::AuthProblem::Required;
-    EXPECT_EQ(ofLoginFailure(status, optionsFor({1}), ServerMechanism::None).result.english(),
+    EXPECT_EQ(loginFailureFinding(status, optionsFor({1}), ServerMechanism::None).result.english(),
               "the server requires authentication with a scheme other than sasl");
 }
 

@@ -114,12 +114,12 @@ TEST(HistoryChart, TicksFallOnLocalMidnightAcrossAChangeOfOffset) {
     EXPECT_EQ(week.size(), 7U);
     for (const ChartTick& tick : week) {
         EXPECT_EQ((tick.time.ms / 1000 + offset(tick.time).count()) % kDay, 0);
-        EXPECT_EQ(tick.shows, ChartTick::Shows::Date);
+        EXPECT_EQ(tick.shows, ChartTick::Unit::Date);
     }
     const auto minute = chartTicks(second(7), second(67), 4, offset);
     ASSERT_EQ(minute.size(), 4U);
     EXPECT_EQ(minute[0].time.ms, second(15).ms);
-    EXPECT_EQ(minute[0].shows, ChartTick::Shows::Seconds);
+    EXPECT_EQ(minute[0].shows, ChartTick::Unit::Seconds);
 }
 
 TEST(HistoryChart, AMemberWithoutAnIdIsColouredByItsRow) {

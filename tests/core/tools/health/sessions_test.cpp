@@ -9,7 +9,7 @@
 namespace zk::health {
 namespace {
 
-class SessionBookTest : public testing::Test {
+class SessionTrackerTest : public testing::Test {
   protected:
     using Status = SessionInfo::Status;
 
@@ -36,10 +36,10 @@ class SessionBookTest : public testing::Test {
     }
 
     const client::Address one{"zk1", 2181}, two{"zk2", 2181};
-    SessionBook book;
+    SessionTracker book;
 };
 
-TEST_F(SessionBookTest, DerivesTheRateFromTwoSamplesOfOneConnection) {
+TEST_F(SessionTrackerTest, DerivesTheRateFromTwoSamplesOfOneConnection) {
     EXPECT_TRUE(book.list()->empty());
     lists(one, 0, {connection(7, 100), connection(0)});
     EXPECT_FALSE(only().requestsPerSecond);
@@ -51,7 +51,7 @@ TEST_F(SessionBookTest, DerivesTheRateFromTwoSamplesOfOneConnection) {
     EXPECT_EQ(only().lastSeen.ms, 10'000);
 }
 
-TEST_F(SessionBookTest, SharesTheListUntilItChanges) {
+TEST_F(SessionTrackerTest, SharesTheListUntilItChanges) {
     lists(one, 0, {connection(9), connection(-3), connection(4)});
     const SessionList first = book.list();
     EXPECT_TRUE(std::ranges::is_sorted(*first, {}, &SessionInfo::id));
@@ -61,7 +61,7 @@ TEST_F(SessionBookTest, SharesTheListUntilItChanges) {
     EXPECT_FALSE(first->at(1).isMonitor);
 }
 
-TEST_F(SessionBookTest, RemembersTheAddressOfAnEndedSession) {
+TEST_F(SessionTrackerTest, RemembersTheAddressOfAnEndedSession) {
     lists(one, 0, {connection(7)});
     EXPECT_TRUE(lists(one, 5, {}).empty());
     EXPECT_TRUE(lists(one, 15, {}).empty());
@@ -75,7 +75,7 @@ TEST_F(SessionBookTest, RemembersTheAddressOfAnEndedSession) {
     EXPECT_EQ(only().status, Status::Connected);
 }
 
-TEST_F(SessionBookTest, FollowsASessionThatMovesWhileItsOldConnectionIsStillListed) {
+TEST_F(SessionTrackerTest, FollowsASessionThatMovesWhileItsOldConnectionIsStillListed) {
     lists(one, 0, {connection(7, 900, 1)});
     lists(two, 5, {connection(7, 10, 2)});
     lists(one, 5, {connection(7, 900, 1)});
@@ -85,7 +85,7 @@ TEST_F(SessionBookTest, FollowsASessionThatMovesWhileItsOldConnectionIsStillList
     EXPECT_EQ(only().requestsPerSecond, 2.0);
 }
 
-TEST_F(SessionBookTest, AMoveDoesNotEndASessionIfTheIntervalExceedsItsTimeout) {
+TEST_F(SessionTrackerTest, AMoveDoesNotEndASessionIfTheIntervalExceedsItsTimeout) {
     lists(one, 0, {connection(7)});
     lists(two, 60, {});
     EXPECT_TRUE(lists(one, 60, {}).empty());
@@ -95,7 +95,7 @@ TEST_F(SessionBookTest, AMoveDoesNotEndASessionIfTheIntervalExceedsItsTimeout) {
     EXPECT_EQ(only().status, Status::Connected);
 }
 
-TEST_F(SessionBookTest, SessionsOfASilentMemberAreUnknownAndNeverReportedAsEnded) {
+TEST_F(SessionTrackerTest, SessionsOfASilentMemberAreUnknownAndNeverReportedAsEnded) {
     lists(two, 0, {});
     lists(one, 0, {connection(7)});
     poll(one, 5, State::NotResponding);
@@ -105,7 +105,7 @@ TEST_F(SessionBookTest, SessionsOfASilentMemberAreUnknownAndNeverReportedAsEnded
     EXPECT_EQ(only().status, Status::Ended);
 }
 
-TEST_F(SessionBookTest, ASessionMayHaveMovedToAMemberThatDoesNotListItsClients) {
+TEST_F(SessionTrackerTest, ASessionMayHaveMovedToAMemberThatDoesNotListItsClients) {
     poll(two, 0, State::Leading);
     lists(one, 0, {connection(7)});
     lists(one, 5, {});
@@ -113,7 +113,7 @@ TEST_F(SessionBookTest, ASessionMayHaveMovedToAMemberThatDoesNotListItsClients) 
     EXPECT_EQ(only().status, Status::Unknown);
 }
 
-TEST_F(SessionBookTest, NoSessionExpiresWithoutAQuorum) {
+TEST_F(SessionTrackerTest, NoSessionExpiresWithoutAQuorum) {
     lists(one, 0, {connection(7)});
     poll(one, 5, State::Looking);
     EXPECT_TRUE(poll(one, 3600, State::Looking).empty());
@@ -121,17 +121,17 @@ TEST_F(SessionBookTest, NoSessionExpiresWithoutAQuorum) {
     EXPECT_EQ(lists(one, 3620, {}).size(), 1u);
 }
 
-TEST_F(SessionBookTest, KeepsALimitedNumberOfSessions) {
+TEST_F(SessionTrackerTest, KeepsALimitedNumberOfSessions) {
     std::vector<ClientConnection> many;
-    for (SessionId id = 100; many.size() <= SessionBook::kOpenKept; ++id)
+    for (SessionId id = 100; many.size() <= SessionTracker::kOpenKept; ++id)
         many.push_back(connection(id));
     lists(two, 0, {connection(1)});
     book.remove(two);
     EXPECT_EQ(only().status, Status::Ended);
     lists(one, 0, many);
-    EXPECT_EQ(book.list()->size(), SessionBook::kOpenKept + 1);
+    EXPECT_EQ(book.list()->size(), SessionTracker::kOpenKept + 1);
     book.remove(one);
-    EXPECT_EQ(book.list()->size(), SessionBook::kEndedKept);
+    EXPECT_EQ(book.list()->size(), SessionTracker::kEndedKept);
     EXPECT_NE(book.list()->front().id, 1);
 }
 

@@ -9,7 +9,7 @@ namespace {
 using EventTexts = std::vector<std::string>;
 
 // Returns the member's figure after two polls with these metrics.
-std::optional<double> figureAfter(Metric figure, decltype(Sample::metrics) first,
+std::optional<double> metricAfter(Metric figure, decltype(Sample::metrics) first,
                                   decltype(Sample::metrics) second) {
     ModelledEnsemble model;
     for (const auto* metrics : {&first, &second}) {
@@ -29,9 +29,9 @@ TEST(Tracker, LatencyCoversOnlyTheLatestPoll) {
                                          {"cnt_updatelatency", 50},
                                          {"sum_updatelatency", 500}};
     };
-    EXPECT_EQ(figureAfter(Metric::Latency, sums(1e6, 1e6), sums(1e6 + 10, 1e6 + 9120)), 912);
-    EXPECT_EQ(figureAfter(Metric::Latency, sums(10, 10), sums(10, 10)), std::nullopt) << "no request";
-    EXPECT_EQ(figureAfter(Metric::Latency, sums(1e6, 1e6), sums(10, 10)), std::nullopt) << "srst";
+    EXPECT_EQ(metricAfter(Metric::Latency, sums(1e6, 1e6), sums(1e6 + 10, 1e6 + 9120)), 912);
+    EXPECT_EQ(metricAfter(Metric::Latency, sums(10, 10), sums(10, 10)), std::nullopt) << "no request";
+    EXPECT_EQ(metricAfter(Metric::Latency, sums(1e6, 1e6), sums(10, 10)), std::nullopt) << "srst";
 }
 
 TEST(Tracker, AddingAVoterDoesNotWarnThatNoFailureIsTolerated) {
@@ -52,7 +52,7 @@ TEST(Tracker, AddingAVoterDoesNotWarnThatNoFailureIsTolerated) {
 
 TEST(Tracker, LatencyIsEstimatedFromTheLifetimeAverageIfThatIsPreciseEnough) {
     const auto estimate = [](double packets, double mean, double laterPackets, double laterMean) {
-        return figureAfter(Metric::Latency, {{"packets_sent", packets}, {"avg_latency", mean}},
+        return metricAfter(Metric::Latency, {{"packets_sent", packets}, {"avg_latency", mean}},
                            {{"packets_sent", laterPackets}, {"avg_latency", laterMean}});
     };
     EXPECT_NEAR(estimate(1e6, 0.5, 1e6 + 1000, 1.2987).value_or(0), 800, 1);
@@ -64,7 +64,7 @@ TEST(Tracker, LatencyIsEstimatedFromTheLifetimeAverageIfThatIsPreciseEnough) {
 
 TEST(Tracker, ARestartLeavesRatesEmptyEvenIfTheCountersAreHigher) {
     const auto fsync = [](double laterUptime) {
-        return figureAfter(Metric::Fsync, {{"uptime", 9000}, {"cnt_fsynctime", 1}, {"sum_fsynctime", 1}},
+        return metricAfter(Metric::Fsync, {{"uptime", 9000}, {"cnt_fsynctime", 1}, {"sum_fsynctime", 1}},
                            {{"uptime", laterUptime}, {"cnt_fsynctime", 5}, {"sum_fsynctime", 41}});
     };
     EXPECT_EQ(fsync(14'000), 10);

@@ -70,7 +70,7 @@ TEST_F(DirectoryCheck, TheLeftoversOfAKilledServerAreSound) {
     builder.truncate(lastLog, fs::file_size(lastLog) + 65536);
     const CheckReport checked = report();
     EXPECT_EQ(checked.findings.size(), 2U);
-    EXPECT_TRUE(checked.sound());
+    EXPECT_TRUE(checked.isClean());
     EXPECT_EQ(outcomes(checked), "SSSSSS");
 }
 
@@ -83,7 +83,7 @@ TEST_F(DirectoryCheck, AGapThatASnapshotCoversIsSound) {
     const CheckReport checked = report();
     ASSERT_EQ(checked.findings.size(), 1U);
     EXPECT_EQ(checked.findings[0].kind, Finding::Kind::Gap);
-    EXPECT_TRUE(checked.sound());
+    EXPECT_TRUE(checked.isClean());
 }
 
 TEST_F(DirectoryCheck, ARepairDoesNotLoseWhatAFailedMultiNamed) {
@@ -136,7 +136,7 @@ TEST_F(DirectoryCheck, AWriteAfterInvalidQuotaUsageStopsApacheUntilASnapshotCove
     builder.setData(stats, "junk");
     builder.setData(stats, "count=1,bytes=5");
     builder.create("/n1/a");
-    EXPECT_TRUE(report().sound());
+    EXPECT_TRUE(report().isClean());
 
     builder.setData(stats, "count=0,bytes=0 ");
     builder.create("/n2/outside");
@@ -147,9 +147,9 @@ TEST_F(DirectoryCheck, AWriteAfterInvalidQuotaUsageStopsApacheUntilASnapshotCove
     EXPECT_EQ(outcomes(report()), "FFFFSS");
     EXPECT_EQ(report().findings.at(0).zxid, fatal);
     EXPECT_TRUE(plan().losses.empty());
-    EXPECT_TRUE(repaired().sound());
+    EXPECT_TRUE(repaired().isClean());
     builder.snapshot();
-    EXPECT_TRUE(report().sound());
+    EXPECT_TRUE(report().isClean());
 }
 
 TEST_F(DirectoryCheck, AMisplacedQuotaZnodeStopsApacheInALogAndInASnapshot) {
@@ -159,7 +159,7 @@ TEST_F(DirectoryCheck, AMisplacedQuotaZnodeStopsApacheInALogAndInASnapshot) {
     EXPECT_EQ(outcomes(report()), "FFFFSS");
     EXPECT_TRUE(plan().notes.at(0).english().ends_with("The repair cannot correct this."));
     builder.remove("/zookeeper/quota/zookeeper_limits");
-    EXPECT_TRUE(repaired().sound());
+    EXPECT_TRUE(repaired().isClean());
 }
 
 TEST_F(DirectoryCheck, AVeryDeepTreeStopsApache) {
@@ -171,7 +171,7 @@ TEST_F(DirectoryCheck, AVeryDeepTreeStopsApache) {
         builder.snapshot();
         return report();
     };
-    EXPECT_TRUE(reportAt(kDoubtfulDepth - 1).sound());
+    EXPECT_TRUE(reportAt(kDoubtfulDepth - 1).isClean());
     const CheckReport doubtful = reportAt(kDoubtfulDepth);
     EXPECT_EQ(outcomes(doubtful), "SSSSSS");
     EXPECT_EQ(doubtful.findings.at(0).kind, Finding::Kind::Depth);
@@ -191,7 +191,7 @@ TEST_F(DirectoryCheck, DamageInFilesThatNoServerNeedsIsAWarning) {
     builder.overwrite(builder.snapshots() + "/snapshot.0", 40, "?");
     builder.snapshot();
     const CheckReport checked = report();
-    EXPECT_FALSE(checked.sound());
+    EXPECT_FALSE(checked.isClean());
     EXPECT_EQ(checked.findings.at(1).severity, Finding::Severity::Warning);
     EXPECT_EQ(outcomes(checked), "SSSSSS");
     EXPECT_TRUE(plan().losses.empty());
@@ -209,7 +209,7 @@ TEST_F(DirectoryCheck, EpochFilesMatterOnlyToMembers) {
     EXPECT_EQ(outcomes(report()), "SFSFSS");
     DirectoryBuilder::writeFile(builder.snapshots() + "/acceptedEpoch", "");
     EXPECT_EQ(outcomes(report()), "SFSFSF");
-    EXPECT_TRUE(repaired().sound());
+    EXPECT_TRUE(repaired().isClean());
 }
 
 TEST_F(DirectoryCheck, DigestsRevealALogThatIsMissingBetweenEpochs) {
@@ -248,9 +248,9 @@ TEST_F(DirectoryCheck, TheRepairAvoidsASnapshotThatIsAheadOfTheIntactLog) {
 TEST_F(DirectoryCheck, OversizedValuesDependOnTheLimit) {
     builder.setData("/n1", std::string(3 << 20, 'x'));
     EXPECT_EQ(outcomes(report()), "FFFFSS");
-    EXPECT_TRUE(report({4 << 20}).sound());
+    EXPECT_TRUE(report({4 << 20}).isClean());
     EXPECT_EQ(plan().state.oversized, std::vector<std::string>{"/n1"});
-    EXPECT_TRUE(repaired().sound());
+    EXPECT_TRUE(repaired().isClean());
     builder.setData("/n1", "small again");
     EXPECT_EQ(outcomes(report()), "FFFFSS");
     EXPECT_TRUE(plan().losses.empty());
@@ -367,7 +367,7 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
                 << verdict.reason;
         if (!checked.recoverable || seed % 4 != 0) continue;
         fs::remove_all(copy());
-        EXPECT_TRUE(repaired().sound());
+        EXPECT_TRUE(repaired().isClean());
     }
 }
 

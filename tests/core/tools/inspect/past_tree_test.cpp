@@ -262,7 +262,7 @@ TEST(PastTrees, NoChangedByteOfASnapshotPassesAsExact) {
         builder.overwrite(file, offset, std::string(1, static_cast<char>(~bytes[offset])));
         if (const auto past = PastTree::at(directory, builder.last())) {
             EXPECT_EQ((*past)->accuracy(), Accuracy::Incomplete) << offset;
-            EXPECT_TRUE((*past)->branch("/")) << offset;
+            EXPECT_TRUE((*past)->subtree("/")) << offset;
         }
         builder.overwrite(file, offset, bytes.substr(offset, 1));
     }
@@ -277,7 +277,7 @@ TEST(PastTrees, ABranchKeepsTypesAndOmitsEphemerals) {
     builder.createEphemeral("/app/lock");
     builder.snapshot();
     const auto past = pastTreeAt(builder, builder.last());
-    const acts::Branch branch = past->branch("/app").value();
+    const acts::Branch branch = past->subtree("/app").value();
     ASSERT_EQ(branch.znodes.size(), 3U);
     EXPECT_EQ(branch.ephemerals, 1U);
     EXPECT_FALSE(branch.znodes[0].bytes);
@@ -285,8 +285,8 @@ TEST(PastTrees, ABranchKeepsTypesAndOmitsEphemerals) {
     EXPECT_TRUE(acts::isContainer(branch.znodes[1].stat));
     EXPECT_EQ(acts::creationOf(branch.znodes[2]).ttl.count(), 5000);
     EXPECT_TRUE(past->hasTtlZnodes());
-    EXPECT_EQ(past->branch("/").value().znodes.size(), 4U);
-    EXPECT_TRUE(client::is(past->branch("/none").error(), jute::ErrorCode::NoNode));
+    EXPECT_EQ(past->subtree("/").value().znodes.size(), 4U);
+    EXPECT_TRUE(client::is(past->subtree("/none").error(), jute::ErrorCode::NoNode));
 }
 
 TEST(PastTrees, ANewDataDirectoryHasTheTreeButNotTheMembers) {

@@ -26,7 +26,7 @@ class Folders : public testing::Test {
                            {dryRun, [replaces](const std::string&) { return replaces; }})
             .value();
     }
-    BranchFile upload() const { return openFileOrFolder(pathText(folder) + "/"); }
+    SubtreeFile upload() const { return openFileOrFolder(pathText(folder) + "/"); }
     std::string contents(const char* file) const { return readBytes(pathText(folder / file), kMiB).value(); }
     static Image znode(const std::string& path, const Buffer& value) {
         return {"/conf" + path, value, {}, {}};
@@ -137,7 +137,7 @@ TEST_F(Folders, SymbolicLinksAreNeverFollowed) {
               4U);
     EXPECT_EQ(contents("../file"), "mine");
     EXPECT_FALSE(fs::exists(outside / "new"));
-    const BranchFile read = upload();
+    const SubtreeFile read = upload();
     EXPECT_EQ(shown(read.branch.znodes), shown({znode("", {})}));
     EXPECT_EQ(read.branch.leftOut, 3U);
     EXPECT_TRUE(read.warning.english().ends_with("skipped: .env"));

@@ -1,7 +1,7 @@
 // Tests reading the export files of zkui and ZooNavigator. The samples follow the source code of both tools.
-#include "formats/branch_entry.h"
-#include "formats/branch_file.h"
 #include "formats/packing.h"
+#include "formats/subtree_entry.h"
+#include "formats/subtree_file.h"
 
 #include "tests/core/znodes/formats/sample_znodes.h"
 
@@ -23,16 +23,16 @@ std::string navigatorTree(const std::string& path, const std::string& children =
            children + "]}";
 }
 
-BranchFile openExportWith(const std::string& bytes) {
+SubtreeFile openExportWith(const std::string& bytes) {
     const std::string file = testing::TempDir() + "foreign_export_" + std::to_string(std::random_device()());
     std::ofstream(file, std::ios::binary) << bytes;
-    BranchFile read = openBranchFile(file);
+    SubtreeFile read = openSubtreeFile(file);
     std::filesystem::remove(file);
     return read;
 }
 
 void expectRejectedExport(const std::string& contents, const std::string& message) {
-    const BranchFile read = readBranchFile(contents);
+    const SubtreeFile read = readSubtreeFile(contents);
     EXPECT_NE(read.problem.english().find(message), std::string::npos)
         << read.problem << "\nExpected: " << message;
     EXPECT_TRUE(read.branch.znodes.empty());
@@ -47,7 +47,7 @@ TEST(ZkuiExport, HasValuesButNoAcls) {
                           {"/top", "", {}, {}}};
     for (const std::string& contents :
          {lines, kZkuiFirstLine + lines, "\xEF\xBB\xBF" + lines, packed(lines, Packing::Gzip)}) {
-        const BranchFile read = openExportWith(contents);
+        const SubtreeFile read = openExportWith(contents);
         EXPECT_EQ(read.problem, Sentence());
         EXPECT_EQ(shown(read.branch.znodes), shown(expected));
         EXPECT_EQ(read.branch.roots.size(), expected.size());
@@ -77,11 +77,11 @@ TEST(ZkuiExport, LinesThatCannotBeImportedFaithfullyAreRejected) {
 }
 
 TEST(ZkuiExport, LikelyMistakesAreReported) {
-    EXPECT_NE(readBranchFile("/shop = pool = 10").warning.english().find("Line 1: a space next to"),
+    EXPECT_NE(readSubtreeFile("/shop = pool = 10").warning.english().find("Line 1: a space next to"),
               std::string::npos);
-    EXPECT_NE(readBranchFile("/shop=pool=10 ").warning.english().find("Line 1: the line ends with a space"),
+    EXPECT_NE(readSubtreeFile("/shop=pool=10 ").warning.english().find("Line 1: the line ends with a space"),
               std::string::npos);
-    const BranchFile read = openExportWith(std::string("/shop=counter=\0\1", 16));
+    const SubtreeFile read = openExportWith(std::string("/shop=counter=\0\1", 16));
     EXPECT_NE(read.warning.english().find("Line 1: the value looks binary"), std::string::npos);
     EXPECT_EQ(shown(read.branch.znodes), shown({{"/shop/counter", std::string("\0\1", 2), {}, {}}}));
 }
@@ -96,7 +96,7 @@ TEST(ZkuiExport, ALargeFileIsReadToItsEndAndItsSizeIsLimited) {
     std::string parent;
     for (std::size_t level = 1; level < kMaxImportDepth; ++level)
         parent += "/a";
-    EXPECT_EQ(readBranchFile(parent + "=a=").problem, Sentence());
+    EXPECT_EQ(readSubtreeFile(parent + "=a=").problem, Sentence());
     expectRejectedExport(parent + "/a=a=", "Line 1: the path has more than 100 levels");
 }
 
@@ -111,7 +111,7 @@ TEST(ZooNavigatorExport, HasValuesAndAcls) {
                           {"/shop", "open", {readOnly}, {}},
                           {"/shop/key", std::string("\0\xff", 2), {all, readOnly}, {}}};
     for (const std::string& contents : {json, "\xEF\xBB\xBF\r\n" + json, packed(json, Packing::Gzip)}) {
-        const BranchFile read = openExportWith(contents);
+        const SubtreeFile read = openExportWith(contents);
         EXPECT_EQ(read.problem, Sentence());
         EXPECT_EQ(read.warning, Sentence());
         EXPECT_EQ(shown(read.branch.znodes), shown(expected));
@@ -122,7 +122,7 @@ TEST(ZooNavigatorExport, HasValuesAndAcls) {
 TEST(ZooNavigatorExport, ReservedZnodesAreSkippedWithAWarning) {
     const std::string children =
         navigatorTree("/zookeeper", navigatorTree("/zookeeper/quota")) + "," + navigatorTree("/shop");
-    const BranchFile read = readBranchFile("[" + navigatorTree("/", children) + "]");
+    const SubtreeFile read = readSubtreeFile("[" + navigatorTree("/", children) + "]");
     ASSERT_EQ(read.branch.znodes.size(), 2U) << read.problem;
     EXPECT_EQ(read.branch.znodes.back().path, "/shop");
     EXPECT_TRUE(read.warning.english().starts_with("/zookeeper and its descendants are skipped"));
@@ -160,7 +160,7 @@ TEST(ZooNavigatorExport, DepthIsLimited) {
             tree = navigatorTree(path, tree);
         return "[" + navigatorTree("/", tree) + "]";
     };
-    EXPECT_EQ(readBranchFile(chain(kMaxImportDepth)).branch.znodes.size(), kMaxImportDepth + 1);
+    EXPECT_EQ(readSubtreeFile(chain(kMaxImportDepth)).branch.znodes.size(), kMaxImportDepth + 1);
     expectRejectedExport(chain(kMaxImportDepth + 1), "Export a smaller subtree.");
     expectRejectedExport(std::string(100'000, '['), "nested too deeply");
 }
@@ -175,9 +175,9 @@ TEST(CompressedExport, IsNeverReadInPart) {
 // A value or a comment that looks like another format must not change how a file is read.
 TEST(ExportDetection, OwnFilesAreNotMistakenForOthers) {
     const Images all{{"/k=v=w", "[1]\n/a=b=c", kOpen, {}}};
-    for (const std::string& contents : {branchAsLines(all), kZkuiFirstLine + branchAsLines(all),
-                                        branchAsJson(all), packed(branchAsJson(all), Packing::Gzip)}) {
-        const BranchFile read = openExportWith(contents);
+    for (const std::string& contents : {subtreeAsLines(all), kZkuiFirstLine + subtreeAsLines(all),
+                                        subtreeAsJson(all), packed(subtreeAsJson(all), Packing::Gzip)}) {
+        const SubtreeFile read = openExportWith(contents);
         EXPECT_EQ(shown(read.branch.znodes), shown(all)) << read.problem;
         EXPECT_EQ(read.warning, Sentence());
     }

@@ -1,7 +1,7 @@
 // Parsing JSON and export files in pieces.
 #include "formats/json_stream.h"
 
-#include "formats/branch_entry.h"
+#include "formats/subtree_entry.h"
 #include "tests/core/znodes/formats/sample_znodes.h"
 
 #include <boost/json/serialize.hpp>
@@ -19,7 +19,7 @@ std::string parsedInPieces(ExportParser& parser, std::string_view text, std::siz
     for (std::size_t at = 0; at < text.size() && parser.add(text.substr(at, size));)
         at += size;
     const EntriesRead read = parser.finish();
-    return read.problem ? read.problem.english() : branchAsJson(read.entries);
+    return read.problem ? read.problem.english() : subtreeAsJson(read.entries);
 }
 
 TEST(JsonStream, PassesOnEachValueBeforeTheDocumentEnds) {
@@ -37,14 +37,14 @@ TEST(JsonStream, PassesOnEachValueBeforeTheDocumentEnds) {
 }
 
 TEST(ExportParser, TheResultDoesNotDependOnWhereThePiecesEnd) {
-    const std::string all = branchAsJson(everyKind());
+    const std::string all = subtreeAsJson(everyKind());
     const std::string acl = R"("acl":[{"scheme":"world","id":"anyone","permissions":["read"]}])";
     const struct {
         std::unique_ptr<ExportParser> (*make)();
         std::string text, expected;
     } cases[] = {
         {makeJsonParser, all + "\n\n", all},
-        {makeLinesParser, branchAsLines(everyKind()), all},
+        {makeLinesParser, subtreeAsLines(everyKind()), all},
         {makeJsonParser,
          R"({"znodes":[{"path":"/节😀\u70b9\ud83d\ude00\"","ttl":12345}],"vivariumBranch":1})",
          R"("/节😀点😀\"","ttl":12345)"},
@@ -75,13 +75,13 @@ TEST(ExportParser, AFileOfManyPiecesIsReadInUtf8AndUtf16) {
     for (int number = 10'000; number < 13'000; ++number)
         znodes.push_back({"/n" + std::to_string(number), std::string(60, 'v'), jute::openAcl(), {}});
     const std::string file = testing::TempDir() + "pieces_" + std::to_string(std::random_device()());
-    for (const std::string& text : {branchAsJson(znodes), branchAsLines(znodes)}) {
+    for (const std::string& text : {subtreeAsJson(znodes), subtreeAsLines(znodes)}) {
         std::string wide = "\xFF\xFE";
         for (const char each : text)
             wide += {each, '\0'};
         for (const std::string& bytes : {text, wide}) {
             std::ofstream(file, std::ios::binary) << bytes;
-            EXPECT_TRUE(shown(openBranchFile(file).branch.znodes) == shown(znodes));
+            EXPECT_TRUE(shown(openSubtreeFile(file).branch.znodes) == shown(znodes));
         }
     }
     std::filesystem::remove(file);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "acts/znode_kind.h"
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 
 #include <random>
 
@@ -36,16 +36,16 @@ inline Images everyKind() {
 
 inline std::string exported(const acts::Branch& branch, ExportForm form) {
     std::string text;
-    writeBranch(branch, form, [&text](std::string_view piece) {
+    writeSubtree(branch, form, [&text](std::string_view piece) {
         text += piece;
         return true;
     });
     return text;
 }
-inline std::string branchAsLines(const Images& znodes) {
+inline std::string subtreeAsLines(const Images& znodes) {
     return exported({{}, znodes, 0, {}, 0}, ExportForm::Text);
 }
-inline std::string branchAsJson(const Images& znodes) {
+inline std::string subtreeAsJson(const Images& znodes) {
     return exported({{}, znodes, 0, {}, 0}, ExportForm::Json);
 }
 

@@ -96,7 +96,7 @@ TEST_F(HistoryOnDisk, RestoresEveryField) {
                         .quotaBefore = acts::parseQuota("count=5,bytes=-1"),
                         .movedTo = "/b",
                         .copy = "other",
-                        .stage = Change::Stage::InPart,
+                        .stage = Change::Stage::Partial,
                         .reverts = true,
                         .atMs = 1234,
                         .name = uniqueName(1234)};

@@ -80,8 +80,8 @@ TEST(Recovery, DoesNotClaimWhatAnotherClientWrote) {
         contents.announced.push_back({path, {}, {}, {}});
     }
     std::optional<Change> done;
-    findWhatWasDone(client, {Operation::Kind::Import, {"/"}}, contents,
-                    [&](const Result<Change>& found) { done = *found; });
+    findAppliedChange(client, {Operation::Kind::Import, {"/"}}, contents,
+                      [&](const Result<Change>& found) { done = *found; });
     ASSERT_TRUE(client.run());
     ASSERT_TRUE(done && done->before);
     ASSERT_EQ(done->before->size(), 1U);

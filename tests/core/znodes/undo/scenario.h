@@ -74,7 +74,7 @@ class Scenario {
         const auto log = OperationLog::takeInterrupted(history_);
         if (!log) return; // The process ended while it was still reading.
         loggedPlan_ = log->read().wanted;
-        findWhatWasDone(client, log->operation(), log->read(), [this](Result<Change> done) {
+        findAppliedChange(client, log->operation(), log->read(), [this](Result<Change> done) {
             ASSERT_TRUE(done);
             if (done->before) save(std::move(*done));
         });

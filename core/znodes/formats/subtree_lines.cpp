@@ -3,7 +3,7 @@
 #include "base/base64.h"
 #include "base/encoding.h"
 #include "base/parse.h"
-#include "formats/branch_entry.h"
+#include "formats/subtree_entry.h"
 
 #include <utility>
 
@@ -76,7 +76,7 @@ struct LineReader {
             return fail(Core::tr("this file is not a subtree exported by Vivarium, zkui or ZooNavigator. "
                                  "Vivarium's files start with \"%1%2\", or with { if they are JSON.",
                                  kLinesBegin, 1));
-        read.problem = branchFileVersionProblem(number(trimmed(text.substr(kLinesBegin.size()))));
+        read.problem = subtreeFileVersionProblem(number(trimmed(text.substr(kLinesBegin.size()))));
     }
     void add(std::string_view path) {
         finish();

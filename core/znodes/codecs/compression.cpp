@@ -10,7 +10,7 @@ namespace {
 using formats::Packing;
 
 template <Packing Kind>
-Codec packingCodec(std::string_view id, bool (*recognises)(std::string_view)) {
+Codec compressionCodec(std::string_view id, bool (*recognises)(std::string_view)) {
     Codec codec{.id = id, .layer = Layer::Compression, .name = nameOf(Kind), .recognises = recognises};
     if (std::ranges::count(formats::packings(), Kind) == 0) return codec;
     codec.decode = [](std::string_view bytes, const Context& context) -> Result<Decoded> {
@@ -33,20 +33,20 @@ bool decompressesAs(std::string_view bytes) {
 } // namespace
 
 Codec gzipCodec() {
-    return packingCodec<Packing::Gzip>("gzip",
-                                       [](std::string_view bytes) { return bytes.starts_with("\x1f\x8b"); });
+    return compressionCodec<Packing::Gzip>(
+        "gzip", [](std::string_view bytes) { return bytes.starts_with("\x1f\x8b"); });
 }
 
 Codec zlibCodec() {
-    return packingCodec<Packing::Zlib>("zlib", decompressesAs<Packing::Zlib>);
+    return compressionCodec<Packing::Zlib>("zlib", decompressesAs<Packing::Zlib>);
 }
 
 Codec snappyCodec() {
-    return packingCodec<Packing::Snappy>("snappy", decompressesAs<Packing::Snappy>);
+    return compressionCodec<Packing::Snappy>("snappy", decompressesAs<Packing::Snappy>);
 }
 
 Codec snappyStreamCodec() {
-    return packingCodec<Packing::SnappyStream>(
+    return compressionCodec<Packing::SnappyStream>(
         "snappy-stream", [](std::string_view bytes) { return bytes.starts_with("\x82SNAPPY"); });
 }
 

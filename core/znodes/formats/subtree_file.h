@@ -14,9 +14,9 @@ namespace zk::formats {
 
 // The newest version. Version 2 adds exports without ACLs, and a list of omissions in JSON. An export that
 // needs neither has version 1, so that older releases can read it.
-inline constexpr int kBranchFileVersion = 2;
+inline constexpr int kSubtreeFileVersion = 2;
 // The largest export file that is read, in bytes.
-inline constexpr std::uint64_t kBranchFileLimit = std::uint64_t{1} << 30;
+inline constexpr std::uint64_t kSubtreeFileLimit = std::uint64_t{1} << 30;
 // The limits of a folder, or of a file from zkui or ZooNavigator: its number of znodes, and the number of
 // names in a path. In Vivarium's own files, only the depth of a znode whose parent is not in the file is
 // limited.
@@ -32,13 +32,13 @@ boost::json::array omissionsJson(const std::vector<acts::Omission>& omissions);
 ExportForm exportFormOf(std::string_view file);
 // Passes an export to `sink` in pieces of whole znodes, so that its text is never in memory as a whole.
 // Returns the number of bytes. If `sink` is null, the bytes are only counted.
-std::uint64_t writeBranch(const acts::Branch& branch, ExportForm form, const TextSink& sink);
+std::uint64_t writeSubtree(const acts::Branch& branch, ExportForm form, const TextSink& sink);
 // Creates or replaces an export file that only this user can read, and returns its size. If writing fails or
 // is stopped, an existing file is unchanged. This function blocks.
-Result<std::uint64_t> saveBranchFile(const std::string& file, const acts::Branch& branch, ExportForm form,
-                                     const acts::Stopped& stopped = {});
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::Branch& branch, ExportForm form,
+                                      const acts::Stopped& stopped = {});
 
-struct BranchFile {
+struct SubtreeFile {
     // The znodes of a zkui file, a folder or a values-only export have an empty ACL, which means "not
     // specified". Writing such a znode keeps the existing ACL, or creates the znode with the open ACL. A
     // comparison ignores it.
@@ -50,9 +50,9 @@ struct BranchFile {
 Sentence joinWarnings(const Sentence& first, const Sentence& second);
 // Parses the contents of an export file, whose format it detects. The contents are UTF-8 text, or a gzip
 // stream of at most kUnpackedAtMost bytes of text.
-BranchFile readBranchFile(std::string_view text);
+SubtreeFile readSubtreeFile(std::string_view text);
 // Reads an export file from the disk, in any encoding that TextDecoder accepts, or compressed with gzip. The
 // problem names the file. This function blocks.
-BranchFile openBranchFile(const std::string& file);
+SubtreeFile openSubtreeFile(const std::string& file);
 
 } // namespace zk::formats

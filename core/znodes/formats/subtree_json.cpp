@@ -2,8 +2,8 @@
 #include "base/base64.h"
 #include "base/bytes.h"
 #include "base/join.h"
-#include "formats/branch_entry.h"
 #include "formats/json_stream.h"
+#include "formats/subtree_entry.h"
 
 #include <boost/json/parse_options.hpp>
 #include <boost/json/serialize.hpp>
@@ -100,7 +100,7 @@ class JsonExportParser : public ExportParser {
             return Core::tr("This file is not a subtree exported by Vivarium. It must contain the keys "
                             "\"%1\" (an integer) and \"znodes\" (a list).",
                             kJsonVersion);
-        if (Sentence why = branchFileVersionProblem(*wholeNumberOf(*version))) return why;
+        if (Sentence why = subtreeFileVersionProblem(*wholeNumberOf(*version))) return why;
         if (const json::value* flag = object.if_contains("valuesOnly"); flag != nullptr && !flag->is_bool())
             return Core::tr("\"valuesOnly\" must be true or false.");
         const Sentence why = unknownKey(object, {kJsonVersion, "znodes", "valuesOnly", "omitted"});

@@ -1,8 +1,8 @@
-// Declarations that the parsers of export files share. See branch_file.h.
+// Declarations that the parsers of export files share. See subtree_file.h.
 #pragma once
 
 #include "acts/znode_kind.h"
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 
 #include <boost/json/value.hpp>
 
@@ -61,6 +61,6 @@ std::optional<jute::Acl> aclFrom(std::string_view word);
 // Makes the image a TTL znode. Returns false if a server would reject this time to live.
 bool setTtl(acts::Image& image, std::int64_t ms);
 // Returns an error message, or an empty one if this format version is supported.
-Sentence branchFileVersionProblem(std::int64_t version);
+Sentence subtreeFileVersionProblem(std::int64_t version);
 
 } // namespace zk::formats

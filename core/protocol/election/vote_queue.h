@@ -1,4 +1,4 @@
-// Courier queues the messages that a server sends to the election port of one peer. Only the newest vote
+// VoteQueue queues the messages that a server sends to the election port of one peer. Only the newest vote
 // matters, so a new message replaces one that is still queued. The last message is resent on each new
 // connection, because it may have been lost with the previous one. The driver owns the connection. The rules
 // are those of Apache's QuorumCnxManager.
@@ -10,7 +10,7 @@
 
 namespace zk::election {
 
-class Courier {
+class VoteQueue {
   public:
     void send(std::string message) { waiting_ = std::move(message); }
     // Call this when a new connection has been established.

@@ -19,7 +19,7 @@ struct Request {
     bool ephemeral = false;  // True if the request creates an ephemeral znode.
 };
 
-struct Answer {
+struct Response {
     std::int32_t xid = 0; // The xid in the response header.
     Zxid zxid;            // The server's last zxid, or for a write, the write's zxid.
     jute::ErrorCode error = jute::ErrorCode::Ok;
@@ -28,13 +28,13 @@ struct Answer {
     Zxid changed;            // The zxid that wrote this value.
 };
 
-class Witness {
+class ClientObserver {
   public:
-    virtual ~Witness() = default;
+    virtual ~ClientObserver() = default;
     // Called for each new connection. If the session ID has changed, the previous session has ended.
     virtual void connected(int /*client*/, SessionId /*session*/) {}
     // Called for each response. `request` is the oldest outstanding request.
-    virtual void answered(int /*client*/, const Request& /*request*/, const Answer& /*answer*/) {}
+    virtual void answered(int /*client*/, const Request& /*request*/, const Response& /*answer*/) {}
     virtual void notified(int /*client*/, const std::string& /*path*/) {}
     // Called for a protocol violation: an unsolicited or malformed response.
     virtual void puzzled(int /*client*/, const std::string& /*by*/) {}

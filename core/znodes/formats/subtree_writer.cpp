@@ -1,7 +1,7 @@
 // Writes the text and JSON forms of an exported subtree.
 #include "base/base64.h"
 #include "base/characters.h"
-#include "formats/branch_entry.h"
+#include "formats/subtree_entry.h"
 #include "formats/znode_text.h"
 #include "storage/disk.h"
 
@@ -107,7 +107,7 @@ ExportForm exportFormOf(std::string_view file) {
     return lowered(file).ends_with(".json") ? ExportForm::Json : ExportForm::Text;
 }
 
-std::uint64_t writeBranch(const acts::Branch& branch, ExportForm form, const TextSink& sink) {
+std::uint64_t writeSubtree(const acts::Branch& branch, ExportForm form, const TextSink& sink) {
     std::string piece;
     std::uint64_t bytes = 0;
     bool continues = true;
@@ -126,12 +126,12 @@ std::uint64_t writeBranch(const acts::Branch& branch, ExportForm form, const Tex
     return bytes;
 }
 
-Result<std::uint64_t> saveBranchFile(const std::string& file, const acts::Branch& branch, ExportForm form,
-                                     const acts::Stopped& stopped) {
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::Branch& branch, ExportForm form,
+                                      const acts::Stopped& stopped) {
     std::uint64_t size = 0;
     const auto fill = [&](storage::File& target) {
         Result<void> written;
-        writeBranch(branch, form, [&](std::string_view piece) {
+        writeSubtree(branch, form, [&](std::string_view piece) {
             written = target.write(size, piece);
             size += piece.size();
             if (acts::isStopped(stopped)) written = acts::stoppedError(Core::tr("the file was not written"));

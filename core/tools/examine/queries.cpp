@@ -1,4 +1,4 @@
-#include "examine/ask.h"
+#include "examine/queries.h"
 
 #include "base/address.h"
 #include "net/clock.h"
@@ -7,7 +7,7 @@
 
 namespace zk::examine {
 
-Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duration timeout) {
+Probe::Outcome queryServer(const client::Address& server, const TlsOptions* tls, Duration timeout) {
     std::shared_ptr<const net::TlsContext> context;
     if (tls != nullptr) {
         auto made = net::TlsContext::make(*tls, net::TlsContext::Side::Client);
@@ -75,7 +75,7 @@ Sentence loopbackNameWarning(const config::ServerConfig& config, Duration timeou
     return {};
 }
 
-std::set<Sid> votersThere(const config::ServerConfig& config, Duration timeout) {
+std::set<Sid> reachableVoters(const config::ServerConfig& config, Duration timeout) {
     net::Loop loop;
     std::set<Sid> there;
     std::size_t awaited = 0;

@@ -12,7 +12,7 @@ namespace zk::examine {
 
 // Sends "srvr" to the server. If `tls` is null, the connection is plaintext. If the TLS files cannot be
 // loaded, the outcome's `fault` holds the error.
-Probe::Outcome ask(const client::Address& server, const TlsOptions* tls, Duration timeout);
+Probe::Outcome queryServer(const client::Address& server, const TlsOptions* tls, Duration timeout);
 
 // Explains why a client cannot open a session on the server that gave this response, for example because it
 // is an HTTP server. Returns an empty message if the response does not show a reason.
@@ -26,6 +26,6 @@ bool isKnownHost(const std::string& host, Duration timeout);
 Sentence loopbackNameWarning(const config::ServerConfig& config, Duration timeout);
 
 // Returns the voters whose election ports accept a connection. This server is always included.
-std::set<Sid> votersThere(const config::ServerConfig& config, Duration timeout);
+std::set<Sid> reachableVoters(const config::ServerConfig& config, Duration timeout);
 
 } // namespace zk::examine

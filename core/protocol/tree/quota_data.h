@@ -11,6 +11,6 @@
 namespace zk::tree {
 
 // Returns why `data` must not be stored at `path`, or an empty message. The path includes any chroot.
-Sentence quotaFault(std::string_view path, std::optional<std::string_view> data);
+Sentence quotaDataProblem(std::string_view path, std::optional<std::string_view> data);
 
 } // namespace zk::tree

@@ -3,8 +3,8 @@
 // znode is {"path", "data" in Base64, "acl": [{"scheme", "id", "permissions": [names]}]}.
 #include "base/base64.h"
 #include "base/bytes.h"
-#include "formats/branch_entry.h"
 #include "formats/json_stream.h"
+#include "formats/subtree_entry.h"
 #include "tree/path.h"
 
 #include <boost/json/serialize.hpp>

@@ -1,4 +1,4 @@
-// Authority is the state that only a leader or a standalone server has. It decides when sessions expire,
+// ProposerState is the state that only a leader or a standalone server has. It decides when sessions expire,
 // turns requests into transactions, and selects the containers to delete.
 #pragma once
 
@@ -7,10 +7,10 @@
 
 namespace zk::server {
 
-struct Authority {
+struct ProposerState {
     // Starts with the tree's sessions, each with a full timeout. A session that no longer exists but still
     // owns ephemeral znodes expires at once. The tree and the configuration must outlive this object.
-    Authority(const tree::DataTree& tree, const config::ServerConfig& config, Instant now)
+    ProposerState(const tree::DataTree& tree, const config::ServerConfig& config, Instant now)
         : sessions(config.tickTime, config.standalone(), config.localSessions ? config.self : std::nullopt),
           preparer(tree, sessions, config), reaper(config, now) {
         for (const auto& [session, timeoutMs] : tree.sessions())
@@ -18,8 +18,8 @@ struct Authority {
         for (const auto& [owner, paths] : tree.ephemeralsBySession())
             if (!tree.sessions().contains(owner)) sessions.open(owner, 0, now);
     }
-    Authority(const Authority&) = delete;
-    Authority& operator=(const Authority&) = delete;
+    ProposerState(const ProposerState&) = delete;
+    ProposerState& operator=(const ProposerState&) = delete;
 
     Sessions sessions;
     Preparer preparer;

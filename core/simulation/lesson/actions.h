@@ -13,7 +13,7 @@
 
 namespace zk::lesson {
 
-struct Act {
+struct Action {
     struct OnServers {
         ensemble::Verb verb = ensemble::Verb::Start;
         std::vector<Sid> servers;
@@ -24,19 +24,19 @@ struct Act {
         std::vector<ensemble::Link> links;
     };
     // One of the lesson's clients runs a shell command.
-    struct OfClient {
+    struct ByClient {
         std::string client;    // The name is empty for the unnamed client.
         std::optional<Sid> at; // If set, the client connects to this server only.
         std::string line;      // The shell command as written.
         shell::Command command;
     };
-    using What = std::variant<OnServers, OnLinks, OfClient>;
+    using What = std::variant<OnServers, OnLinks, ByClient>;
     std::string line; // The whole line as written.
     What what;
 };
 
-std::span<const Form> actForms();
+std::span<const Form> actionForms();
 // Fails with Errc::Malformed and a description of the error if the line is not a valid action.
-Result<Act> parseAct(const std::string& line, const Seats& seats);
+Result<Action> parseAction(const std::string& line, const ServerCounts& seats);
 
 } // namespace zk::lesson

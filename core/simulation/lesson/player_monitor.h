@@ -16,7 +16,7 @@
 namespace zk::lesson {
 
 // With real servers, the clock and the clients' responses are checked at this interval.
-inline constexpr std::chrono::milliseconds kGlance{20};
+inline constexpr std::chrono::milliseconds kConditionPollInterval{20};
 
 // Returns the message whose sending or receipt the event reports, if any.
 inline std::optional<Message> messageOf(const trace::Event& event) {
@@ -37,7 +37,7 @@ inline void addOnce(std::vector<Message>& messages, const Message& message) {
 
 // Returns true for a step that only explains or asks. It leaves all events to the next step.
 inline bool isIdle(const Step& step) {
-    return step.acts.empty() && step.until.empty();
+    return step.actions.empty() && step.until.empty();
 }
 
 // Tracks the state of the ensemble and its clients, which report from their own threads.
@@ -50,22 +50,22 @@ inline bool isIdle(const Step& step) {
 // Real servers may also do things in another order than a lesson shows them: the leader can respond before
 // the slower follower has logged the write. On real servers, a step without actions therefore also counts the
 // messages and output of the protocol steps that precede it.
-class Player::Watch : public ensemble::Observer {
+class Player::StepMonitor : public ensemble::Observer {
   public:
-    Watch(const Seats& seats, ensemble::Timeline* timeline) : timeline_(timeline) {
+    StepMonitor(const ServerCounts& seats, ensemble::Timeline* timeline) : timeline_(timeline) {
         for (const Sid sid : seats.all()) {
             ensemble::Seat seat;
             seat.observer = sid > seats.servers;
-            scene_.seat(sid, seat);
+            scene_.setSeat(sid, seat);
         }
     }
 
     void event(const trace::Event& event) override {
-        if (givenUp) return; // Further events would never be read.
+        if (cancelled) return; // Further events would never be read.
         const std::lock_guard lock(mutex_);
         tracker_.take(event);
         unread_.emplace_back(event);
-        look();
+        checkConditions();
     }
     void changed() override {}
 
@@ -73,16 +73,16 @@ class Player::Watch : public ensemble::Observer {
         return timeline_ != nullptr ? timeline_->now()
                                     : Instant(std::chrono::steady_clock::now().time_since_epoch());
     }
-    void say(const std::string& client, std::string text, bool typed) {
+    void addLine(const std::string& client, std::string text, bool typed) {
         const std::lock_guard lock(mutex_);
         while (text.ends_with('\n'))
             text.pop_back();
         latest_ = std::max(latest_, now());
         if (!text.empty()) {
-            said_.push_back({latest_, client, std::move(text), typed});
-            unread_.emplace_back(said_.size());
+            transcript_.push_back({latest_, client, std::move(text), typed});
+            unread_.emplace_back(transcript_.size());
         }
-        look();
+        checkConditions();
     }
     // Returns false if the link was already in that state.
     bool setLink(const ensemble::Link& link, bool cut) {
@@ -93,7 +93,7 @@ class Player::Watch : public ensemble::Observer {
 
     // Call this before each action. It applies all earlier events, so that they are not attributed to the
     // action. Returns true if the conditions are already met.
-    bool beginAct(const std::vector<Condition>& until) {
+    bool beginAction(const std::vector<Condition>& until) {
         const std::lock_guard lock(mutex_);
         readAll();
         heldBefore_ = unmet(until, situation()).empty();
@@ -107,16 +107,16 @@ class Player::Watch : public ensemble::Observer {
         until_ = &until;
         since_ = now();
         met_ = false;
-        look();
+        checkConditions();
     }
-    // Blocks until the conditions are met, or for kGlance at most.
-    void glance() {
+    // Blocks until the conditions are met, or for kConditionPollInterval at most.
+    void waitBriefly() {
         std::unique_lock lock(mutex_);
-        woken_.wait_for(lock, kGlance, [this] { return met_; });
+        woken_.wait_for(lock, kConditionPollInterval, [this] { return met_; });
     }
     bool isMet() {
         const std::lock_guard lock(mutex_);
-        look();
+        checkConditions();
         return met_;
     }
     // Stops waiting, and returns the conditions that are not met.
@@ -129,9 +129,9 @@ class Player::Watch : public ensemble::Observer {
 
     void beginStep(const Step& step) {
         const std::lock_guard lock(mutex_);
-        stepFrom_ = saidRead_ = saidEnd();
+        stepFrom_ = transcriptRead_ = transcriptEnd();
         if (isIdle(step)) return;
-        if (timeline_ == nullptr && queuesOutput_ && step.acts.empty()) {
+        if (timeline_ == nullptr && queuesOutput_ && step.actions.empty()) {
             for (const Message& message : previousMessages_)
                 addOnce(stepMessages_, message);
         } else {
@@ -145,10 +145,10 @@ class Player::Watch : public ensemble::Observer {
         previousMessages_ = std::exchange(stepMessages_, {});
         messagesFrom_ = from;
     }
-    std::vector<Said> saidInStep() {
+    std::vector<TranscriptLine> stepTranscript() {
         const std::lock_guard lock(mutex_);
-        const std::span<const Said> said = situation().said;
-        return {said.begin(), said.end()};
+        const std::span<const TranscriptLine> transcript = situation().transcript;
+        return {transcript.begin(), transcript.end()};
     }
     void takeAllAsOneStep() {
         const std::lock_guard lock(mutex_);
@@ -162,14 +162,14 @@ class Player::Watch : public ensemble::Observer {
         return use(tracker_);
     }
 
-    std::atomic<bool> givenUp = false;
+    std::atomic<bool> cancelled = false;
 
   private:
-    std::size_t saidEnd() const { return queuesOutput_ ? saidRead_ : said_.size(); }
+    std::size_t transcriptEnd() const { return queuesOutput_ ? transcriptRead_ : transcript_.size(); }
     Situation situation() const {
-        return {scene_, std::span(said_).subspan(stepFrom_, saidEnd() - stepFrom_),
+        return {scene_, std::span(transcript_).subspan(stepFrom_, transcriptEnd() - stepFrom_),
                 std::max(now(), latest_) - since_, stepMessages_,
-                std::span(said_).subspan(earlyFrom_, stepFrom_ - earlyFrom_)};
+                std::span(transcript_).subspan(earlyFrom_, stepFrom_ - earlyFrom_)};
     }
     void readNext() {
         if (const auto* const event = std::get_if<trace::Event>(&unread_.front())) {
@@ -180,7 +180,7 @@ class Player::Watch : public ensemble::Observer {
                 if (event->at >= messagesFrom_) addOnce(stepMessages_, *message);
             }
         } else {
-            saidRead_ = std::max(saidRead_, std::get<std::size_t>(unread_.front()));
+            transcriptRead_ = std::max(transcriptRead_, std::get<std::size_t>(unread_.front()));
         }
         unread_.pop_front();
     }
@@ -188,7 +188,7 @@ class Player::Watch : public ensemble::Observer {
         while (!unread_.empty())
             readNext();
     }
-    void look() {
+    void checkConditions() {
         if (until_ == nullptr || met_) return;
         while (!(met_ = unmet(*until_, situation()).empty()) && !unread_.empty())
             readNext();
@@ -198,14 +198,14 @@ class Player::Watch : public ensemble::Observer {
     ensemble::Timeline* const timeline_;
     std::mutex mutex_; // Guards the members below.
     std::condition_variable woken_;
-    std::deque<std::variant<trace::Event, std::size_t>> unread_; // A number is a new size of said_.
+    std::deque<std::variant<trace::Event, std::size_t>> unread_; // A number is a new size of transcript_.
     ensemble::ElectionScene scene_;                              // The state after all events read so far.
     ClientTracker tracker_;
     std::vector<Message> allMessages_, stepMessages_, previousMessages_;
-    std::vector<Said> said_;
-    std::size_t stepFrom_ = 0;  // The index in said_ at which this step starts.
-    std::size_t earlyFrom_ = 0; // The index in said_ at which Situation::saidEarly starts.
-    std::size_t saidRead_ = 0;  // The number of entries in said_ that have left the queue.
+    std::vector<TranscriptLine> transcript_;
+    std::size_t stepFrom_ = 0;       // The index in transcript_ at which this step starts.
+    std::size_t earlyFrom_ = 0;      // The index in transcript_ at which Situation::earlyTranscript starts.
+    std::size_t transcriptRead_ = 0; // The number of entries in transcript_ that have left the queue.
     Instant latest_{}, since_{}, messagesFrom_{};
     const std::vector<Condition>* until_ = nullptr;
     bool met_ = false, heldBefore_ = false, queuesOutput_ = false;

@@ -1,4 +1,4 @@
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 
 #include "tests/core/znodes/formats/sample_znodes.h"
 
@@ -11,10 +11,10 @@
 namespace zk::formats {
 namespace {
 
-TEST(BranchFile, BothFormsHoldAnyBytesAclAndKind) {
+TEST(SubtreeFile, BothFormsHoldAnyBytesAclAndKind) {
     const Images all = everyKind();
-    for (const std::string& text : {branchAsLines(all), branchAsJson(all)}) {
-        const BranchFile read = readBranchFile(text);
+    for (const std::string& text : {subtreeAsLines(all), subtreeAsJson(all)}) {
+        const SubtreeFile read = readSubtreeFile(text);
         ASSERT_EQ(read.problem, Sentence());
         EXPECT_EQ(shown(read.branch.znodes), shown(all));
         EXPECT_EQ(read.branch.roots, std::vector<std::string>{"/app"});
@@ -22,25 +22,25 @@ TEST(BranchFile, BothFormsHoldAnyBytesAclAndKind) {
 }
 
 // Version control systems and editors make such changes to a file.
-TEST(BranchFile, LinesSurviveOtherEndings) {
+TEST(SubtreeFile, LinesSurviveOtherEndings) {
     const Images all = everyKind();
     std::string text;
-    for (const char letter : branchAsLines(all))
+    for (const char letter : subtreeAsLines(all))
         text += letter == '\n' ? std::string("\r\n") : std::string(1, letter);
-    const BranchFile read = readBranchFile(text);
+    const SubtreeFile read = readSubtreeFile(text);
     ASSERT_EQ(read.problem, Sentence());
     EXPECT_EQ(shown(read.branch.znodes), shown(all));
 }
 
-TEST(BranchFile, OneChangedLineIsOneChangedLine) {
-    EXPECT_EQ(branchAsLines(
+TEST(SubtreeFile, OneChangedLineIsOneChangedLine) {
+    EXPECT_EQ(subtreeAsLines(
                   {{"/app", "a\nb\n", {{1, {"world", "anyone"}}}, {}}, {"/app/x", std::nullopt, kOpen, {}}}),
               "vivarium-branch 1\n# This file is complete only if it has the line \"# end of "
               "export\".\n\n/app\n  acl world:anyone:r\n  | a\n  | b\n  |\n/app/x\n# end of export\n");
 }
 
-TEST(BranchFile, WhatIsBrokenSaysWhere) {
-    const auto problem = [](const std::string& text) { return readBranchFile(text).problem.english(); };
+TEST(SubtreeFile, WhatIsBrokenSaysWhere) {
+    const auto problem = [](const std::string& text) { return readSubtreeFile(text).problem.english(); };
     const auto says = [&](const std::string& text, const std::string& words) {
         const std::string said = problem(text);
         EXPECT_NE(said.find(words), std::string::npos) << said << "\nof\n" << text;
@@ -65,7 +65,7 @@ TEST(BranchFile, WhatIsBrokenSaysWhere) {
     says("{\"vivariumBranch\": 1, \"znodes\": [{\"path\": \"/a\", \"acl\": [\"x\"]}]}", "Znode 1");
 }
 
-TEST(BranchFile, NoValueOrAclIsDroppedSilently) {
+TEST(SubtreeFile, NoValueOrAclIsDroppedSilently) {
     const auto json = [](const std::string& members) {
         return R"({"vivariumBranch": 1, "znodes": [{"path": "/a", )" + members + "}]}";
     };
@@ -93,62 +93,62 @@ TEST(BranchFile, NoValueOrAclIsDroppedSilently) {
         {lines + "  | caf\xE9\n", "UTF-8"},
     };
     for (const auto& [text, message] : cases) {
-        const BranchFile read = readBranchFile(text);
+        const SubtreeFile read = readSubtreeFile(text);
         EXPECT_NE(read.problem.english().find(message), std::string::npos) << read.problem << "\n" << text;
         EXPECT_TRUE(read.branch.znodes.empty());
     }
 }
 
-TEST(BranchFile, StraySpacesAreAcceptedOrReported) {
-    const BranchFile read = readBranchFile("\nvivarium-branch 1 \n/config \n\tacl world:anyone:r \n");
+TEST(SubtreeFile, StraySpacesAreAcceptedOrReported) {
+    const SubtreeFile read = readSubtreeFile("\nvivarium-branch 1 \n/config \n\tacl world:anyone:r \n");
     EXPECT_EQ(read.problem, Sentence());
     EXPECT_EQ(read.warning.english(),
               "Line 3, \"/config \": the path ends with a space, which becomes part of the name.");
-    EXPECT_NE(readBranchFile("vivarium-branch 1\n/a\u00A0\n").warning.english().find("no-break space"),
+    EXPECT_NE(readSubtreeFile("vivarium-branch 1\n/a\u00A0\n").warning.english().find("no-break space"),
               std::string::npos);
 }
 
-TEST(BranchFile, ATruncatedExportIsRejectedAtEveryLength) {
+TEST(SubtreeFile, ATruncatedExportIsRejectedAtEveryLength) {
     Images all = everyKind();
     all[1].bytes->resize(100);
-    for (const std::string& text : {branchAsLines(all), branchAsJson(all)})
+    for (const std::string& text : {subtreeAsLines(all), subtreeAsJson(all)})
         for (std::size_t size = 0; size + 1 < text.size(); ++size)
-            ASSERT_TRUE(readBranchFile(text.substr(0, size)).problem) << text.substr(0, size);
-    EXPECT_EQ(readBranchFile(branchAsLines(all) + "/app/added\n").branch.znodes.size(), all.size() + 1);
+            ASSERT_TRUE(readSubtreeFile(text.substr(0, size)).problem) << text.substr(0, size);
+    EXPECT_EQ(readSubtreeFile(subtreeAsLines(all) + "/app/added\n").branch.znodes.size(), all.size() + 1);
 }
 
-TEST(BranchFile, CommentsNeverChangeAnotherZnodeSilently) {
+TEST(SubtreeFile, CommentsNeverChangeAnotherZnodeSilently) {
     const std::string start = "vivarium-branch 1\n/a\n  | one\n";
     for (const char* rest :
          {"#/b\n  | two\n", "\n## /b\n#  | two\n  acl world:anyone:r\n", "\n  # /b\n  | two\n"})
-        EXPECT_NE(readBranchFile(start + rest).problem.english().find("commented out"), std::string::npos)
+        EXPECT_NE(readSubtreeFile(start + rest).problem.english().find("commented out"), std::string::npos)
             << rest;
     for (const char* rest : {"/b # the pool\n", "\n# old: /b\n  | two\n"})
-        EXPECT_TRUE(readBranchFile(start + rest).warning) << rest;
+        EXPECT_TRUE(readSubtreeFile(start + rest).warning) << rest;
     for (const char* rest :
          {"#/b\n#  | two\n/c\n  | three\n", "  # /etc has a copy\n  | two\n", "#  | two\n  | three\n"}) {
-        const BranchFile read = readBranchFile(start + rest);
+        const SubtreeFile read = readSubtreeFile(start + rest);
         EXPECT_EQ(joinWarnings(read.problem, read.warning), Sentence()) << rest;
     }
 }
 
-TEST(BranchFile, OnlyAPathWithoutItsParentHasADepthLimit) {
+TEST(SubtreeFile, OnlyAPathWithoutItsParentHasADepthLimit) {
     Images chain;
     for (std::string path = "/a"; chain.size() <= kMaxImportDepth; path += "/a")
         chain.push_back({path, "", kOpen, {}});
-    for (const auto write : {branchAsLines, branchAsJson}) {
-        EXPECT_EQ(readBranchFile(write(chain)).problem, Sentence());
-        EXPECT_EQ(readBranchFile(write({chain[kMaxImportDepth - 1]})).problem, Sentence());
-        EXPECT_NE(readBranchFile(write({chain.back()})).problem.english().find("100 levels"),
+    for (const auto write : {subtreeAsLines, subtreeAsJson}) {
+        EXPECT_EQ(readSubtreeFile(write(chain)).problem, Sentence());
+        EXPECT_EQ(readSubtreeFile(write({chain[kMaxImportDepth - 1]})).problem, Sentence());
+        EXPECT_NE(readSubtreeFile(write({chain.back()})).problem.english().find("100 levels"),
                   std::string::npos);
     }
 }
 
-TEST(BranchFile, ALargeExportIsWrittenInSmallPieces) {
+TEST(SubtreeFile, ALargeExportIsWrittenInSmallPieces) {
     const acts::Branch branch{{}, Images(500, {"/a", std::string(1000, 'x'), kOpen, {}}), 0, {}, 0};
     for (const ExportForm form : {ExportForm::Text, ExportForm::Json}) {
         std::size_t largest = 0;
-        const std::uint64_t size = writeBranch(branch, form, [&](std::string_view piece) {
+        const std::uint64_t size = writeSubtree(branch, form, [&](std::string_view piece) {
             largest = std::max(largest, piece.size());
             return true;
         });
@@ -157,10 +157,10 @@ TEST(BranchFile, ALargeExportIsWrittenInSmallPieces) {
     }
 }
 
-TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {
-    const std::string file = testing::TempDir() + "branch_file_" + std::to_string(std::random_device()());
+TEST(SubtreeFile, FilesAreReadAsEditorsSaveThem) {
+    const std::string file = testing::TempDir() + "subtree_file_" + std::to_string(std::random_device()());
     const Images all{{"/app", "a\nb", {{1, {"world", "anyone"}}}, {}}};
-    for (const std::string& text : {branchAsLines(all), branchAsJson(all)}) {
+    for (const std::string& text : {subtreeAsLines(all), subtreeAsJson(all)}) {
         std::string little = "\xFF\xFE", big = "\xFE\xFF", classic;
         for (const char each : text) {
             little += {each, '\0'};
@@ -169,7 +169,7 @@ TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {
         }
         for (const std::string& bytes : {"\xEF\xBB\xBF" + text, little, big, classic}) {
             std::ofstream(file, std::ios::binary) << bytes;
-            const BranchFile read = openBranchFile(file);
+            const SubtreeFile read = openSubtreeFile(file);
             EXPECT_EQ(read.problem, Sentence());
             EXPECT_EQ(shown(read.branch.znodes), shown(all));
         }
@@ -177,7 +177,7 @@ TEST(BranchFile, FilesAreReadAsEditorsSaveThem) {
     std::filesystem::remove(file);
 }
 
-TEST(BranchFile, TheExamplesInTheManualCanBeImported) {
+TEST(SubtreeFile, TheExamplesInTheManualCanBeImported) {
     std::ostringstream contents;
     contents << std::ifstream(VIV_TESTS_DIR "/../resources/help/formats.md").rdbuf();
     const std::string page = contents.str();
@@ -186,7 +186,7 @@ TEST(BranchFile, TheExamplesInTheManualCanBeImported) {
         const std::size_t found = page.find(fence);
         ASSERT_NE(found, std::string::npos);
         const std::size_t begin = page.find('\n', found) + 1;
-        const BranchFile read = readBranchFile(page.substr(begin, page.find("```", begin) - begin));
+        const SubtreeFile read = readSubtreeFile(page.substr(begin, page.find("```", begin) - begin));
         EXPECT_EQ(read.problem.english(), "");
         EXPECT_EQ(read.warning.english(), "");
         EXPECT_EQ(read.branch.znodes.size(), 3U);

@@ -1,12 +1,12 @@
 // Detects the format of an exported subtree, and validates its znodes. Each format has its parser in another
 // branch_*.cpp file.
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 
 #include "acts/znode_kind.h"
 #include "base/characters.h"
 #include "base/text_file.h"
-#include "formats/branch_entry.h"
 #include "formats/packing.h"
+#include "formats/subtree_entry.h"
 #include "formats/znode_text.h"
 #include "tree/path.h"
 
@@ -20,7 +20,7 @@ namespace {
 
 // Returns a warning if the path ends with a space or has an invisible character. Such a path is probably a
 // typing mistake, but it is accepted because a real znode can have that name.
-Sentence doubtAbout(const std::string& path) {
+Sentence suspiciousPathWarning(const std::string& path) {
     if (path.ends_with(' ')) return Core::tr("the path ends with a space, which becomes part of the name.");
     const auto character = invisibleCharacter(path);
     return character ? Core::tr("%1.", *character) : Sentence();
@@ -72,13 +72,13 @@ bool mayStartExport(std::string_view start) {
            isZkuiExport(start);
 }
 
-BranchFile validatedExport(EntriesRead read) {
+SubtreeFile validatedExport(EntriesRead read) {
     const auto withPlace = [&read](std::size_t at, const Sentence& what) {
         const std::string path = shortened(read.entries[at].path, 200);
         return read.lines.empty() ? Core::tr("Znode %1, \"%2\": %3", at + 1, path, what)
                                   : Core::tr("Line %1, \"%2\": %3", read.lines[at], path, what);
     };
-    BranchFile file{{}, read.problem};
+    SubtreeFile file{{}, read.problem};
     std::unordered_set<std::string_view> paths;
     for (std::size_t at = 0; at < read.entries.size() && file.problem.empty(); ++at) {
         const std::string& path = read.entries[at].path;
@@ -86,7 +86,7 @@ BranchFile validatedExport(EntriesRead read) {
         if (!fault && tree::isReserved(path)) fault = Core::tr("this path is reserved for ZooKeeper.");
         if (!fault && !paths.insert(path).second) fault = Core::tr("this path appears twice.");
         if (fault) file.problem = withPlace(at, fault);
-        if (const Sentence doubt = file.warning ? Sentence() : doubtAbout(path))
+        if (const Sentence doubt = file.warning ? Sentence() : suspiciousPathWarning(path))
             file.warning = withPlace(at, doubt);
     }
     if (!file.problem && read.entries.empty()) file.problem = Core::tr("The file contains no znodes.");
@@ -106,12 +106,12 @@ BranchFile validatedExport(EntriesRead read) {
 
 // Parses a file while it is being read, unless it is compressed. It reads the file only once, because it may
 // be a pipe.
-Result<BranchFile> parseExportFile(const std::string& file) {
+Result<SubtreeFile> parseExportFile(const std::string& file) {
     TextDecoder decoder;
     std::unique_ptr<ExportParser> parser;
     std::string compressed, text;
     bool binary = false;
-    const auto done = readPieces(file, kBranchFileLimit, [&](std::string_view bytes) {
+    const auto done = readPieces(file, kSubtreeFileLimit, [&](std::string_view bytes) {
         if (!compressed.empty() || (!parser && isGzipFile(bytes))) {
             compressed += bytes;
             return true;
@@ -128,9 +128,9 @@ Result<BranchFile> parseExportFile(const std::string& file) {
     if (binary)
         return Error{Errc::Malformed,
                      Core::tr("%1 is not a text file. Check that it is the right file.", file)};
-    if (!compressed.empty()) return readBranchFile(compressed);
+    if (!compressed.empty()) return readSubtreeFile(compressed);
     decoder.finish(text);
-    if (!parser) return readBranchFile(text);
+    if (!parser) return readSubtreeFile(text);
     parser->add(text);
     return validatedExport(parser->finish());
 }
@@ -164,11 +164,11 @@ bool setTtl(acts::Image& image, std::int64_t ms) {
     return true;
 }
 
-Sentence branchFileVersionProblem(std::int64_t version) {
-    if (version >= 1 && version <= kBranchFileVersion) return {};
+Sentence subtreeFileVersionProblem(std::int64_t version) {
+    if (version >= 1 && version <= kSubtreeFileVersion) return {};
     return Core::tr("The file has format version %1, but this program supports version %2. Open it with a "
                     "newer version of Vivarium.",
-                    version, kBranchFileVersion);
+                    version, kSubtreeFileVersion);
 }
 
 Sentence importLimitProblem(std::size_t number, std::string_view path) {
@@ -184,7 +184,7 @@ Sentence joinWarnings(const Sentence& first, const Sentence& second) {
     return first ? first : second;
 }
 
-BranchFile readBranchFile(std::string_view text) {
+SubtreeFile readSubtreeFile(std::string_view text) {
     const bool gzip = isGzipFile(text);
     const auto decompressed = gzip ? decompressExport(text) : Result<std::string>(std::string());
     if (!decompressed)
@@ -196,9 +196,9 @@ BranchFile readBranchFile(std::string_view text) {
     return validatedExport(parser->finish());
 }
 
-BranchFile openBranchFile(const std::string& file) {
+SubtreeFile openSubtreeFile(const std::string& file) {
     try {
-        Result<BranchFile> read = parseExportFile(file);
+        Result<SubtreeFile> read = parseExportFile(file);
         if (!read) return {{}, read.error().sentence()};
         if (read->problem) read->problem = Core::tr("%1 could not be loaded. %2", file, read->problem);
         return std::move(*read);

@@ -3,7 +3,7 @@
 // break as \n, drops carriage returns, and has no other escape.
 #include "base/encoding.h"
 #include "base/parse.h"
-#include "formats/branch_entry.h"
+#include "formats/subtree_entry.h"
 #include "formats/znode_text.h"
 #include "tree/path.h"
 
@@ -62,7 +62,7 @@ Sentence readZkuiLine(std::string_view line, acts::Image& znode) {
 }
 
 // Returns a warning about a znode that is valid but probably not what the user expects, or an empty message.
-Sentence doubtAboutZkuiZnode(const acts::Image& znode) {
+Sentence zkuiZnodeWarning(const acts::Image& znode) {
     if (tree::parentOf(znode.path).ends_with(' ') || tree::nameOf(znode.path).starts_with(' '))
         return Core::tr("a space next to the first = becomes part of the path.");
     if (znode.bytes && znode.bytes->ends_with(' '))
@@ -117,7 +117,7 @@ EntriesRead entriesOfZkui(std::string_view text) {
             read.problem = Core::tr("Line %1: %2", number, why);
             return read;
         }
-        if (const Sentence doubt = read.warning ? Sentence() : doubtAboutZkuiZnode(znode))
+        if (const Sentence doubt = read.warning ? Sentence() : zkuiZnodeWarning(znode))
             read.warning = Core::tr("Line %1: %2", number, doubt);
         read.entries.push_back(std::move(znode));
         read.lines.push_back(number);

@@ -1,11 +1,11 @@
-#include "tree/quota_fault.h"
+#include "tree/quota_data.h"
 
 #include "tree/path.h"
 #include "tree/quota.h"
 
 namespace zk::tree {
 
-Sentence quotaFault(std::string_view path, std::optional<std::string_view> data) {
+Sentence quotaDataProblem(std::string_view path, std::optional<std::string_view> data) {
     if (!path.starts_with("/zookeeper")) return {};
     const auto subject = quotaSubject(path);
     // Apache takes the quota's path from the text between the quota root and this name, and fails if there is
