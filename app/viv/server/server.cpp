@@ -11,7 +11,8 @@
 #include "viv/server/server_state.h"
 #include "viv/server/service.h"
 
-#include "examine/ask.h"
+#include "config/environment.h"
+#include "examine/queries.h"
 #include "host/host.h"
 #include "host/process_status.h"
 #include "host/quit.h"
@@ -103,7 +104,10 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit
 // Runs the server until SIGTERM, SIGINT or its own end.
 int serve(const ServerArguments& arguments, const config::Parsed& parsed, ServerLog& log,
           const Report& report) {
-    const bool isLogOnScreen = arguments.logFile.empty() && terminals().out && terminals().err;
+    // A terminal and a container's log show both output streams, so one copy of a warning is enough there.
+    const bool inContainer = !config::processVariable(config::kContainerVariable).empty();
+    const bool isLogOnScreen =
+        arguments.logFile.empty() && (inContainer || (terminals().out && terminals().err));
     const auto warn = [&](const Sentence& warning) {
         if (!isLogOnScreen) printWarning(warning);
         log.say(trace::Severity::Warning, warning.english());
@@ -153,7 +157,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
 int runServer(const ServerArguments& arguments) {
     container::reapOrphans();
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     auto log = ServerLog::toStandardOutput();
     if (!arguments.logFile.empty()) {
         auto file = ServerLog::toFile(arguments.logFile);
@@ -185,7 +189,7 @@ int serveInBackground(const ServerArguments& arguments, const config::Parsed& pa
 
 int startServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     const config::ServerConfig& config = parsed->config;
     if (const auto process = runningServer(arguments, config)) return fail(whoRuns(config, *process));
     std::ranges::for_each(parsed->warnings, printWarning);
@@ -210,7 +214,7 @@ int stopServer(const ServerArguments& arguments) {
     std::error_code unknown;
     const bool isMissing =
         !arguments.config.empty() && !std::filesystem::exists(pathOf(arguments.config), unknown);
-    if (!server && !(arguments.missingOk && isMissing)) return noConfig(server.error());
+    if (!server && !(arguments.missingOk && isMissing)) return reportConfigError(server.error());
     const std::string file = server ? pidFile(arguments, server->config) : arguments.config;
     const auto process = server ? runningServer(arguments, server->config) : std::nullopt;
     if (!process) {
@@ -235,7 +239,7 @@ int restartServer(const ServerArguments& given) {
     ServerArguments arguments = given;
     // A server that could not start again is left running.
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     arguments.config = parsed->config.file;
     const int status = stopServer(arguments);
     return status == 0 ? startServer(arguments) : status;
@@ -247,7 +251,7 @@ std::string serviceName(const ServerArguments& arguments) {
 
 int installServer(const ServerArguments& arguments) {
     const auto parsed = readConfig(arguments);
-    if (!parsed) return noConfig(parsed.error());
+    if (!parsed) return reportConfigError(parsed.error());
     const config::ServerConfig& config = parsed->config;
     std::ranges::for_each(parsed->warnings, printWarning);
     printWarning(hostNameWarning(config));
@@ -264,7 +268,7 @@ int installServer(const ServerArguments& arguments) {
         service.writes.push_back(pathOf(wholePath(config.audit.file)).parent_path().string());
     if (const auto jaas = sasl::jaasPath(config.jaasFile); jaas && !config.jaasFile.empty())
         service.reads.push_back(wholePath(*jaas));
-    for (const config::Property& definition : outsideOf(arguments, config.file).definitions) {
+    for (const config::Property& definition : externalSettingsOf(arguments, config.file).definitions) {
         if (const std::string& name = definition.key; config::isSecret(name))
             return fail("-D" + name + " is a secret, and all users can read a service's command line. " +
                         "Put the setting in " + file +

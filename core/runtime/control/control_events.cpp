@@ -34,7 +34,8 @@ constexpr std::size_t kKinds = 22;
 constexpr std::int32_t kAcknowledged = 11;
 
 constexpr std::string_view kStarted = "started", kByItsClient = "by its client",
-                           kNotByItsClient = "by expiry, or by a client of another server", kAndWhy = ": ";
+                           kNotByItsClient = "by expiry, or by a client of another server",
+                           kReasonSeparator = ": ";
 
 // Returns the record's `text` for an event that has no text field of its own.
 std::string textOf(const trace::SyncStarted& event) {
@@ -47,7 +48,7 @@ std::string textOf(const trace::LinkUp& event) {
     return std::string(name(event.port));
 }
 std::string textOf(const trace::LinkDown& event) {
-    return std::string(name(event.port)) + std::string(kAndWhy) + event.why.english();
+    return std::string(name(event.port)) + std::string(kReasonSeparator) + event.why.english();
 }
 std::string textOf(const trace::Logged& event) {
     return event.operation + ' ' + event.path;
@@ -68,7 +69,8 @@ void takeText(const std::string& text, trace::LinkUp& event) {
 }
 void takeText(const std::string& text, trace::LinkDown& event) {
     event.port = portOf(text);
-    event.why = Sentence::data(text.substr(std::min(text.size(), name(event.port).size() + kAndWhy.size())));
+    event.why =
+        Sentence::data(text.substr(std::min(text.size(), name(event.port).size() + kReasonSeparator.size())));
 }
 void takeText(const std::string& text, trace::Logged& event) {
     const std::size_t space = text.find(' ');
@@ -103,70 +105,97 @@ class Table {
     explicit Table(EventRecord& record) : record_(record) {}
 
     void operator()(trace::Log& event) {
-        copy_(record_.state, event.severity), copy_.sentence(record_, event.text);
+        copy_(record_.state, event.severity);
+        copy_.sentence(record_, event.text);
     }
     void operator()(trace::StateChanged& event) {
-        copy_(record_.state, event.state), copy_(record_.zxid, event.zxid), copy_(record_.epoch, event.epoch);
+        copy_(record_.state, event.state);
+        copy_(record_.zxid, event.zxid);
+        copy_(record_.epoch, event.epoch);
         copy_.sentence(record_, event.why);
     }
     void operator()(trace::VoteSent& event) {
-        copy_(record_.peer, event.to), copy_(record_.state, event.state), vote(event.vote);
+        copy_(record_.peer, event.to);
+        copy_(record_.state, event.state);
+        vote(event.vote);
     }
     void operator()(trace::VoteReceived& event) {
-        copy_(record_.peer, event.from), copy_(record_.state, event.state), vote(event.vote);
+        copy_(record_.peer, event.from);
+        copy_(record_.state, event.state);
+        vote(event.vote);
     }
-    void operator()(trace::ElectionDecided& event) { copy_(record_.state, event.state), vote(event.vote); }
+    void operator()(trace::ElectionDecided& event) {
+        copy_(record_.state, event.state);
+        vote(event.vote);
+    }
     void operator()(trace::EpochProposed& event) { copy_(record_.epoch, event.epoch); }
     void operator()(trace::EpochAgreed& event) { copy_(record_.epoch, event.epoch); }
     void operator()(trace::SyncStarted& event) {
-        copy_(record_.peer, event.learner), copy_(record_.zxid, event.zxid), copy_.text(record_.text, event);
+        copy_(record_.peer, event.learner);
+        copy_(record_.zxid, event.zxid);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::SyncFinished& event) {
-        copy_(record_.peer, event.learner), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.learner);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::Serving& event) { copy_(record_.epoch, event.epoch); }
     void operator()(trace::Proposed& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::Acknowledged& event) {
-        copy_(record_.peer, event.by), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.by);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::Committed& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::SessionOpened& event) {
-        copy_(record_.session, event.session), copy_(record_.round, event.timeoutMs);
+        copy_(record_.session, event.session);
+        copy_(record_.round, event.timeoutMs);
     }
     void operator()(trace::SessionClosed& event) {
-        copy_(record_.session, event.session), copy_.text(record_.text, event);
+        copy_(record_.session, event.session);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::LinkUp& event) {
-        copy_(record_.peer, event.peer), copy_.text(record_.text, event);
+        copy_(record_.peer, event.peer);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::LinkDown& event) {
-        copy_(record_.peer, event.peer), copy_.text(record_.text, event);
+        copy_(record_.peer, event.peer);
+        copy_.text(record_.text, event);
     }
     void operator()(trace::LogTruncated& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::SnapshotTaken& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::ClientConnected& event) {
-        copy_(record_.session, event.session), copy_(record_.text, event.address);
+        copy_(record_.session, event.session);
+        copy_(record_.text, event.address);
     }
     void operator()(trace::ClientDisconnected& event) {
-        copy_(record_.session, event.session), copy_(record_.text, event.address);
+        copy_(record_.session, event.session);
+        copy_(record_.text, event.address);
     }
     void operator()(trace::DigestMismatch& event) { copy_(record_.zxid, event.zxid); }
     void operator()(trace::Started&) {} // Already converted to a Log.
     void operator()(trace::PacketSent& event) {
-        copy_(record_.peer, event.to), copy_(record_.round, event.type), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.to);
+        copy_(record_.round, event.type);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::PacketReceived& event) {
-        copy_(record_.peer, event.from), copy_(record_.round, event.type), copy_(record_.zxid, event.zxid);
+        copy_(record_.peer, event.from);
+        copy_(record_.round, event.type);
+        copy_(record_.zxid, event.zxid);
     }
     void operator()(trace::Logged& event) {
-        copy_(record_.zxid, event.zxid), copy_(record_.session, event.session);
+        copy_(record_.zxid, event.zxid);
+        copy_(record_.session, event.session);
         copy_.text(record_.text, event);
     }
 
   private:
     void vote(trace::Vote& vote) {
-        copy_(record_.leader, vote.leader), copy_(record_.zxid, vote.zxid);
-        copy_(record_.epoch, vote.peerEpoch), copy_(record_.round, vote.round);
+        copy_(record_.leader, vote.leader);
+        copy_(record_.zxid, vote.zxid);
+        copy_(record_.epoch, vote.peerEpoch);
+        copy_(record_.round, vote.round);
     }
 
     EventRecord& record_;
@@ -175,7 +204,7 @@ class Table {
 
 // Returns a default-constructed event of that kind, or null if the kind is unknown.
 template <std::size_t... kinds>
-std::optional<trace::What> ofKind(std::int32_t kind, std::index_sequence<kinds...>) {
+std::optional<trace::What> eventOfKind(std::int32_t kind, std::index_sequence<kinds...>) {
     std::optional<trace::What> made;
     (void)((static_cast<std::int32_t>(kinds) == kind && (made.emplace(std::in_place_index<kinds>), true)) ||
            ...);
@@ -207,8 +236,9 @@ Result<trace::Event> decodeEvent(std::string_view bytes) {
     if (in.left() > 0) jute::read(in, record.said);
     if (!in.ok()) return jute::malformed(EventRecord::kName, in.offset());
     const bool isLater = record.kind == kAcknowledged && record.state != 0;
-    auto what = isLater ? ofKind(record.state, std::make_index_sequence<std::variant_size_v<trace::What>>())
-                        : ofKind(record.kind, std::make_index_sequence<kKinds>());
+    auto what = isLater
+                    ? eventOfKind(record.state, std::make_index_sequence<std::variant_size_v<trace::What>>())
+                    : eventOfKind(record.kind, std::make_index_sequence<kKinds>());
     if (!what) return jute::malformed(Core::tr("an event of type %1", record.kind), 0);
     std::visit(Table<Unpack>(record), *what);
     if (std::holds_alternative<trace::Log>(*what) && record.text == kStarted) what = trace::Started{};

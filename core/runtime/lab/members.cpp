@@ -34,8 +34,8 @@ Server serverLike(const std::string& lab, Sid sid, const config::ServerConfig& m
 
 } // namespace
 
-Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Server> servers, bool observer,
-                                        const PortIsFree& isFree) {
+Result<std::vector<Server>> withNewServer(const std::string& lab, std::vector<Server> servers, bool observer,
+                                          const PortIsFree& isFree) {
     if (servers.size() >= kMostServers)
         return invalidChange(Core::tr("A lab can have at most %1 servers.", kMostServers));
     config::ServerConfig& first = servers.front().config;
@@ -50,11 +50,14 @@ Result<std::vector<Server>> withAnother(const std::string& lab, std::vector<Serv
     const Sid sid = std::max(servers.back().sid(), members.rbegin()->first) + 1;
     members[sid] = memberOf(sid, observer);
     Ports ports(isFree);
-    for (const auto& [each, member] : members)
-        ports.keep(member.quorum.port), ports.keep(member.election.port);
+    for (const auto& [each, member] : members) {
+        ports.keep(member.quorum.port);
+        ports.keep(member.election.port);
+    }
     for (const Server& server : servers) {
         ports.keep(server.config.client.port);
-        ports.keep(viewOf(server).quorumPort), ports.keep(viewOf(server).electionPort);
+        ports.keep(viewOf(server).quorumPort);
+        ports.keep(viewOf(server).electionPort);
         if (server.config.secureClient) ports.keep(server.config.secureClient->port);
     }
     const config::ServerConfig& previous = servers.back().config;
@@ -106,7 +109,7 @@ Result<std::vector<Server>> withoutServer(std::vector<Server> servers, Sid sid) 
     return servers;
 }
 
-std::vector<Server> standaloneIfAlone(std::vector<Server> servers) {
+std::vector<Server> standaloneIfSingle(std::vector<Server> servers) {
     if (servers.size() != 1 || servers.front().config.servers.size() != 1) return servers;
     assignMembers(servers, {}); // The server keeps its id.
     servers.front().config.standaloneEnabled = true;

@@ -11,7 +11,7 @@ constexpr std::chrono::milliseconds kClientSession{4000};
 constexpr std::chrono::seconds kClientTimeout{20}; // How long the client waits for a response.
 
 // Uses constant delays, so that events occur in textbook order. Seeded runs cover random timing.
-WorldOptions regular(int servers, int observers) {
+WorldOptions constantDelayOptions(int servers, int observers) {
     WorldOptions options;
     options.servers = servers;
     options.observers = observers;
@@ -46,13 +46,20 @@ Result<std::string> Script::play(const std::string& command) {
         if (first < 1 || observers < 0 || first + observers > kMostServers)
             return wrong(Core::tr("the number of servers must be from 1 to %1", kMostServers));
         session_.reset();
-        world_ = std::make_unique<World>(regular(static_cast<int>(first), static_cast<int>(observers)));
+        world_ = std::make_unique<World>(
+            constantDelayOptions(static_cast<int>(first), static_cast<int>(observers)));
         world_->onEvent(onEvent_);
         return std::string();
     }
     if (!world_) return wrong(Core::tr("the script must start with a line such as \"servers 3\""));
-    if (verb == "run") return world_->runFor(std::chrono::milliseconds(first)), std::string();
-    if (verb == "heal") return world_->network().heal(), std::string();
+    if (verb == "run") {
+        world_->runFor(std::chrono::milliseconds(first));
+        return std::string();
+    }
+    if (verb == "heal") {
+        world_->network().heal();
+        return std::string();
+    }
     if (verb == "create") return create(path);
 
     const auto act = verb == "start"    ? &World::start
@@ -68,11 +75,20 @@ Result<std::string> Script::play(const std::string& command) {
     for (const Sid sid : named)
         if (std::find(all.begin(), all.end(), sid) == all.end())
             return wrong(Core::tr("server %1 does not exist", sid));
-    if (verb == "partition") return world_->network().partition({named.begin(), named.end()}), std::string();
+    if (verb == "partition") {
+        world_->network().partition({named.begin(), named.end()});
+        return std::string();
+    }
     if (isLink && (named.size() != 2 || named[0] == named[1]))
         return wrong(Core::tr("two different server IDs are required: the sender, then the receiver"));
-    if (verb == "cut") return world_->network().cut(named[0], named[1]), std::string();
-    if (verb == "mend") return world_->network().mend(named[0], named[1]), std::string();
+    if (verb == "cut") {
+        world_->network().cut(named[0], named[1]);
+        return std::string();
+    }
+    if (verb == "mend") {
+        world_->network().mend(named[0], named[1]);
+        return std::string();
+    }
     for (const Sid sid : named)
         (*world_.*act)(sid);
     return std::string();

@@ -23,7 +23,12 @@ class Variable {
         if (const char* const before = std::getenv(name)) before_ = before;
         ::setenv(name, value.c_str(), 1);
     }
-    ~Variable() { before_ ? ::setenv(name_, before_->c_str(), 1) : ::unsetenv(name_); }
+    ~Variable() {
+        if (before_)
+            ::setenv(name_, before_->c_str(), 1);
+        else
+            ::unsetenv(name_);
+    }
     Variable(const Variable&) = delete;
     Variable& operator=(const Variable&) = delete;
 
@@ -45,7 +50,7 @@ class ServerCommands : public testing::Test {
         return (folder / name).string();
     }
     // Configures a standalone server.
-    std::string alone(const std::string& name, const std::string& more = {}) {
+    std::string standalone(const std::string& name, const std::string& more = {}) {
         port = freePort();
         return write(name + ".cfg", "dataDir=" + data(name) + "\nclientPort=" + std::to_string(port) +
                                         "\nclientPortAddress=127.0.0.1\npreAllocSize=64\n" + more);
