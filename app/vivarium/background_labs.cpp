@@ -2,9 +2,9 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/labs/views/leave_dialog.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "vivarium/console.h"
 

@@ -3,7 +3,7 @@
 #include "base/address.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/faults/models/lab_faults.h"
 #include "ui/window/views/welcome.h"
 #include "vivarium/console.h"

@@ -4,7 +4,7 @@
 #include "ui/changes/models/drafts.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "vivarium/console.h"
 #include "vivarium/production_check.h"
 

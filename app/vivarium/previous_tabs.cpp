@@ -2,8 +2,8 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/command.h"
-#include "ui/connections/views/connection_tabs.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/window/views/welcome.h"
 #include "vivarium/console.h"

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "vivarium/console.h"
 
 #include <QDeadlineTimer>

@@ -4,8 +4,8 @@
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/connections/views/connection_tabs.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/browser/views/browser.h"
 #include "vivarium/console.h"
 
 #include <algorithm>

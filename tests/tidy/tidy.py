@@ -42,14 +42,17 @@ NOT_IN_LIBCXX = re.compile(
     r"|\b(?:double|float)&?\s+(\w+)\b[^}]*?\bstd::from_chars\([^;]*?,\s*\3\s*[,)]")
 CLOCK = re.compile(r"\b(steady_clock|system_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device)\b"
                    r"|(?<![\w.>:])(s?rand|time)\s*\(\s*(\)|NULL|nullptr|0\s*\))")
-# A count before a plural noun, as in "%1 znodes", "{} znodes" or `count << " znodes"`, and the workaround "znode(s)".
-COUNTED = re.compile(r'(%\d|\{\}|^") (more |voting )?(children|watches|(byte|connection|event|failure|finding|member|observer'
-                     r'|request|server|session|snapshot|transaction|version|voter|write|znode)s)\b|\w\(s\)')
-# These messages need no singular, because the count is a limit, or is reported only above a threshold.
-NEVER_ONE = re.compile(r"limit|at most|([Mm]ore|longer|larger) than|exceeds|between 1 and|1 to %|[Oo]nly %1 of|transactions from"
-                       r"|voters tolerate|grew steadily|transactions behind\.|sessions expired|servers hold|caught up")
-# Scripts parse the output of the first two files. The third formats millions of lines, so it does not allocate a Sentence.
-FIXED_WORDING = ("core/protocol/admin/words.cpp", "app/viv/bench/bench_nodes.cpp", "core/tools/inspect/txn_decoder.cpp")
+# The folders of ui/, lowest layer first. A folder may include only its own headers and those of lower layers.
+UI_LAYERS = (("bridge",),
+             ("common",),
+             ("connections", "value", "summary", "faults"),
+             ("changes", "labs"),
+             ("tree", "monitoring"),
+             ("znode", "chart"),
+             ("browser",),
+             ("shell", "history", "window"),
+             ("operate", "classroom"))
+UI_LAYER_OF = {folder: number for number, layer in enumerate(UI_LAYERS) for folder in layer}
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 
 
@@ -137,7 +140,8 @@ class Tree:
         """Returns the places and modules that select no file. After a move, their rules would check nothing."""
         paths = [file.relative_to(self.root).as_posix() for folder in FOLDERS for file in (self.root / folder).rglob("*")]
         modules = set(map(module_of, paths))
-        places = [start for start in (*THREAD_PLACES, *ASIO_PLACES, *MACHINES) if not any(path.startswith(start) for path in paths)]
+        starts = (*THREAD_PLACES, *ASIO_PLACES, *MACHINES, *(f"ui/{folder}/" for folder in UI_LAYER_OF))
+        places = [start for start in starts if not any(path.startswith(start) for path in paths)]
         return [f"tests/tidy/tidy.py:1: no file belongs to {name}" for name in places + sorted(set(self.below) - modules)]
 
     def check_file(self, file, path):
@@ -154,8 +158,8 @@ class Tree:
                 self.check_include(path, number, match.group(2), match.group(1) == '"')
         if not path.startswith("tests/") and "_linux" not in path and "_windows" not in path:
             self.check_macos(path, text, code)
-        if place(path, ("core/", "app/viv/")) and path not in FIXED_WORDING:
-            self.check_plurals(path, text)
+        if path.startswith("ui/") and path.split("/")[1] not in UI_LAYER_OF:
+            self.say(path, 1, "the folder has no layer; add it to UI_LAYERS in tidy.py and to the diagram in ARCHITECTURE.md")
         if place(path, MACHINES):
             for match in CLOCK.finditer(code):
                 self.say(path, code.count("\n", 0, match.start()) + 1,
@@ -164,13 +168,6 @@ class Tree:
             for line, length, body in functions(code):
                 if length > FUNCTION_LINES_MAX and not is_flat_switch(body):
                     self.say(path, line, f"the function has {length} lines; the limit is {FUNCTION_LINES_MAX}")
-
-    def check_plurals(self, path, text):
-        for match in re.finditer(r"""//.*|'\\?.'|((?:"(?:\\.|[^"\\\n])*"\s*)+)""", text):
-            message = re.sub(r'"\s+"', "", match[1] or "")
-            if COUNTED.search(message) and not NEVER_ONE.search(message):
-                self.say(path, text.count("\n", 0, match.start()) + 1,
-                         'a count needs a singular form, as in Core::tr("%1 {znode|znodes}", count)')
 
     def check_macos(self, path, text, code):
         for match in NOT_IN_LIBCXX.finditer(code):
@@ -194,8 +191,19 @@ class Tree:
             self.say(path, line, "only models may use QtConcurrent")
         if PLATFORM_HEADER.match(name) and not PLATFORM_FILE.search(path) and not path.startswith("tests/"):
             self.say(path, line, f"a platform-specific header is allowed only in a file named for the platform, such as _posix.cpp: {name}")
+        if path.startswith("ui/"):
+            self.check_ui_layer(path, line, name)
         if own:
             self.check_edge(path, line, name)
+
+    def check_ui_layer(self, path, line, name):
+        if name.startswith("../"):
+            self.say(path, line, f'include a header of the console by its full path, which starts with "ui/": {name}')
+        if not name.startswith("ui/"):
+            return
+        folder, target = path.split("/")[1], name.split("/")[1]
+        if folder != target and {folder, target} <= UI_LAYER_OF.keys() and UI_LAYER_OF[target] >= UI_LAYER_OF[folder]:
+            self.say(path, line, f"ui/{folder} includes {name}, but ui/{target} is not in a lower layer; see ARCHITECTURE.md")
 
     def check_edge(self, path, line, name):
         module, target = module_of(path), module_of(name) or name.split("/")[0]

@@ -47,10 +47,12 @@ class Planted(unittest.TestCase):
             self.assertFinds("ui/tree/models/a.h", HEAD + f'#include "ui/{feature}/views/b.h"\n', "does not depend on views")
         self.assertClean("ui/tree/views/a.h", HEAD + '#include "ui/labs/models/b.h"\n#include "tree/path.h"\n')
 
-    def test_a_count_needs_a_singular(self):
-        for message in ('tr("Found %1 "\n "znodes", n)', 'format("{} bytes", n)', 'n << " servers"', '"znode(s)"'):
-            self.assertFinds("app/viv/a.cpp", message, "needs a singular")
-        self.assertClean("app/viv/a.cpp", 'tr("%1 {znode|znodes}", n); tr("at most %1 bytes", kMax); // "%1 znodes"')
+    def test_layers_of_the_console(self):
+        for include in ('"ui/operate/views/b.h"', '<ui/operate/views/b.h>', '"ui/monitoring/models/b.h"'):
+            self.assertFinds("ui/tree/views/a.h", HEAD + f"#include {include}\n", "is not in a lower layer")
+        self.assertFinds("ui/tree/views/a.h", HEAD + '#include "../../operate/views/b.h"\n', "by its full path")
+        self.assertFinds("ui/unlisted/views/a.h", HEAD, "the folder has no layer")
+        self.assertClean("ui/tree/views/a.h", HEAD + '#include "ui/tree/models/b.h"\n#include "ui/common/views/b.h"\n')
 
     def test_asio(self):
         self.assertFinds("core/protocol/tree/a.cpp", "#include <boost/asio/io_context.hpp>\n", "only in net")
@@ -107,7 +109,7 @@ class Planted(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             (pathlib.Path(folder) / "core/runtime/host/a.cpp").mkdir(parents=True)
             found = [line.split()[-1] for line in tidy.Tree(folder, ["host:net", "net:"]).unmatched()]
-        self.assertLessEqual({"core/runtime/net/", "net"}, set(found))
+        self.assertLessEqual({"core/runtime/net/", "net", "ui/chart/"}, set(found))
         self.assertFalse({"core/runtime/host/", "host"} & set(found))
 
     def test_guards_of_the_build(self):

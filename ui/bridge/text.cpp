@@ -2,6 +2,7 @@
 
 #include "acts/overwrite.h"
 #include "acts/request_limit.h"
+#include "base/time_format.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -13,6 +14,10 @@ namespace {
 
 struct FailureText {
     Q_DECLARE_TR_FUNCTIONS(Failure)
+};
+
+struct QuantityText {
+    Q_DECLARE_TR_FUNCTIONS(QuantityText)
 };
 
 struct ListText {
@@ -86,6 +91,17 @@ QString fromCore(const zk::Sentence& sentence) {
 
 QString countText(std::size_t count) {
     return QLocale().toString(qulonglong(count));
+}
+
+QString sizeText(qint64 bytes) {
+    if (bytes < 1024) return QuantityText::tr("%1 B").arg(bytes);
+    return QLocale().formattedDataSize(bytes, 1, QLocale::DataSizeTraditionalFormat);
+}
+
+QString ageText(qint64 milliseconds) {
+    const qint64 seconds = milliseconds / 1000;
+    if (seconds < 2) return QuantityText::tr("just now");
+    return QuantityText::tr("%1 ago").arg(fromCore(zk::durationText(std::chrono::seconds(seconds))));
 }
 
 QString dateTimeText(zk::WallTime time) {

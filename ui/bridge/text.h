@@ -25,6 +25,10 @@ QString fromCore(const zk::Sentence& sentence);
 QString countText(std::size_t count);
 // "4·1287": epoch and counter.
 QString zxidText(zk::Zxid zxid);
+// Returns a size such as "348 B" or "1.2 MB".
+QString sizeText(qint64 bytes);
+// Returns an age such as "3 min ago".
+QString ageText(qint64 milliseconds);
 
 // Returns a local time, such as "2024-05-01 13:45:10".
 QString dateTimeText(zk::WallTime time);

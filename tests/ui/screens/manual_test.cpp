@@ -3,7 +3,7 @@
 
 #include "tests/core/tools/inspect/directory_builder.h"
 #include "tests/manual/generated.h"
-#include "ui/history/views/directory_pages.h"
+#include "ui/operate/views/directory_pages.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/window/views/command_registry.h"

@@ -19,7 +19,7 @@
 #include "ui/tree/views/search_panel.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/value/views/code_editor.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/value_editor.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/welcome.h"
 #include "ui/znode/views/children_page.h"

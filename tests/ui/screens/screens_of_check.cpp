@@ -6,7 +6,7 @@
 #include "ui/history/views/check_members_dialog.h"
 #include "ui/history/views/check_page.h"
 #include "ui/history/views/check_repair_dialog.h"
-#include "ui/history/views/directory_pages.h"
+#include "ui/operate/views/directory_pages.h"
 
 #include <QDir>
 #include <QPlainTextEdit>

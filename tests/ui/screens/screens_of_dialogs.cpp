@@ -35,13 +35,13 @@
 #include "ui/value/views/codec_rules_dialog.h"
 #include "ui/value/views/conflict_dialog.h"
 #include "ui/value/views/diff_dialog.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/value_editor.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/help_window.h"
 #include "ui/window/views/settings_dialog.h"
 #include "ui/window/views/shortcuts_dialog.h"
 #include "ui/znode/views/owned_dialog.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QCheckBox>
 #include <QTabWidget>

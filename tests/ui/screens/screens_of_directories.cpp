@@ -6,7 +6,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/views/write_dialog.h"
 #include "ui/common/views/file_field.h"
-#include "ui/history/views/directory_pages.h"
+#include "ui/operate/views/directory_pages.h"
 #include "ui/history/views/download_dialog.h"
 #include "ui/history/views/history_page.h"
 #include "ui/history/views/lab_from_dialog.h"

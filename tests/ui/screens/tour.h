@@ -16,8 +16,8 @@
 #include "tests/ui/support/fake_keychain.h"
 #include "tests/ui/support/fake_monitor.h"
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/connections/views/connection_tabs.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
 

@@ -6,7 +6,7 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/value/models/acl_model.h"
 #include "ui/znode/views/children_page.h"
 #include "ui/znode/views/loading_cover.h"
 #include "ui/znode/views/node_page.h"

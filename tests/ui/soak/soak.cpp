@@ -12,7 +12,7 @@
 #include "host/process_memory.h"
 #include "ui/changes/models/journal.h"
 #include "ui/value/views/code_editor.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/value_editor.h"
 #include "ui/window/views/dock.h"
 
 #include <QApplication>

@@ -10,7 +10,7 @@
 #include "ui/bridge/text.h"
 #include "ui/connections/models/connections.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/value_editor.h"
 #include "ui/znode/views/node_page.h"
 
 #include <gtest/gtest.h>

@@ -16,10 +16,10 @@
 #include "net/dialer.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/models/connections.h"
-#include "ui/connections/views/connection_tabs.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/monitoring/models/ensemble_health.h"
 #include "ui/operate/views/operate_page.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
 

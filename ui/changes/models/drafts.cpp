@@ -2,8 +2,8 @@
 
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/value/models/acl_model.h"
 
 namespace viv {
 

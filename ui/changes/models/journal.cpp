@@ -5,9 +5,8 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/value_display.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/znode/models/acl_model.h"
-#include "ui/znode/models/stat_model.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/value/models/acl_model.h"
 
 #include <QDateTime>
 

@@ -4,8 +4,7 @@
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/value/models/value_display.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/znode/models/stat_model.h"
+#include "ui/changes/models/znode_edits.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/value/models/acl_model.h"
 
 namespace viv {
 namespace {

@@ -4,7 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/common/views/style.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QComboBox>
 #include <QVBoxLayout>

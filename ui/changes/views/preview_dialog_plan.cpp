@@ -4,8 +4,7 @@
 #include "acts/forecast.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/table.h"
-#include "ui/znode/models/acl_model.h"
-#include "ui/znode/models/stat_model.h"
+#include "ui/value/models/acl_model.h"
 
 #include <QCheckBox>
 #include <QLabel>

@@ -8,7 +8,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/views/undo_confirmation.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/value/models/acl_model.h"
 
 #include <QCheckBox>
 

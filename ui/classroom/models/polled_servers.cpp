@@ -2,7 +2,7 @@
 
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/live_ensemble.h"
-#include "ui/operate/models/health_summary.h"
+#include "ui/monitoring/models/health_summary.h"
 
 #include <algorithm>
 

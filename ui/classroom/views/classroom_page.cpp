@@ -12,7 +12,7 @@
 #include "ui/classroom/views/stage_acts.h"
 #include "ui/classroom/views/time_bar.h"
 #include "ui/classroom/views/view_bar.h"
-#include "ui/labs/views/zxid_chart.h"
+#include "ui/chart/views/zxid_chart.h"
 
 #include <QComboBox>
 #include <QLabel>

@@ -3,7 +3,7 @@
 #include "ui/classroom/views/classroom_page.h"
 
 #include "ui/classroom/models/polled_servers.h"
-#include "ui/labs/views/zxid_chart.h"
+#include "ui/chart/views/zxid_chart.h"
 
 #include <algorithm>
 #include <utility>

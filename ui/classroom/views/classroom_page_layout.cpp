@@ -18,9 +18,9 @@
 #include "ui/common/views/question.h"
 #include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/views/connection_tabs.h"
-#include "ui/faults/views/fault_bar.h"
-#include "ui/labs/views/zxid_chart.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/labs/views/fault_bar.h"
+#include "ui/chart/views/zxid_chart.h"
 
 #include <QAction>
 #include <QComboBox>

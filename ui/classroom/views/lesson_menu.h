@@ -4,7 +4,7 @@
 
 #include "lesson/reader.h"
 #include "ui/classroom/models/lesson_files.h"
-#include "ui/window/models/commands.h"
+#include "ui/common/models/commands.h"
 
 #include <QPushButton>
 

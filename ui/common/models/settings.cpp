@@ -4,7 +4,6 @@
 #include "ui/common/models/desktop.h"
 #include "ui/common/models/settings_file.h"
 #include "ui/common/models/shared_file.h"
-#include "ui/tree/models/tree_model.h"
 
 #include <QDir>
 #include <QFile>
@@ -91,7 +90,7 @@ std::span<const ChoiceRule> Settings::rules() {
         {Choice::Motion, key("motion"), true},
         {Choice::ValueLetters, key("valueLetters"), 0, {}, 0, 48},
         {Choice::Live, key("live"), QStringLiteral("sight"), words({"nothing", "sight", "pinned"})},
-        {Choice::LargeBranch, key("largeBranch"), TreeModel::kAnnounceAbove, {}, 1000, 100'000'000},
+        {Choice::LargeBranch, key("largeBranch"), kDefaultLargeChildCount, {}, 1000, 100'000'000},
         {Choice::LargeValue, key("largeValue"), 256, {}, 16, 65536},
         {Choice::Review, key("review"), false},
         {Choice::TypedName, key("typedName"), QStringLiteral("production"), words({"production", "always"})},

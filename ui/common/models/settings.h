@@ -40,6 +40,9 @@ enum class Choice {
     Zoom,           // The size of all text, in percent.
 };
 
+// The default of Choice::LargeBranch.
+inline constexpr int kDefaultLargeChildCount = 1'000'000;
+
 struct ChoiceRule {
     Choice choice;
     QString key;

@@ -4,7 +4,7 @@
 #include "ui/common/models/table_model.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
-#include "ui/tree/models/name_display.h"
+#include "ui/common/models/name_display.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>

@@ -5,7 +5,7 @@
 #include <QMenu>
 
 #include "ui/faults/models/lab_faults.h"
-#include "ui/window/models/commands.h"
+#include "ui/common/models/commands.h"
 
 namespace viv {
 

@@ -5,7 +5,7 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/history/views/check_progress.h"
-#include "ui/operate/views/finding_cards.h"
+#include "ui/monitoring/views/finding_cards.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>

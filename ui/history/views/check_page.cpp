@@ -7,7 +7,7 @@
 #include "ui/history/views/check_members_dialog.h"
 #include "ui/history/views/check_progress.h"
 #include "ui/history/views/check_repair_dialog.h"
-#include "ui/operate/views/finding_cards.h"
+#include "ui/monitoring/views/finding_cards.h"
 
 #include <QEvent>
 #include <QFileInfo>

@@ -4,7 +4,7 @@
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/style.h"
 #include "ui/history/views/check_progress.h"
-#include "ui/operate/views/finding_cards.h"
+#include "ui/monitoring/views/finding_cards.h"
 
 #include <QDialogButtonBox>
 #include <QDir>

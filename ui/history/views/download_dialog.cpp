@@ -4,7 +4,7 @@
 #include "ui/common/models/zoom.h"
 #include "ui/common/views/file_field.h"
 #include "ui/connections/models/ssh_asker.h"
-#include "ui/operate/views/monitor_settings_dialog.h"
+#include "ui/monitoring/views/monitor_settings_dialog.h"
 
 #include <QComboBox>
 #include <QDateTime>

@@ -7,7 +7,7 @@
 
 #include "inspect/files.h"
 #include "ui/history/views/directory_form.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 class QComboBox;
 class QLineEdit;

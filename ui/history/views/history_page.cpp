@@ -17,8 +17,8 @@
 #include "ui/history/views/timeline_chart.h"
 #include "ui/history/views/transaction_panel.h"
 #include "ui/tree/views/search_panel.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <QDialog>
 #include <QHBoxLayout>

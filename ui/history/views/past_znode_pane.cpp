@@ -6,9 +6,9 @@
 #include "ui/history/models/history_moments.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/views/versions_page.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/value/views/value_editor.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/znode/views/value_editor.h"
+#include "ui/value/models/acl_model.h"
 #include "ui/znode/views/acl_table.h"
 #include "ui/znode/views/stat_page.h"
 

@@ -3,13 +3,12 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/history/models/directory_text.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QComboBox>
 #include <QFormLayout>

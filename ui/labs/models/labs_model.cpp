@@ -1,7 +1,6 @@
 #include "ui/labs/models/labs_model.h"
 
 #include "ui/bridge/text.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QLocale>
 

@@ -4,7 +4,6 @@
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>

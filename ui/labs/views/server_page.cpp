@@ -9,7 +9,6 @@
 #include "ui/faults/models/lab_session_list.h"
 #include "ui/faults/views/fault_menu.h"
 #include "ui/labs/views/log_panel.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QHeaderView>
 #include <QLabel>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "acts/activity.h"
-#include "ui/operate/models/compare_text.h"
+#include "ui/value/models/compare_text.h"
 
 namespace viv {
 

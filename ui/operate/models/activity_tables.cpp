@@ -4,7 +4,7 @@
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/tree/models/name_display.h"
+#include "ui/common/models/name_display.h"
 
 #include <QDateTime>
 #include <QLocale>

@@ -7,7 +7,7 @@
 
 #include "ensemble/quorum_preview.h"
 #include "ensemble/reconfiguration.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 namespace viv {
 

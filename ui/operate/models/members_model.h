@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/common/models/table_model.h"
-#include "ui/operate/models/health_summary.h"
+#include "ui/monitoring/models/health_summary.h"
 
 namespace viv {
 

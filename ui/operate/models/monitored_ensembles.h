@@ -10,7 +10,7 @@
 #include <QObject>
 
 #include "ui/history/models/open_directory.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 #include <set>
 

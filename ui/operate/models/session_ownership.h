@@ -6,7 +6,7 @@
 #include <QStringList>
 
 #include "health/ownership.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 #include <array>
 

@@ -3,7 +3,6 @@
 #include "acts/natural_order.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QLocale>
 #include <QStringList>

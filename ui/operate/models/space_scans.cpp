@@ -3,7 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/space_scanner.h"
 #include "ui/bridge/text.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 #include <algorithm>
 

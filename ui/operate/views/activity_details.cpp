@@ -5,9 +5,8 @@
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/compare_details.h"
-#include "ui/tree/models/name_display.h"
+#include "ui/common/models/name_display.h"
 #include "ui/value/views/code_editor.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QEvent>
 #include <QGridLayout>

@@ -12,7 +12,7 @@
 #include "ui/operate/models/activity_tables.h"
 #include "ui/operate/views/activity_details.h"
 #include "ui/operate/views/session_notice.h"
-#include "ui/value/models/znode_edits.h"
+#include "ui/changes/models/znode_edits.h"
 
 #include <QFontMetrics>
 #include <QHBoxLayout>

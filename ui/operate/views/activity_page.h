@@ -4,7 +4,7 @@
 #include <QWidget>
 
 #include "acts/activity.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 class QLabel;
 class QLineEdit;

@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "ui/bridge/compare.h"
-#include "ui/operate/models/compare_text.h"
+#include "ui/value/models/compare_text.h"
 
 class QGridLayout;
 class QLabel;

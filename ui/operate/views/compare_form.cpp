@@ -6,9 +6,9 @@
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/lock_button.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 
 #include <QComboBox>
 #include <QGridLayout>

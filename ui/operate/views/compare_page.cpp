@@ -7,11 +7,11 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/operate/views/compare_details.h"
 #include "ui/operate/views/compare_form.h"
 #include "ui/operate/views/compare_list.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 

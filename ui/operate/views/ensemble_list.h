@@ -3,7 +3,7 @@
 
 #include <QListWidget>
 
-#include "ui/operate/models/health_summary.h"
+#include "ui/monitoring/models/health_summary.h"
 
 #include <functional>
 

@@ -4,7 +4,7 @@
 
 #include <QFrame>
 
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 #include "ui/operate/views/operate_page.h"
 
 class QComboBox;

@@ -5,7 +5,7 @@
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/events_table.h"
-#include "ui/operate/views/finding_cards.h"
+#include "ui/monitoring/views/finding_cards.h"
 #include "ui/operate/views/gaps_dialog.h"
 #include "ui/operate/views/history_charts.h"
 #include "ui/operate/views/member_dialog.h"

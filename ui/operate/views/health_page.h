@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "ensemble/reconfiguration.h"
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 class QLabel;
 

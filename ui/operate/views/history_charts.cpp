@@ -6,8 +6,8 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/bridge/written_file.h"
-#include "ui/operate/views/history_image.h"
-#include "ui/operate/views/history_plot.h"
+#include "ui/chart/views/history_image.h"
+#include "ui/chart/views/history_plot.h"
 
 #include <QAction>
 #include <QActionGroup>

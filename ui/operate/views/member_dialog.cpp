@@ -6,7 +6,7 @@
 #include "ui/connections/views/lock_button.h"
 #include "ui/operate/views/member_form.h"
 #include "ui/operate/views/member_preview.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
-#include "ui/operate/models/health_summary.h"
+#include "ui/monitoring/models/health_summary.h"
 
 #include <QGridLayout>
 #include <QLabel>

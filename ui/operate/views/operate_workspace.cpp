@@ -3,14 +3,14 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/history/models/open_directories.h"
-#include "ui/history/views/directory_pages.h"
+#include "ui/operate/views/directory_pages.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/operate/models/monitored_ensembles.h"
 #include "ui/operate/views/ensemble_pages.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 #include "ui/window/views/browse_workspace.h"
 
 #include <QHBoxLayout>

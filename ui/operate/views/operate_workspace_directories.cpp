@@ -2,7 +2,7 @@
 #include "ui/operate/views/operate_workspace.h"
 
 #include "ui/history/models/open_directories.h"
-#include "ui/history/views/directory_pages.h"
+#include "ui/operate/views/directory_pages.h"
 #include "ui/history/views/restore_dialog.h"
 
 #include <QStackedWidget>

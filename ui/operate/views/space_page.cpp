@@ -6,7 +6,6 @@
 #include "ui/common/views/style.h"
 #include "ui/operate/models/space_scans.h"
 #include "ui/operate/views/space_results.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

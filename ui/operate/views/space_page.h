@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 class QComboBox;
 class QLabel;

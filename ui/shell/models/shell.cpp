@@ -11,8 +11,8 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/recording_client.h"
 #include "ui/value/models/value_display.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/value/models/acl_model.h"
 
 #include <algorithm>
 

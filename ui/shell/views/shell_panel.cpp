@@ -8,7 +8,7 @@
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/shell/views/transcript.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 
 #include <QCheckBox>

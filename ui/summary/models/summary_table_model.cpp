@@ -3,7 +3,6 @@
 #include "acts/natural_order.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/theme.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QDateTime>
 #include <QGuiApplication>

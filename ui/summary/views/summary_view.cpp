@@ -5,8 +5,7 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/summary/models/summary_table_model.h"
-#include "ui/znode/models/stat_model.h"
-#include "ui/znode/views/page_layout.h"
+#include "ui/common/views/page_layout.h"
 
 #include <QDateTime>
 #include <QHeaderView>

@@ -4,7 +4,6 @@
 #include "acts/natural_order.h"
 
 #include <algorithm>
-#include <cctype>
 #include <iterator>
 
 namespace viv {
@@ -42,21 +41,6 @@ std::string TreeNode::path() const {
     std::string above = parent->path();
     if (above.size() > 1) above += '/';
     return above + name;
-}
-
-std::string_view tellingPart(std::string_view name, std::string_view before, std::string_view after) {
-    if (before.empty() && after.empty()) return name;
-    std::size_t shared = name.size();
-    for (const std::string_view other : {before, after})
-        if (!other.empty())
-            shared = std::min(shared, std::size_t(std::ranges::mismatch(name, other).in1 - name.begin()));
-    const auto inWord = [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) || c == '.' || c == '-' || c == '_' ||
-               static_cast<unsigned char>(c) >= 0x80;
-    };
-    while (shared > 0 && inWord(name[shared - 1]))
-        --shared;
-    return name.substr(shared);
 }
 
 bool looksSequential(std::string_view name) {

@@ -133,10 +133,6 @@ void sortFirst(std::vector<std::string>& names, std::size_t count, TreeOrder ord
 // Returns true if the name or its decoded form contains the filter. Case is ignored unless the filter has a
 // capital letter.
 bool passesNameFilter(std::string_view name, std::string_view filter);
-// For where a name does not fit: leaves out the words at its beginning that both neighbours begin with too.
-// Of "dubbo://10.0.3.7:20880" beside "dubbo://10.0.3.8:20880" it is "10.0.3.7:20880". An empty neighbour is
-// none.
-std::string_view tellingPart(std::string_view name, std::string_view before, std::string_view after);
 // Ten digits at the end of a name, and no more: probably a sequential znode; nothing in a Stat says so for
 // sure.
 bool looksSequential(std::string_view name);

@@ -4,8 +4,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/tree/models/name_display.h"
-#include "ui/znode/models/stat_model.h"
+#include "ui/common/models/name_display.h"
 
 #include <QDateTime>
 #include <QLocale>

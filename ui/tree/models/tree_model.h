@@ -16,6 +16,7 @@
 
 #include "ui/bridge/session.h"
 #include "ui/tree/models/tree_level.h"
+#include "ui/common/models/settings.h"
 
 #include <map>
 #include <set>
@@ -50,8 +51,6 @@ class TreeModel : public QAbstractItemModel {
     };
     enum class Live { Off, Visible, Pinned };
 
-    // More names than these are announced before they are fetched.
-    static constexpr std::int32_t kAnnounceAbove = 1'000'000;
     static constexpr std::size_t kInSight = 200; // rows of which details are kept up, at most
 
     explicit TreeModel(QObject* parent = nullptr);
@@ -182,7 +181,7 @@ class TreeModel : public QAbstractItemModel {
     std::unique_ptr<TreeNode> root_;
     int generation_ = 0; // of the session: answers for an older one are dropped
     std::uint32_t tickets_ = 0;
-    std::int32_t announceAbove_ = kAnnounceAbove;
+    std::int32_t announceAbove_ = kDefaultLargeChildCount; // Longer lists are announced first.
     TreeOrder order_ = TreeOrder::Sequence; // This sorts names without a sequence number by name.
     std::set<std::string> ranking_; // levels whose children are being asked for their stats
     bool decoded_ = true;

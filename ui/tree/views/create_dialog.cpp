@@ -7,9 +7,9 @@
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/views/ttl_offer.h"
-#include "ui/znode/models/acl_model.h"
-#include "ui/znode/models/inherited_acl.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/value/models/acl_model.h"
+#include "ui/tree/models/inherited_acl.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QButtonGroup>
 #include <QCloseEvent>

@@ -8,7 +8,6 @@
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
 #include "ui/tree/views/tree_width.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QAction>
 #include <QHBoxLayout>

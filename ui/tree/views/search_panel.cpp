@@ -9,10 +9,9 @@
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/tree/models/name_display.h"
+#include "ui/common/models/name_display.h"
 #include "ui/value/models/value_display.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/znode/models/stat_model.h"
+#include "ui/changes/models/znode_edits.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>

@@ -4,7 +4,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/tree/models/name_display.h"
+#include "ui/common/models/name_display.h"
 #include "ui/tree/models/tree_model.h"
 
 #include <QHeaderView>

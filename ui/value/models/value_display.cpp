@@ -4,7 +4,6 @@
 #include "ui/bridge/text.h"
 #include "ui/value/models/java_stream.h"
 #include "ui/value/models/view_choices.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QCoreApplication>
 

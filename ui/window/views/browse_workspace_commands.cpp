@@ -4,7 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/connector.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/tree/views/address_bar.h"

@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "ui/window/models/commands.h"
+#include "ui/common/models/commands.h"
 
 class QLabel;
 class QLineEdit;

@@ -2,7 +2,7 @@
 // notices. It knows no feature. Features add workspaces (workspace.h) and register commands (command.h).
 #pragma once
 
-#include "ui/window/models/commands.h"
+#include "ui/common/models/commands.h"
 #include "ui/window/views/workspace.h"
 
 #include <QMainWindow>

@@ -11,7 +11,7 @@
 #include "ui/connections/models/login_text.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
-#include "ui/operate/models/health_summary.h"
+#include "ui/monitoring/models/health_summary.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

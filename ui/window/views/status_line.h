@@ -5,7 +5,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "ui/operate/models/ensemble_health.h"
+#include "ui/monitoring/models/ensemble_health.h"
 
 class QLabel;
 class QPushButton;

@@ -4,11 +4,10 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/theme.h"
-#include "ui/tree/models/name_display.h"
+#include "ui/common/models/name_display.h"
 #include "ui/tree/models/tree_level.h"
 #include "ui/value/models/value_display.h"
-#include "ui/value/models/znode_edits.h"
-#include "ui/znode/models/stat_model.h"
+#include "ui/changes/models/znode_edits.h"
 
 #include <QGuiApplication>
 

@@ -8,7 +8,7 @@
 #include "ui/bridge/text.h"
 #include "ui/summary/models/summary_loader.h"
 #include "ui/value/models/value_display.h"
-#include "ui/value/models/znode_edits.h"
+#include "ui/changes/models/znode_edits.h"
 
 namespace viv {
 

@@ -1,6 +1,5 @@
 #include "ui/znode/models/stat_model.h"
 
-#include "base/time_format.h"
 #include "ui/bridge/text.h"
 
 #include <QDateTime>
@@ -9,17 +8,6 @@
 namespace viv {
 
 using zk::jute::Stat;
-
-QString sizeText(qint64 bytes) {
-    if (bytes < 1024) return StatModel::tr("%1 B").arg(bytes);
-    return QLocale().formattedDataSize(bytes, 1, QLocale::DataSizeTraditionalFormat);
-}
-
-QString ageText(qint64 milliseconds) {
-    const qint64 seconds = milliseconds / 1000;
-    if (seconds < 2) return StatModel::tr("just now");
-    return StatModel::tr("%1 ago").arg(fromCore(zk::durationText(std::chrono::seconds(seconds))));
-}
 
 void StatModel::setStat(const Stat& stat, qint64 nowMs) {
     const auto zxid = [](zk::Zxid id) {

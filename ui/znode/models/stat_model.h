@@ -31,9 +31,4 @@ class StatModel : public TableModel {
     std::vector<Row> rows_;
 };
 
-// "348 B", "1.2 MB"
-QString sizeText(qint64 bytes);
-// Returns an age such as "3 min ago".
-QString ageText(qint64 milliseconds);
-
 } // namespace viv

@@ -4,7 +4,7 @@
 #include "ui/common/views/style.h"
 #include "ui/znode/views/acl_page.h"
 #include "ui/znode/views/acl_table.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

@@ -10,11 +10,11 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
-#include "ui/value/models/znode_edits.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/znode/views/acl_confirmation.h"
 #include "ui/znode/views/acl_table.h"
-#include "ui/znode/views/page_layout.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/common/views/page_layout.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

@@ -8,7 +8,7 @@
 
 #include "ui/bridge/requests.h"
 #include "ui/value/views/conflict_dialog.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/value/models/acl_model.h"
 
 class QLabel;
 class QPushButton;

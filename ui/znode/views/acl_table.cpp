@@ -1,7 +1,7 @@
 #include "ui/znode/views/acl_table.h"
 
 #include "ui/common/views/style.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/value/models/acl_model.h"
 
 #include <QCheckBox>
 #include <QComboBox>

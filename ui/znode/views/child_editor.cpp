@@ -3,7 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/value_display.h"
-#include "ui/value/models/znode_edits.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/znode/models/children_model.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 // a draft if the field closes. GUI thread only.
 #pragma once
 
-#include "ui/value/models/znode_edit.h"
+#include "ui/changes/models/znode_edit.h"
 
 #include <QLineEdit>
 

@@ -10,9 +10,8 @@
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/connections/views/lock_button.h"
-#include "ui/summary/views/summary_tab.h"
+#include "ui/znode/views/summary_tab.h"
 #include "ui/value/views/code_editor.h"
-#include "ui/znode/models/stat_model.h"
 #include "ui/znode/views/children_page.h"
 #include "ui/znode/views/loading_cover.h"
 

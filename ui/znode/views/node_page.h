@@ -5,9 +5,9 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "ui/value/models/znode_edits.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/value/views/conflict_dialog.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/value_editor.h"
 #include "ui/znode/views/acl_page.h"
 #include "ui/znode/views/quota_page.h"
 #include "ui/znode/views/stat_page.h"

@@ -10,9 +10,8 @@
 #include "ui/common/models/settings.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
-#include "ui/znode/models/stat_model.h"
 #include "ui/znode/views/children_page.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QDir>
 #include <QFile>

@@ -4,9 +4,8 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/style.h"
-#include "ui/znode/models/stat_model.h"
-#include "ui/znode/views/page_layout.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/common/views/page_layout.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>

@@ -5,7 +5,7 @@
 #include "ui/common/views/icons.h"
 #include "ui/common/views/table.h"
 #include "ui/znode/views/owned_dialog.h"
-#include "ui/znode/views/page_layout.h"
+#include "ui/common/views/page_layout.h"
 
 #include <QClipboard>
 #include <QDateTime>

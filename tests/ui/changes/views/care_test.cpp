@@ -5,7 +5,7 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/changes/views/delete_dialog.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <QLabel>
 #include <QLineEdit>

@@ -3,7 +3,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/changes/models/pending_changes.h"
-#include "ui/changes/views/changes_panel.h"
+#include "ui/browser/views/changes_panel.h"
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/common/views/table.h"
 

@@ -2,7 +2,7 @@
 #include "tests/ui/support/shop_window.h"
 
 #include "ui/changes/views/remainder_dialog.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 
 #include <QCheckBox>
 

@@ -1,9 +1,9 @@
 // The undo history on disk, confirmations of an undo, and recovery from interrupted operations.
 #include "tests/ui/support/shop_window.h"
 
-#include "ui/changes/views/changes_panel.h"
+#include "ui/browser/views/changes_panel.h"
 #include "ui/common/views/table.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 

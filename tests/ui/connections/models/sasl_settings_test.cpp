@@ -2,7 +2,7 @@
 #include "ui/common/models/settings.h"
 #include "ui/connections/models/jaas_import.h"
 #include "ui/connections/models/secrets.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/value/models/acl_model.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include "tests/ui/support/lab_window.h"
 
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/diagnosis_dialog.h"
 #include "ui/connections/views/link_strip.h"
 

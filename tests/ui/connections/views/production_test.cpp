@@ -8,9 +8,9 @@
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/shell/views/shell_panel.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 
 #include <gtest/gtest.h>

@@ -13,8 +13,8 @@
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/tunnel_dialog.h"
-#include "ui/operate/models/health_summary.h"
-#include "ui/value/views/value_editor.h"
+#include "ui/monitoring/models/health_summary.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <QCheckBox>
 #include <QLabel>

@@ -5,7 +5,7 @@
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/common/views/table.h"
 #include "ui/faults/models/lab_session_list.h"
-#include "ui/faults/views/fault_bar.h"
+#include "ui/labs/views/fault_bar.h"
 #include "ui/faults/views/link_fault_dialog.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/faults/views/request_trace_dialog.h"

@@ -8,7 +8,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/quiet_message.h"
-#include "ui/history/views/directory_pages.h"
+#include "ui/operate/views/directory_pages.h"
 #include "ui/history/views/download_dialog.h"
 #include "ui/history/views/history_page.h"
 #include "ui/history/views/lab_from_dialog.h"

@@ -1,7 +1,7 @@
 // The models that are lists: servers, log, stat, ACL.
 #include "ui/labs/models/log_model.h"
 #include "ui/labs/models/servers_model.h"
-#include "ui/znode/models/acl_model.h"
+#include "ui/value/models/acl_model.h"
 #include "ui/znode/models/stat_model.h"
 
 #include <gtest/gtest.h>

@@ -10,7 +10,7 @@
 #include "ui/common/views/question.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
-#include "ui/labs/views/zxid_chart.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/window/views/command_registry.h"
 
 #include <QAction>

@@ -8,7 +8,7 @@
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/question.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"

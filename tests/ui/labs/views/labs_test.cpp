@@ -6,7 +6,7 @@
 #include "lab/saved_labs.h"
 #include "net/sockets.h"
 #include "ui/common/views/table.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/lab_menu.h"

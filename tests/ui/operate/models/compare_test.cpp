@@ -1,6 +1,6 @@
 // The list of differences, and the side-by-side texts of the Compare page.
 #include "ui/operate/models/compare_model.h"
-#include "ui/operate/models/compare_text.h"
+#include "ui/value/models/compare_text.h"
 
 #include "formats/packing.h"
 

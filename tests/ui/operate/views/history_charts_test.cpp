@@ -7,7 +7,7 @@
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/common/views/style.h"
-#include "ui/operate/views/history_plot.h"
+#include "ui/chart/views/history_plot.h"
 
 #include <gtest/gtest.h>
 

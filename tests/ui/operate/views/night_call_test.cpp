@@ -8,8 +8,8 @@
 #include "tests/ui/support/shown_child.h"
 
 #include "ui/bridge/text.h"
-#include "ui/operate/views/finding_cards.h"
-#include "ui/operate/views/member_cards.h"
+#include "ui/monitoring/views/finding_cards.h"
+#include "ui/monitoring/views/member_cards.h"
 #include "ui/operate/views/operate_workspace.h"
 
 #include <QElapsedTimer>

@@ -178,15 +178,6 @@ TEST(TreeNode, IsSmall) {
     EXPECT_LE(sizeof(TreeNode), 64U) << "of a million loaded znodes each has one";
 }
 
-TEST(TellingPart, IsWhatNeighboursDoNotBeginWith) {
-    constexpr std::string_view kSeventh = "dubbo://10.0.3.7:20880/shop",
-                               kEighth = "dubbo://10.0.3.8:20880/shop";
-    EXPECT_EQ(tellingPart(kSeventh, {}, kEighth), "10.0.3.7:20880/shop");
-    EXPECT_EQ(tellingPart(kEighth, kSeventh, "zipkin"), kEighth) << "one begins otherwise";
-    EXPECT_EQ(tellingPart(kSeventh, {}, {}), kSeventh);
-    EXPECT_EQ(tellingPart("服务/甲", "服务/乙", {}), "甲") << "no letter is cut in two";
-}
-
 TEST(Sequential, IsGuessedByTenDigits) {
     EXPECT_TRUE(looksSequential("lock-0000000007"));
     EXPECT_TRUE(looksSequential("0000000007"));

@@ -2,8 +2,8 @@
 #include "tests/ui/support/fake_window.h"
 
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/connections/views/connection_tabs.h"
-#include "ui/tree/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/browser/views/browser.h"
 #include "ui/window/views/settings_dialog.h"
 #include "ui/znode/views/acl_page.h"
 

@@ -2,7 +2,7 @@
 #include "tests/ui/support/fake_window.h"
 
 #include "ui/common/views/notice_bar.h"
-#include "ui/connections/views/connection_tabs.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/value/views/code_editor.h"
 
 #include <QTcpServer>

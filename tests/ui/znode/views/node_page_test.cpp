@@ -4,7 +4,7 @@
 #include "ui/common/views/style.h"
 #include "ui/tree/views/create_dialog.h"
 #include "ui/value/views/diff_dialog.h"
-#include "ui/znode/views/write_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 
 #include <QApplication>
 #include <QHeaderView>

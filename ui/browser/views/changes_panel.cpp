@@ -1,0 +1,255 @@
+#include "ui/browser/views/changes_panel.h"
+
+#include "ui/bridge/text.h"
+#include "ui/changes/models/drafts.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/commit_dialog.h"
+#include "ui/changes/views/undo_confirmation.h"
+#include "ui/common/views/buttons.h"
+#include "ui/common/views/command.h"
+#include "ui/common/views/style.h"
+#include "ui/common/views/table.h"
+#include "ui/browser/views/browser.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/value/models/acl_model.h"
+#include "ui/znode/views/node_page.h"
+#include "ui/changes/views/write_confirmation.h"
+
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QIdentityProxyModel>
+#include <QLabel>
+#include <QPushButton>
+#include <QSplitter>
+#include <QTabWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace viv {
+
+ChangesPanel::ChangesPanel(QWidget* parent)
+    : QWidget(parent), draftRows_(new QIdentityProxyModel(this)), pendingRows_(new QIdentityProxyModel(this)),
+      journalRows_(new QIdentityProxyModel(this)) {
+    auto* across = new QSplitter(Qt::Horizontal, this);
+    across->setHandleWidth(1);
+    across->setChildrenCollapsible(false);
+    across->addWidget(makeDrafts());
+    across->addWidget(makePending());
+    across->addWidget(makeJournal());
+    across->setStretchFactor(0, 2);
+    across->setStretchFactor(1, 2);
+    across->setStretchFactor(2, 3);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(across);
+    enable();
+}
+
+// Puts a row of buttons above its table.
+static QWidget* stackSection(QHBoxLayout* row, Table* table) {
+    auto* column = new QVBoxLayout(table->parentWidget());
+    column->setContentsMargins(12, 4, 12, 4);
+    column->setSpacing(4);
+    column->addLayout(row);
+    column->addWidget(table, 1);
+    return table->parentWidget();
+}
+
+// Returns a row that starts with the section's title.
+static QHBoxLayout* sectionRow(const QString& text) {
+    auto* title = new QLabel(text);
+    makeCaption(*title);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(title, 1);
+    return row;
+}
+
+QWidget* ChangesPanel::makeDrafts() {
+    drafts_ = makeTable(tr("Unsaved edits"), Drafts::Path, *draftRows_, new QWidget(this));
+    drafts_->setObjectName(QStringLiteral("drafts"));
+    drafts_->header()->setDefaultSectionSize(80);
+    drafts_->header()->setStretchLastSection(false);
+    connect(draftRows_, &QAbstractItemModel::modelReset, this, [this] {
+        if (draftRows_->rowCount() == 0) return;
+        drafts_->header()->setSectionResizeMode(Drafts::Path, QHeaderView::Stretch);
+        drafts_->setCurrentIndex(draftRows_->index(0, 0));
+    });
+    connect(drafts_, &Table::activated, this, &ChangesPanel::openDraft);
+    QHBoxLayout* const row = sectionRow(tr("UNSAVED"));
+    connect(appendButton(*row, tr("Open"), "openDraft"), &QPushButton::clicked, this,
+            &ChangesPanel::openDraft);
+    connect(appendButton(*row, tr("Discard…"), "discardDraft"), &QPushButton::clicked, this,
+            &ChangesPanel::discardDraft);
+    return stackSection(row, drafts_);
+}
+
+void ChangesPanel::openDraft() {
+    if (!drafts_->currentIndex().isValid()) return;
+    const Drafts::Row draft = Drafts::of(*session_).at(drafts_->currentIndex().row());
+    NodePage& page = browser_->page();
+    if (!draft.isAcl) return page.openInEditor(draft.path);
+    page.tabs().setCurrentWidget(&page.aclPage());
+    browser_->tree().goExactly(draft.path);
+}
+
+void ChangesPanel::discardDraft() {
+    if (!drafts_->currentIndex().isValid()) return;
+    const QPointer<Drafts> drafts = &Drafts::of(*session_);
+    const Drafts::Row draft = drafts->at(drafts_->currentIndex().row());
+    QDialog* const dialog = openConfirmation(*this, tr("Discard your unsaved edit of this znode?"),
+                                             tr("Discard edit"), [drafts, draft] {
+                                                 if (drafts) drafts->discard(draft);
+                                             });
+    addWriteTarget(*dialog, *session_, draft.path);
+}
+
+QWidget* ChangesPanel::makePending() {
+    auto* place = new QWidget(this);
+    pending_ = makeTable(tr("Pending changes"), 1, *pendingRows_, place);
+    QHBoxLayout* const row = sectionRow(tr("PENDING"));
+    look_ = appendButton(*row, tr("Sho&w\u2026"), "lookPending");
+    remove_ = appendButton(*row, tr("Remo&ve"), "removePending");
+    clear_ = appendButton(*row, tr("Discard a&ll"), "discardPending");
+    commit_ = appendButton(*row, tr("C&ommit"), "commitPending");
+    makePrimary(*commit_);
+    connect(look_, &QPushButton::clicked, this, &ChangesPanel::look);
+    connect(remove_, &QPushButton::clicked, this,
+            [this] { PendingChanges::of(*session_).remove(pending_->currentIndex().row()); });
+    connect(clear_, &QPushButton::clicked, this, [this] { PendingChanges::of(*session_).clear(); });
+    connect(commit_, &QPushButton::clicked, this, &ChangesPanel::commit);
+    addButtonCommand(*commit_, {.id = "changes.commit",
+                                .text = tr("Commit the pending changes"),
+                                .section = MenuSection::EditChanges});
+    addButtonCommand(*clear_, {.id = "changes.discard",
+                               .text = tr("Discard the pending changes"),
+                               .section = MenuSection::EditChanges});
+    return stackSection(row, pending_);
+}
+
+QWidget* ChangesPanel::makeJournal() {
+    auto* place = new QWidget(this);
+    journal_ = makeTable(tr("Change history"), 2, *journalRows_, place);
+    journal_->header()->setResizeContentsPrecision(50); // Rows, in addition to the visible ones.
+    connect(journalRows_, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::fitJournalColumns);
+    connect(journalRows_, &QAbstractItemModel::dataChanged, this, &ChangesPanel::fitJournalColumns);
+    connect(journalRows_, &QAbstractItemModel::modelReset, this, &ChangesPanel::fitJournalColumns);
+    QHBoxLayout* const row = sectionRow(tr("HISTORY"));
+    lookBack_ = appendButton(*row, tr("Com&pare\u2026"), "lookBack");
+    undo_ = appendButton(*row, tr("U&ndo"), "undoChange");
+    connect(lookBack_, &QPushButton::clicked, this, &ChangesPanel::lookBack);
+    connect(undo_, &QPushButton::clicked, this,
+            [this] { Journal::of(*session_).undo(journal_->currentIndex().row()); });
+    return stackSection(row, journal_);
+}
+
+void ChangesPanel::setBrowser(Browser* browser) {
+    browser_ = browser;
+    Session* session = browser->session();
+    if (session == session_ && session != nullptr) return enable();
+    if (session_) PendingChanges::of(*session_).disconnect(this), session_->disconnect(this);
+    session_ = session;
+    if (session != nullptr) connect(session, &Session::lockChanged, this, &ChangesPanel::enable);
+    PendingChanges* const pending = session != nullptr ? &PendingChanges::of(*session) : nullptr;
+    draftRows_->setSourceModel(session != nullptr ? &Drafts::of(*session) : nullptr);
+    pendingRows_->setSourceModel(pending);
+    journalRows_->setSourceModel(session != nullptr ? &Journal::of(*session) : nullptr);
+    const std::vector widths{110, 200, 180};
+    for (int column = 0; column < std::min(int(widths.size()), pending_->header()->count()); ++column)
+        pending_->header()->resizeSection(column, zoomed(widths[std::size_t(column)]));
+    if (pending != nullptr) connect(pending, &PendingChanges::refused, this, &ChangesPanel::enable);
+    enable();
+}
+
+void ChangesPanel::fitJournalColumns() {
+    constexpr int kWidest = 400; // One long path must not push the other columns out of view.
+    constexpr int kSlack = 4;    // Text widths are rounded, so an exact fit can still be elided.
+    for (int column = 0; column + 1 < journal_->header()->count(); ++column) {
+        journal_->resizeColumnToContents(column);
+        journal_->setColumnWidth(column, std::min(journal_->columnWidth(column) + kSlack, kWidest));
+    }
+}
+
+// Over what follows the connection in front: a table that is given one model after the other keeps what it
+// made for each.
+Table* ChangesPanel::makeTable(const QString& name, int pathColumn, QIdentityProxyModel& rows,
+                               QWidget* place) {
+    auto* table = new Table(name, {pathColumn}, place);
+    table->setModel(&rows);
+    connect(&rows, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::enable);
+    connect(&rows, &QAbstractItemModel::rowsRemoved, this, &ChangesPanel::enable);
+    connect(&rows, &QAbstractItemModel::dataChanged, this, &ChangesPanel::enable);
+    connect(&rows, &QAbstractItemModel::modelReset, this, &ChangesPanel::enable);
+    connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &ChangesPanel::enable);
+    return table;
+}
+
+void ChangesPanel::enable() {
+    const int pending = session_ ? pending_->model()->rowCount() : 0;
+    const bool hasDrafts = session_ && draftRows_->rowCount() > 0;
+    drafts_->parentWidget()->setVisible(hasDrafts);
+    pending_->parentWidget()->setVisible(pending > 0 || !hasDrafts);
+    const bool busy = session_ && PendingChanges::of(*session_).underWay();
+    const bool chosen = pending > 0 && pending_->currentIndex().isValid();
+    look_->setEnabled(chosen);
+    remove_->setEnabled(chosen && !busy);
+    clear_->setEnabled(pending > 0 && !busy);
+    commit_->setEnabled(pending > 0 && !busy);
+    commit_->setText(pending == 0 ? tr("C&ommit") : tr("C&ommit (%1)").arg(pending));
+    const int made = session_ && journalRows_->sourceModel() == &Journal::of(*session_)
+                         ? journal_->currentIndex().row()
+                         : -1;
+    const QString why = made < 0 ? QString() : Journal::of(*session_).whyNot(made);
+    undo_->setEnabled(made >= 0 && why.isEmpty());
+    undo_->setToolTip(why.isEmpty() ? tr("Restore the previous state, unless the znode has changed again")
+                                    : why);
+    lookBack_->setEnabled(made >= 0 && Journal::of(*session_).imageOf(made) != nullptr);
+    journal_->setEmptyText(
+        session_ && !Journal::of(*session_).key().empty()
+            ? tr("Your changes on this connection appear here, and can be undone for %1 days.")
+                  .arg(zk::undo::kLongestAge.count())
+            : tr("Your changes appear here, and can be undone until you close this connection."));
+    pending_->setEmptyText(
+        session_ && session_->readOnly()
+            ? tr("This connection is read-only, so it cannot have pending changes.")
+            : tr("Pending changes appear here, and are committed together in one transaction."));
+}
+
+void ChangesPanel::commit() {
+    const QPointer<PendingChanges> pending = &PendingChanges::of(*session_);
+    const auto write = [this, pending] {
+        if (pending) pending->commit();
+        enable();
+    };
+    if (pending->going().empty() && !session_->isProduction()) return write();
+    auto* dialog = new CommitDialog(*session_, *pending, browser_->tree().isCareful(), browser_);
+    connect(dialog, &QDialog::accepted, this, write);
+    dialog->open();
+}
+
+void ChangesPanel::lookBack() {
+    const Journal& journal = Journal::of(*session_);
+    const int row = journal_->currentIndex().row();
+    const Image* image = journal.imageOf(row);
+    if (image == nullptr) return;
+    const auto view = differenceViewer(tr("%1: previous and current value").arg(fromUtf8(image->path)), this);
+    if (journal.kindOf(row) == Journal::Kind::Acl)
+        return session_->acl(image->path, this, [view, before = aclLines(image->acl)](const auto& now) {
+            view(before, now ? aclLines(now->acl) : std::string());
+        });
+    session_->data(image->path, false, this, [this, view, open = session_, before = *image](const auto& now) {
+        if (open) decodeChange(*open, before.path, before.bytes, now ? now->bytes : zk::Buffer(), this, view);
+    });
+}
+
+void ChangesPanel::look() {
+    auto& pending = PendingChanges::of(*session_);
+    const int row = pending_->currentIndex().row();
+    const auto [before, after] = pending.values(row);
+    decodeChange(*session_, pending.pathAt(row), before, after, this,
+                 differenceViewer(tr("Pending change to %1").arg(fromUtf8(pending.pathAt(row))), this));
+}
+
+} // namespace viv

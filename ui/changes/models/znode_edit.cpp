@@ -1,0 +1,439 @@
+#include "ui/changes/models/znode_edit.h"
+
+#include "formats/json_merge.h"
+#include "ui/bridge/background_task.h"
+#include "ui/bridge/requests.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/models/recording_client.h"
+#include "ui/changes/models/seen.h"
+#include "ui/value/models/hex_text.h"
+#include "ui/value/models/view_choices.h"
+
+#include <algorithm>
+
+namespace viv {
+
+using zk::jute::ErrorCode;
+
+static std::size_t sizeOf(const zk::Buffer& bytes) {
+    return bytes ? bytes->size() : 0;
+}
+
+// Returns the bytes to write if the document's text is replaced with `typed`.
+static BytesOrWhy bytesOf(const ValueDocument& document, const ZnodeEdit::Text& typed) {
+    if (!typed) return {document.raw().value_or(""), {}};
+    if (document.reading().face != Face::Hex) return document.ofText(*typed);
+    if (!document.bytesLockedBecause().isEmpty()) return {{}, document.bytesLockedBecause()};
+    return {document.ofContent(*typed).value_or(""), {}};
+}
+
+// Returns the first syntax error of `typed`, unless the document already had one.
+static std::optional<Fault> newFaultOf(const ValueDocument& document, const ZnodeEdit::Text& typed) {
+    const Reading& reading = document.reading();
+    if (!typed || reading.face != Face::Text || document.text().empty()) return {};
+    const auto fault = faultOf(*typed, reading.syntax);
+    return fault && !faultOf(document.text(), reading.syntax) ? fault : std::nullopt;
+}
+
+ZnodeEdit::ZnodeEdit(Session& session, std::string path, ViewChoices* choices, QObject* parent)
+    : QObject(parent), session_(session), path_(std::move(path)), choices_(choices) {
+    if (choices_ == nullptr) return;
+    connect(&choices_->rules(), &CodecRules::changed, this, [this] {
+        if (isRead_ && !modified() && !isWriting()) decodeBase();
+    });
+}
+
+ZnodeEdit::Text ZnodeEdit::shown() const {
+    if (typed_) return typed_;
+    return {document_, reading().face == Face::Hex ? &document_->content() : &document_->text()};
+}
+
+bool ZnodeEdit::isText() const {
+    return reading().face == Face::Text && document_->textLockedBecause().isEmpty();
+}
+
+std::size_t ZnodeEdit::size() const {
+    return std::max({shown()->size(), sizeOf(document_->raw()), sizeOf(base_.bytes)});
+}
+
+void ZnodeEdit::reload() {
+    lost_ = false;
+    readAcl(); // Responses arrive in order, so the ACL is known when the value arrives.
+    session_.data(path_, true, this, [this](zk::Result<zk::client::Data> result) {
+        if (result) return take(std::move(*result));
+        if (std::exchange(comparing_, false)) stopMerging();
+        lost_ = zk::client::toErrorCode(result.error()) == ErrorCode::ConnectionLoss;
+        if (zk::client::is(result.error(), ErrorCode::NoNode)) {
+            deleted_ = true;
+            leaveWatch();
+            Q_EMIT changed();
+        }
+        Q_EMIT unreadable(result.error());
+    });
+}
+
+void ZnodeEdit::readAcl() {
+    session_.acl(path_, this, [this](const zk::Result<zk::client::AclAndStat>& result) {
+        if (result && isSameValue(result->stat, base_.stat)) base_.stat = result->stat;
+        if (result) acl_ = result->acl;
+        Q_EMIT aclRead({result});
+    });
+}
+
+void ZnodeEdit::noticeChange() {
+    writing_ ? void(noticed_ = true) : reload();
+}
+
+void ZnodeEdit::take(zk::client::Data read) {
+    const zk::jute::Stat now = read.stat;
+    const bool comparing = std::exchange(comparing_, false);
+    deleted_ = false;
+    if (writing_) {
+        noticed_ = true; // This may be our own write, whose result has not arrived yet.
+    } else if (isRead_ && modified() && !isSameValue(now, base_.stat)) {
+        // Never replace text that the user is editing. Saving will show both versions.
+        outdated_ = true;
+        if (comparing) lookAt(read);
+    } else {
+        if (comparing) stopMerging();
+        const bool isNew = !std::exchange(isRead_, true) || read.bytes != base_.bytes;
+        if (!isSameValue(now, base_.stat)) ++count_.bases;
+        base_ = std::move(read);
+        outdated_ = false;
+        Seen::of(session_).saw(Seen::Part::Value, path_, now);
+        if (isNew) replacesUnseen_ = isTyped();
+        if (isNew) keepsTyped_ = true; // The Children tab accepts text before the value has been decoded.
+        if (isNew) decodeBase();
+    }
+    Q_EMIT came(now);
+}
+
+void ZnodeEdit::startFrom(const zk::client::Data& seen) {
+    if (!modified() && (!isRead_ || seen.stat.mzxid > base_.stat.mzxid)) take(seen);
+}
+
+zk::undo::Draft ZnodeEdit::draft() const {
+    using Kind = zk::undo::Draft::Kind;
+    zk::undo::Draft draft{reading().face == Face::Hex ? Kind::Bytes : Kind::Text,
+                          {path_, base_.bytes, acl_, base_.stat},
+                          {path_, document_->raw(), {}}};
+    if (!isRead_) draft.base.stat.version = -1;
+    if (typed_) draft.typed = *typed_;
+    return draft;
+}
+
+// The value is decoded at once, even if it is large, so that draft() never returns a partly restored edit.
+void ZnodeEdit::restore(const zk::undo::Draft& draft) {
+    if (draft.base.stat.version >= 0) {
+        isRead_ = true;
+        base_ = {draft.base.bytes, draft.base.stat};
+        acl_ = draft.base.acl;
+        Reading reading = decoderFor(choices_)(draft.wanted.data, path_).reading();
+        if (draft.typed) reading.face = draft.kind == zk::undo::Draft::Kind::Bytes ? Face::Hex : Face::Text;
+        document_ = std::make_shared<ValueDocument>(draft.wanted.data, reading);
+    }
+    if (draft.typed) typed_ = std::make_shared<const std::string>(*draft.typed);
+    keepsTyped_ = true;
+    setDocument(document_);
+}
+
+void ZnodeEdit::decodeBase() {
+    decode(base_.bytes ? decodingCostOf(*base_.bytes) : 0,
+           [bytes = base_.bytes, path = path_, decoder = decoderFor(choices_)]() -> Decoded {
+               return {std::make_shared<ValueDocument>(decoder(bytes, path)), {}};
+           });
+}
+
+void ZnodeEdit::decode(std::size_t bytes, std::function<Decoded()> work) {
+    underWay_ = true;
+    BackgroundTask::run(bytes, this, std::move(work), [this, mine = ++decoding_](const Decoded& decoded) {
+        if (mine != decoding_) return;
+        underWay_ = false;
+        if (decoded.document) return setDocument(decoded.document);
+        Q_EMIT changed();
+        Q_EMIT notReadSo(decoded.why);
+    });
+    if (underWay_) Q_EMIT changed();
+}
+
+void ZnodeEdit::setDocument(Document document) {
+    document_ = std::move(document);
+    const Text typed = std::exchange(typed_, nullptr);
+    if (std::exchange(keepsTyped_, false) && typed && *typed != *shown()) typed_ = typed;
+    isOfBase_ = document_->raw() == base_.bytes;
+    ++count_.documents;
+    Q_EMIT documentChanged();
+    Q_EMIT changed();
+}
+
+void ZnodeEdit::type(std::string now) {
+    stopMerging();
+    const bool before = modified();
+    typed_ = nullptr;
+    if (now != *shown()) typed_ = std::make_shared<const std::string>(std::move(now));
+    if (modified() != before) Q_EMIT changed();
+    Q_EMIT textEdited();
+}
+
+void ZnodeEdit::readAs(const std::optional<Reading>& wanted) {
+    if (underWay_) return;
+    if (choices_ != nullptr) wanted ? choices_->remember(path_, *wanted) : choices_->forget(path_);
+    const auto rule = choices_ != nullptr ? choices_->rules().ruleFor(path_) : nullptr;
+    const bool mayBeSlow = zk::codecs::mayExpandGreatly(document_->raw().value_or(""));
+    const std::size_t cost = mayBeSlow ? zk::codecs::kMaxDecodedBytes : size();
+    decode(cost, [document = document_, typed = typed_, path = path_, wanted, rule]() -> Decoded {
+        const BytesOrWhy now = bytesOf(*document, typed);
+        if (!now) return {nullptr, now.why};
+        const zk::Buffer& bytes = typed ? now.bytes : document->raw();
+        return {std::make_shared<ValueDocument>(wanted ? ValueDocument(bytes, *wanted)
+                                                       : documentOf(bytes, path, {}, rule.get())),
+                {}};
+    });
+}
+
+void ZnodeEdit::replace(zk::Buffer bytes) {
+    const std::size_t size = sizeOf(bytes);
+    decode(size, [bytes = std::move(bytes), reading = reading()]() -> Decoded {
+        return {std::make_shared<ValueDocument>(bytes, reading), {}};
+    });
+}
+
+void ZnodeEdit::discard() {
+    giveUp();
+    document_->raw() == base_.bytes ? setDocument(document_) : decodeBase();
+    reload();
+}
+
+void ZnodeEdit::giveUp() {
+    ++count_.edits;
+    mergesLeft_ = 0;
+    next_ = nullptr;
+    typed_ = accepted_ = nullptr;
+    isOfBase_ = true;
+    outdated_ = replacesUnseen_ = false;
+}
+
+void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults) {
+    if (!modified() && !deleted_) return;
+    if (underWay_ || (!isRead_ && !deleted_))
+        return Q_EMIT refused(
+            tr("%1 was not saved, because its value is still being processed. Try again in a moment.")
+                .arg(fromUtf8(path_)));
+    struct Checked {
+        BytesOrWhy bytes;
+        std::optional<Fault> fault;
+    };
+    const bool accepted = faults == Faults::Accept || (typed_ && accepted_ && *typed_ == *accepted_);
+    BackgroundTask::run(
+        size(), receiver,
+        [document = document_, typed = typed_, accepted]() -> Checked {
+            if (!accepted)
+                if (const auto fault = newFaultOf(*document, typed)) return {{}, fault};
+            return {bytesOf(*document, typed), {}};
+        },
+        [edit = QPointer(this), count = count_, document = document_, typed = typed_,
+         then = std::move(then)](Checked checked) {
+            if (!edit || !edit->isCurrent(count)) return;
+            if (checked.bytes)
+                return then(std::make_shared<const Prepared>(
+                    Prepared{std::move(checked.bytes.bytes), document, typed, count}));
+            if (checked.fault) edit->accepted_ = typed;
+            checked.fault ? Q_EMIT edit->faulty(*checked.fault)
+                          : Q_EMIT edit->refused(
+                                tr("%1 was not saved. %2").arg(fromUtf8(edit->path_), checked.bytes.why));
+        });
+}
+
+// Returns false if a result was prepared for another edit or another base value. It must not be written then.
+bool ZnodeEdit::isCurrent(const Count& count) {
+    if (count.edits != count_.edits) return false;
+    if (count.bases == count_.bases) return true;
+    Q_EMIT refused(
+        failureSentence(Deed::Write, path_, zk::Error{zk::client::toErrorCode(ErrorCode::BadVersion), {}}));
+    return false;
+}
+
+void ZnodeEdit::save() {
+    prepare(this, [this](const Ready& ready) { write(ready); });
+}
+
+void ZnodeEdit::write(const Ready& ready) {
+    if (!isCurrent(ready->count)) return;
+    if (writing_) {
+        next_ = ready->bytes == writing_->ready->bytes ? nullptr : ready;
+        return;
+    }
+    if (deleted_)
+        return Q_EMIT refused(tr("%1 was not saved, because it has been deleted. To keep your edit, open the "
+                                 "znode and click “Recreate znode”.")
+                                  .arg(fromUtf8(path_)));
+    beginWrite(ready, false);
+    setValueOf(session_, path_, ready->bytes, base_.stat, this,
+               [this](const zk::Result<zk::jute::Stat>& result) { answered(result); });
+}
+
+void ZnodeEdit::recreate(const Ready& ready) {
+    if (writing_ || !isCurrent(ready->count)) return;
+    const Image znode{path_, ready->bytes, acl_, base_.stat};
+    if (acl_.empty() || hidesAcl(znode))
+        return Q_EMIT refused(tr("%1 was not recreated, because its complete ACL is not known. Create the "
+                                 "znode in the tree, and then save your edit.")
+                                  .arg(fromUtf8(path_)));
+    beginWrite(ready, true);
+    createWithParents(session_, creationOf(znode), this, [this](const auto& result) {
+        if (!result) return answered(result.error());
+        answered(result->znode.stat);
+        readAcl();
+    });
+}
+
+void ZnodeEdit::beginWrite(const Ready& ready, bool recreates) {
+    writing_ = std::make_shared<Writing>(Writing{ready, nullptr, recreates});
+    Q_EMIT changed();
+    // While the write is in flight, decode the written value, which becomes the new base.
+    BackgroundTask::run(
+        ready->bytes->size(), this,
+        [ready, path = path_]() -> Document {
+            if (!ready->typed) return ready->document;
+            Reading reading = ready->document->reading();
+            // An empty value has no syntax to keep, so its first text determines the syntax.
+            if (ready->document->content().empty() && reading == Reading())
+                reading.syntax = syntaxOf(*ready->typed, path);
+            auto document = std::make_shared<ValueDocument>(ready->bytes, reading);
+            if (document->reading().face == Face::Text) document->keepLayout(*ready->typed);
+            return document;
+        },
+        [this, writing = writing_](const Document& document) {
+            writing->document = document;
+            settle();
+        });
+}
+
+void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
+    const auto writing = std::exchange(writing_, nullptr);
+    const bool noticed = std::exchange(noticed_, false);
+    const bool conflict = !result && zk::client::is(result.error(), ErrorCode::BadVersion);
+    const bool wasMerging = isMerging();
+    mergesLeft_ = conflict && wasMerging ? mergesLeft_ - 1 : 0;
+    if (!result) {
+        next_ = nullptr;
+        Q_EMIT changed();
+        if (isMerging()) return compare();
+        if (conflict && wasMerging)
+            Q_EMIT refused(tr("%1 was not saved after %2 attempts, because another client keeps changing it.")
+                               .arg(fromUtf8(path_), QString::number(kMergeAttempts)));
+        if (conflict) return Q_EMIT overtaken();
+        if (noticed) reload();
+        return Q_EMIT refused(failureSentence(writing->recreates ? Deed::Create : Deed::Write, path_,
+                                              result.error(), writing->ready->bytes->size()));
+    }
+    // Servers compare only versions, so they cannot reject a write to a znode that was recreated just now.
+    const bool hitNewZnode = !writing->recreates && result->czxid != base_.stat.czxid;
+    zk::Buffer before = std::exchange(base_.bytes, writing->ready->bytes);
+    base_.stat = *result;
+    outdated_ = deleted_ = replacesUnseen_ = false;
+    Seen::of(session_).saw(Seen::Part::Value, path_, *result);
+    leaveWatch();
+    if (!writing->recreates) Journal::of(session_).wrote(path_, std::move(before), *result);
+    if (hitNewZnode)
+        Q_EMIT refused(tr("%1 was saved, but another client had just recreated it. That client's value was "
+                          "overwritten, and undo cannot restore it.")
+                           .arg(fromUtf8(path_)));
+    if (writing->ready->count.edits == count_.edits)
+        written_ = writing;
+    else if (modified())
+        isOfBase_ = document_->raw() == base_.bytes;
+    else
+        decodeBase(); // The edit was discarded in the meantime, so show the server's value.
+    if (next_) write(std::exchange(next_, nullptr));
+    settle();
+}
+
+// Makes the written value the new base. Anything typed since the save becomes an edit of it.
+void ZnodeEdit::settle() {
+    if (!written_ || !written_->document) return;
+    const auto done = std::exchange(written_, nullptr);
+    const Document& document = done->document;
+    const Text now = shown();
+    const bool more = typed_ != done->ready->typed;
+    bool isAnother = false;
+    // Keep the stored layout (one line or several) for the next save, whatever has been typed since.
+    if (count_.documents == done->ready->count.documents &&
+        (!more || document->isLaidOut() == document_->isLaidOut())) {
+        document_ = document;
+        typed_ = nullptr;
+        isAnother = *now != *shown();
+        if (isAnother && more) typed_ = now;
+    }
+    isOfBase_ = document_->raw() == base_.bytes;
+    if (isAnother && !more) Q_EMIT documentChanged();
+    Q_EMIT changed();
+    Q_EMIT saved();
+    if (!modified() && outdated_) reload();
+}
+
+// Sets the watch again after our own write has fired it. Reads the value only if another client has changed
+// it.
+void ZnodeEdit::leaveWatch() {
+    session_.watch(path_, this, [this](const zk::Result<std::optional<zk::jute::Stat>>& now) {
+        lost_ = lost_ || !now;
+        if (now && (*now ? !isSameValue(**now, base_.stat) : !deleted_)) reload();
+    });
+}
+
+void ZnodeEdit::compare() {
+    comparing_ = true;
+    reload();
+}
+
+void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
+    BackgroundTask::run(
+        std::max(size(), sizeOf(theirs.bytes)), this,
+        [document = document_, typed = typed_, isText = isText(), base = base_.bytes, theirs]() -> Conflict {
+            const Reading& reading = document->reading();
+            const ValueDocument other(theirs.bytes, reading);
+            if (isText && other.textLockedBecause().isEmpty()) {
+                const ValueDocument old(base, reading);
+                const std::string& mine = typed ? *typed : document->text();
+                Conflict stored{theirs, true, old.storedText(old.text()), document->storedText(mine),
+                                other.storedText(other.text())};
+                if (zk::formats::mergeJson(stored.baseText, stored.mineText, stored.theirText)) return stored;
+                return {theirs, true, old.text(), mine, other.text()};
+            }
+            const auto dump = [](const zk::Buffer& bytes) {
+                return hexDump(bytes.value_or("")).toStdString();
+            };
+            return {theirs, false, dump(base), dump(bytesOf(*document, typed).bytes), dump(theirs.bytes)};
+        },
+        [this, now = shown()](const Conflict& conflict) {
+            if (!modified()) return stopMerging();
+            if (now != shown()) return lookAt(conflict.theirs);
+            isMerging() ? mergeAgain(conflict) : Q_EMIT conflicted(conflict);
+        });
+}
+
+void ZnodeEdit::rebase(const zk::client::Data& theirs) {
+    ++count_.bases;
+    base_ = theirs;
+    outdated_ = false;
+    isOfBase_ = document_->raw() == base_.bytes;
+    Seen::of(session_).saw(Seen::Part::Value, path_, base_.stat);
+    Q_EMIT changed();
+}
+
+void ZnodeEdit::giveWayTo(const zk::client::Data& theirs) {
+    rebase(theirs);
+    giveUp();
+    decodeBase();
+}
+
+std::function<std::string(const zk::Buffer&)> ZnodeEdit::wording() const {
+    return [reading = reading(), isText = isText()](const zk::Buffer& bytes) {
+        if (isText)
+            if (const ValueDocument document(bytes, reading); document.isDecoded()) return document.text();
+        return hexDump(bytes.value_or("")).toStdString();
+    };
+}
+
+} // namespace viv

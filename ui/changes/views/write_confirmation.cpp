@@ -1,0 +1,83 @@
+#include "ui/changes/views/write_confirmation.h"
+
+#include "ui/bridge/background_task.h"
+#include "ui/bridge/session.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/cut_label.h"
+#include "ui/common/views/style.h"
+#include "ui/value/views/diff_dialog.h"
+
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace viv {
+
+static QDialog* makeConfirmation(QWidget& parent, const QString& question, const QString& action,
+                                 std::function<void()> confirmed) {
+    auto* dialog = new QDialog(&parent);
+    dialog->setObjectName(QStringLiteral("confirmation"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(action);
+    auto* text = new QLabel(question, dialog);
+    text->setWordWrap(true);
+    text->setMinimumWidth(340);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
+    QPushButton* confirm = buttons->addButton(action, QDialogButtonBox::AcceptRole);
+    confirm->setObjectName(QStringLiteral("confirmAction"));
+    makePrimary(*confirm);
+    auto* column = makeDialogColumn(*dialog);
+    column->addWidget(text);
+    column->addWidget(buttons);
+    confirm->setDefault(true);
+    confirm->setFocus();
+    QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    QObject::connect(dialog, &QDialog::accepted, &parent, std::move(confirmed));
+    return dialog;
+}
+
+QDialog* openConfirmation(QWidget& parent, const QString& question, const QString& action,
+                          std::function<void()> confirmed) {
+    QDialog* dialog = makeConfirmation(parent, question, action, std::move(confirmed));
+    dialog->open();
+    return dialog;
+}
+
+void addWriteTarget(QDialog& dialog, const Session& session, const std::string& path) {
+    if (session.name().isEmpty()) return;
+    auto* target = new CutLabel(session.describe(fromUtf8(path)), &dialog);
+    target->setObjectName(QStringLiteral("writeTarget"));
+    target->setProperty("problem", session.isProduction());
+    QFont font = target->font();
+    font.setWeight(QFont::DemiBold);
+    target->setFont(font);
+    dialog.setAccessibleDescription(target->text());
+    static_cast<QVBoxLayout*>(dialog.layout())->insertWidget(0, target);
+}
+
+QWidget* makeChangeView(const TextChange& change, QWidget* parent) {
+    auto* lines = new CodeEditor(DiffDialog::tr("Changes, line by line"), parent);
+    lines->setReadOnly(true);
+    BackgroundTask::run(
+        change.before.revealed.size() + change.after.revealed.size(), lines,
+        [change] { return differencesOf(change.before, change.after); },
+        [lines](const Differences& found) { showDifferences(*lines, found); });
+    return lines;
+}
+
+void confirmZnodeWrite(QWidget& parent, const Session& session, const std::string& path,
+                       const QString& question, const QString& action, std::function<void()> write,
+                       const std::optional<TextChange>& change) {
+    if (!session.isProduction()) return write();
+    QDialog* dialog = makeConfirmation(parent, question, action, std::move(write));
+    if (change) {
+        static_cast<QVBoxLayout*>(dialog->layout())->insertWidget(1, makeChangeView(*change, dialog), 1);
+        dialog->resize(600, 300);
+    }
+    addWriteTarget(*dialog, session, path);
+    dialog->open();
+}
+
+} // namespace viv

@@ -1,0 +1,329 @@
+// Places what explains the lines of a HistoryPlot: the axes, the elections, the state lanes and the latest
+// zxids. Each kind of label has its own margin around the lines, so that no label covers a line.
+#include "ui/chart/views/history_plot.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
+#include "ui/common/views/style.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+
+namespace viv {
+namespace {
+
+constexpr int kSmallestPlotText = 8; // In pixels.
+
+std::chrono::seconds historyUtcOffset(zk::WallTime time) {
+    return std::chrono::seconds(QDateTime::fromMSecsSinceEpoch(time.ms).offsetFromUtc());
+}
+
+// Returns the font, reduced to fit a row of this height.
+QFont fontForPlotRow(QFont font, double height) {
+    if (height < QFontMetricsF(font).height())
+        font.setPixelSize(
+            std::max(kSmallestPlotText, std::min(QFontInfo(font).pixelSize(), int(height) - 3)));
+    return font;
+}
+
+// Lists sorted IDs, and abbreviates three or more consecutive ones: "1, 2, 4–9".
+QString serverIdRanges(const std::vector<zk::Sid>& ids) {
+    QStringList parts;
+    for (std::size_t first = 0; first < ids.size(); ++first) {
+        std::size_t last = first;
+        while (last + 1 < ids.size() && ids[last + 1] == ids[last] + 1)
+            ++last;
+        parts += QString::number(ids[first]);
+        if (last < first + 2) continue;
+        parts.back() += u'\u2013' + QString::number(ids[last]);
+        first = last;
+    }
+    return listed(parts);
+}
+
+// Narrows the span from `first` to `last` so that it keeps `gap` from the other bands, but includes `own`.
+std::pair<double, double> roomBetweenBands(const std::vector<HistoryPlot::Band>& bands,
+                                           const HistoryPlot::Band& own, double first, double last,
+                                           double gap) {
+    for (const HistoryPlot::Band& other : bands) {
+        if (other.note < own.note) first = std::max(first, std::min(own.box.left(), other.box.right() + gap));
+        if (other.note > own.note) last = std::min(last, std::max(own.box.right(), other.box.left() - gap));
+    }
+    return {first, last};
+}
+
+} // namespace
+
+QString HistoryPlot::laneText(zk::trace::ServerState state) const {
+    if (history_->polled && state == zk::trace::ServerState::Crashed) return tr("NO RESPONSE");
+    if (history_->polled && state == zk::trace::ServerState::Stopped) return tr("UNKNOWN");
+    return stateWord(state);
+}
+
+QString HistoryPlot::laneName(std::size_t member) const {
+    const QString name = fromUtf8(keys_[member].shortName);
+    return history_->members[member].id ? tr("Server %1").arg(name) : name;
+}
+
+// A member without an ID is identified by its colour, because addresses are too long.
+QString HistoryPlot::endText(const zk::health::ChartEnd& end) const {
+    std::vector<zk::Sid> ids;
+    for (const std::size_t member : end.members)
+        if (history_->members[member].id) ids.push_back(keys_[member].style);
+    QString value = fromUtf8(zk::health::zxidLabel(end.zxid));
+    if (end.status) value = end.isBehind ? fromCore(end.status) : listed({value, fromCore(end.status)});
+    const int count = int(end.members.size());
+    if (count == 1) return ids.empty() ? value : tr("%1: %2").arg(laneName(end.members.front()), value);
+    return tr("%1: %2").arg(std::ssize(ids) < count ? tr("%Ln servers", nullptr, count)
+                                                    : tr("Servers %1").arg(serverIdRanges(ids)),
+                            value);
+}
+
+// Returns the height at which a member's line ends.
+double HistoryPlot::lastYOf(std::size_t member) const {
+    const auto last = std::find_if(lines_.runs.rbegin(), lines_.runs.rend(),
+                                   [&](const auto& run) { return run.member == member; });
+    return yOf(last == lines_.runs.rend() ? lines_.low : last->points.back().value);
+}
+
+void HistoryPlot::placeAreas() {
+    const QFontMetricsF metrics(labelFont());
+    const double row = std::ceil(metrics.height()), count = std::max(1.0, double(lanes_.size()));
+    // Exported charts are stacked, so they get the same margin.
+    double labels = metrics.horizontalAdvance(live_ ? QStringLiteral("000") : QStringLiteral("00,000,000"));
+    for (const zk::health::ChartLabel& label : lines_.labels)
+        labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label.text)));
+    if (!lanes_.empty()) labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
+    // The minimum keeps the plot from changing its width whenever a label does.
+    double right = std::max<double>(ends_.empty() && live_ ? 3 : 8 * row, corner_.width());
+    for (const zk::health::ChartEnd& end : ends_)
+        right =
+            std::max(right, std::min(width() * 0.4, std::ceil(metrics.horizontalAdvance(endText(end))) + 12));
+    const double gap = lanes_.empty() ? 0 : std::ceil(row / 2) + 0.5;
+    const double left = std::ceil(labels) + 10, top = row + std::max(0.5, gap);
+    const double room = std::max(2.0, height() - top - gap - row - 6);
+    // The lanes take more than their share if that makes their text fit, and the lines keep three rows.
+    double lane = std::floor(std::min(row + 4, room * 0.45 / count));
+    if (lane <= kSmallestPlotText && room - count * (kSmallestPlotText + 1) >= 3 * row)
+        lane = kSmallestPlotText + 1;
+    const double lanes = double(lanes_.size()) * lane;
+    area_ = QRectF(left, top, std::max(1.0, width() - left - right),
+                   std::max(2.0, 2 * std::floor((room - lanes) / 2)));
+    laneArea_ = QRectF(left, area_.bottom() + gap, area_.width(), lanes);
+}
+
+void HistoryPlot::placeMarks() {
+    marks_ = {};
+    if (lines_.runs.empty()) return;
+    placeValueAxis();
+    placeTimeAxis();
+    placeElections();
+    placeLanes();
+    placeEnds();
+}
+
+void HistoryPlot::placeValueAxis() {
+    const Theme& theme = themeOf(*this);
+    const QFontMetricsF metrics(labelFont());
+    double free = height(); // The next label must be above this position.
+    for (const zk::health::ChartLabel& label : lines_.labels) {
+        const double y = std::floor(yOf(label.value)) + 0.5, row = metrics.height();
+        if (y > free) continue;
+        free = y - row;
+        const QString text = fromUtf8(label.text);
+        const double length = metrics.horizontalAdvance(text);
+        marks_.grid.emplace_back(area_.left(), y, area_.right(), y);
+        marks_.labels.push_back(
+            {{area_.left() - 6 - length, y - row / 2, length, row}, text, labelFont(), theme.quiet});
+    }
+}
+
+// A recorded history has no wall-clock times, so its labels count back from the present.
+std::vector<std::pair<zk::WallTime, QString>> HistoryPlot::timeTicks(int limit) const {
+    std::vector<std::pair<zk::WallTime, QString>> ticks;
+    if (!history_->recorded) {
+        using Shows = zk::health::ChartTick::Shows;
+        //: A date in the format of QDateTime::toString().
+        const QString date = tr("MMM d");
+        for (const auto& tick : zk::health::chartTicks(lines_.from, lines_.to, limit, historyUtcOffset))
+            ticks.emplace_back(tick.time,
+                               QLocale().toString(QDateTime::fromMSecsSinceEpoch(tick.time.ms),
+                                                  tick.shows == Shows::Date      ? date
+                                                  : tick.shows == Shows::Seconds ? QStringLiteral("HH:mm:ss")
+                                                                                 : QStringLiteral("HH:mm")));
+        return ticks;
+    }
+    std::int64_t step = 0;
+    for (const std::int64_t ms : {500, 1000, 2000, 5000, 10'000, 15'000, 30'000, 60'000, 180'000, 300'000}) {
+        step = ms;
+        if (lines_.to.ms - lines_.from.ms <= step * std::min(limit, 5)) break;
+    }
+    const std::int64_t origin = pausedAt_.value_or(lines_.to).ms;
+    for (std::int64_t age = (origin - lines_.from.ms) / step * step; age > 0 && origin - age <= lines_.to.ms;
+         age -= step)
+        ticks.emplace_back(zk::WallTime{origin - age},
+                           u'\u2212' + (step >= 60'000 ? tr("%1 min").arg(age / 60'000)
+                                                       : tr("%L1 s").arg(double(age) / 1000)));
+    return ticks;
+}
+
+void HistoryPlot::placeTimeAxis() {
+    const Theme& theme = themeOf(*this);
+    const QFontMetricsF metrics(labelFont());
+    const double top = laneArea_.bottom() + 5;
+    double first = 0, last = width() - corner_.width(); // The next label must be between these positions.
+    if (live_) {
+        const QString text = pausedAt_ ? tr("paused") : tr("now");
+        const double length = metrics.horizontalAdvance(text);
+        marks_.labels.push_back({{area_.right() - length, top, length, metrics.height()},
+                                 text,
+                                 labelFont(),
+                                 pausedAt_ ? theme.accent : theme.quiet});
+        last = area_.right() - length - 8;
+    }
+    const double widest = metrics.horizontalAdvance(QStringLiteral("00:00:00")) + 14;
+    for (const auto& [time, text] : timeTicks(std::max(2, int(area_.width() / widest)))) {
+        const double x = xOf(time), half = metrics.horizontalAdvance(text) / 2;
+        if (x - half < first || x + half > last) continue;
+        first = x + half + 8;
+        marks_.grid.emplace_back(std::floor(x) + 0.5, top - 4, std::floor(x) + 0.5, top - 2);
+        marks_.labels.push_back(
+            {{x - half, top, 2 * half, metrics.height()}, text, labelFont(), theme.quiet});
+    }
+}
+
+bool HistoryPlot::isHighlighted(const zk::health::HistoryNote& note) const {
+    return highlighted_ && note.began <= *highlighted_ && *highlighted_ <= note.ended;
+}
+
+// Returns the text of an election's label. Level 0 is the shortest, and any high level is the whole text.
+QString HistoryPlot::electionText(const zk::health::HistoryNote& note, std::size_t level) const {
+    if (lanes_.empty()) return tr("election");
+    const QString text = fromCore(level < note.shorter.size() ? note.shorter[level] : note.text);
+    return canActivate(note) && !isHighlighted(note) ? tr("%1 \u00b7 Replay").arg(text) : text;
+}
+
+// The labels share the row above the lines, and each is above its band. They first get their shortest text,
+// and then grow while there is room. The highlighted election has priority, and then the newest one.
+void HistoryPlot::placeElections() {
+    constexpr std::size_t kLevels = 4;
+    const Theme& theme = themeOf(*this);
+    const double row = std::ceil(QFontMetricsF(labelFont()).height());
+    std::vector<std::size_t> order;
+    for (std::size_t note = notes_.size(); note-- > 0;)
+        if (!notes_[note].member) order.push_back(note);
+    std::ranges::stable_partition(order, [&](std::size_t note) { return isHighlighted(notes_[note]); });
+    for (const std::size_t note : order) {
+        const double from = xOf(notes_[note].from), to = xOf(notes_[note].to);
+        const double band = std::max(std::round(row * (activatable_ ? 0.5 : 0.35)), to - from);
+        marks_.bands.push_back({{(from + to - band) / 2, row + 1, band, laneArea_.bottom() - row - 1},
+                                note,
+                                isHighlighted(notes_[note])});
+    }
+    std::map<std::size_t, Label> placed;
+    for (std::size_t level = 0; level < kLevels; ++level)
+        for (const Band& band : marks_.bands) {
+            const double anchor = std::max(area_.left(), band.box.left());
+            double first = area_.left(), last = width() - 4;
+            for (const auto& [note, other] : placed) {
+                if (note < band.note) first = std::max(first, other.box.right() + row);
+                if (note > band.note) last = std::min(last, other.box.left() - row);
+            }
+            const QFont font = band.outlined ? inBold(labelFont()) : labelFont();
+            const QString text = electionText(notes_[band.note], level);
+            const double length = QFontMetricsF(font).horizontalAdvance(text);
+            const bool isBelowOthers = first > band.box.right() || last < anchor;
+            if (isBelowOthers || length > last - first) continue;
+            // A label above several bands is ambiguous, so only the shortest text may need that place.
+            const auto [from, to] = roomBetweenBands(marks_.bands, band, first, last, row);
+            if (length <= to - from)
+                std::tie(first, last) = std::pair(from, to);
+            else if (level > 0)
+                continue;
+            const bool isLink = canActivate(notes_[band.note]) && !band.outlined;
+            placed[band.note] = {
+                {std::max(first, std::min(anchor - length / 2, last - length)), 0, length, row},
+                text,
+                font,
+                isLink ? theme.accent : theme.looking,
+                band.note};
+        }
+    for (const auto& [note, label] : placed)
+        marks_.labels.push_back(label);
+}
+
+// Names the state of one phase, and how much the member caught up in it, as far as that fits.
+void HistoryPlot::placePhase(std::size_t member, const zk::health::StatePhase& phase, const QRectF& cell,
+                             const QFont& font) {
+    const Theme& theme = themeOf(*this);
+    QStringList texts{laneText(phase.state)};
+    for (const zk::health::HistoryNote& note : notes_)
+        if (note.member == member && note.from.ms == phase.from.ms && !note.shorter.empty())
+            texts.prepend(QStringLiteral("%1 \u00b7 %2").arg(texts.back(), fromCore(note.shorter.front())));
+    for (const QString& text : texts) {
+        QRectF box(cell.left() + 6, cell.top(), QFontMetricsF(font).horizontalAdvance(text), cell.height());
+        for (const Band& band : marks_.bands)
+            for (const double edge : {band.box.left(), band.box.right()})
+                if (band.outlined && edge > box.left() - 4 && edge < box.right() + 4) box.moveLeft(edge + 6);
+        if (box.right() + 2 > cell.right()) continue;
+        marks_.labels.push_back(
+            {box, text, font, mixed(theme.state(phase.state), theme.text, 0.2), {}, true});
+        return;
+    }
+}
+
+void HistoryPlot::placeLanes() {
+    if (lanes_.empty()) return;
+    const Theme& theme = themeOf(*this);
+    const double step = laneArea_.height() / double(lanes_.size());
+    const QFont font = fontForPlotRow(inBold(labelFont()), step);
+    const QFontMetricsF metrics(font);
+    const bool hasText = step > kSmallestPlotText;
+    for (std::size_t member = 0; member < lanes_.size(); ++member) {
+        QRectF cell(0, laneArea_.top() + step * double(member), area_.left() - 6, step - (step > 12 ? 2 : 1));
+        const QColor colour = theme.lineOf(keys_[member].style);
+        const QString name = metrics.elidedText(laneName(member), Qt::ElideMiddle, cell.width());
+        cell.setLeft(cell.right() - (hasText ? metrics.horizontalAdvance(name) : 16));
+        if (hasText)
+            marks_.labels.push_back({cell, name, font, colour});
+        else
+            marks_.lanes.emplace_back(cell, colour);
+        for (const zk::health::StatePhase& phase : lanes_[member]) {
+            cell.setLeft(xOf(phase.from));
+            cell.setRight(xOf(phase.to));
+            marks_.lanes.emplace_back(cell,
+                                      mixed(theme.ground, theme.state(phase.state), hasText ? 0.2 : 0.5));
+            if (hasText) placePhase(member, phase, cell, font);
+        }
+    }
+}
+
+// Each label is next to the end of its line, unless the other labels need that place.
+void HistoryPlot::placeEnds() {
+    const Theme& theme = themeOf(*this);
+    const double row = std::ceil(QFontMetricsF(labelFont()).height());
+    const double room = height() - row - corner_.height(), left = area_.right() + 8;
+    const auto count = std::min(std::ssize(ends_), std::ptrdiff_t(room / (kSmallestPlotText + 1)));
+    double top = row;
+    for (std::ptrdiff_t index = 0; index < count; ++index) {
+        const zk::health::ChartEnd& end = ends_[std::size_t(index)];
+        const double step = std::min(row, std::floor(room / double(count)));
+        const QFont font = fontForPlotRow(labelFont(), step);
+        const QFontMetricsF metrics(font);
+        const QString text = metrics.elidedText(endText(end), Qt::ElideMiddle, width() - left);
+        top = std::max(top, std::min(lastYOf(end.members.front()) - step / 2,
+                                     row + room - step * double(count - index)));
+        marks_.labels.push_back(
+            {{left, top, metrics.horizontalAdvance(text), step},
+             text,
+             font,
+             end.members.size() == 1 ? theme.lineOf(keys_[end.members.front()].style) : theme.text});
+        top += step;
+    }
+}
+
+} // namespace viv

@@ -1,0 +1,180 @@
+#include "ui/chart/views/zxid_chart.h"
+
+#include "ui/common/views/buttons.h"
+#include "ui/common/views/style.h"
+#include "ui/chart/views/history_plot.h"
+
+#include <QButtonGroup>
+#include <QComboBox>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace viv {
+
+using zk::health::MetricHistory;
+
+ZxidChart::ZxidChart(QWidget* parent)
+    : QWidget(parent), tools_(new QWidget(this)), canvas_(new QWidget(this)), corner_(new QWidget(canvas_)),
+      plot_(new HistoryPlot(canvas_)), metrics_(new QButtonGroup(this)), ranges_(new QComboBox(tools_)),
+      idle_(new QLabel(corner_)), load_(new QPushButton(tr("Generate load"), corner_)),
+      pause_(makeIconButton(QStringLiteral("pause"), tr("Pause the chart"), tools_)),
+      menu_(makeIconButton(QStringLiteral("more"), tr("Chart commands"), corner_)),
+      leave_(makeIconButton(QStringLiteral("close"), tr("Leave presentation mode (Esc)"), corner_)) {
+    for (QWidget* panel : {static_cast<QWidget*>(this), canvas_}) {
+        panel->setObjectName(QStringLiteral("panel"));
+        panel->setAttribute(Qt::WA_StyledBackground);
+    }
+    canvas_->setWindowTitle(tr("Zxid progress"));
+    canvas_->setAttribute(Qt::WA_QuitOnClose, false);
+    plot_->setAccessibleName(tr("Zxid progress"));
+    plot_->setNavigable(true);
+    makeTools();
+    addCommands();
+    makeCorner();
+    auto* layers = new QGridLayout(canvas_);
+    layers->setContentsMargins(0, 0, 0, 0);
+    layers->addWidget(plot_, 0, 0);
+    layers->addWidget(corner_, 0, 0, Qt::AlignRight | Qt::AlignBottom);
+    corner_->raise();
+    auto* column = makeInnerColumn(this, 4);
+    column->setContentsMargins(4, 6, 4, 2);
+    column->addWidget(tools_);
+    column->addWidget(canvas_, 1);
+    canvas_->installEventFilter(this);
+    plot_->installEventFilter(this);
+
+    connect(plot_, &HistoryPlot::selectionRequested, plot_, &HistoryPlot::select);
+    connect(plot_, &HistoryPlot::electionActivated, this, [this](zk::Instant during) {
+        setPresented(false);
+        Q_EMIT electionActivated(during);
+    });
+    connect(plot_, &HistoryPlot::pauseRequested, this, [this] { setPaused(!range_.pausedAt()); });
+    connect(plot_, &HistoryPlot::zoomRequested, this, &ZxidChart::zoom);
+    connect(plot_, &HistoryPlot::scrollRequested, this, [this](double share) {
+        if (share < 0) setPaused(true);
+        range_.scroll(share);
+        reload();
+    });
+    pace_.setSingleShot(true);
+    pace_.setInterval(150);
+    connect(&pace_, &QTimer::timeout, this, &ZxidChart::reload);
+}
+
+void ZxidChart::follow(OpenLab* lab, EnsembleHealth* health) {
+    if (lab != nullptr) health = nullptr;
+    const bool isOther = lab != lab_ || health != health_;
+    if (lab_) lab_->disconnect(this);
+    if (health_) health_->disconnect(this);
+    lab_ = lab;
+    health_ = health;
+    if (lab_) connect(lab_, &OpenLab::sampled, this, &ZxidChart::onSampled);
+    if (lab_) connect(lab_, &OpenLab::changed, this, &ZxidChart::invalidate);
+    if (health_) connect(health_, &EnsembleHealth::updated, this, &ZxidChart::invalidate);
+    if (isOther) setPaused(false);
+    reload();
+}
+
+void ZxidChart::setSource(std::function<MetricHistory(std::chrono::seconds)> source) {
+    source_ = std::move(source);
+    setPaused(false);
+    reload();
+}
+
+void ZxidChart::setElectionsActivatable(bool activatable) {
+    plot_->setElectionsActivatable(activatable);
+}
+
+void ZxidChart::highlightElection(std::optional<zk::Instant> during) {
+    plot_->highlightElection(during);
+}
+
+void ZxidChart::setPaused(bool paused) {
+    pause_->setChecked(paused);
+    if (paused == range_.pausedAt().has_value()) return;
+    reload(); // The pause begins at the end of what this shows.
+    range_.setPaused(paused);
+    pausedLab_.reset();
+    pausedSource_.clear();
+    if (paused && lab_) pausedLab_ = lab_->progress();
+    if (paused && source_)
+        for (const int seconds : ChartRange::kLengths)
+            if (seconds >= range_.length().count())
+                pausedSource_.push_back(source_(std::chrono::seconds(seconds)));
+    reload();
+}
+
+void ZxidChart::zoom(bool in, double anchor) {
+    range_.zoom(in, anchor);
+    const QSignalBlocker blocker(ranges_);
+    ranges_->setCurrentIndex(ranges_->findData(int(range_.length().count())));
+    reload();
+}
+
+void ZxidChart::invalidate() {
+    if (plot_->isVisible() && !range_.pausedAt() && !pace_.isActive()) pace_.start();
+}
+
+// The chart of an idle lab only scrolls, and is constant once the last change has left the time range.
+void ZxidChart::onSampled() {
+    const zk::Duration idleWhenDrawn = reloaded_ - lab_->progress().lastChange();
+    const zk::Duration interval = std::min<zk::Duration>(range_.length(), std::chrono::minutes(1)) / 60;
+    const bool scrolls = (idleWhenDrawn < range_.length() * 1.1 || lab_->progress().hasOutage()) &&
+                         LiveEnsemble::now() - reloaded_ > interval;
+    if (scrolls || idleWhenDrawn < std::chrono::seconds(1)) invalidate();
+}
+
+void ZxidChart::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    fitControls();
+    pace_.start();
+}
+
+void ZxidChart::reload() {
+    constexpr std::size_t kPolledPoints = 180;
+    constexpr std::chrono::seconds kShortestSpan(20);
+    if (!plot_->isVisible() || plot_->window()->isMinimized()) return;
+    // Qt moves a panel out of the window while another tab is in front, and sends no event when it returns.
+    if (plot_->viewport()->visibleRegion().isEmpty()) return pace_.start();
+    reloaded_ = LiveEnsemble::now();
+    const bool paused = range_.pausedAt().has_value();
+    const std::chrono::seconds span((range_.to().ms - range_.from().ms) / 1000);
+    if (pausedLab_ && span.count() > 0)
+        return display(
+            pausedLab_->history(zk::Instant(std::chrono::milliseconds(range_.to().ms)), span, span));
+    if (!pausedSource_.empty()) {
+        const auto covers = [this](const MetricHistory& each) { return each.from.ms <= range_.from().ms; };
+        const auto finest = std::find_if(pausedSource_.begin(), pausedSource_.end() - 1, covers);
+        return display(zk::health::cropped(*finest, range_.from(), range_.to()));
+    }
+    if (lab_) return display(lab_->progress().history(reloaded_, range_.length(), kShortestSpan));
+    if (!health_ || health_->report()->time.ms == 0)
+        return display(source_ ? source_(range_.length()) : MetricHistory());
+    const zk::WallTime to = paused ? range_.to() : health_->report()->time;
+    health_->archive().history({to.ms - range_.length().count() * 1000}, to, kPolledPoints, this,
+                               [this, requested = health_](MetricHistory history) {
+                                   if (health_ && health_ == requested) display(std::move(history));
+                               });
+}
+
+void ZxidChart::display(MetricHistory history) {
+    const bool idle =
+        !source_ && !range_.pausedAt() && zk::health::isIdle(history) && !(lab_ && lab_->load().isRunning());
+    idle_->setText(lab_ ? tr("Nothing is being written.") : tr("The last poll found no new writes."));
+    idle_->setVisible(idle);
+    load_->setVisible(idle && lab_);
+    fitControls();
+    range_.setShown(history.recorded ? history.from
+                                     : zk::WallTime{history.to.ms - range_.length().count() * 1000},
+                    history.to);
+    auto keys = zk::health::chartKeys(history, health_ ? health_->report()->members
+                                                       : std::vector<zk::health::Member>());
+    plot_->setPausedAt(range_.pausedAt());
+    plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys),
+                   zk::health::Metric(metrics_->checkedId()));
+}
+
+} // namespace viv

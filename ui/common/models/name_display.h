@@ -1,0 +1,24 @@
+// Displays the names and paths of znodes in the tree and in tables. Names are never masked, because the user
+// must be able to distinguish them. GUI thread only.
+#pragma once
+
+#include <QFontMetrics>
+#include <QModelIndex>
+#include <QString>
+
+#include <string_view>
+
+namespace viv {
+
+// Returns a name or path, percent-decoded if `decodes` is true, with visible symbols for control characters.
+QString displayedName(std::string_view nameOrPath, bool decodes = true);
+
+// Returns `name` without the leading words that it shares with both neighbours. An empty neighbour is ignored.
+// For "dubbo://10.0.3.7:20880" next to "dubbo://10.0.3.8:20880", the result is "10.0.3.7:20880".
+std::string_view distinctSuffix(std::string_view name, std::string_view before, std::string_view after);
+
+// Shortens the name that the cell has for `role` to `width` pixels. A URL loses the beginning that it shares
+// with the adjacent rows, and any other name loses its middle.
+QString elidedName(const QModelIndex& cell, int role, const QFontMetrics& metrics, int width);
+
+} // namespace viv

@@ -1,0 +1,197 @@
+#include "ui/monitoring/views/finding_cards.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/views/style.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPainterPath>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace viv {
+namespace {
+
+QString findingButtonText(zk::health::Finding::Page page) {
+    switch (page) {
+    case zk::health::Finding::Page::Sessions: return FindingCard::tr("Show sessions");
+    case zk::health::Finding::Page::Activity: return FindingCard::tr("Show activity");
+    case zk::health::Finding::Page::Space: return FindingCard::tr("Show in Space");
+    case zk::health::Finding::Page::Commands: return FindingCard::tr("Send a command");
+    case zk::health::Finding::Page::None: break;
+    }
+    return {};
+}
+
+} // namespace
+
+FindingCard::FindingCard(QWidget* parent)
+    : QFrame(parent), title_(new QLabel(this)), evidence_(new QLabel(this)), remedy_(new QLabel(this)),
+      since_(new QLabel(this)), showRemedy_(new QPushButton(tr("What to do"), this)),
+      showPage_(new QPushButton(this)) {
+    setObjectName(QStringLiteral("card"));
+    title_->setFont(inBold(scaled(font(), 1.06)));
+    title_->setObjectName(QStringLiteral("findingTitle"));
+    remedy_->setObjectName(QStringLiteral("remedy"));
+    remedy_->setContentsMargins(0, 4, 0, 0);
+    remedy_->hide();
+    makeQuiet(*evidence_);
+    makeQuiet(*since_);
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(3);
+    for (QLabel* label : {title_, evidence_, remedy_}) {
+        label->setWordWrap(true);
+        label->setMinimumWidth(160); // A long path must not widen the page.
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        texts->addWidget(label);
+    }
+    showRemedy_->setObjectName(QStringLiteral("showRemedy"));
+    showRemedy_->setCheckable(true);
+    makeLink(*showRemedy_);
+    showPage_->setObjectName(QStringLiteral("showPage"));
+    connect(showRemedy_, &QPushButton::toggled, remedy_, &QWidget::setVisible);
+    connect(showPage_, &QPushButton::clicked, this, &FindingCard::pageRequested);
+    auto* buttons = new QHBoxLayout;
+    buttons->setContentsMargins(0, 2, 0, 0);
+    buttons->setSpacing(8);
+    buttons->addWidget(since_);
+    buttons->addWidget(showRemedy_);
+    buttons->addWidget(showPage_);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(46, 9, 12, 9);
+    row->setSpacing(16);
+    row->addLayout(texts, 1);
+    row->addLayout(buttons);
+    row->setAlignment(buttons, Qt::AlignTop);
+}
+
+void FindingCard::setTexts(HealthLevel level, const QString& title, const QString& detail) {
+    level_ = level;
+    title_->setText(title);
+    evidence_->setText(detail);
+    evidence_->setVisible(!detail.isEmpty());
+    setAccessibleName(title);
+    setAccessibleDescription(detail);
+    update();
+}
+
+void FindingCard::setFinding(const zk::health::Finding& finding) {
+    finding_ = finding;
+    setTexts(healthLevelOf(finding.severity), fromCore(finding.title), fromCore(finding.evidence));
+    setAccessibleName(tr("%1: %2").arg(severityText(finding.severity), title_->text()));
+    remedy_->setText(fromCore(finding.remedy));
+    since_->setText(tr("since %1").arg(momentText(finding.since).chopped(3))); // Without the seconds.
+    since_->setVisible(finding.since.ms != 0);
+    showRemedy_->setVisible(!finding.remedy.empty());
+    showRemedy_->setAccessibleDescription(oneAfterTheOther({accessibleName(), remedy_->text()}));
+    showPage_->setText(findingButtonText(finding.page));
+    showPage_->setVisible(!showPage_->text().isEmpty());
+    showPage_->setAccessibleDescription(title_->text());
+}
+
+void FindingCard::setStatus(HealthLevel level, const QString& title, const QString& detail) {
+    setTexts(level, title, detail);
+    since_->hide();
+    showRemedy_->hide();
+    showPage_->hide();
+}
+
+void FindingCard::paintEvent(QPaintEvent* event) {
+    QFrame::paintEvent(event);
+    const Theme& theme = themeOf(*this);
+    QPainter painter(this);
+    paintHealthLevel(painter, QRectF(16, 10, 20, 20), level_, theme);
+    QPainterPath outline;
+    outline.addRoundedRect(QRectF(rect()), 6, 6);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setClipRect(0, 0, 4, height());
+    painter.fillPath(outline, healthColour(level_, theme));
+}
+
+FindingCards::FindingCards(QWidget* parent)
+    : QWidget(parent), column_(new QVBoxLayout(this)), status_(new FindingCard(this)),
+      more_(new QPushButton(this)) {
+    setAccessibleName(tr("Findings"));
+    more_->setObjectName(QStringLiteral("moreFindings"));
+    more_->setCheckable(true);
+    makeLink(*more_);
+    connect(more_, &QPushButton::toggled, this, &FindingCards::fold);
+    column_->setContentsMargins(0, 0, 0, 0);
+    column_->setSpacing(8);
+    column_->addWidget(status_);
+    column_->addWidget(more_, 0, Qt::AlignLeft);
+}
+
+// Removes the finding's card from `former` and returns it, or returns a new card.
+FindingCard* FindingCards::takeCard(std::vector<FindingCard*>& former, const zk::health::Finding& finding) {
+    const auto same = std::ranges::find_if(former, [&finding](const FindingCard* card) {
+        const zk::health::Finding& shown = card->finding();
+        return shown.id == finding.id && shown.member == finding.member && shown.path == finding.path &&
+               shown.client == finding.client;
+    });
+    if (same != former.end()) {
+        FindingCard* const card = *same;
+        former.erase(same);
+        return card;
+    }
+    auto* card = new FindingCard(this);
+    connect(card, &FindingCard::pageRequested, this, [this, card] { Q_EMIT pageRequested(card->finding()); });
+    return card;
+}
+
+void FindingCards::setReport(const zk::health::Report& report, bool loginFailed) {
+    std::vector<FindingCard*> former = std::exchange(cards_, {});
+    QWidget* previous = status_->findChildren<QPushButton*>().back();
+    for (const zk::health::Finding& finding : report.findings) {
+        FindingCard* const card = takeCard(former, finding);
+        card->setFinding(finding);
+        if (const int place = int(cards_.size()) + 1; column_->indexOf(card) != place) {
+            column_->removeWidget(card);
+            column_->insertWidget(place, card);
+        }
+        cards_.push_back(card);
+        // New buttons would otherwise come last in the window's tab order.
+        for (QPushButton* button : card->findChildren<QPushButton*>())
+            setTabOrder(std::exchange(previous, button), button);
+    }
+    qDeleteAll(former);
+    showStatus(report, loginFailed);
+    fold();
+}
+
+// The status card is shown unless a warning or a critical finding takes its place.
+void FindingCards::showStatus(const zk::health::Report& report, bool loginFailed) {
+    const HealthSummary summary = summarizeHealth(report);
+    status_->setVisible(summary.problems == 0);
+    if (loginFailed && summary.level != HealthLevel::Warning)
+        status_->setStatus(
+            HealthLevel::Unknown, tr("The checks are incomplete because the login failed"),
+            tr("Without a session, the console cannot check the znodes or the configuration."));
+    else if (summary.level == HealthLevel::Healthy)
+        status_->setStatus(summary.level, tr("No problems found"),
+                           tr("Last checked at %1.").arg(momentText(report.time)));
+    else if (summary.level == HealthLevel::Warning)
+        status_->setStatus(summary.level, tr("Not all servers are serving clients"),
+                           tr("If this lasts, the cause and the remedy appear here."));
+    else if (report.rounds == 0)
+        status_->setStatus(summary.level, tr("Checking the servers…"),
+                           tr("Problems appear here with their causes and remedies."));
+    else
+        status_->setStatus(summary.level, tr("The state of some servers is unknown"),
+                           tr("The tooltip of each server shows the cause."));
+}
+
+void FindingCards::fold() {
+    const int further = int(cards_.size()) - kShownAtFirst;
+    for (int index = 0; index < int(cards_.size()); ++index)
+        cards_[std::size_t(index)]->setVisible(index < kShownAtFirst || more_->isChecked());
+    more_->setVisible(further > 0);
+    more_->setText(more_->isChecked() ? tr("Show fewer findings")
+                                      : tr("Show %Ln more findings", nullptr, std::max(further, 0)));
+}
+
+} // namespace viv

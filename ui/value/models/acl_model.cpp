@@ -1,0 +1,260 @@
+#include "ui/value/models/acl_model.h"
+
+#include "base/base64.h"
+#include "tree/acl.h"
+#include "ui/bridge/text.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+struct Permission {
+    std::int32_t bit;
+    char letter;
+    const char* word;
+};
+// In the order in which ZooKeeper's shell prints them.
+constexpr Permission kPermissions[] = {
+    {zk::jute::kPermCreate, 'c', QT_TRANSLATE_NOOP("viv::AclModel", "create")},
+    {zk::jute::kPermDelete, 'd', QT_TRANSLATE_NOOP("viv::AclModel", "delete")},
+    {zk::jute::kPermRead, 'r', QT_TRANSLATE_NOOP("viv::AclModel", "read")},
+    {zk::jute::kPermWrite, 'w', QT_TRANSLATE_NOOP("viv::AclModel", "write")},
+    {zk::jute::kPermAdmin, 'a', QT_TRANSLATE_NOOP("viv::AclModel", "admin")}};
+
+} // namespace
+
+void AclModel::setAcl(std::vector<zk::jute::Acl> acl) {
+    if (acl == acl_) return; // A reset would close the editor of a cell.
+    beginResetModel();
+    acl_ = std::move(acl);
+    endResetModel();
+}
+
+void AclModel::add(const zk::jute::Acl& entry) {
+    const int row = int(acl_.size());
+    beginInsertRows({}, row, row);
+    acl_.push_back(entry);
+    endInsertRows();
+}
+
+void AclModel::remove(int row) {
+    if (row < 0 || row >= int(acl_.size())) return;
+    beginRemoveRows({}, row, row);
+    acl_.erase(acl_.begin() + row);
+    endRemoveRows();
+}
+
+QString permissionLetters(std::int32_t permissions) {
+    QString letters;
+    for (const Permission& permission : kPermissions)
+        if (permissions & permission.bit) letters += QLatin1Char(permission.letter);
+    return letters;
+}
+
+static std::string entryText(const zk::jute::Acl& entry) {
+    return entry.id.scheme + ":" + entry.id.id + " " + permissionLetters(entry.perms).toStdString();
+}
+
+QString aclText(const std::vector<zk::jute::Acl>& acl) {
+    QStringList entries;
+    for (const zk::jute::Acl& entry : acl)
+        entries += fromUtf8(entryText(entry));
+    return entries.join(QStringLiteral(", "));
+}
+
+std::string aclLines(const std::vector<zk::jute::Acl>& acl) {
+    std::string lines;
+    for (const zk::jute::Acl& entry : acl)
+        lines += entryText(entry) + "\n";
+    return lines;
+}
+
+std::vector<zk::jute::Acl> aclOfLines(const std::string& lines) {
+    std::vector<zk::jute::Acl> acl;
+    for (std::size_t start = 0, end = 0; start < lines.size(); start = end + 1) {
+        end = std::min(lines.find('\n', start), lines.size());
+        const std::string line = lines.substr(start, end - start);
+        const std::size_t colon = line.find(':'), blank = line.rfind(' ');
+        if (colon == std::string::npos || blank == std::string::npos || blank < colon) continue;
+        zk::jute::Acl entry{0, {line.substr(0, colon), line.substr(colon + 1, blank - colon - 1)}};
+        for (const Permission& permission : kPermissions)
+            if (line.find(permission.letter, blank) != std::string::npos) entry.perms |= permission.bit;
+        acl.push_back(std::move(entry));
+    }
+    return acl;
+}
+
+QString permissionWords(std::int32_t permissions) {
+    QStringList words;
+    for (const Permission& permission : kPermissions)
+        if (permissions & permission.bit) words += AclModel::tr(permission.word);
+    return words.isEmpty() ? AclModel::tr("none") : words.join(QStringLiteral(", "));
+}
+
+std::vector<AclPreset> aclPresets() {
+    using namespace zk::jute;
+    return {{AclModel::tr("Full access for everyone"), openAcl()},
+            {AclModel::tr("Read-only for everyone"), {{kPermRead, {"world", "anyone"}}}},
+            {AclModel::tr("Full access for this connection's identities only"), {{kPermAll, {"auth", ""}}}},
+            {AclModel::tr("Full access for this connection's identities, read-only for others"),
+             {{kPermRead, {"world", "anyone"}}, {kPermAll, {"auth", ""}}}}};
+}
+
+std::vector<AclScheme> aclSchemes() {
+    return {{QStringLiteral("world"), AclModel::tr("Every client"), QStringLiteral("anyone")},
+            {QStringLiteral("auth"), AclModel::tr("All identities of the connection that sets the ACL"),
+             AclModel::tr("no id is needed")},
+            {QStringLiteral("digest"), AclModel::tr("A user with a password, sent with addauth"),
+             AclModel::tr("user:hash")},
+            {QStringLiteral("sasl"), AclModel::tr("A user who logs in with SASL, by password or Kerberos"),
+             AclModel::tr("user name or Kerberos principal")},
+            {QStringLiteral("ip"), AclModel::tr("Clients at an address or in a network"),
+             QStringLiteral("10.0.0.0/8")},
+            {QStringLiteral("x509"), AclModel::tr("The subject of a client's TLS certificate"),
+             AclModel::tr("CN=name,O=organisation")}};
+}
+
+bool hasPlainPassword(const zk::jute::Id& id) {
+    const std::size_t colon = id.id.find(':');
+    if (id.scheme != "digest" || colon == 0 || colon == std::string::npos) return false;
+    const std::string secret = id.id.substr(colon + 1);
+    if (secret.empty() || secret == "x") return false;             // A server shows a hidden hash as "x".
+    constexpr std::size_t kHashBytes[] = {16, 20, 28, 32, 48, 64}; // MD5, SHA-1, SHA-2 and SHA-3.
+    const auto hash = zk::fromBase64(secret);
+    return !hash || std::ranges::count(kHashBytes, hash->size()) == 0;
+}
+
+std::vector<zk::jute::Acl> withHashedPasswords(std::vector<zk::jute::Acl> acl) {
+    for (zk::jute::Acl& entry : acl)
+        if (hasPlainPassword(entry.id)) entry.id.id = zk::tree::digestId(entry.id.id);
+    return acl;
+}
+
+QString aclFault(const zk::jute::Acl& entry) {
+    const std::string& id = entry.id.id;
+    if (entry.id.scheme.empty())
+        return AclModel::tr("Enter a scheme: world, auth, digest, sasl, ip or x509.");
+    if (entry.id.scheme == "sasl" &&
+        (id.empty() || zk::tree::fixAcl({entry}, {}, zk::tree::Schemes().with(zk::tree::Scheme::Sasl)).err !=
+                           zk::jute::ErrorCode::Ok))
+        return AclModel::tr(
+            "For the sasl scheme, the id must be a user name, or a Kerberos principal such as "
+            "“hbase/host@EXAMPLE.COM”.");
+    if (entry.id.scheme == "world" && id != "anyone")
+        return AclModel::tr("For the world scheme, the id must be “anyone”.");
+    if (entry.id.scheme == "auth" && !id.empty())
+        return AclModel::tr("For the auth scheme, leave the id empty. The server ignores it, and inserts the "
+                            "identities of this connection.");
+    if (hasPlainPassword(entry.id))
+        return AclModel::tr("The id of user “%1” appears to contain a password instead of its hash. Storing "
+                            "it would expose the password and grant no access. Click “Hash password”.")
+            .arg(fromUtf8(id.substr(0, id.find(':'))));
+    const auto colons = std::count(id.begin(), id.end(), ':');
+    if (entry.id.scheme == "digest" && (colons != 1 || id.front() == ':' || id.back() == ':'))
+        return AclModel::tr("For the digest scheme, the id must have the form “user:hash”. Click “Generate "
+                            "digest” to create it from a user name and password.");
+    if (entry.id.scheme == "ip" &&
+        (id.empty() || id.find_first_not_of("0123456789abcdefABCDEF.:/") != std::string::npos))
+        return AclModel::tr(
+            "For the ip scheme, the id must be an address or a network, such as “10.0.0.0/8”.");
+    return {};
+}
+
+QString aclFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::jute::Acl>& stored) {
+    if (acl.empty()) return AclModel::tr("An ACL needs at least one entry.");
+    for (const zk::jute::Acl& entry : acl) {
+        if (entry.id.scheme == "digest" && entry.id.id.ends_with(":x"))
+            return AclModel::tr("The server has hidden the password hash in “%1”, so writing this entry "
+                                "would lock that user out. Discard your changes, and authenticate as a user "
+                                "with the admin permission.")
+                .arg(fromUtf8(entry.id.id));
+        if (std::ranges::find(stored, entry.id, &zk::jute::Acl::id) != stored.end()) continue;
+        if (QString fault = aclFault(entry); !fault.isEmpty()) return fault;
+    }
+    return {};
+}
+
+std::vector<zk::jute::Id> identitiesOf(const std::vector<zk::jute::ClientInfo>& told,
+                                       const std::vector<std::pair<std::string, std::string>>& given) {
+    std::vector<zk::jute::Id> all;
+    for (const auto& [scheme, auth] : given)
+        if (scheme == "digest") all.push_back({"digest", zk::tree::digestId(auth)});
+    for (const zk::jute::ClientInfo& info : told)
+        if (info.authScheme != "digest") all.push_back({info.authScheme, info.user});
+    return all;
+}
+
+std::int32_t permissionsOf(const std::vector<zk::jute::Acl>& acl,
+                           const std::vector<zk::jute::Id>& identities) {
+    std::vector<zk::jute::Id> known = identities;
+    // "user:x" is what a hash looks like to who may not see it.
+    for (const zk::jute::Id& identity : identities)
+        if (identity.scheme == "digest")
+            known.push_back({"digest", identity.id.substr(0, identity.id.find(':')) + ":x"});
+    std::int32_t may = 0;
+    for (const Permission& permission : kPermissions)
+        if (zk::tree::permits(acl, permission.bit, known)) may |= permission.bit;
+    return may;
+}
+
+std::optional<zk::jute::Id> ownIdentity(const std::vector<zk::jute::Id>& identities) {
+    for (const char* scheme : {"sasl", "digest", "x509"})
+        for (const zk::jute::Id& identity : identities)
+            if (identity.scheme == scheme) return identity;
+    return std::nullopt;
+}
+
+bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities) {
+    if (const auto own = ownIdentity(identities))
+        for (zk::jute::Acl& entry : acl)
+            if (entry.id.scheme == "auth") entry.id = *own;
+    return !zk::tree::permits(acl, zk::jute::kPermAdmin, identities);
+}
+
+QVariant AclModel::data(const QModelIndex& index, int role) const {
+    if (!index.isValid()) return {};
+    const zk::jute::Acl& entry = acl_[std::size_t(index.row())];
+    if (index.column() < Create) {
+        if (role != Qt::DisplayRole && role != Qt::EditRole && role != Qt::ToolTipRole) return {};
+        return fromUtf8(index.column() == Scheme ? entry.id.scheme : entry.id.id);
+    }
+    const Permission& permission = kPermissions[index.column() - Create];
+    const bool granted = (entry.perms & permission.bit) != 0;
+    if (role == Qt::CheckStateRole) return int(granted ? Qt::Checked : Qt::Unchecked);
+    if (role == Qt::AccessibleTextRole || (role == Qt::DisplayRole && granted)) return tr(permission.word);
+    return {};
+}
+
+Qt::ItemFlags AclModel::flags(const QModelIndex& index) const {
+    const Qt::ItemFlags usual = QAbstractTableModel::flags(index);
+    if (!editable_ || !index.isValid()) return usual;
+    return usual | (index.column() < Create ? Qt::ItemIsEditable : Qt::ItemIsUserCheckable);
+}
+
+bool AclModel::setData(const QModelIndex& index, const QVariant& value, int role) {
+    if (!index.isValid() || role != (index.column() < Create ? Qt::EditRole : Qt::CheckStateRole))
+        return false;
+    zk::jute::Acl& entry = acl_[std::size_t(index.row())];
+    if (index.column() < Create) {
+        std::string& text = index.column() == Scheme ? entry.id.scheme : entry.id.id;
+        // Opening a cell must not change an id that has surrounding spaces or is not valid UTF-8.
+        if (value.toString() != fromUtf8(text)) text = value.toString().trimmed().toStdString();
+    } else {
+        const std::int32_t bit = kPermissions[index.column() - Create].bit;
+        entry.perms = value.toInt() == Qt::Checked ? entry.perms | bit : entry.perms & ~bit;
+    }
+    Q_EMIT dataChanged(index, index);
+    return true;
+}
+
+QVariant AclModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole || section >= ColumnCount) return {};
+    if (section < Create) return section == Scheme ? tr("Scheme") : tr("Id");
+    const QString word = tr(kPermissions[section - Create].word);
+    return QString(word.left(1).toUpper() + word.mid(1));
+}
+
+} // namespace viv

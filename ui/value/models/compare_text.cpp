@@ -1,0 +1,169 @@
+#include "ui/value/models/compare_text.h"
+
+#include "ui/value/models/hex_text.h"
+#include "ui/value/models/line_diff.h"
+#include "ui/value/models/acl_model.h"
+#include "ui/bridge/text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace viv {
+namespace {
+
+struct CompareText {
+    Q_DECLARE_TR_FUNCTIONS(CompareText)
+};
+
+constexpr std::size_t kAlignedContextLines = 3;               // Identical lines kept next to a change.
+constexpr std::size_t kMaxComparedHexBytes = 4 * 1024 * 1024; // A hex dump is five times as large.
+
+class LineAligner {
+  public:
+    explicit LineAligner(PerSide<std::vector<std::string_view>> lines) : lines_(std::move(lines)) {}
+
+    PerSide<AlignedText> align(const std::vector<Change>& changes) {
+        std::size_t next = 0; // The next line of the left text.
+        for (const Change& change : changes) {
+            addIdentical(next, change.aFrom, rows_ == 0 ? 0 : kAlignedContextLines, kAlignedContextLines);
+            addChange(change);
+            next = change.aTo;
+        }
+        addIdentical(next, lines_.left.size(), changes.empty() ? lines_.left.size() : kAlignedContextLines,
+                     0);
+        if (rows_ > kMaxAlignedRows)
+            for (const WhichSide side : kBothSides)
+                texts_[side].text += '\n' + CompareText::tr("… The rest is not shown.").toStdString();
+        return std::move(texts_);
+    }
+
+  private:
+    // Adds the first `head` and the last `tail` of these lines of the left text to both sides.
+    void addIdentical(std::size_t from, std::size_t to, std::size_t head, std::size_t tail) {
+        const std::size_t omitted =
+            to - from > head + tail + kAlignedContextLines ? to - from - head - tail : 0;
+        for (std::size_t line = from; line < to; ++line) {
+            if (omitted == 0 || line != from + head) {
+                addRow({lines_.left[line], lines_.left[line]}, false);
+                continue;
+            }
+            const std::string note =
+                CompareText::tr("… %Ln identical lines", nullptr, int(omitted)).toStdString();
+            addRow({note, note}, false);
+            line += omitted - 1;
+        }
+    }
+
+    void addChange(const Change& change) {
+        for (std::size_t left = change.aFrom, right = change.bFrom; left < change.aTo || right < change.bTo;
+             ++left, ++right)
+            addRow({left < change.aTo ? lines_.left[left] : std::string_view(),
+                    right < change.bTo ? lines_.right[right] : std::string_view()},
+                   true);
+    }
+
+    // A real line includes its line end, so an empty one is only padding.
+    void addRow(const PerSide<std::string_view>& row, bool changed) {
+        if (++rows_ > kMaxAlignedRows) return;
+        for (const WhichSide side : kBothSides) {
+            AlignedText& aligned = texts_[side];
+            if (rows_ > 1) aligned.text += '\n';
+            if (changed && !row[side].empty()) aligned.changedRows.push_back(rows_ - 1);
+            for (const char character : row[side]) {
+                if (character == '\r')
+                    aligned.text += "\u240d"; // The editor would start a new row.
+                else if (character != '\n')
+                    aligned.text += character;
+            }
+            const std::string_view other = row[otherSide(side)];
+            if (row[side].ends_with('\n') && !other.empty() && !other.ends_with('\n'))
+                aligned.text += "\u21b5";
+        }
+    }
+
+    const PerSide<std::vector<std::string_view>> lines_;
+    PerSide<AlignedText> texts_;
+    int rows_ = 0;
+};
+
+QString summaryForComparison(const ZnodeReply& reply, const ValueDocument& document) {
+    switch (reply.status) {
+    case ZnodeReply::Status::Missing: return CompareText::tr("The znode does not exist.");
+    case ZnodeReply::Status::Implied: return CompareText::tr("The file contains only its descendants.");
+    case ZnodeReply::Status::Denied: return CompareText::tr("The ACL denies reading.");
+    case ZnodeReply::Status::TooLarge: return CompareText::tr("The value is too large to read.");
+    case ZnodeReply::Status::Present: break;
+    }
+    QStringList parts{reply.value ? document.words() : CompareText::tr("null")};
+    if (reply.value && !reply.value->empty()) parts += sizeText(qint64(reply.value->size()));
+    if (isEphemeral(reply.stat)) parts += CompareText::tr("ephemeral");
+    return parts.join(QStringLiteral(" \u00b7 "));
+}
+
+// Marks nothing if one side cannot be read, because it is then unknown which lines differ.
+PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const PerSide<DisplayText>& texts) {
+    PerSide<AlignedText> aligned = alignLines(texts.left, texts.right);
+    for (const WhichSide side : kBothSides) {
+        const ZnodeReply::Status status = replies[side].status;
+        if (status == ZnodeReply::Status::Present) continue;
+        aligned[side] = {};
+        if (status != ZnodeReply::Status::Missing) aligned[otherSide(side)].changedRows.clear();
+    }
+    return aligned;
+}
+
+} // namespace
+
+PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents) {
+    const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
+    auto left = readableText(documents.left), right = readableText(documents.right);
+    if (left && right && (sameBytes || *left != *right))
+        return {displayText(documents.left, std::move(*left)),
+                displayText(documents.right, std::move(*right))};
+    const bool onlyCompressionDiffers = !sameBytes && documents.left.content() == documents.right.content();
+    PerSide<std::string> dumps;
+    for (const WhichSide side : kBothSides) {
+        const std::string bytes =
+            onlyCompressionDiffers ? documents[side].raw().value_or("") : documents[side].content();
+        dumps[side] = hexDump(std::string_view(bytes).substr(0, kMaxComparedHexBytes)).toStdString();
+        if (bytes.size() > kMaxComparedHexBytes)
+            dumps[side] += '\n' + CompareText::tr("… The rest is not shown.").toStdString();
+    }
+    return {displayText(documents.left, std::move(dumps.left)),
+            displayText(documents.right, std::move(dumps.right))};
+}
+
+PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& right) {
+    const PerSide<std::vector<std::string_view>> lines{linesOf(left.revealed), linesOf(right.revealed)};
+    const std::vector<Change> changes = changesBetween(lines.left, lines.right);
+    PerSide<std::vector<std::string_view>> hidden{maskedLinesOf(left), maskedLinesOf(right)};
+    PerSide<AlignedText> aligned = LineAligner(lines).align(changes);
+    PerSide<AlignedText> masked = LineAligner(std::move(hidden)).align(changes);
+    for (const WhichSide side : kBothSides)
+        aligned[side].masked = std::move(masked[side].text);
+    return aligned;
+}
+
+PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
+                                         const PerSide<std::string>& paths, const ValueDecoder& decode) {
+    PerSide<ValueDocument> documents;
+    PerSide<DisplayText> entries;
+    for (const WhichSide side : kBothSides) {
+        documents[side] = decode(values[side].value, paths[side]);
+        entries[side] = aclLines(normalisedAcl(acls[side].acl));
+    }
+    PerSide<AlignedText> valueRows = alignReadable(values, textsForComparison(documents));
+    PerSide<AlignedText> aclRows = alignReadable(acls, entries);
+    for (const WhichSide side : kBothSides) // A zkui file has no ACLs to compare.
+        if (acls[side].status == ZnodeReply::Status::Present && acls[side].acl.empty())
+            aclRows[otherSide(side)].changedRows.clear();
+    PerSide<ComparedZnode> znodes;
+    for (const WhichSide side : kBothSides)
+        znodes[side] = {values[side].status != ZnodeReply::Status::Missing,
+                        summaryForComparison(values[side], documents[side]), std::move(valueRows[side]),
+                        std::move(aclRows[side])};
+    return znodes;
+}
+
+} // namespace viv

@@ -1,0 +1,339 @@
+#include "ui/znode/views/value_editor.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/models/settings.h"
+#include "ui/common/views/style.h"
+#include "ui/value/models/java_stream.h"
+#include "ui/value/models/timestamp_text.h"
+#include "ui/value/models/value_display.h"
+#include "ui/value/models/view_choices.h"
+#include "ui/value/views/code_editor.h"
+#include "ui/value/views/find_bar.h"
+#include "ui/value/views/hex_view.h"
+#include "ui/value/views/image_view.h"
+#include "ui/common/views/page_layout.h"
+
+#include <QActionGroup>
+#include <QButtonGroup>
+#include <QHBoxLayout>
+#include <QHelpEvent>
+#include <QLabel>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QTextBlock>
+#include <QToolButton>
+#include <QToolTip>
+
+namespace viv {
+namespace {
+
+constexpr int kPauseMs = 300;
+
+// Shows the date of the timestamp under the mouse pointer.
+class JavaOutlineView : public QPlainTextEdit {
+  public:
+    using QPlainTextEdit::QPlainTextEdit;
+
+  protected:
+    bool viewportEvent(QEvent* event) override {
+        if (event->type() != QEvent::ToolTip) return QPlainTextEdit::viewportEvent(event);
+        const auto* help = static_cast<QHelpEvent*>(event);
+        const QTextCursor cursor = cursorForPosition(help->pos());
+        const QString line = cursor.block().text();
+        const auto offset = std::size_t(line.left(cursor.positionInBlock()).toUtf8().size());
+        QToolTip::showText(help->globalPos(), timestampText(line.toStdString(), offset), viewport());
+        return true;
+    }
+};
+
+// Not in the middle of a letter, nor of a line if there is an end of one near.
+std::string_view beginningOf(std::string_view text, std::size_t most) {
+    std::size_t end = std::min(text.size(), most);
+    const std::size_t line = text.substr(0, end).rfind('\n');
+    if (line != std::string_view::npos && line > end / 2) return text.substr(0, line + 1);
+    while (end > 0 && end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80)
+        --end;
+    return text.substr(0, end);
+}
+
+} // namespace
+
+ValueEditor::ValueEditor(QWidget* parent)
+    : QWidget(parent), text_(new CodeEditor(tr("Value as text"), this)), hex_(new HexView(this)),
+      image_(new ImageView(this)), java_(new JavaOutlineView(this)), stack_(new QStackedWidget(this)),
+      faces_(new QButtonGroup(this)), reading_(new QToolButton(this)), format_(new QToolButton(this)),
+      showWhole_(new QPushButton(tr("Show &all"), this)),
+      reveal_(new QPushButton(tr("Reveal secrets"), this)), note_(new QLabel(this)), bar_(new QWidget(this)),
+      shownAtOnce_(std::size_t(Settings::ruleOf(Choice::LargeValue).usual.toInt()) * 1024) {
+    text_->setObjectName(QStringLiteral("value"));
+    java_->setFont(fixedFont());
+    java_->setReadOnly(true);
+    java_->setLineWrapMode(QPlainTextEdit::NoWrap);
+    java_->setAccessibleName(tr("Value as an outline of Java objects"));
+    for (QWidget* face : std::initializer_list<QWidget*>{text_, hex_, image_, java_})
+        stack_->addWidget(face);
+    makeQuiet(*note_);
+    note_->setWordWrap(true);
+    note_->setObjectName(QStringLiteral("note"));
+    showWhole_->setObjectName(QStringLiteral("showWhole"));
+    reveal_->setObjectName(QStringLiteral("revealSecrets"));
+    makeBar();
+    find_ = new FindBar(*text_, this);
+    pause_.setSingleShot(true);
+    pause_.setInterval(kPauseMs);
+    connect(&pause_, &QTimer::timeout, this, &ValueEditor::lookForFaults);
+    connect(text_, &CodeEditor::textChanged, this, &ValueEditor::edited);
+    connect(hex_, &HexView::edited, this, &ValueEditor::edited);
+    connect(hex_, &HexView::placeChanged, this, &ValueEditor::refresh);
+    connect(showWhole_, &QPushButton::clicked, this, &ValueEditor::showWhole);
+    connect(reveal_, &QPushButton::clicked, this, &ValueEditor::revealSecrets);
+    auto* notes = new QHBoxLayout;
+    notes->setSpacing(8);
+    notes->addWidget(note_, 1);
+    notes->addWidget(reveal_);
+    notes->addWidget(showWhole_);
+    shrinkBeforePageScrolls(*stack_, 56);
+    auto* column = makeScrollingColumn(*this);
+    column->setContentsMargins(12, 8, 12, 12);
+    column->setSpacing(8);
+    column->addWidget(bar_);
+    column->addLayout(notes);
+    column->addWidget(find_);
+    column->addWidget(stack_, 1);
+    arrange();
+}
+
+void ValueEditor::follow(Settings& settings) {
+    const auto take = [this, &settings](Choice choice) {
+        if (choice == Choice::ValueLetters) {
+            QFont font = unzoomedFixedFont();
+            if (const int points = settings.value(choice).toInt(); points > 0) font.setPointSize(points);
+            text_->setLetters(font);
+            hex_->setLetters(font);
+            java_->setFont(zoomed(font));
+        } else if (choice == Choice::LargeValue) {
+            shownAtOnce_ = std::size_t(settings.value(choice).toInt()) * 1024;
+            if (!modified()) showDocument(); // what somebody types is not cut short
+        }
+    };
+    take(Choice::ValueLetters);
+    take(Choice::LargeValue);
+    connect(&settings, &Settings::changed, this, take);
+}
+
+const ValueDocument& ValueEditor::document() const {
+    static const ValueDocument none;
+    return edit_ ? edit_->document() : none;
+}
+
+const zk::Buffer& ValueEditor::base() const {
+    static const zk::Buffer none;
+    return edit_ ? edit_->base().bytes : none;
+}
+
+bool ValueEditor::large() const {
+    return document().text().size() > shownAtOnce_;
+}
+
+bool ValueEditor::unbroken() const {
+    return document().longestLine() > kLongestLine;
+}
+
+void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
+    if (edit_ == &edit) return setLock(lock);
+    freeze();
+    edit_ = &edit;
+    whole_ = revealed_ = edit.modified();
+    lock_ = edit.modified() ? QString() : lock;
+    connect(&edit, &ZnodeEdit::documentChanged, this, &ValueEditor::showDocument);
+    connect(&edit, &ZnodeEdit::changed, this, &ValueEditor::arrange);
+    connect(&edit, &ZnodeEdit::saved, this, [this] {
+        // The first text that is saved in an empty znode determines its syntax.
+        if (reading().codecs.format == nullptr && !large()) text_->setSyntax(reading().syntax);
+        forgetFault();
+    });
+    connect(&edit, &ZnodeEdit::notReadSo, this, [this](const QString& why) {
+        said_ = why;
+        saidIsProblem_ = true;
+        refresh();
+    });
+    connect(&edit, &ZnodeEdit::faulty, this, [this](const Fault& fault) {
+        pause_.stop(); // The pending check would replace this message.
+        showFault(fault, tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
+                             .arg(nameOf(reading().syntax), sentenceOf(fault)));
+    });
+    showDocument();
+}
+
+void ValueEditor::setLock(const QString& lock) {
+    if (modified()) return;
+    lock_ = lock;
+    arrange();
+}
+
+void ValueEditor::freeze() {
+    if (edit_) edit_->disconnect(this);
+    edit_ = nullptr;
+    text_->setReadOnly(true);
+    hex_->setReadOnly(true);
+}
+
+// Returns the text to display, and records whether it hides anything.
+std::string ValueEditor::masked(std::string_view text) {
+    if (revealed_) return std::string(text);
+    std::string shown = maskedText(document(), text);
+    isMasked_ = isMasked_ || shown != text;
+    return shown;
+}
+
+// Puts what was read into the widgets, and what is typed on top of it.
+void ValueEditor::showDocument() {
+    said_.clear();
+    pause_.stop();
+    {
+        const QSignalBlocker quietText(text_), quietHex(hex_);
+        const ValueDocument& document = this->document();
+        // The text of a format has "name: value" lines, which the YAML colours suit.
+        text_->setSyntax(reading().codecs.format != nullptr ? Syntax::Yaml : reading().syntax);
+        isMasked_ = false;
+        std::string_view text = document.text();
+        if (unbroken() || (large() && !whole_)) text = beginningOf(text, shownAtOnce_);
+        if (document.isKnownToHaveNoSecret())
+            text_->setText(text);
+        else
+            text_->setText(masked(text));
+        const bool hasHex =
+            reading().face == Face::Hex && !isMasked_ && masked(document.content()) == document.content();
+        hex_->setBytes(hasHex ? document.content() : std::string());
+        if (reading().face == Face::Java)
+            java_->setPlainText(fromUtf8(masked(outlineText(document.content()).toStdString())));
+        if (reading().face == Face::Image) image_->show(document.content());
+        if (edit_ && edit_->isTyped())
+            reading().face == Face::Hex ? hex_->setBytes(*edit_->shown())
+                                        : text_->replaceText(*edit_->shown());
+        if (edit_ && edit_->replacesUnseen()) text_->goToEnd(); // The user may still be typing.
+    }
+    arrange();
+}
+
+QString ValueEditor::textLock() const {
+    if (!lock_.isEmpty()) return lock_;
+    const qint64 size = qint64(document().text().size());
+    if (underWay()) return tr("Reading %1\u2026").arg(sizeText(base() ? qint64(base()->size()) : 0));
+    if (!document().textLockedBecause().isEmpty()) return document().textLockedBecause();
+    if (unbroken())
+        return tr("This value (%1) has a line that is too long to display, so only the beginning is shown. "
+                  "Edit it in the hex view or in a file.")
+            .arg(sizeText(size));
+    if (large() && !whole_)
+        return tr("Only the beginning of this value (%1) is shown. To edit it, click “Show all”.")
+            .arg(sizeText(size));
+    return {};
+}
+
+QString ValueEditor::lockedBecause() const {
+    if (isMasked_) {
+        const QString hidden = reading().face == Face::Hex
+                                   ? tr("The bytes are hidden, because they contain a secret.")
+                                   : tr("Secrets are masked.");
+        const QString other = reading().face == Face::Text ? textLock() : lock_;
+        return oneAfterTheOther({hidden, other.isEmpty() ? tr("Reveal them to edit the value.") : other});
+    }
+    switch (reading().face) {
+    case Face::Text: return textLock();
+    case Face::Hex: return lock_.isEmpty() ? document().bytesLockedBecause() : lock_;
+    case Face::Image: return image_->problem().isEmpty() ? image_->words() : image_->problem();
+    case Face::Java: return tr("The outline of Java objects is read-only.");
+    }
+    return {};
+}
+
+void ValueEditor::arrange() {
+    const Face face = reading().face;
+    faces_->button(int(face))->setChecked(true);
+    faces_->button(int(Face::Image))->setVisible(face == Face::Image || document().isImage());
+    faces_->button(int(Face::Java))->setVisible(face == Face::Java || document().isJava());
+    stack_->setCurrentIndex(int(face));
+    text_->setReadOnly(!edit_ || isMasked_ || !textLock().isEmpty());
+    hex_->setReadOnly(!edit_ || isMasked_ || underWay() || !lock_.isEmpty() ||
+                      !document().bytesLockedBecause().isEmpty());
+    refresh();
+}
+
+void ValueEditor::focusValue() {
+    stack_->currentWidget()->setFocus();
+}
+
+QString ValueEditor::note() const {
+    return note_->text();
+}
+
+void ValueEditor::forgetFault() {
+    if (said_.isEmpty()) return;
+    said_.clear();
+    text_->markFault({});
+    refresh();
+}
+
+void ValueEditor::edited() {
+    if (!edit_ || isMasked_) return;
+    revealed_ = true; // The user has seen whatever is typed.
+    forgetFault();
+    pause_.start();
+    edit_->type(reading().face == Face::Hex ? hex_->bytes() : text_->text());
+}
+
+void ValueEditor::lookForFaults() {
+    if (reading().face != Face::Text || !modified()) return;
+    edit_->study(
+        this, [as = reading()](const std::string& text) { return faultOf(text, as); },
+        [this](const std::optional<Fault>& fault) {
+            text_->markFault(fault);
+            said_ = fault ? sentenceOf(*fault) : QString();
+            saidIsProblem_ = true;
+            refresh();
+        });
+}
+
+void ValueEditor::showFault(const std::optional<Fault>& fault, const QString& note) {
+    text_->markFault(fault);
+    if (fault) text_->goTo(fault->line, fault->column);
+    said_ = note;
+    saidIsProblem_ = fault.has_value();
+    refresh();
+}
+
+QString ValueEditor::text() const {
+    if (!edit_) return QString::fromStdString(text_->text());
+    return reading().face == Face::Text ? QString::fromStdString(*edit_->shown())
+                                        : fromUtf8(document().text());
+}
+
+void ValueEditor::read(const Reading& wanted) {
+    Reading next = wanted;
+    next.isSecret = reading().isSecret;
+    if (edit_) edit_->readAs(next);
+}
+
+void ValueEditor::takeText(std::string_view text) {
+    if (isMasked_) revealSecrets();
+    whole_ = true;
+    arrange();
+    text_->replaceText(text);
+}
+
+void ValueEditor::revealSecrets() {
+    if (!edit_) return;
+    revealed_ = true;
+    showDocument();
+    focusValue();
+}
+
+void ValueEditor::showWhole() {
+    whole_ = true;
+    showDocument();
+}
+
+} // namespace viv

@@ -1,0 +1,121 @@
+// ValueEditor: shows the edit of a znode's value as text, in hex, as a picture or as an outline of Java
+// objects, and tells it what is typed. What cannot be given back exactly is not edited, and a note says why.
+// A value with secrets is masked and read-only until the user reveals them, so the mask is never saved.
+#pragma once
+
+#include <QPointer>
+#include <QTimer>
+#include <QWidget>
+
+#include "ui/changes/models/znode_edit.h"
+#include "ui/value/views/code_editor.h"
+
+class QButtonGroup;
+class QHBoxLayout;
+class QLabel;
+class QMenu;
+class QPlainTextEdit;
+class QPushButton;
+class QStackedWidget;
+class QToolButton;
+
+namespace viv {
+
+class FindBar;
+class HexView;
+class ImageView;
+class Settings;
+class ViewChoices;
+
+class ValueEditor : public QWidget {
+    Q_OBJECT
+
+  public:
+    explicit ValueEditor(QWidget* parent = nullptr);
+
+    // What is remembered of how values are read; may be null.
+    void setChoices(ViewChoices* choices) { choices_ = choices; }
+    // How large its letters are, and from which size on the beginning of a value is shown first, and the
+    // whole of it when that is asked for.
+    void follow(Settings& settings);
+    // Shows this edit from now on, until freeze(). `lock`: why nothing may be written; empty where it may.
+    // What is typed already stays in the hands of who types it.
+    void display(ZnodeEdit& edit, const QString& lock);
+    void setLock(const QString& lock);
+    // What stands there stays in sight, and belongs to nobody.
+    void freeze();
+
+    const zk::Buffer& base() const;
+    // As it is read now, in UTF-8.
+    QString text() const;
+    bool modified() const { return edit_ && edit_->modified(); }
+    bool underWay() const { return edit_ && edit_->underWay(); }
+    // Takes this text as an edit, in the text face.
+    void takeText(std::string_view text);
+    const Reading& reading() const { return document().reading(); }
+    const QString& words() const { return document().words(); } // "JSON · gzip"
+    QString lockedBecause() const;
+    CodeEditor& edit() { return *text_; }
+    HexView& hex() { return *hex_; }
+    QString note() const;
+    void addToBar(QWidget* widget);
+    // Moves the keyboard focus to the view that shows the value.
+    void focusValue();
+
+  public Q_SLOTS:
+    // Reads the same bytes otherwise, and remembers it.
+    void read(const viv::Reading& reading);
+    void showFace(int face);
+    void layOut(viv::Layout layout);
+    // Says where the first fault is, and goes there.
+    void check();
+    void find(); // in the text
+    void showWhole();
+    // Shows the secrets and allows editing, until another znode is displayed.
+    void revealSecrets();
+
+  private:
+    static constexpr std::size_t kLongestLine =
+        1024 * 1024; // bytes; a text view measures each line as a whole
+
+    void makeBar();
+    QWidget* makeViewModes();
+    void fillReadingMenu();
+    void addCodecMenu(QMenu& menu, zk::codecs::Layer layer);
+    void editCodecRules();
+    void showDocument();
+    std::string masked(std::string_view text);
+    void arrange();
+    void refresh();
+    void edited();
+    void lookForFaults();
+    void forgetFault();
+    void showFault(const std::optional<Fault>& fault, const QString& note);
+    const ValueDocument& document() const;
+    bool large() const;
+    bool unbroken() const; // a line is longer than a text view can take
+    QString textLock() const;
+
+    QPointer<ZnodeEdit> edit_;
+    ViewChoices* choices_ = nullptr;
+    QString lock_, said_;
+    bool whole_ = false;
+    bool revealed_ = false, isMasked_ = false; // isMasked_ is true while the view differs from the value.
+    bool saidIsProblem_ = true; // Whether said_ reports an error.
+    CodeEditor* text_;
+    HexView* hex_;
+    ImageView* image_;
+    QPlainTextEdit* java_;
+    QStackedWidget* stack_;
+    QButtonGroup* faces_;
+    QToolButton *reading_, *format_;
+    QPushButton *showWhole_, *reveal_;
+    QLabel* note_;
+    FindBar* find_;
+    QTimer pause_; // in the typing, to look for faults
+    QWidget* bar_;
+    QHBoxLayout* actions_ = nullptr; // The right part of the bar.
+    std::size_t shownAtOnce_; // bytes of the text
+};
+
+} // namespace viv
