@@ -6,19 +6,36 @@
 #include <QMenu>
 #include <QToolButton>
 
+#include <algorithm>
+#include <limits>
+
 namespace viv {
 
-static quint64 nextCommandSerial() {
-    static quint64 last = 0;
-    return ++last;
+namespace {
+
+// The list belongs to the application, because a widget may register commands before it is part of a window.
+struct RegisteredCommands {
+    QList<CommandAction*> inMenuOrder;
+    quint64 revision = 0;
+};
+
+RegisteredCommands& registeredCommands() {
+    static RegisteredCommands commands;
+    return commands;
 }
+
+int menuPositionOf(const CommandAction* command) {
+    return command->section == MenuSection::None ? std::numeric_limits<int>::max() : int(command->section);
+}
+
+} // namespace
 
 CommandAction::CommandAction(QWidget& owner, const CommandDefinition& definition)
     : QAction(definition.text, &owner), id(definition.id.toString()), group(definition.group),
       section(definition.section), context(definition.context),
       defaultKeys(definition.keys.isEmpty() ? QList<QKeySequence>()
                                             : QKeySequence::listFromString(definition.keys.toString())),
-      serial(nextCommandSerial()), enabled_(definition.enabled), checked_(definition.checked) {
+      enabled_(definition.enabled), checked_(definition.checked) {
     setObjectName(id);
     setMenuRole(NoRole); // Otherwise macOS guesses a role from words such as "settings".
     if (definition.icon != nullptr) setIcon(viv::icon(QString::fromLatin1(definition.icon)));
@@ -30,6 +47,22 @@ CommandAction::CommandAction(QWidget& owner, const CommandDefinition& definition
     });
     if (checked_) connect(this, &QAction::triggered, this, &CommandAction::refresh);
     owner.addAction(this);
+    QList<CommandAction*>& list = registeredCommands().inMenuOrder;
+    list.insert(std::ranges::upper_bound(list, menuPositionOf(this), {}, menuPositionOf), this);
+    ++registeredCommands().revision;
+}
+
+CommandAction::~CommandAction() {
+    registeredCommands().inMenuOrder.removeOne(this);
+    ++registeredCommands().revision;
+}
+
+const QList<CommandAction*>& CommandAction::all() {
+    return registeredCommands().inMenuOrder;
+}
+
+quint64 CommandAction::revision() {
+    return registeredCommands().revision;
 }
 
 void CommandAction::refresh() {

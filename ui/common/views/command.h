@@ -75,6 +75,13 @@ class CommandAction : public QAction {
 
   public:
     CommandAction(QWidget& owner, const CommandDefinition& definition);
+    ~CommandAction() override;
+
+    // Returns the commands of all windows in menu order: by section, and then in the order of their creation.
+    // The commands that are in no menu are last.
+    static const QList<CommandAction*>& all();
+    // Returns a number that changes whenever a command is created or deleted.
+    static quint64 revision();
 
     // Evaluates the definition's `enabled` and `checked`.
     void refresh();
@@ -94,7 +101,6 @@ class CommandAction : public QAction {
     const MenuSection section;
     const CommandContext context;
     const QList<QKeySequence> defaultKeys;
-    const quint64 serial; // Orders the commands of a section by their creation.
 
   private:
     std::function<bool()> enabled_, checked_;

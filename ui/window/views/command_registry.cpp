@@ -59,21 +59,53 @@ CommandRegistry::CommandRegistry(QWidget& window, Settings& settings)
     qApp->installEventFilter(this);
 }
 
-QList<CommandAction*> CommandRegistry::commands() {
+QList<CommandAction*> CommandRegistry::commandsInWindow() const {
+    QList<CommandAction*> found;
+    for (CommandAction* command : CommandAction::all()) {
+        // QWidget::isAncestorOf() would stop at a dialog or a floating panel.
+        const QObject* ancestor = command->parent();
+        while (ancestor != nullptr && ancestor != &window_)
+            ancestor = ancestor->parent();
+        if (ancestor != nullptr) found += command;
+    }
+    return found;
+}
+
+// Omits invalid entries, so that their commands keep the default shortcuts.
+CommandRegistry::StoredShortcuts CommandRegistry::readStoredShortcuts() const {
+    StoredShortcuts stored;
+    for (const QString& id : storedCommandIds(settings_.file()))
+        if (const auto keys = parseShortcuts(settings_.file().value(kShortcutsKey + u'/' + id).toString()))
+            stored[id.toLower()] = *keys;
+    return stored;
+}
+
+// Assigns the shortcuts again, but only if the window's commands or the stored shortcuts may have changed.
+void CommandRegistry::update() {
     Q_EMIT aboutToCollect();
-    QList<CommandAction*> all = window_.findChildren<CommandAction*>(), distinct;
-    // This runs on every key press, and comparing tuples is slow in unoptimised builds.
-    std::sort(all.data(), all.data() + all.size(), [](const CommandAction* one, const CommandAction* other) {
-        if (one->section == other->section) return one->serial < other->serial;
-        if (one->section == MenuSection::None) return false;
-        return other->section == MenuSection::None || one->section < other->section;
-    });
-    applyShortcuts(all);
-    QHash<QString, qsizetype> positions;
-    for (CommandAction* command : std::as_const(all)) {
-        command->refresh();
+    StoredShortcuts stored = readStoredShortcuts();
+    if (revision_ == CommandAction::revision() && stored == stored_) return;
+    revision_ = CommandAction::revision();
+    stored_ = std::move(stored);
+    commands_ = commandsInWindow();
+    for (CommandAction* command : std::as_const(commands_))
         if (command->context == CommandContext::Window && !window_.actions().contains(command))
             window_.addAction(command);
+    applyShortcuts();
+}
+
+void CommandRegistry::refreshForShortcut() {
+    update();
+    for (CommandAction* command : std::as_const(commands_))
+        if (!command->shortcut().isEmpty()) command->refresh();
+}
+
+QList<CommandAction*> CommandRegistry::commands() {
+    update();
+    QList<CommandAction*> distinct;
+    QHash<QString, qsizetype> positions;
+    for (CommandAction* command : std::as_const(commands_)) {
+        command->refresh();
         if (!command->isVisible()) continue;
         if (!positions.contains(command->id)) {
             positions[command->id] = distinct.size();
@@ -100,12 +132,8 @@ void CommandRegistry::fill(QMenu& menu, MenuSection first, MenuSection last) {
 }
 
 // Qt ignores a shortcut that two commands have. A stored shortcut therefore overrides a default one, and of
-// two stored ones the first in menu order applies. An invalid entry leaves the default in effect.
-void CommandRegistry::applyShortcuts(const QList<CommandAction*>& all) {
-    QHash<QString, QList<QKeySequence>> stored;
-    for (const QString& id : storedCommandIds(settings_.file()))
-        if (const auto keys = parseShortcuts(settings_.file().value(kShortcutsKey + u'/' + id).toString()))
-            stored[id.toLower()] = *keys;
+// two stored ones the first in menu order applies.
+void CommandRegistry::applyShortcuts() {
     QList<CommandAction*> customised;
     const auto assign = [&](CommandAction& command, QList<QKeySequence> keys) {
         for (const CommandAction* other : std::as_const(customised))
@@ -120,12 +148,12 @@ void CommandRegistry::applyShortcuts(const QList<CommandAction*>& all) {
             }
         command.setShortcuts(keys);
     };
-    for (CommandAction* command : all)
-        if (const auto keys = stored.constFind(command->id.toLower()); keys != stored.cend()) {
+    for (CommandAction* command : std::as_const(commands_))
+        if (const auto keys = stored_.constFind(command->id.toLower()); keys != stored_.cend()) {
             assign(*command, *keys);
             customised += command;
         }
-    for (CommandAction* command : all)
+    for (CommandAction* command : std::as_const(commands_))
         if (!customised.contains(command)) assign(*command, command->defaultKeys);
     for (const CommandAction* command : std::as_const(customised))
         for (const QKeySequence& keys : command->shortcuts())
@@ -141,7 +169,7 @@ void CommandRegistry::reportConflict(const QString& message) {
 }
 
 QString CommandRegistry::conflict(const CommandAction& command, const QKeySequence& keys) const {
-    for (const CommandAction* other : window_.findChildren<CommandAction*>())
+    for (const CommandAction* other : commandsInWindow())
         if (other->id != command.id && other->shortcuts().contains(keys) && contextsOverlap(command, *other))
             return other->title();
     if (command.defaultKeys.contains(keys)) return {};
@@ -167,14 +195,14 @@ QString CommandRegistry::setShortcuts(const CommandAction& command, const QList<
             if (id.compare(command.id, Qt::CaseInsensitive) == 0) file.remove(kShortcutsKey + u'/' + id);
         if (!isDefault) file.setValue(key, QKeySequence::listToString(keys));
     });
-    commands();
+    update();
     return saved ? QString() : settings_.notKeptSentence();
 }
 
 void CommandRegistry::resetShortcuts() {
     if (!changeShared(settings_.file(), [this] { settings_.file().remove(kShortcutsKey); }))
         Q_EMIT settings_.notKept();
-    commands();
+    update();
 }
 
 // Tooltips name a default shortcut in parentheses. This function substitutes the user's shortcut.
@@ -197,7 +225,8 @@ bool CommandRegistry::eventFilter(QObject* watched, QEvent* event) {
     auto* widget = qobject_cast<QWidget*>(watched);
     if (widget == nullptr) return false;
     // Qt sends this event just before it looks up a shortcut, so the commands are up to date by then.
-    if (event->type() == QEvent::ShortcutOverride && widget->isWindow()) commands();
+    if (event->type() == QEvent::ShortcutOverride && widget->isWindow()) refreshForShortcut();
+    if (event->type() == QEvent::ParentChange) revision_.reset();
     if (event->type() != QEvent::ToolTip || widget->window() != &window_) return false;
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto* tabs = qobject_cast<QTabBar*>(widget);

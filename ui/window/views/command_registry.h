@@ -4,6 +4,10 @@
 
 #include "ui/common/views/command.h"
 
+#include <QHash>
+
+#include <optional>
+
 namespace viv {
 
 class Settings;
@@ -39,12 +43,21 @@ class CommandRegistry : public QObject {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    void applyShortcuts(const QList<CommandAction*>& all);
+    using StoredShortcuts = QHash<QString, QList<QKeySequence>>; // The keys are identifiers in lower case.
+
+    QList<CommandAction*> commandsInWindow() const;
+    StoredShortcuts readStoredShortcuts() const;
+    void update();
+    void applyShortcuts();
+    void refreshForShortcut();
     void reportConflict(const QString& message);
     QString withCurrentShortcut(QString toolTip);
 
     QWidget& window_;
     Settings& settings_;
+    QList<CommandAction*> commands_; // The window's commands in menu order. Call update() before using them.
+    StoredShortcuts stored_;
+    std::optional<quint64> revision_; // The revision of commands_. It is empty after a widget was reparented.
     QStringList reported_;
 };
 

@@ -29,6 +29,8 @@
 #include <QToolTip>
 #include <QTreeView>
 
+#include <map>
+
 namespace viv::test {
 namespace {
 
@@ -358,6 +360,55 @@ TEST(EditedShortcuts, AreAppliedOrReported) {
         registry.setShortcuts(*command, command->defaultKeys);
         EXPECT_EQ(command->shortcuts(), command->defaultKeys);
     }
+}
+
+// A window without a lab, whose settings assign F8 to the command "custom".
+class RegisteredCommands : public testing::Test {
+  protected:
+    RegisteredCommands() {
+        settings.file().setValue(QStringLiteral("shortcuts/custom"), QStringLiteral("F8"));
+    }
+
+    // Sends the event that precedes each lookup of a shortcut.
+    void startKeyPress() {
+        QKeyEvent event(QEvent::ShortcutOverride, Qt::Key_F8, Qt::NoModifier);
+        QApplication::sendEvent(&window, &event);
+    }
+
+    QTemporaryDir folder;
+    Settings settings{folder.filePath(QStringLiteral("vivarium.ini"))};
+    QWidget window;
+    CommandRegistry registry{window, settings};
+};
+
+TEST_F(RegisteredCommands, AKeyPressRefreshesOnlyThoseWithAShortcut) {
+    std::map<std::string, int> refreshed;
+    for (const char* id : {"custom", "plain"})
+        addCommand(window, {.id = id, .enabled = [&refreshed, id] { return ++refreshed[id] > 1; }});
+    startKeyPress();
+    EXPECT_FALSE(findCommand(window, "custom")->isEnabled());
+    startKeyPress();
+    EXPECT_TRUE(findCommand(window, "custom")->isEnabled());
+    EXPECT_EQ(refreshed["plain"], 0);
+}
+
+TEST_F(RegisteredCommands, ShortcutsFollowAnOwnerThatJoinsTheWindowAndIsDeleted) {
+    const CommandAction* builtIn = addCommand(window, {.id = "builtIn", .keys = "F8"});
+    auto panel = std::make_unique<QWidget>();
+    const CommandAction* custom = addCommand(*panel, {.id = "custom"});
+    startKeyPress();
+    EXPECT_EQ(builtIn->shortcut(), QKeySequence(Qt::Key_F8));
+    EXPECT_TRUE(custom->shortcut().isEmpty());
+
+    panel->setParent(&window);
+    startKeyPress();
+    EXPECT_TRUE(builtIn->shortcut().isEmpty());
+    EXPECT_EQ(custom->shortcut(), QKeySequence(Qt::Key_F8));
+
+    panel.reset();
+    startKeyPress();
+    EXPECT_EQ(builtIn->shortcut(), QKeySequence(Qt::Key_F8));
+    EXPECT_EQ(registry.commands().size(), 1);
 }
 
 TEST_F(Registry, AStoredShortcutOverridesADefaultOne) {
