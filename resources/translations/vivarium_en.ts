@@ -392,6 +392,16 @@
     </message>
 </context>
 <context>
+    <name>HistoryPlotLayout</name>
+    <message numerus="yes">
+        <source>%Ln servers</source>
+        <translation>
+            <numerusform>%Ln server</numerusform>
+            <numerusform>%Ln servers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>viv::Journal</name>
     <message numerus="yes">
         <source>ACL set on %Ln znodes</source>

@@ -17282,6 +17282,101 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
+    <name>HistoryPlotLayout</name>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Press the Left and Right keys to read the values.</source>
+        <translation>按左右方向键可查看数值。</translation>
+    </message>
+    <message>
+        <source>MMM d, HH:mm</source>
+        <extracomment>A date and time in the format of QDateTime::toString().</extracomment>
+        <translation>M月d日 HH:mm</translation>
+    </message>
+    <message>
+        <source>The chart appears after the first poll.</source>
+        <translation>第一次轮询后将显示图表。</translation>
+    </message>
+    <message>
+        <source>No server reported this metric in this time range.</source>
+        <translation>在此时间范围内，没有服务器报告此指标。</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>MMM d</source>
+        <extracomment>A date in the format of QDateTime::toString().</extracomment>
+        <translation>M月d日</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%L1 s ago</source>
+        <translation>%L1 秒前</translation>
+    </message>
+    <message>
+        <source>NO RESPONSE</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>UNKNOWN</source>
+        <translation>未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln servers</source>
+        <translation>
+            <numerusform>%Ln 台服务器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Press the Up and Down keys to choose an election, and Enter to replay it.</source>
+        <translation>按上、下方向键选择一次选举，按 Enter 键回放。</translation>
+    </message>
+    <message>
+        <source>Servers %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%L1 s</source>
+        <translation>%L1 秒</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>%1 · Replay</source>
+        <translation>%1 · 回放</translation>
+    </message>
+</context>
+<context>
     <name>viv::IdentitiesPage</name>
     <message>
         <source>Without TLS or a tunnel, others on the network can read these passwords.</source>
@@ -23738,6 +23833,101 @@ A scan sends one read request per znode. It does not read values or change anyth
 </context>
 <context>
     <name>viv::StatModel</name>
+    <message>
+        <source>%1 B</source>
+        <translation>%1 B</translation>
+    </message>
+    <message>
+        <source>epoch %1, counter %2</source>
+        <translation>纪元 %1，计数 %2</translation>
+    </message>
+    <message>
+        <source>session %1</source>
+        <translation>会话 %1</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Raw</source>
+        <translation>原始值</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>not set (built-in znode)</source>
+        <translation>未设置（内置节点）</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>the transaction that created the znode</source>
+        <translation>创建该节点的事务</translation>
+    </message>
+    <message>
+        <source>the last transaction that changed the value</source>
+        <translation>最后一次修改值的事务</translation>
+    </message>
+    <message>
+        <source>the last transaction that added or deleted a child</source>
+        <translation>最后一次添加或删除子节点的事务</translation>
+    </message>
+    <message>
+        <source>when the znode was created</source>
+        <translation>节点的创建时间</translation>
+    </message>
+    <message>
+        <source>when the value last changed</source>
+        <translation>值的最后修改时间</translation>
+    </message>
+    <message>
+        <source>value changes: %1</source>
+        <translation>值的更改次数：%1</translation>
+    </message>
+    <message>
+        <source>child list changes: %1</source>
+        <translation>子节点列表的更改次数：%1</translation>
+    </message>
+    <message>
+        <source>ACL changes: %1</source>
+        <translation>ACL 的更改次数：%1</translation>
+    </message>
+    <message>
+        <source>the session that owns the znode, if it is ephemeral</source>
+        <translation>临时节点所属的会话</translation>
+    </message>
+    <message>
+        <source>the size of the value in bytes</source>
+        <translation>值的字节数</translation>
+    </message>
+    <message>
+        <source>Formatted</source>
+        <translation>格式化的值</translation>
+    </message>
+    <message>
+        <source>none (persistent znode)</source>
+        <translation>无（持久节点）</translation>
+    </message>
+    <message>
+        <source>none (container znode)</source>
+        <translation>无（容器节点）</translation>
+    </message>
+    <message>
+        <source>none (TTL znode)</source>
+        <translation>无（TTL 节点）</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1前</translation>
+    </message>
+</context>
+<context>
+    <name>QuantityText</name>
     <message>
         <source>%1 B</source>
         <translation>%1 B</translation>

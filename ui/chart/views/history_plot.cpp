@@ -3,11 +3,15 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 
+#include <QApplication>
 #include <QDateTime>
 #include <QFontMetricsF>
 #include <QGraphicsLayout>
+#include <QKeyEvent>
 #include <QLocale>
+#include <QMouseEvent>
 #include <QPainter>
+#include <QWheelEvent>
 #include <QtCharts/QChart>
 #include <QtCharts/QLegend>
 #include <QtCharts/QLineSeries>
@@ -17,6 +21,7 @@
 #include <cmath>
 
 namespace viv {
+
 namespace {
 
 // These sizes are in pixels.
@@ -82,21 +87,22 @@ HistoryPlot::HistoryPlot(QWidget* parent)
 
 void HistoryPlot::display(std::shared_ptr<const zk::health::MetricHistory> history,
                           std::vector<zk::health::ChartKey> keys, zk::health::Metric shown) {
-    history_ = std::move(history);
-    keys_ = std::move(keys);
+    data_.history = std::move(history);
+    data_.keys = std::move(keys);
     metric_ = shown;
-    lines_ = zk::health::chartOf(*history_, shown);
+    data_.lines = zk::health::chartOf(*data_.history, shown);
     using zk::health::Metric;
-    notes_ = zk::health::chartNotes(*history_);
-    ends_ = shown == Metric::Zxid ? zk::health::chartEnds(*history_) : std::vector<zk::health::ChartEnd>();
-    lanes_.clear();
+    data_.notes = zk::health::chartNotes(*data_.history);
+    data_.ends =
+        shown == Metric::Zxid ? zk::health::chartEnds(*data_.history) : std::vector<zk::health::ChartEnd>();
+    data_.lanes.clear();
     if (shown == Metric::Zxid || shown == Metric::Lag || shown == Metric::Writes)
-        for (const auto& member : history_->members)
-            lanes_.push_back(zk::health::chartLane(*history_, member));
-    runs_ = lanes_.empty() ? lines_.runs : zk::health::sharedRuns(*history_, lines_.runs);
+        for (const auto& member : data_.history->members)
+            data_.lanes.push_back(zk::health::chartLane(*data_.history, member));
+    runs_ = data_.lanes.empty() ? data_.lines.runs : zk::health::sharedRuns(*data_.history, data_.lines.runs);
     std::ranges::stable_sort(runs_, std::greater(), [](const auto& run) { return run.points.size(); });
     periods_.clear();
-    for (const auto& member : history_->members)
+    for (const auto& member : data_.history->members)
         for (const auto& point : member.points)
             periods_.push_back(point.time.ms);
     std::ranges::sort(periods_);
@@ -130,7 +136,7 @@ void HistoryPlot::fillSeries() {
         for (std::size_t at = 0; at < all.size(); ++at)
             if (at == 0 || at + 1 == all.size() || all[at - 1].value != all[at].value ||
                 all[at + 1].value != all[at].value)
-                line.points += QPointF(xOf(all[at].time), yOf(all[at].value));
+                line.points += QPointF(layout_.xOf(all[at].time), layout_.yOf(all[at].value));
     }
     for (std::size_t i = 0; i < series_.size(); ++i) {
         series_[i]->replace(drawn_[i].points);
@@ -146,9 +152,9 @@ void HistoryPlot::select(std::optional<zk::WallTime> time) {
         for (const Reading& reading : readings())
             description += tr("%1: %2").arg(reading.name, reading.value);
     } else {
-        for (const zk::health::ChartEnd& end : ends_)
-            description += endText(end);
-        if (!notes_.empty()) description += fromCore(notes_.back().text);
+        for (const zk::health::ChartEnd& end : data_.ends)
+            description += layout_.endText(end);
+        if (!data_.notes.empty()) description += fromCore(data_.notes.back().text);
         description += tr("Press the Left and Right keys to read the values.");
         if (currentElection() != nullptr)
             description += tr("Press the Up and Down keys to choose an election, and Enter to replay it.");
@@ -162,55 +168,45 @@ QFont HistoryPlot::labelFont() const {
 }
 
 void HistoryPlot::setElectionsActivatable(bool activatable) {
-    if (std::exchange(activatable_, activatable) != activatable) layOut();
+    if (std::exchange(data_.activatable, activatable) != activatable) layOut();
 }
 
 void HistoryPlot::highlightElection(std::optional<zk::Instant> during) {
-    if (std::exchange(highlighted_, during) != during) layOut();
+    if (std::exchange(data_.highlighted, during) != during) layOut();
 }
 
 void HistoryPlot::reserveCorner(QSize size) {
-    if (std::exchange(corner_, size) != size) layOut();
+    if (std::exchange(data_.corner, size) != size) layOut();
 }
 
 void HistoryPlot::layOut() {
-    placeAreas();
-    const QRectF plot = area_.adjusted(0, -kHistoryOverhang, 0, kHistoryOverhang);
+    layout_.update(size(), labelFont(), themeOf(*this));
+    const QRectF plot = layout_.area().adjusted(0, -kHistoryOverhang, 0, kHistoryOverhang);
     chart()->setPlotArea(plot);
     timeAxis_->setRange(plot.left(), plot.right());
     valueAxis_->setRange(plot.top(), plot.bottom());
     fillSeries();
-    placeMarks();
     viewport()->update();
 }
 
 // Above lanes, a broken line always means that the server was not running.
 QPen HistoryPlot::penOf(const zk::health::ChartRun& run) const {
     const Theme& theme = themeOf(*this);
-    QPen pen = historyPen(keys_[run.member], theme);
-    if (lanes_.empty()) return pen;
+    QPen pen = historyPen(data_.keys[run.member], theme);
+    if (data_.lanes.empty()) return pen;
     pen.setWidthF(kZxidLineWidth * std::max(1.0, QFontMetricsF(labelFont()).height() / kUsualHistoryRow));
     pen.setStyle(run.halted ? Qt::DotLine : Qt::SolidLine);
     if (run.shared) pen.setColor(theme.text);
     return pen;
 }
 
-double HistoryPlot::xOf(zk::WallTime time) const {
-    const double share = double(time.ms - lines_.from.ms) / double(lines_.to.ms - lines_.from.ms);
-    return area_.left() + area_.width() * std::clamp(share, 0.0, 1.0);
-}
-
-double HistoryPlot::yOf(double value) const {
-    return area_.bottom() - area_.height() * (value - lines_.low) / (lines_.high - lines_.low);
-}
-
 // Returns the note that is nearest to the selected period, if one is close enough.
 const zk::health::HistoryNote* HistoryPlot::selectedNote() const {
-    const std::int64_t start = selected_->ms, step = history_->step.count();
+    const std::int64_t start = selected_->ms, step = data_.history->step.count();
     // With short periods, an election may fall between two points.
-    std::int64_t reach = history_->recorded ? step : std::max<std::int64_t>(0, 2500 - step / 2);
+    std::int64_t reach = data_.history->recorded ? step : std::max<std::int64_t>(0, 2500 - step / 2);
     const zk::health::HistoryNote* nearest = nullptr;
-    for (const zk::health::HistoryNote& note : notes_) {
+    for (const zk::health::HistoryNote& note : data_.notes) {
         const auto distance =
             std::max<std::int64_t>({0, start - note.to.ms, note.from.ms - (start + step - 1)});
         if (distance > reach) continue;
@@ -221,28 +217,30 @@ const zk::health::HistoryNote* HistoryPlot::selectedNote() const {
 }
 
 QString HistoryPlot::selectedTimeText() const {
-    const std::int64_t start = selected_->ms, step = history_->step.count();
+    const std::int64_t start = selected_->ms, step = data_.history->step.count();
     //: A date and time in the format of QDateTime::toString().
     const QString format = step < 60'000 ? QStringLiteral("HH:mm:ss") : tr("MMM d, HH:mm");
     const QString time =
-        history_->recorded
-            ? tr("%L1 s ago").arg(double(pausedAt_.value_or(lines_.to).ms - start) / 1000, 0, 'f', 2)
+        data_.history->recorded
+            ? tr("%L1 s ago")
+                  .arg(double(data_.pausedAt.value_or(data_.lines.to).ms - start) / 1000, 0, 'f', 2)
             : historyTimeText(*selected_, format);
     const zk::health::HistoryNote* const note = selectedNote();
-    return note == nullptr ? time : listed({time, lanes_.empty() ? tr("election") : fromCore(note->text)});
+    return note == nullptr ? time
+                           : listed({time, data_.lanes.empty() ? tr("election") : fromCore(note->text)});
 }
 
 std::vector<HistoryPlot::Reading> HistoryPlot::readings() const {
     std::vector<Reading> all;
-    for (std::size_t member = 0; member < keys_.size(); ++member) {
-        const auto& points = history_->members[member].points;
+    for (std::size_t member = 0; member < data_.keys.size(); ++member) {
+        const auto& points = data_.history->members[member].points;
         const auto point = std::ranges::lower_bound(points, selected_->ms, {},
                                                     [](const auto& each) { return each.time.ms; });
         if (point == points.end() || point->time.ms != selected_->ms) continue;
         QString value = historyValueText(*point, metric_);
-        if (const auto* phase = history_->members[member].phaseAt(*selected_))
-            value = listed({laneText(phase->state), value});
-        all.push_back({member, fromUtf8(keys_[member].shortName), value});
+        if (const auto* phase = data_.history->members[member].phaseAt(*selected_))
+            value = listed({layout_.laneText(phase->state), value});
+        all.push_back({member, fromUtf8(data_.keys[member].shortName), value});
     }
     return all;
 }
@@ -261,28 +259,29 @@ void HistoryPlot::drawBackground(QPainter* painter, const QRectF& exposed) {
     const Theme& theme = themeOf(*this);
     painter->save();
     painter->fillRect(exposed, theme.ground);
-    for (const Band& band : marks_.bands)
+    for (const HistoryPlotLayout::Band& band : layout_.marks().bands)
         painter->fillRect(band.box, historyElectionColour(theme));
     painter->setPen(theme.line);
-    painter->drawLines(marks_.grid.data(), int(marks_.grid.size()));
-    for (const auto& [box, colour] : marks_.lanes)
+    painter->drawLines(layout_.marks().grid.data(), int(layout_.marks().grid.size()));
+    for (const auto& [box, colour] : layout_.marks().lanes)
         painter->fillRect(box, colour);
     painter->setPen(QPen(theme.accent, 2, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
-    for (const Band& band : marks_.bands)
+    for (const HistoryPlotLayout::Band& band : layout_.marks().bands)
         if (band.outlined) painter->drawRect(band.box);
-    for (const Label& label : marks_.labels) {
+    for (const HistoryPlotLayout::Label& label : layout_.marks().labels) {
         painter->setFont(label.font);
         painter->setPen(label.colour);
         // Chinese text uses a fallback font, whose line is taller than its characters.
         painter->drawText(label.box, Qt::AlignVCenter | Qt::TextSingleLine | Qt::TextDontClip, label.text);
     }
-    if (lines_.runs.empty() && history_) {
+    if (data_.lines.runs.empty() && data_.history) {
         painter->setFont(labelFont());
         painter->setPen(theme.quiet);
-        painter->drawText(
-            QRectF(8, area_.top(), width() - 16, area_.height()), Qt::AlignCenter | Qt::TextWordWrap,
-            periods_.empty() && history_->polled ? tr("The chart appears after the first poll.")
-                                                 : tr("No server reported this metric in this time range."));
+        painter->drawText(QRectF(8, layout_.area().top(), width() - 16, layout_.area().height()),
+                          Qt::AlignCenter | Qt::TextWordWrap,
+                          periods_.empty() && data_.history->polled
+                              ? tr("The chart appears after the first poll.")
+                              : tr("No server reported this metric in this time range."));
     }
     painter->restore();
 }
@@ -329,13 +328,14 @@ void HistoryPlot::drawSelection(QPainter& painter, const Theme& theme) const {
         0, 1.5,
         std::ceil(std::max(columnWidth * double(columns), metrics.horizontalAdvance(time) + 2 * kPadding)),
         std::ceil(double(rows + 1) * row + kPadding));
-    if (!lanes_.empty()) box.moveTop(std::max(box.top(), laneArea_.bottom() - box.height() + 0.5));
-    const double x = std::floor(xOf(*selected_)) + 0.5;
+    if (!data_.lanes.empty())
+        box.moveTop(std::max(box.top(), layout_.laneArea().bottom() - box.height() + 0.5));
+    const double x = std::floor(layout_.xOf(*selected_)) + 0.5;
     box.moveLeft(std::max(0.5, x > width() / 2.0 ? x - 8 - box.width()
                                                  : std::min(x + 8, width() - box.width() - 0.5)));
 
     painter.setPen(theme.quiet);
-    painter.drawLine(QPointF(x, area_.top()), QPointF(x, laneArea_.bottom()));
+    painter.drawLine(QPointF(x, layout_.area().top()), QPointF(x, layout_.laneArea().bottom()));
     painter.setPen(theme.line);
     painter.setBrush(theme.raised);
     painter.drawRoundedRect(box, 4, 4);
@@ -346,7 +346,7 @@ void HistoryPlot::drawSelection(QPainter& painter, const Theme& theme) const {
         const QRectF cell(box.left() + kPadding + cellWidth * double(i / rows),
                           box.top() + kPadding / 2 + row * double(i % rows + 1), cellWidth - 2 * kPadding,
                           row);
-        painter.setPen(historyPen(keys_[all[i].member], theme));
+        painter.setPen(historyPen(data_.keys[all[i].member], theme));
         painter.drawLine(QPointF(cell.left(), cell.center().y()),
                          QPointF(cell.left() + kSwatch, cell.center().y()));
         painter.setPen(theme.text);
@@ -354,6 +354,172 @@ void HistoryPlot::drawSelection(QPainter& painter, const Theme& theme) const {
                          metrics.elidedText(all[i].name, Qt::ElideMiddle, names));
         painter.drawText(cell, Qt::AlignRight, all[i].value);
     }
+}
+
+// --- Mouse and keyboard ---
+
+// Returns the election whose label is at this position, or else the nearest band within a few pixels.
+const zk::health::HistoryNote* HistoryPlot::electionAt(QPointF position) const {
+    constexpr double kReach = 4;
+    for (const HistoryPlotLayout::Label& label : layout_.marks().labels)
+        if (label.note && label.box.contains(position))
+            return data_.canActivate(data_.notes[*label.note]) ? &data_.notes[*label.note] : nullptr;
+    const HistoryPlotLayout::Band* nearest = nullptr;
+    const auto distance = [&](const HistoryPlotLayout::Band& band) {
+        return std::abs(band.box.center().x() - position.x());
+    };
+    for (const HistoryPlotLayout::Band& band : layout_.marks().bands)
+        if (data_.canActivate(data_.notes[band.note]) &&
+            band.box.adjusted(-kReach, 0, kReach, 0).contains(position) &&
+            (nearest == nullptr || distance(band) < distance(*nearest)))
+            nearest = &band;
+    return nearest != nullptr ? &data_.notes[nearest->note] : nullptr;
+}
+
+// Returns the election at the selected time, or the latest one if no time is selected.
+const zk::health::HistoryNote* HistoryPlot::currentElection() const {
+    if (selected_) {
+        const zk::health::HistoryNote* const note = selectedNote();
+        return note != nullptr && data_.canActivate(*note) ? note : nullptr;
+    }
+    const auto last = std::find_if(data_.notes.rbegin(), data_.notes.rend(),
+                                   [&](auto& note) { return data_.canActivate(note); });
+    return last != data_.notes.rend() ? &*last : nullptr;
+}
+
+void HistoryPlot::selectElection(bool later) {
+    std::optional<std::int64_t> found;
+    const std::int64_t current = selected_ ? selected_->ms : INT64_MAX;
+    for (const zk::health::HistoryNote& note : data_.notes) {
+        const auto next = std::ranges::upper_bound(periods_, note.from.ms);
+        const std::int64_t period = next == periods_.begin() ? *next : *std::prev(next);
+        if (!note.member && (later ? period > current && !found : period < current)) found = period;
+    }
+    if (found) Q_EMIT selectionRequested(zk::WallTime{*found});
+}
+
+void HistoryPlot::selectAtPointer() {
+    constexpr double kReach = 24; // In pixels.
+    if (!pointer_) return;
+    viewport()->setCursor(electionAt(*pointer_) != nullptr ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    std::optional<zk::WallTime> nearest;
+    double distance = kReach;
+    // The values would hide the label of an election while the user points at it.
+    const bool isOnLabel = data_.activatable && !layout_.marks().bands.empty() &&
+                           pointer_->y() < layout_.marks().bands.front().box.top();
+    for (const std::int64_t ms : periods_)
+        if (const double away = std::abs(layout_.xOf({ms}) - pointer_->x()); away <= distance && !isOnLabel) {
+            distance = away;
+            nearest = zk::WallTime{ms};
+        }
+    if (nearest.has_value() != selected_.has_value() || (nearest && nearest->ms != selected_->ms))
+        Q_EMIT selectionRequested(nearest);
+}
+
+// The chart scrolls, so the election is determined when the button is pressed.
+void HistoryPlot::mousePressEvent(QMouseEvent* event) {
+    if (event->button() != Qt::LeftButton) return event->ignore();
+    const zk::health::HistoryNote* const note = electionAt(event->position());
+    press_ = {event->position().x(), note != nullptr ? note->voted : zk::kNever};
+}
+
+void HistoryPlot::mouseMoveEvent(QMouseEvent* event) {
+    pointer_ = event->position();
+    if (navigable_ && press_ && event->buttons().testFlag(Qt::LeftButton)) {
+        const double moved = pointer_->x() - press_->x;
+        if (press_->dragged || std::abs(moved) >= QApplication::startDragDistance()) {
+            press_ = {pointer_->x(), zk::kNever, true};
+            Q_EMIT scrollRequested(-moved / layout_.area().width());
+        }
+    }
+    selectAtPointer();
+}
+
+void HistoryPlot::mouseReleaseEvent(QMouseEvent*) {
+    const auto press = std::exchange(press_, std::nullopt);
+    if (press && press->election != zk::kNever) Q_EMIT electionActivated(press->election);
+}
+
+void HistoryPlot::wheelEvent(QWheelEvent* event) {
+    if (!navigable_ || event->modifiers() != Qt::NoModifier) return event->ignore();
+    event->accept();
+    wheel_ += event->angleDelta().y(); // A touchpad sends fractions of a step.
+    const int steps = wheel_ / QWheelEvent::DefaultDeltasPerStep;
+    wheel_ %= QWheelEvent::DefaultDeltasPerStep;
+    if (steps != 0)
+        Q_EMIT zoomRequested(
+            steps > 0,
+            std::clamp((event->position().x() - layout_.area().left()) / layout_.area().width(), 0.0, 1.0));
+}
+
+void HistoryPlot::leaveEvent(QEvent* event) {
+    QChartView::leaveEvent(event);
+    pointer_.reset();
+    if (selected_) Q_EMIT selectionRequested(std::nullopt);
+}
+
+void HistoryPlot::focusOutEvent(QFocusEvent* event) {
+    QChartView::focusOutEvent(event);
+    if (selected_) Q_EMIT selectionRequested(std::nullopt);
+}
+
+// While the plot has the focus, these keys are not shortcuts of the page around it.
+bool HistoryPlot::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride && navigable_) {
+        const auto* const press = static_cast<QKeyEvent*>(event);
+        const QList<int> keys = {Qt::Key_Up,   Qt::Key_Down,  Qt::Key_Return, Qt::Key_Enter,
+                                 Qt::Key_Plus, Qt::Key_Equal, Qt::Key_Minus};
+        if (keys.contains(press->key()) &&
+            !press->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier)) {
+            event->accept();
+            return true;
+        }
+    }
+    return QChartView::event(event);
+}
+
+bool HistoryPlot::navigate(const QKeyEvent& event) {
+    const int key = event.key();
+    const bool isShifted = event.modifiers().testFlag(Qt::ShiftModifier);
+    if (key == Qt::Key_Space)
+        Q_EMIT pauseRequested();
+    else if (key == Qt::Key_Plus || key == Qt::Key_Equal || key == Qt::Key_Minus)
+        Q_EMIT zoomRequested(
+            key != Qt::Key_Minus,
+            selected_ ? (layout_.xOf(*selected_) - layout_.area().left()) / layout_.area().width() : 1);
+    else if (isShifted && (key == Qt::Key_Left || key == Qt::Key_Right))
+        Q_EMIT scrollRequested(key == Qt::Key_Left ? -0.25 : 0.25);
+    else
+        return false;
+    return true;
+}
+
+void HistoryPlot::keyPressEvent(QKeyEvent* event) {
+    if (event->modifiers().testFlag(Qt::AltModifier)) return event->ignore();
+    if (navigable_ && navigate(*event)) return;
+    if (periods_.empty()) return event->ignore();
+    pointer_.reset();
+    const std::ptrdiff_t count = std::ssize(periods_);
+    std::ptrdiff_t index =
+        selected_ ? std::ranges::lower_bound(periods_, selected_->ms) - periods_.begin() : count;
+    switch (event->key()) {
+    case Qt::Key_Left: --index; break;
+    case Qt::Key_Right: ++index; break;
+    case Qt::Key_PageUp: index -= count / 10 + 1; break;
+    case Qt::Key_PageDown: index += count / 10 + 1; break;
+    case Qt::Key_Home: index = 0; break;
+    case Qt::Key_End: index = count; break;
+    case Qt::Key_Up:
+    case Qt::Key_Down: return navigable_ ? selectElection(event->key() == Qt::Key_Down) : event->ignore();
+    case Qt::Key_Return:
+    case Qt::Key_Enter:
+        if (const auto* const note = currentElection()) return Q_EMIT electionActivated(note->voted);
+        return event->ignore();
+    case Qt::Key_Escape: Q_EMIT selectionRequested(std::nullopt); return;
+    default: return event->ignore();
+    }
+    Q_EMIT selectionRequested(
+        zk::WallTime{periods_[std::size_t(std::clamp<std::ptrdiff_t>(index, 0, count - 1))]});
 }
 
 } // namespace viv

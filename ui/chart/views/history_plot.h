@@ -6,8 +6,7 @@
 
 #include <QtCharts/QChartView>
 
-#include "health/chart.h"
-#include "ui/common/models/theme.h"
+#include "ui/chart/views/history_plot_layout.h"
 
 class QLineSeries;
 class QValueAxis;
@@ -27,26 +26,6 @@ class HistoryPlot : public QChartView {
     // this, the shortest parts are painted directly.
     static constexpr std::size_t kMaxSeries = 32;
 
-    struct Label {
-        QRectF box;
-        QString text;
-        QFont font;
-        QColor colour;
-        std::optional<std::size_t> note = {}; // The index of the election that the label describes.
-        bool inLane = false;                  // True if the label names the state of the lane below it.
-    };
-    struct Band {
-        QRectF box;
-        std::size_t note = 0;
-        bool outlined = false;
-    };
-    // Marks holds everything around the lines, in the coordinates of the widget.
-    struct Marks {
-        std::vector<QLineF> grid;
-        std::vector<Band> bands;
-        std::vector<std::pair<QRectF, QColor>> lanes;
-        std::vector<Label> labels;
-    };
     struct Line {
         QPolygonF points;
         QPen pen;
@@ -60,7 +39,7 @@ class HistoryPlot : public QChartView {
     // Shows the values of the period that starts at this time, or hides them.
     void select(std::optional<zk::WallTime> time);
     // Pass false for an exported chart. The right end of its time axis is not labelled "now".
-    void setLive(bool live) { live_ = live; }
+    void setLive(bool live) { data_.live = live; }
     // If `activatable` is true, the user can activate the elections whose exact times are known.
     void setElectionsActivatable(bool activatable);
     // Outlines the election that contains this time, or removes the outline.
@@ -68,12 +47,12 @@ class HistoryPlot : public QChartView {
     // If `navigable` is true, the plot emits the three signals that change its time range.
     void setNavigable(bool navigable) { navigable_ = navigable; }
     // Marks the next displayed history as paused at this time, from which its time axis then counts back.
-    void setPausedAt(std::optional<zk::WallTime> time) { pausedAt_ = time; }
+    void setPausedAt(std::optional<zk::WallTime> time) { data_.pausedAt = time; }
     // Keeps an area in the bottom right corner free, and a right margin of at least its width.
     void reserveCorner(QSize size);
 
     // These two return what the plot draws, apart from the selection.
-    const Marks& marks() const { return marks_; }
+    const HistoryPlotLayout::Marks& marks() const { return layout_.marks(); }
     const std::vector<Line>& lines() const { return drawn_; }
 
     QSize sizeHint() const override { return {320, 150}; }
@@ -122,60 +101,30 @@ class HistoryPlot : public QChartView {
     void layOut();
     void fillSeries();
     QPen penOf(const zk::health::ChartRun& run) const;
-    double yOf(double value) const;
-    double xOf(zk::WallTime time) const;
     const zk::health::HistoryNote* selectedNote() const;
     QString selectedTimeText() const;
     std::vector<Reading> readings() const;
     void drawSelection(QPainter& painter, const Theme& theme) const;
 
-    // history_plot_marks.cpp:
-    QString laneName(std::size_t member) const;
-    QString laneText(zk::trace::ServerState state) const;
-    QString endText(const zk::health::ChartEnd& end) const;
-    QString electionText(const zk::health::HistoryNote& note, std::size_t level) const;
-    bool isHighlighted(const zk::health::HistoryNote& note) const;
-    double lastYOf(std::size_t member) const;
-    std::vector<std::pair<zk::WallTime, QString>> timeTicks(int limit) const;
-    void placeAreas();
-    void placeMarks();
-    void placeValueAxis();
-    void placeTimeAxis();
-    void placeElections();
-    void placeLanes();
-    void placePhase(std::size_t member, const zk::health::StatePhase& phase, const QRectF& cell,
-                    const QFont& font);
-    void placeEnds();
-
-    // history_plot_input.cpp:
-    bool canActivate(const zk::health::HistoryNote& note) const;
     const zk::health::HistoryNote* electionAt(QPointF position) const;
     const zk::health::HistoryNote* currentElection() const;
     void selectElection(bool later);
     void selectAtPointer();
     bool navigate(const QKeyEvent& event);
 
+    HistoryPlotData data_;
+    HistoryPlotLayout layout_{data_};
     QValueAxis *timeAxis_, *valueAxis_;
     std::vector<QLineSeries*> series_; // Series n shows line n of `drawn_`.
-    std::shared_ptr<const zk::health::MetricHistory> history_;
-    std::vector<zk::health::ChartKey> keys_;
     zk::health::Metric metric_{};
-    zk::health::Chart lines_;
-    std::vector<zk::health::ChartRun> runs_; // The runs of `lines_` after sharing, longest first.
+    std::vector<zk::health::ChartRun> runs_; // The runs of `data_.lines` after sharing, longest first.
     std::vector<Line> drawn_;                // Line n shows run n.
-    Marks marks_;
-    std::vector<std::int64_t> periods_; // The sorted times at which any member has a point.
-    std::optional<zk::WallTime> selected_, pausedAt_;
+    std::vector<std::int64_t> periods_;      // The sorted times at which any member has a point.
+    std::optional<zk::WallTime> selected_;
     std::optional<Press> press_;
     int wheel_ = 0;                  // The rotation since the last zoom step, in eighths of a degree.
     std::optional<QPointF> pointer_; // Set while the pointer determines the selection.
-    std::vector<std::vector<zk::health::StatePhase>> lanes_; // Has one lane per member, or is empty.
-    std::vector<zk::health::HistoryNote> notes_;
-    std::vector<zk::health::ChartEnd> ends_;
-    QRectF area_, laneArea_; // The lines are drawn in area_, and the lanes below them in laneArea_.
-    std::optional<zk::Instant> highlighted_;
-    QSize corner_{0, 0};
-    bool live_ = true, activatable_ = false, navigable_ = false;
+    bool navigable_ = false;
 };
 
 } // namespace viv

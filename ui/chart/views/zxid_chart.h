@@ -57,7 +57,6 @@ class ZxidChart : public QWidget {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    // zxid_chart_controls.cpp:
     void makeTools();
     void addRanges();
     void addCommands();

@@ -1,19 +1,26 @@
 #include "ui/znode/models/children_model.h"
 
+#include "acts/walk.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/common/models/theme.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/common/models/name_display.h"
+#include "ui/common/models/theme.h"
+#include "ui/summary/models/summary_loader.h"
 #include "ui/tree/models/tree_level.h"
 #include "ui/value/models/value_display.h"
-#include "ui/changes/models/znode_edits.h"
 
 #include <QGuiApplication>
 
 #include <algorithm>
 
 namespace viv {
+
+static bool isLostRead(const zk::Error& error) {
+    return zk::client::is(error, zk::jute::ErrorCode::ConnectionLoss) ||
+           zk::client::is(error, zk::jute::ErrorCode::SessionExpired);
+}
 
 ChildrenModel::ChildrenModel(QObject* parent) : TableModel(ColumnCount, parent) {
     connect(&timer_, &QTimer::timeout, this, [this] {
@@ -213,6 +220,294 @@ QVariant ChildrenModel::data(const QModelIndex& index, int role) const {
     if (column == Size) return sizeText(child.stat->dataLength);
     return child.stat->mtime != 0 ? ageText(QDateTime::currentMSecsSinceEpoch() - child.stat->mtime)
                                   : QString();
+}
+
+// --- Requests ---
+// The list, the visible rows and the rows for sorting are read independently, so that a long sort delays
+// neither scrolling nor live updates.
+
+void ChildrenModel::stop() {
+    receiver_.reset();
+    sortRows_.reset();
+    visibleReads_ = sortReads_ = unread_ = 0;
+    isListing_ = listsAgain_ = false;
+    timer_.stop();
+}
+
+void ChildrenModel::start() {
+    receiver_ = std::make_unique<QObject>();
+    poll();
+}
+
+void ChildrenModel::reload() {
+    stop();
+    for (const Child& child : byName_)
+        child->needsStat = true;
+    start();
+}
+
+void ChildrenModel::refresh() {
+    if (!receiver_ || !session_) return;
+    outdated_ = true;
+    if (pauseMs() < timer_.remainingTime()) timer_.start(pauseMs());
+}
+
+// Listing a hundred names counts as one request.
+int ChildrenModel::pauseMs() const {
+    return SummaryLoader::pauseMs(std::size_t(std::min(visibleCount_, rowCount())) + byName_.size() / 100,
+                                  session_->isProduction(), outdated_);
+}
+
+void ChildrenModel::poll() {
+    if (!receiver_ || !session_) return;
+    outdated_ = false;
+    ++polls_;
+    timer_.start(pauseMs());
+    for (const Child& child : byName_)
+        if (std::exchange(child->hasFailed, false)) child->needsStat = true;
+    checkList();
+    readVisibleRows();
+    continueSort();
+}
+
+void ChildrenModel::listAll() {
+    listsAll_ = true;
+    poll();
+}
+
+// Lists the children if the parent's stat shows that they have changed.
+void ChildrenModel::checkList() {
+    listsAgain_ = std::exchange(isListing_, true);
+    if (listsAgain_) return;
+    session_->stat(path_, receiver_.get(), [this](const zk::Result<std::optional<zk::jute::Stat>>& found) {
+        if (!found) return endListing(found.error());
+        const zk::jute::Stat parent = found->value_or(zk::jute::Stat());
+        if (!session_ || !needsList(parent)) return endListing();
+        if (!listed_ && sortColumn_ != Name && parent.numChildren > kSortedChildren) {
+            sortColumn_ = Name;
+            Q_EMIT nameOrderRequested();
+        }
+        list();
+    });
+}
+
+// Returns true if the children must be listed now. If there are no rows, it reports the reason.
+bool ChildrenModel::needsList(const zk::jute::Stat& parent) {
+    const int count = parent.numChildren;
+    unlisted_ = count > kListedChildren && count <= kMaxChildren && !listsAll_ && !listed_ ? count : 0;
+    if (count == 0)
+        clear(tr("This znode has no children."));
+    else if (count > kMaxChildren)
+        clear(tr("This znode has more than %1 children. Expand it in the tree to list them.")
+                  .arg(countText(kMaxChildren)));
+    else if (unlisted_ > 0)
+        clear(tr("To limit the load on the server, more than %1 children are listed only on request.")
+                  .arg(countText(kListedChildren)));
+    else {
+        if (!listed_) clear(tr("Listing %Ln children…", nullptr, count));
+        return listed_ != parent.pzxid;
+    }
+    return false;
+}
+
+void ChildrenModel::list() {
+    session_->children(path_, false, receiver_.get(), [this](zk::Result<zk::client::Children> found) {
+        if (!found) return endListing(found.error());
+        const std::size_t cost = found->names.size() * sizeof(ChildRow);
+        BackgroundTask::run(
+            cost, receiver_.get(),
+            [known = byName_, names = std::move(found->names)] { return mergedChildRows(known, names); },
+            [this, parent = found->stat](ChildRows merged) {
+                listed_ = parent.pzxid;
+                byName_ = std::move(merged);
+                if (byName_.empty()) clear(tr("This znode has no children."));
+                arrange();
+                endListing();
+            });
+    });
+}
+
+// A lost connection keeps the rows, and with them the selection and an open editor.
+void ChildrenModel::endListing(const std::optional<zk::Error>& error) {
+    isListing_ = false;
+    if (error) {
+        const bool isLost = isLostRead(*error);
+        if (!isLost || !listed_) clear(failureSentence(Deed::List, path_, *error));
+        outdated_ = outdated_ || isLost;
+    }
+    if (listsAgain_ && session_) checkList();
+}
+
+// Reads one screen at a time, so that rows that are only scrolled past are not read.
+void ChildrenModel::readVisibleRows() {
+    if (visibleReads_ > 0 || !receiver_ || !session_) return;
+    for (int row = firstVisible_; row < std::min(firstVisible_ + visibleCount_, rowCount()); ++row) {
+        const Child& child = rows_[std::size_t(row)];
+        if (child->lastPoll == polls_ && !wantsValue(*child)) continue;
+        ++visibleReads_;
+        read(child, [this] {
+            updateVisibleRows();
+            if (--visibleReads_ > 0) return;
+            readVisibleRows();
+            continueSort();
+        });
+    }
+}
+
+// Reads the rows whose sort keys are unknown. If there are none, it sorts the rows.
+void ChildrenModel::continueSort() {
+    if (sortColumn_ == Name || sortReads_ > 0 || !receiver_ || !session_) return;
+    ChildRows wanted;
+    int failed = 0;
+    for (const Child& child : rows_) {
+        if (child->needsStat || (child->needsValue && isSortedByValue(*child)))
+            wanted.push_back(child);
+        else if (child->hasFailed)
+            ++failed;
+    }
+    sortReads_ = int(wanted.size());
+    unread_ = sortReads_ + failed;
+    if (!wanted.empty())
+        readForSort(std::move(wanted));
+    else if (unsorted_)
+        arrange();
+    Q_EMIT statusChanged();
+}
+
+// Reads each child, and then calls sortReadEnded() for it. stop() cancels the reads.
+void ChildrenModel::readForSort(ChildRows children) {
+    std::vector<std::string> paths;
+    for (const Child& child : children)
+        paths.push_back(zk::tree::join(path_, child->name));
+    sortRows_ = std::make_shared<const ChildRows>(std::move(children));
+    zk::acts::ZnodeReading reading;
+    if (sortColumn_ == Value) reading.maxValueBytes = kSortedBytes;
+    reading.stopped = [wanted = std::weak_ptr(sortRows_)] { return wanted.expired(); };
+    reading.read = guarded(receiver_.get(), [this, most = reading.maxValueBytes](
+                                                std::size_t at, const zk::Result<zk::client::Data>& znode) {
+        const Child child = (*sortRows_)[at];
+        takeForSort(child, znode, most);
+    });
+    session_->use([paths = std::move(paths), reading](zk::client::Client& client) {
+        zk::acts::readZnodes(client, paths, reading);
+    });
+}
+
+void ChildrenModel::takeForSort(const Child& child, const zk::Result<zk::client::Data>& znode,
+                                std::int32_t maxValueBytes) {
+    const Done done = [this, child] { sortReadEnded(*child); };
+    if (znode)
+        takeStat(*child, std::optional(znode->stat));
+    else
+        takeStat(*child, znode.error());
+    if (znode && znode->stat.dataLength <= maxValueBytes && wantsValue(*child))
+        return takeValue(child, znode, done);
+    if (isVisible(*child)) readVisibleRows();
+    done();
+}
+
+void ChildrenModel::sortReadEnded(const ChildRow& child) {
+    constexpr int kRowsPerReport = 50;
+    if (!child.hasFailed && unread_ > 0) --unread_;
+    if (isVisible(child)) updateVisibleRows();
+    if (--sortReads_ == 0)
+        continueSort();
+    else if (sortReads_ % kRowsPerReport == 0)
+        Q_EMIT statusChanged();
+}
+
+bool ChildrenModel::isSortedByValue(const ChildRow& child) const {
+    return sortColumn_ == Value && child.stat && child.stat->dataLength > 0 &&
+           child.stat->dataLength <= kSortedBytes;
+}
+
+// Returns true if the child's value must be read, according to its stat.
+bool ChildrenModel::wantsValue(const ChildRow& child) const {
+    if (isVisible(child)) return child.needsValue || (!child.line.isEmpty() && !child.data);
+    return child.needsValue && isSortedByValue(child);
+}
+
+// Reads the stat, and then the value if it is needed.
+void ChildrenModel::read(const Child& child, const Done& done) {
+    const std::string path = zk::tree::join(path_, child->name);
+    session_->stat(path, receiver_.get(), [=, this, number = polls_](const auto& stat) {
+        child->lastPoll = number;
+        takeStat(*child, stat);
+        if (!session_ || !wantsValue(*child)) return done();
+        session_->data(path, false, receiver_.get(),
+                       [=, this](const auto& value) { takeValue(child, value, done); });
+    });
+}
+
+void ChildrenModel::takeError(ChildRow& child, const zk::Error& error) {
+    if (zk::client::is(error, zk::jute::ErrorCode::NoAuth)) return child.setNote(tr("(protected)"));
+    if (zk::client::is(error, zk::jute::ErrorCode::NoNode)) return child.setNote(tr("(deleted)"));
+    child.setNote(fromCore(error.sentence()));
+    child.hasFailed = outdated_ = true;
+}
+
+void ChildrenModel::takeStat(ChildRow& child, const zk::Result<std::optional<zk::jute::Stat>>& found) {
+    const bool isNew = std::exchange(child.needsStat, false);
+    if (!found && isLostRead(found.error()) && child.data && !child.needsValue) {
+        child.hasFailed = outdated_ = true; // Like the editor, the row keeps its value during an outage.
+        return;
+    }
+    const zk::jute::Stat old = child.stat.value_or(zk::jute::Stat());
+    child.stat = found ? *found : std::nullopt;
+    const zk::jute::Stat now = child.stat.value_or(zk::jute::Stat());
+    unsorted_ = unsorted_ || now.mzxid != old.mzxid;
+    if (!found) return takeError(child, found.error());
+    if (!child.stat) return child.setNote(tr("(deleted)"));
+    if (now.dataLength > kReadBytes) return child.setNote(tr("(too large to preview)"));
+    // The note of an empty value includes the number of children.
+    const bool hasChanged = now.mzxid != old.mzxid || now.aversion != old.aversion ||
+                            (now.dataLength == 0 && now.numChildren != old.numChildren);
+    if (isNew || hasChanged) child.needsValue = true;
+}
+
+// Decodes and displays the value, and then calls `done`.
+void ChildrenModel::takeValue(const Child& child, const zk::Result<zk::client::Data>& found,
+                              const Done& done) {
+    if (!found) takeError(*child, found.error());
+    if (!found || !session_) return done();
+    const auto work = [bytes = found->bytes, path = zk::tree::join(path_, child->name),
+                       decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
+        constexpr qsizetype kLength = 400;
+        const ValueDocument document = decode(bytes, path);
+        const QString line = valueLine(document, kLength, SecretDisplay::Revealed);
+        const bool hasSecret = searchableText(document).hasSecret();
+        return std::tuple(line, hasSecret ? valueLine(document, kLength) : line, hasSecret);
+    };
+    const auto display = [this, child, done, value = *found,
+                          revision = ++child->revision](const auto& decoded) {
+        if (revision != child->revision) return done();
+        const ChildSortKey old = sortKeyOf(*child);
+        const int count = value.stat.numChildren;
+        child->setNote({});
+        child->stat = value.stat;
+        if (value.stat.dataLength > 0)
+            std::tie(child->line, child->maskedLine, child->hasSecret) = decoded;
+        else if (count == 0)
+            child->note = std::get<0>(decoded);
+        else
+            child->note = value.bytes ? tr("(%Ln children)", nullptr, count)
+                                      : tr("(null, %Ln children)", nullptr, count);
+        keepData(*child, value);
+        unsorted_ = unsorted_ || sortKeyOf(*child) != old;
+        if (child->hasSecret && !revealed_) Q_EMIT secretMasked();
+        done();
+    };
+    BackgroundTask::run(receiver_.get(), work, display);
+}
+
+// Keeps the value for dataAt(). If the values use too much memory, those that are out of view are dropped.
+void ChildrenModel::keepData(ChildRow& child, zk::client::Data value) {
+    keptBytes_ += std::size_t(value.stat.dataLength);
+    child.data = std::make_unique<zk::client::Data>(std::move(value));
+    if (keptBytes_ <= kKeptBytes) return;
+    keptBytes_ = 0;
+    for (const Child& each : byName_)
+        if (!isVisible(*each) && !each->line.isEmpty()) each->data.reset();
 }
 
 } // namespace viv

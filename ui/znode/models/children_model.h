@@ -97,7 +97,7 @@ class ChildrenModel : public TableModel {
     QVariant nameData(int row, int role) const;
     QVariant copiedValue(int row) const;
 
-    // These functions are in children_model_reads.cpp.
+    // These functions send the requests and process their responses.
     void start();
     int pauseMs() const;
     void checkList();

@@ -1,9 +1,9 @@
 // Tests the geometry and the controls of the zxid chart, with an invented history.
 #include "tests/ui/support/patience.h"
+#include "ui/chart/views/history_plot.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
-#include "ui/chart/views/zxid_chart.h"
-#include "ui/chart/views/history_plot.h"
 
 #include <gtest/gtest.h>
 
@@ -92,8 +92,8 @@ class InventedChart : public testing::Test {
         chart->setSource([this](std::chrono::seconds range) { return recorder.history(now, range, {}); });
     }
     HistoryPlot& plot() { return chart->plot(); }
-    const HistoryPlot::Label* labelWith(const char* text) {
-        for (const HistoryPlot::Label& label : plot().marks().labels)
+    const HistoryPlotLayout::Label* labelWith(const char* text) {
+        for (const HistoryPlotLayout::Label& label : plot().marks().labels)
             if (label.text.contains(QString::fromUtf8(text))) return &label;
         return nullptr;
     }
@@ -107,13 +107,13 @@ class InventedChart : public testing::Test {
         SCOPED_TRACE(name.toStdString());
         if (const QString folder = qEnvironmentVariable("VIV_PICTURES"); !folder.isEmpty())
             plot().window()->grab().save(folder + u'/' + name + QStringLiteral(".png"));
-        const HistoryPlot::Marks& marks = plot().marks();
+        const HistoryPlotLayout::Marks& marks = plot().marks();
         std::vector<QRectF> taken;
         for (const QToolButton* button : plot().parentWidget()->findChildren<QToolButton*>())
             if (button->isVisible())
                 taken.emplace_back(plot().mapFromGlobal(button->mapToGlobal(QPoint())), button->size());
         ASSERT_FALSE(plot().lines().empty());
-        for (const HistoryPlot::Label& label : marks.labels) {
+        for (const HistoryPlotLayout::Label& label : marks.labels) {
             SCOPED_TRACE(label.text.toStdString());
             const QRectF box = label.box.adjusted(0.01, 0.01, -0.01, -0.01);
             EXPECT_TRUE(QRectF(plot().rect()).contains(box));
@@ -129,7 +129,8 @@ class InventedChart : public testing::Test {
             }
             EXPECT_EQ(std::ranges::count_if(marks.lanes, [&](auto& lane) { return covers(lane.first); }),
                       label.inLane);
-            EXPECT_TRUE(label.inLane || std::ranges::none_of(marks.bands, covers, &HistoryPlot::Band::box));
+            EXPECT_TRUE(label.inLane ||
+                        std::ranges::none_of(marks.bands, covers, &HistoryPlotLayout::Band::box));
         }
     }
     void checkAllLayouts(const QString& language) {
@@ -211,7 +212,7 @@ TEST_F(InventedChart, AnElectionIsActivatedByItsBandItsLabelAndEnter) {
     EXPECT_LT(during(2), zk::Instant(1h + 2ms));
 
     chart->highlightElection(during(2));
-    EXPECT_EQ(std::ranges::count(plot().marks().bands, true, &HistoryPlot::Band::outlined), 1);
+    EXPECT_EQ(std::ranges::count(plot().marks().bands, true, &HistoryPlotLayout::Band::outlined), 1);
     EXPECT_FALSE(labelWith("Servers started")->text.endsWith(QLatin1String("Replay")));
     EXPECT_TRUE(labelWith("Replay"));
     chart->setElectionsActivatable(false);

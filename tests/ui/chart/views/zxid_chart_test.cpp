@@ -2,9 +2,9 @@
 #include "ui/chart/views/zxid_chart.h"
 
 #include "tests/ui/support/lab_window.h"
+#include "ui/chart/views/history_plot.h"
 #include "ui/common/views/command.h"
 #include "ui/connections/views/link_strip.h"
-#include "ui/chart/views/history_plot.h"
 
 #include <QComboBox>
 #include <QRegularExpression>
@@ -40,7 +40,7 @@ TEST_F(LabChart, OffersLoadAndFollowsItThroughACrashOfTheLeader) {
     const QRect corner(plot().mapFromGlobal(offer->parentWidget()->mapToGlobal(QPoint())),
                        offer->parentWidget()->size());
     EXPECT_GE(corner.left(), plot().marks().grid.front().x2()) << "the offer is not above the lines";
-    for (const HistoryPlot::Label& label : plot().marks().labels)
+    for (const HistoryPlotLayout::Label& label : plot().marks().labels)
         EXPECT_FALSE(label.box.intersects(corner)) << label.text.toStdString();
     offer->click();
     ASSERT_TRUE(states(R"(Servers 1–3: 1·\d\d)"));

@@ -1,16 +1,16 @@
-// Places what explains the lines of a HistoryPlot: the axes, the elections, the state lanes and the latest
-// zxids. Each kind of label has its own margin around the lines, so that no label covers a line.
-#include "ui/chart/views/history_plot.h"
+#include "ui/chart/views/history_plot_layout.h"
 
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
 
 #include <QDateTime>
+#include <QFontMetricsF>
 #include <QLocale>
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <tuple>
 
 namespace viv {
@@ -46,10 +46,10 @@ QString serverIdRanges(const std::vector<zk::Sid>& ids) {
 }
 
 // Narrows the span from `first` to `last` so that it keeps `gap` from the other bands, but includes `own`.
-std::pair<double, double> roomBetweenBands(const std::vector<HistoryPlot::Band>& bands,
-                                           const HistoryPlot::Band& own, double first, double last,
+std::pair<double, double> roomBetweenBands(const std::vector<HistoryPlotLayout::Band>& bands,
+                                           const HistoryPlotLayout::Band& own, double first, double last,
                                            double gap) {
-    for (const HistoryPlot::Band& other : bands) {
+    for (const HistoryPlotLayout::Band& other : bands) {
         if (other.note < own.note) first = std::max(first, std::min(own.box.left(), other.box.right() + gap));
         if (other.note > own.note) last = std::min(last, std::max(own.box.right(), other.box.left() - gap));
     }
@@ -58,22 +58,46 @@ std::pair<double, double> roomBetweenBands(const std::vector<HistoryPlot::Band>&
 
 } // namespace
 
-QString HistoryPlot::laneText(zk::trace::ServerState state) const {
-    if (history_->polled && state == zk::trace::ServerState::Crashed) return tr("NO RESPONSE");
-    if (history_->polled && state == zk::trace::ServerState::Stopped) return tr("UNKNOWN");
+void HistoryPlotLayout::update(QSize size, const QFont& labelFont, const Theme& theme) {
+    size_ = size;
+    labelFont_ = labelFont;
+    theme_ = &theme;
+    placeAreas();
+    marks_ = {};
+    if (data_.lines.runs.empty()) return;
+    placeValueAxis();
+    placeTimeAxis();
+    placeElections();
+    placeLanes();
+    placeEnds();
+}
+
+double HistoryPlotLayout::xOf(zk::WallTime time) const {
+    const double share =
+        double(time.ms - data_.lines.from.ms) / double(data_.lines.to.ms - data_.lines.from.ms);
+    return area_.left() + area_.width() * std::clamp(share, 0.0, 1.0);
+}
+
+double HistoryPlotLayout::yOf(double value) const {
+    return area_.bottom() - area_.height() * (value - data_.lines.low) / (data_.lines.high - data_.lines.low);
+}
+
+QString HistoryPlotLayout::laneText(zk::trace::ServerState state) const {
+    if (data_.history->polled && state == zk::trace::ServerState::Crashed) return tr("NO RESPONSE");
+    if (data_.history->polled && state == zk::trace::ServerState::Stopped) return tr("UNKNOWN");
     return stateWord(state);
 }
 
-QString HistoryPlot::laneName(std::size_t member) const {
-    const QString name = fromUtf8(keys_[member].shortName);
-    return history_->members[member].id ? tr("Server %1").arg(name) : name;
+QString HistoryPlotLayout::laneName(std::size_t member) const {
+    const QString name = fromUtf8(data_.keys[member].shortName);
+    return data_.history->members[member].id ? tr("Server %1").arg(name) : name;
 }
 
 // A member without an ID is identified by its colour, because addresses are too long.
-QString HistoryPlot::endText(const zk::health::ChartEnd& end) const {
+QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
     std::vector<zk::Sid> ids;
     for (const std::size_t member : end.members)
-        if (history_->members[member].id) ids.push_back(keys_[member].style);
+        if (data_.history->members[member].id) ids.push_back(data_.keys[member].style);
     QString value = fromUtf8(zk::health::zxidLabel(end.zxid));
     if (end.status) value = end.isBehind ? fromCore(end.status) : listed({value, fromCore(end.status)});
     const int count = int(end.members.size());
@@ -84,53 +108,44 @@ QString HistoryPlot::endText(const zk::health::ChartEnd& end) const {
 }
 
 // Returns the height at which a member's line ends.
-double HistoryPlot::lastYOf(std::size_t member) const {
-    const auto last = std::find_if(lines_.runs.rbegin(), lines_.runs.rend(),
+double HistoryPlotLayout::lastYOf(std::size_t member) const {
+    const auto last = std::find_if(data_.lines.runs.rbegin(), data_.lines.runs.rend(),
                                    [&](const auto& run) { return run.member == member; });
-    return yOf(last == lines_.runs.rend() ? lines_.low : last->points.back().value);
+    return yOf(last == data_.lines.runs.rend() ? data_.lines.low : last->points.back().value);
 }
 
-void HistoryPlot::placeAreas() {
-    const QFontMetricsF metrics(labelFont());
-    const double row = std::ceil(metrics.height()), count = std::max(1.0, double(lanes_.size()));
+void HistoryPlotLayout::placeAreas() {
+    const QFontMetricsF metrics(labelFont_);
+    const double row = std::ceil(metrics.height()), count = std::max(1.0, double(data_.lanes.size()));
     // Exported charts are stacked, so they get the same margin.
-    double labels = metrics.horizontalAdvance(live_ ? QStringLiteral("000") : QStringLiteral("00,000,000"));
-    for (const zk::health::ChartLabel& label : lines_.labels)
+    double labels =
+        metrics.horizontalAdvance(data_.live ? QStringLiteral("000") : QStringLiteral("00,000,000"));
+    for (const zk::health::ChartLabel& label : data_.lines.labels)
         labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label.text)));
-    if (!lanes_.empty()) labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
+    if (!data_.lanes.empty()) labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
     // The minimum keeps the plot from changing its width whenever a label does.
-    double right = std::max<double>(ends_.empty() && live_ ? 3 : 8 * row, corner_.width());
-    for (const zk::health::ChartEnd& end : ends_)
-        right =
-            std::max(right, std::min(width() * 0.4, std::ceil(metrics.horizontalAdvance(endText(end))) + 12));
-    const double gap = lanes_.empty() ? 0 : std::ceil(row / 2) + 0.5;
+    double right = std::max<double>(data_.ends.empty() && data_.live ? 3 : 8 * row, data_.corner.width());
+    for (const zk::health::ChartEnd& end : data_.ends)
+        right = std::max(
+            right, std::min(size_.width() * 0.4, std::ceil(metrics.horizontalAdvance(endText(end))) + 12));
+    const double gap = data_.lanes.empty() ? 0 : std::ceil(row / 2) + 0.5;
     const double left = std::ceil(labels) + 10, top = row + std::max(0.5, gap);
-    const double room = std::max(2.0, height() - top - gap - row - 6);
+    const double room = std::max(2.0, size_.height() - top - gap - row - 6);
     // The lanes take more than their share if that makes their text fit, and the lines keep three rows.
     double lane = std::floor(std::min(row + 4, room * 0.45 / count));
     if (lane <= kSmallestPlotText && room - count * (kSmallestPlotText + 1) >= 3 * row)
         lane = kSmallestPlotText + 1;
-    const double lanes = double(lanes_.size()) * lane;
-    area_ = QRectF(left, top, std::max(1.0, width() - left - right),
+    const double lanes = double(data_.lanes.size()) * lane;
+    area_ = QRectF(left, top, std::max(1.0, size_.width() - left - right),
                    std::max(2.0, 2 * std::floor((room - lanes) / 2)));
     laneArea_ = QRectF(left, area_.bottom() + gap, area_.width(), lanes);
 }
 
-void HistoryPlot::placeMarks() {
-    marks_ = {};
-    if (lines_.runs.empty()) return;
-    placeValueAxis();
-    placeTimeAxis();
-    placeElections();
-    placeLanes();
-    placeEnds();
-}
-
-void HistoryPlot::placeValueAxis() {
-    const Theme& theme = themeOf(*this);
-    const QFontMetricsF metrics(labelFont());
-    double free = height(); // The next label must be above this position.
-    for (const zk::health::ChartLabel& label : lines_.labels) {
+void HistoryPlotLayout::placeValueAxis() {
+    const Theme& theme = *theme_;
+    const QFontMetricsF metrics(labelFont_);
+    double free = size_.height(); // The next label must be above this position.
+    for (const zk::health::ChartLabel& label : data_.lines.labels) {
         const double y = std::floor(yOf(label.value)) + 0.5, row = metrics.height();
         if (y > free) continue;
         free = y - row;
@@ -138,18 +153,19 @@ void HistoryPlot::placeValueAxis() {
         const double length = metrics.horizontalAdvance(text);
         marks_.grid.emplace_back(area_.left(), y, area_.right(), y);
         marks_.labels.push_back(
-            {{area_.left() - 6 - length, y - row / 2, length, row}, text, labelFont(), theme.quiet});
+            {{area_.left() - 6 - length, y - row / 2, length, row}, text, labelFont_, theme.quiet});
     }
 }
 
 // A recorded history has no wall-clock times, so its labels count back from the present.
-std::vector<std::pair<zk::WallTime, QString>> HistoryPlot::timeTicks(int limit) const {
+std::vector<std::pair<zk::WallTime, QString>> HistoryPlotLayout::timeTicks(int limit) const {
     std::vector<std::pair<zk::WallTime, QString>> ticks;
-    if (!history_->recorded) {
+    if (!data_.history->recorded) {
         using Shows = zk::health::ChartTick::Shows;
         //: A date in the format of QDateTime::toString().
         const QString date = tr("MMM d");
-        for (const auto& tick : zk::health::chartTicks(lines_.from, lines_.to, limit, historyUtcOffset))
+        for (const auto& tick :
+             zk::health::chartTicks(data_.lines.from, data_.lines.to, limit, historyUtcOffset))
             ticks.emplace_back(tick.time,
                                QLocale().toString(QDateTime::fromMSecsSinceEpoch(tick.time.ms),
                                                   tick.shows == Shows::Date      ? date
@@ -160,29 +176,30 @@ std::vector<std::pair<zk::WallTime, QString>> HistoryPlot::timeTicks(int limit) 
     std::int64_t step = 0;
     for (const std::int64_t ms : {500, 1000, 2000, 5000, 10'000, 15'000, 30'000, 60'000, 180'000, 300'000}) {
         step = ms;
-        if (lines_.to.ms - lines_.from.ms <= step * std::min(limit, 5)) break;
+        if (data_.lines.to.ms - data_.lines.from.ms <= step * std::min(limit, 5)) break;
     }
-    const std::int64_t origin = pausedAt_.value_or(lines_.to).ms;
-    for (std::int64_t age = (origin - lines_.from.ms) / step * step; age > 0 && origin - age <= lines_.to.ms;
-         age -= step)
+    const std::int64_t origin = data_.pausedAt.value_or(data_.lines.to).ms;
+    for (std::int64_t age = (origin - data_.lines.from.ms) / step * step;
+         age > 0 && origin - age <= data_.lines.to.ms; age -= step)
         ticks.emplace_back(zk::WallTime{origin - age},
                            u'\u2212' + (step >= 60'000 ? tr("%1 min").arg(age / 60'000)
                                                        : tr("%L1 s").arg(double(age) / 1000)));
     return ticks;
 }
 
-void HistoryPlot::placeTimeAxis() {
-    const Theme& theme = themeOf(*this);
-    const QFontMetricsF metrics(labelFont());
+void HistoryPlotLayout::placeTimeAxis() {
+    const Theme& theme = *theme_;
+    const QFontMetricsF metrics(labelFont_);
     const double top = laneArea_.bottom() + 5;
-    double first = 0, last = width() - corner_.width(); // The next label must be between these positions.
-    if (live_) {
-        const QString text = pausedAt_ ? tr("paused") : tr("now");
+    double first = 0,
+           last = size_.width() - data_.corner.width(); // The next label must be between these positions.
+    if (data_.live) {
+        const QString text = data_.pausedAt ? tr("paused") : tr("now");
         const double length = metrics.horizontalAdvance(text);
         marks_.labels.push_back({{area_.right() - length, top, length, metrics.height()},
                                  text,
-                                 labelFont(),
-                                 pausedAt_ ? theme.accent : theme.quiet});
+                                 labelFont_,
+                                 data_.pausedAt ? theme.accent : theme.quiet});
         last = area_.right() - length - 8;
     }
     const double widest = metrics.horizontalAdvance(QStringLiteral("00:00:00")) + 14;
@@ -191,50 +208,49 @@ void HistoryPlot::placeTimeAxis() {
         if (x - half < first || x + half > last) continue;
         first = x + half + 8;
         marks_.grid.emplace_back(std::floor(x) + 0.5, top - 4, std::floor(x) + 0.5, top - 2);
-        marks_.labels.push_back(
-            {{x - half, top, 2 * half, metrics.height()}, text, labelFont(), theme.quiet});
+        marks_.labels.push_back({{x - half, top, 2 * half, metrics.height()}, text, labelFont_, theme.quiet});
     }
 }
 
-bool HistoryPlot::isHighlighted(const zk::health::HistoryNote& note) const {
-    return highlighted_ && note.began <= *highlighted_ && *highlighted_ <= note.ended;
+bool HistoryPlotLayout::isHighlighted(const zk::health::HistoryNote& note) const {
+    return data_.highlighted && note.began <= *data_.highlighted && *data_.highlighted <= note.ended;
 }
 
 // Returns the text of an election's label. Level 0 is the shortest, and any high level is the whole text.
-QString HistoryPlot::electionText(const zk::health::HistoryNote& note, std::size_t level) const {
-    if (lanes_.empty()) return tr("election");
+QString HistoryPlotLayout::electionText(const zk::health::HistoryNote& note, std::size_t level) const {
+    if (data_.lanes.empty()) return tr("election");
     const QString text = fromCore(level < note.shorter.size() ? note.shorter[level] : note.text);
-    return canActivate(note) && !isHighlighted(note) ? tr("%1 \u00b7 Replay").arg(text) : text;
+    return data_.canActivate(note) && !isHighlighted(note) ? tr("%1 \u00b7 Replay").arg(text) : text;
 }
 
 // The labels share the row above the lines, and each is above its band. They first get their shortest text,
 // and then grow while there is room. The highlighted election has priority, and then the newest one.
-void HistoryPlot::placeElections() {
+void HistoryPlotLayout::placeElections() {
     constexpr std::size_t kLevels = 4;
-    const Theme& theme = themeOf(*this);
-    const double row = std::ceil(QFontMetricsF(labelFont()).height());
+    const Theme& theme = *theme_;
+    const double row = std::ceil(QFontMetricsF(labelFont_).height());
     std::vector<std::size_t> order;
-    for (std::size_t note = notes_.size(); note-- > 0;)
-        if (!notes_[note].member) order.push_back(note);
-    std::ranges::stable_partition(order, [&](std::size_t note) { return isHighlighted(notes_[note]); });
+    for (std::size_t note = data_.notes.size(); note-- > 0;)
+        if (!data_.notes[note].member) order.push_back(note);
+    std::ranges::stable_partition(order, [&](std::size_t note) { return isHighlighted(data_.notes[note]); });
     for (const std::size_t note : order) {
-        const double from = xOf(notes_[note].from), to = xOf(notes_[note].to);
-        const double band = std::max(std::round(row * (activatable_ ? 0.5 : 0.35)), to - from);
+        const double from = xOf(data_.notes[note].from), to = xOf(data_.notes[note].to);
+        const double band = std::max(std::round(row * (data_.activatable ? 0.5 : 0.35)), to - from);
         marks_.bands.push_back({{(from + to - band) / 2, row + 1, band, laneArea_.bottom() - row - 1},
                                 note,
-                                isHighlighted(notes_[note])});
+                                isHighlighted(data_.notes[note])});
     }
     std::map<std::size_t, Label> placed;
     for (std::size_t level = 0; level < kLevels; ++level)
         for (const Band& band : marks_.bands) {
             const double anchor = std::max(area_.left(), band.box.left());
-            double first = area_.left(), last = width() - 4;
+            double first = area_.left(), last = size_.width() - 4;
             for (const auto& [note, other] : placed) {
                 if (note < band.note) first = std::max(first, other.box.right() + row);
                 if (note > band.note) last = std::min(last, other.box.left() - row);
             }
-            const QFont font = band.outlined ? inBold(labelFont()) : labelFont();
-            const QString text = electionText(notes_[band.note], level);
+            const QFont font = band.outlined ? inBold(labelFont_) : labelFont_;
+            const QString text = electionText(data_.notes[band.note], level);
             const double length = QFontMetricsF(font).horizontalAdvance(text);
             const bool isBelowOthers = first > band.box.right() || last < anchor;
             if (isBelowOthers || length > last - first) continue;
@@ -244,7 +260,7 @@ void HistoryPlot::placeElections() {
                 std::tie(first, last) = std::pair(from, to);
             else if (level > 0)
                 continue;
-            const bool isLink = canActivate(notes_[band.note]) && !band.outlined;
+            const bool isLink = data_.canActivate(data_.notes[band.note]) && !band.outlined;
             placed[band.note] = {
                 {std::max(first, std::min(anchor - length / 2, last - length)), 0, length, row},
                 text,
@@ -257,11 +273,11 @@ void HistoryPlot::placeElections() {
 }
 
 // Names the state of one phase, and how much the member caught up in it, as far as that fits.
-void HistoryPlot::placePhase(std::size_t member, const zk::health::StatePhase& phase, const QRectF& cell,
-                             const QFont& font) {
-    const Theme& theme = themeOf(*this);
+void HistoryPlotLayout::placePhase(std::size_t member, const zk::health::StatePhase& phase,
+                                   const QRectF& cell, const QFont& font) {
+    const Theme& theme = *theme_;
     QStringList texts{laneText(phase.state)};
-    for (const zk::health::HistoryNote& note : notes_)
+    for (const zk::health::HistoryNote& note : data_.notes)
         if (note.member == member && note.from.ms == phase.from.ms && !note.shorter.empty())
             texts.prepend(QStringLiteral("%1 \u00b7 %2").arg(texts.back(), fromCore(note.shorter.front())));
     for (const QString& text : texts) {
@@ -276,23 +292,23 @@ void HistoryPlot::placePhase(std::size_t member, const zk::health::StatePhase& p
     }
 }
 
-void HistoryPlot::placeLanes() {
-    if (lanes_.empty()) return;
-    const Theme& theme = themeOf(*this);
-    const double step = laneArea_.height() / double(lanes_.size());
-    const QFont font = fontForPlotRow(inBold(labelFont()), step);
+void HistoryPlotLayout::placeLanes() {
+    if (data_.lanes.empty()) return;
+    const Theme& theme = *theme_;
+    const double step = laneArea_.height() / double(data_.lanes.size());
+    const QFont font = fontForPlotRow(inBold(labelFont_), step);
     const QFontMetricsF metrics(font);
     const bool hasText = step > kSmallestPlotText;
-    for (std::size_t member = 0; member < lanes_.size(); ++member) {
+    for (std::size_t member = 0; member < data_.lanes.size(); ++member) {
         QRectF cell(0, laneArea_.top() + step * double(member), area_.left() - 6, step - (step > 12 ? 2 : 1));
-        const QColor colour = theme.lineOf(keys_[member].style);
+        const QColor colour = theme.lineOf(data_.keys[member].style);
         const QString name = metrics.elidedText(laneName(member), Qt::ElideMiddle, cell.width());
         cell.setLeft(cell.right() - (hasText ? metrics.horizontalAdvance(name) : 16));
         if (hasText)
             marks_.labels.push_back({cell, name, font, colour});
         else
             marks_.lanes.emplace_back(cell, colour);
-        for (const zk::health::StatePhase& phase : lanes_[member]) {
+        for (const zk::health::StatePhase& phase : data_.lanes[member]) {
             cell.setLeft(xOf(phase.from));
             cell.setRight(xOf(phase.to));
             marks_.lanes.emplace_back(cell,
@@ -303,25 +319,25 @@ void HistoryPlot::placeLanes() {
 }
 
 // Each label is next to the end of its line, unless the other labels need that place.
-void HistoryPlot::placeEnds() {
-    const Theme& theme = themeOf(*this);
-    const double row = std::ceil(QFontMetricsF(labelFont()).height());
-    const double room = height() - row - corner_.height(), left = area_.right() + 8;
-    const auto count = std::min(std::ssize(ends_), std::ptrdiff_t(room / (kSmallestPlotText + 1)));
+void HistoryPlotLayout::placeEnds() {
+    const Theme& theme = *theme_;
+    const double row = std::ceil(QFontMetricsF(labelFont_).height());
+    const double room = size_.height() - row - data_.corner.height(), left = area_.right() + 8;
+    const auto count = std::min(std::ssize(data_.ends), std::ptrdiff_t(room / (kSmallestPlotText + 1)));
     double top = row;
     for (std::ptrdiff_t index = 0; index < count; ++index) {
-        const zk::health::ChartEnd& end = ends_[std::size_t(index)];
+        const zk::health::ChartEnd& end = data_.ends[std::size_t(index)];
         const double step = std::min(row, std::floor(room / double(count)));
-        const QFont font = fontForPlotRow(labelFont(), step);
+        const QFont font = fontForPlotRow(labelFont_, step);
         const QFontMetricsF metrics(font);
-        const QString text = metrics.elidedText(endText(end), Qt::ElideMiddle, width() - left);
+        const QString text = metrics.elidedText(endText(end), Qt::ElideMiddle, size_.width() - left);
         top = std::max(top, std::min(lastYOf(end.members.front()) - step / 2,
                                      row + room - step * double(count - index)));
         marks_.labels.push_back(
             {{left, top, metrics.horizontalAdvance(text), step},
              text,
              font,
-             end.members.size() == 1 ? theme.lineOf(keys_[end.members.front()].style) : theme.text});
+             end.members.size() == 1 ? theme.lineOf(data_.keys[end.members.front()].style) : theme.text});
         top += step;
     }
 }
