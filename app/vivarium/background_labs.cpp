@@ -1,10 +1,10 @@
 #include "vivarium/background_labs.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/notice_bar.h"
-#include "ui/browser/views/connection_tabs.h"
-#include "ui/labs/views/leave_dialog.h"
 #include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/notice_bar.h"
+#include "ui/labs/views/leave_dialog.h"
 #include "ui/tree/views/node_tree.h"
 #include "vivarium/console.h"
 
@@ -107,7 +107,10 @@ void BackgroundLabs::remember() {
     for (const auto& lab : console_.openLabs().all())
         if (lab->ensemble() != nullptr && lab->ensemble()->attached() && !lab->isClosed())
             left += lab->place();
-    left.isEmpty() ? file_.remove(kLeft) : file_.setValue(kLeft, left);
+    if (left.isEmpty())
+        file_.remove(kLeft);
+    else
+        file_.setValue(kLeft, left);
 
     QStringList places, paths;
     QString front;

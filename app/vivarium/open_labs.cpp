@@ -2,8 +2,8 @@
 
 #include "base/address.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/notice_bar.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/notice_bar.h"
 #include "ui/faults/models/lab_faults.h"
 #include "ui/window/views/welcome.h"
 #include "vivarium/console.h"
@@ -52,7 +52,10 @@ void OpenLabs::start() {
     if (!chosen) lab.name = lastLab().toStdString();
     lab.mustExist = !chosen && !lab.name.empty();
     const bool settled = lab.mustExist || lab.clientPort || !lab.directory.empty();
-    if (settled) return void(open(lab));
+    if (settled) {
+        open(lab);
+        return;
+    }
     console_.labs().openAtFreePorts(lab);
 }
 

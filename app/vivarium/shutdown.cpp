@@ -1,11 +1,11 @@
 #include "vivarium/shutdown.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/browser/views/connection_tabs.h"
-#include "ui/browser/views/browser.h"
 #include "vivarium/console.h"
 
 #include <algorithm>
@@ -78,8 +78,12 @@ void Shutdown::askToClose() {
             lab->standing().state() != Standing::State::Stopped)
             running.push_back(lab.get());
     if (running.empty()) return closeWithoutDrafts();
-    console_.background().ask(running, window_,
-                              [this](bool runsOn) { runsOn ? leaveRunning() : closeWithoutDrafts(); });
+    console_.background().ask(running, window_, [this](bool runsOn) {
+        if (runsOn)
+            leaveRunning();
+        else
+            closeWithoutDrafts();
+    });
 }
 
 // Moves the selected labs to background processes. The window closes once all of them are running again.

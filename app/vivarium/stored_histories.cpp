@@ -2,11 +2,11 @@
 
 #include "client/target.h"
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/browser/views/connection_tabs.h"
-#include "ui/browser/views/browser.h"
 #include "vivarium/console.h"
 
 #include <QFileInfo>
@@ -138,8 +138,10 @@ void StoredHistories::connectByKey(const std::string& key) {
     // The key of a host named "lab" looks like a lab's key, so check the saved connections first.
     for (int row = 0; row < saved_.rowCount(); ++row)
         if (historyKeyOf(saved_.at(row)) == key) return console_.window().connector().open(saved_.at(row));
-    if (key.starts_with(kLabKeyPrefix))
-        return void(console_.openLabs().open(OpenLab::existingAt(key.substr(kLabKeyPrefix.size()))));
+    if (key.starts_with(kLabKeyPrefix)) {
+        console_.openLabs().open(OpenLab::existingAt(key.substr(kLabKeyPrefix.size())));
+        return;
+    }
     const QString separator = QStringLiteral(" via ");
     Connection unsaved =
         saved_.recognised(console_.sessions().newConnection(fromUtf8(key).section(separator, 0, 0)));

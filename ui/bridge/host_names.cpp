@@ -38,7 +38,10 @@ void HostNames::lookUp(const QStringList& hosts, std::function<void()> then) {
     QStringList unknown;
     for (const QString& host : hosts) {
         if (known_.contains(host.toLower()) || unknown.contains(host)) continue;
-        QHostAddress(host).isNull() ? void(unknown += host) : learn(host, {host});
+        if (QHostAddress(host).isNull())
+            unknown += host;
+        else
+            learn(host, {host});
     }
     if (unknown.isEmpty()) return then();
     open->left = unknown.size();

@@ -88,7 +88,10 @@ Journal::Log Journal::beginOperation(Operation operation, std::shared_ptr<const 
 
 void Journal::endOperation(const Log& log) {
     if (!log) return;
-    folder_ ? folder_->post([log] { log->finish(); }) : log->finish();
+    if (folder_)
+        folder_->post([log] { log->finish(); });
+    else
+        log->finish();
 }
 
 void Journal::lookForInterruption() {
@@ -171,7 +174,10 @@ void Journal::resolveInterruption(std::int64_t atMs) {
     interruption_.reset();
     interruptedContents_.reset();
     const auto finishLog = [log = std::exchange(interruptedLog_, nullptr)] { log->finish(); };
-    folder_ ? folder_->post(finishLog) : finishLog();
+    if (folder_)
+        folder_->post(finishLog);
+    else
+        finishLog();
     Q_EMIT interruptionChanged();
     lookForInterruption();
 }

@@ -102,7 +102,10 @@ void ZnodeEdit::readAcl() {
 }
 
 void ZnodeEdit::noticeChange() {
-    writing_ ? void(noticed_ = true) : reload();
+    if (writing_)
+        noticed_ = true;
+    else
+        reload();
 }
 
 void ZnodeEdit::take(zk::client::Data read) {
@@ -198,7 +201,12 @@ void ZnodeEdit::type(std::string now) {
 
 void ZnodeEdit::readAs(const std::optional<Reading>& wanted) {
     if (underWay_) return;
-    if (choices_ != nullptr) wanted ? choices_->remember(path_, *wanted) : choices_->forget(path_);
+    if (choices_ != nullptr) {
+        if (wanted)
+            choices_->remember(path_, *wanted);
+        else
+            choices_->forget(path_);
+    }
     const auto rule = choices_ != nullptr ? choices_->rules().ruleFor(path_) : nullptr;
     const bool mayBeSlow = zk::codecs::mayExpandGreatly(document_->raw().value_or(""));
     const std::size_t cost = mayBeSlow ? zk::codecs::kMaxDecodedBytes : size();
@@ -221,7 +229,10 @@ void ZnodeEdit::replace(zk::Buffer bytes) {
 
 void ZnodeEdit::discard() {
     giveUp();
-    document_->raw() == base_.bytes ? setDocument(document_) : decodeBase();
+    if (document_->raw() == base_.bytes)
+        setDocument(document_);
+    else
+        decodeBase();
     reload();
 }
 
@@ -259,9 +270,11 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
                 return then(std::make_shared<const Prepared>(
                     Prepared{std::move(checked.bytes.bytes), document, typed, count}));
             if (checked.fault) edit->accepted_ = typed;
-            checked.fault ? Q_EMIT edit->faulty(*checked.fault)
-                          : Q_EMIT edit->refused(
-                                tr("%1 was not saved. %2").arg(fromUtf8(edit->path_), checked.bytes.why));
+            if (checked.fault)
+                Q_EMIT edit->faulty(*checked.fault);
+            else
+                Q_EMIT edit->refused(
+                    tr("%1 was not saved. %2").arg(fromUtf8(edit->path_), checked.bytes.why));
         });
 }
 
@@ -429,7 +442,10 @@ void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
         [this, now = shown()](const Conflict& conflict) {
             if (!modified()) return stopMerging();
             if (now != shown()) return lookAt(conflict.theirs);
-            isMerging() ? mergeAgain(conflict) : Q_EMIT conflicted(conflict);
+            if (isMerging())
+                mergeAgain(conflict);
+            else
+                Q_EMIT conflicted(conflict);
         });
 }
 
@@ -510,7 +526,10 @@ void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
             stopMerging();
             // If there is no syntax error, the merged value equals `theirs` and nothing needs to be written.
             // Reload, because `theirs` may be out of date.
-            merged.fault ? Q_EMIT faulty(*merged.fault) : reload();
+            if (merged.fault)
+                Q_EMIT faulty(*merged.fault);
+            else
+                reload();
         });
     if (underWay_) Q_EMIT changed();
 }

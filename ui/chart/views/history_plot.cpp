@@ -294,7 +294,10 @@ void HistoryPlot::drawForeground(QPainter* painter, const QRectF&) {
         const bool isDot = (points.back() - points.front()).manhattanLength() < 2;
         if (isDot) pen = QPen(pen.color(), 2 * kHistoryLineWidth, Qt::SolidLine, Qt::RoundCap);
         painter->setPen(pen);
-        isDot ? painter->drawPoints(points) : painter->drawPolyline(points);
+        if (isDot)
+            painter->drawPoints(points);
+        else
+            painter->drawPolyline(points);
     }
     if (selected_) drawSelection(*painter, theme);
     if (hasFocus()) {
@@ -510,7 +513,9 @@ void HistoryPlot::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Home: index = 0; break;
     case Qt::Key_End: index = count; break;
     case Qt::Key_Up:
-    case Qt::Key_Down: return navigable_ ? selectElection(event->key() == Qt::Key_Down) : event->ignore();
+    case Qt::Key_Down:
+        if (!navigable_) return event->ignore();
+        return selectElection(event->key() == Qt::Key_Down);
     case Qt::Key_Return:
     case Qt::Key_Enter:
         if (const auto* const note = currentElection()) return Q_EMIT electionActivated(note->voted);

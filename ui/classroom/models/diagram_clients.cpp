@@ -78,7 +78,10 @@ void ClientsPanel::draw() {
     const bool stacked = area_.height() > area_.width();
     const std::vector<LegendEntry> entries = legend();
     const QRectF body = area_.adjusted(2, 0, -2, -legendHeight(entries, area_.width()) - 8);
-    stacked ? layOutStacked(body) : layOutSideBySide(body);
+    if (stacked)
+        layOutStacked(body);
+    else
+        layOutSideBySide(body);
 
     for (const Route& route : routes_)
         drawLine(route);

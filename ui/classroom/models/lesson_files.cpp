@@ -53,7 +53,10 @@ void LessonFiles::update(const QString& path, bool keeps) {
         recent_ = recent_.mid(0, kMostFiles);
         if (settings_) settings_->setValue(kLessonFilesKey, recent_);
     };
-    settings_ ? void(changeShared(*settings_, change)) : change();
+    if (settings_)
+        changeShared(*settings_, change);
+    else
+        change();
     for (const QString& watched : contents_.keys())
         if (!recent_.contains(watched)) {
             contents_.remove(watched);

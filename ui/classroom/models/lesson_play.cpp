@@ -196,7 +196,10 @@ void LessonPlay::runDeferred() {
     while (!stepRunning_ && !deferred_.empty()) {
         const bool forwards = deferred_.front();
         deferred_.pop_front();
-        forwards ? goOn() : goBack();
+        if (forwards)
+            goOn();
+        else
+            goBack();
     }
 }
 

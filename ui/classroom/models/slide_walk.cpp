@@ -62,7 +62,13 @@ void SlideWalk::awaitStep() {
 }
 
 void SlideWalk::proceed() {
-    if (planned_ == 0) return isLesson() ? planLessonStep() : planRecordingStep();
+    if (planned_ == 0) {
+        if (isLesson())
+            planLessonStep();
+        else
+            planRecordingStep();
+        return;
+    }
     if (stops_.empty()) {
         if (isLesson()) return continueLesson();
         planned_ = 0;

@@ -284,8 +284,10 @@ void StagedEnsemble::setOneWay(Sid from, Sid to, bool cut, Instant at) {
 
 void StagedEnsemble::setLinks(const Links& links, bool cut) {
     now([this, links, cut](Instant at) {
-        for (const auto& [one, other] : links)
-            setOneWay(one, other, cut, at), setOneWay(other, one, cut, at);
+        for (const auto& [one, other] : links) {
+            setOneWay(one, other, cut, at);
+            setOneWay(other, one, cut, at);
+        }
     });
 }
 

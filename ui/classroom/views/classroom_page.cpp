@@ -284,7 +284,10 @@ RecordMenu* ClassroomPage::makeRecords(QWidget* head) {
         // Comparing keeps only the current ending of a simulation.
         const auto begin = [this, other, name] { compare(*other, name); };
         const bool losesNotes = staged() != nullptr && staged()->endings().hasNewNotes();
-        losesNotes ? records_->letGo(begin) : begin();
+        if (losesNotes)
+            records_->letGo(begin);
+        else
+            begin();
     });
     connect(records, &RecordMenu::written, this,
             [this](const QString& file) { done_->tell(tr("Saved to %1").arg(file)); });
@@ -513,7 +516,10 @@ void ClassroomPage::replayElection(const OpenLab& lab, std::optional<Instant> du
 }
 
 void ClassroomPage::takeFocus() {
-    panel_->isVisible() ? panel_->takeFocus() : view_->setFocus();
+    if (panel_->isVisible())
+        panel_->takeFocus();
+    else
+        view_->setFocus();
 }
 
 // The presenter hides and shows this widget to move it to a window of its own. Those events must not add or
@@ -536,7 +542,10 @@ void ClassroomPage::resizeEvent(QResizeEvent* event) {
 void ClassroomPage::setViewing(bool viewing) {
     if (viewing == viewing_) return;
     viewing_ = viewing;
-    viewing ? model_.addViewer() : model_.removeViewer();
+    if (viewing)
+        model_.addViewer();
+    else
+        model_.removeViewer();
     present(viewing ? staged() : nullptr);
 }
 
@@ -554,7 +563,10 @@ void ClassroomPage::present(StagedEnsemble* staged) {
 // suspended lesson.
 void ClassroomPage::step(bool forwards) {
     if (lesson() == nullptr) return time_->step(forwards);
-    forwards || lesson()->isLeft() ? panel_->goOn() : lesson()->goBack();
+    if (forwards || lesson()->isLeft())
+        panel_->goOn();
+    else
+        lesson()->goBack();
 }
 
 // Both recordings are aligned at their first LOOKING.

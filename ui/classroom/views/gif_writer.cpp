@@ -133,9 +133,13 @@ void GifWriter::writePending() {
     for (int y = 0; !isFirst && y < height; ++y) {
         const unsigned char *const now = &pending_[at(0, y)], *const before = &shown_[at(0, y)];
         if (std::memcmp(now, before, std::size_t(width)) == 0) continue;
-        top = std::min(top, y), bottom = y;
+        top = std::min(top, y);
+        bottom = y;
         for (int x = 0; x < width; ++x)
-            if (now[x] != before[x]) left = std::min(left, x), right = std::max(right, x);
+            if (now[x] != before[x]) {
+                left = std::min(left, x);
+                right = std::max(right, x);
+            }
     }
     GraphicsControlBlock control{};
     control.DisposalMode = DISPOSE_DO_NOT;

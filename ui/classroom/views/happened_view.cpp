@@ -218,7 +218,10 @@ std::optional<std::size_t> HappenedView::messageAt(QPointF point) const {
         const QPointF along = QPointF(line.dx(), line.dy()) / line.length(), to = point - line.p1();
         const double way = std::clamp(QPointF::dotProduct(to, along), 0.0, line.length());
         const double distance = QLineF(line.p1() + along * way, point).length();
-        if (distance < nearest) nearest = distance, found = &message;
+        if (distance < nearest) {
+            nearest = distance;
+            found = &message;
+        }
     });
     if (found == nullptr) return {};
     return std::size_t(found - staged_->recording().messages().data());

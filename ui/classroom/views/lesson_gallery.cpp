@@ -243,7 +243,10 @@ void LessonGallery::arrange() {
             card->setVisible(card->matches(words));
             if (card->isHidden()) continue;
             const int column = placed++ % columns_;
-            if (column == 0) rows_.emplace_back(), ++line;
+            if (column == 0) {
+                rows_.emplace_back();
+                ++line;
+            }
             grid_->addWidget(card, line - 1, column);
             rows_.back().push_back(card);
         }
@@ -316,9 +319,24 @@ bool LessonGallery::handleCardKey(Card& card, QKeyEvent& event) {
     switch (event.key()) {
     case Qt::Key_Return:
     case Qt::Key_Enter: card.click(); break;
-    case Qt::Key_Left: column == 0 && row > 0 ? go(row - 1, columns_) : go(row, column - 1); break;
-    case Qt::Key_Right: &card == found->back() && row < last ? go(row + 1, 0) : go(row, column + 1); break;
-    case Qt::Key_Up: row == 0 ? filter_->setFocus() : go(row - 1, column); break;
+    case Qt::Key_Left:
+        if (column == 0 && row > 0)
+            go(row - 1, columns_);
+        else
+            go(row, column - 1);
+        break;
+    case Qt::Key_Right:
+        if (&card == found->back() && row < last)
+            go(row + 1, 0);
+        else
+            go(row, column + 1);
+        break;
+    case Qt::Key_Up:
+        if (row == 0)
+            filter_->setFocus();
+        else
+            go(row - 1, column);
+        break;
     case Qt::Key_Down: go(row + 1, column); break;
     case Qt::Key_PageUp: go(row - page, column); break;
     case Qt::Key_PageDown: go(row + page, column); break;

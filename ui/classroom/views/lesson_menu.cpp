@@ -85,7 +85,10 @@ void LessonMenu::openFile(const QString& file) {
 
 void LessonMenu::createFile(const QString& file) {
     const QString problem = writeFile(file, lessonTemplate().toUtf8());
-    problem.isEmpty() ? openFile(file) : Q_EMIT refused(problem);
+    if (problem.isEmpty())
+        openFile(file);
+    else
+        Q_EMIT refused(problem);
 }
 
 void LessonMenu::load(const QString& path, bool wasSaved) {
@@ -95,7 +98,10 @@ void LessonMenu::load(const QString& path, bool wasSaved) {
     const bool continues = wasSaved && isPlaying(path);
     file_ = path;
     fileTitle_ = read.lesson.title;
-    continues ? Q_EMIT reloaded(read.lesson, name) : Q_EMIT chosen(read.lesson, name);
+    if (continues)
+        Q_EMIT reloaded(read.lesson, name);
+    else
+        Q_EMIT chosen(read.lesson, name);
     if (read.warnings.size() > 1) return showProblems(path, read, !wasSaved);
     delete problems_;
     if (!read.warnings.empty())

@@ -74,7 +74,10 @@ Presenter::Presenter(QWidget& page, DiagramView& view, QAction& countHands)
     hideControls_.setInterval(kPresenterControlsMs);
     connect(&hideControls_, &QTimer::timeout, this, [this] { showControls(controls_->underMouse()); });
     connect(&view, &DiagramView::answerClicked, this, [this](std::size_t answer) {
-        isCounting() ? countNext(answer) : view_.lesson()->answer(answer);
+        if (isCounting())
+            countNext(answer);
+        else
+            view_.lesson()->answer(answer);
     });
 }
 
@@ -122,7 +125,10 @@ void Presenter::showControls(bool shown) {
     controls_->move((page_.width() - controls_->width()) / 2, view_.mapTo(&page_, QPoint()).y() + 8);
     controls_->setVisible(shown);
     controls_->raise();
-    shown ? hideControls_.start() : hideControls_.stop();
+    if (shown)
+        hideControls_.start();
+    else
+        hideControls_.stop();
     view_.setCursor(shown || !isOn_ ? Qt::ArrowCursor : Qt::BlankCursor);
 }
 
@@ -231,11 +237,19 @@ bool Presenter::typeCount(int key) {
 bool Presenter::press(const QKeyEvent& event) {
     if (event.modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier)) return false;
     const int key = event.key();
-    if (key == Qt::Key_F5) return begin(), true;
+    if (key == Qt::Key_F5) {
+        begin();
+        return true;
+    }
     if (!isOn_) return false;
     if (isCounting() && typeCount(key)) return true;
     switch (key) {
-    case Qt::Key_Escape: ink_->isTaken() ? setPen(false) : end(); break;
+    case Qt::Key_Escape:
+        if (ink_->isTaken())
+            setPen(false);
+        else
+            end();
+        break;
     case Qt::Key_Period: Q_EMIT playRequested(); break;
     case Qt::Key_P: setPen(!ink_->isTaken()); break;
     case Qt::Key_E: ink_->wipe(); break;

@@ -162,7 +162,10 @@ void RecordMenu::save(const QString& file) {
 }
 
 void RecordMenu::tell(const QString& file, const QString& problem) {
-    problem.isEmpty() ? Q_EMIT written(file) : Q_EMIT failed(problem);
+    if (problem.isEmpty())
+        Q_EMIT written(file);
+    else
+        Q_EMIT failed(problem);
 }
 
 // --- Export ---

@@ -92,8 +92,10 @@ const Recording::Note* Scrubber::noteAt(double x) const {
     double nearest = kFlag;
     if (staged_)
         for (const Recording::Note& note : staged_->recording().notes())
-            if (const double apart = std::abs(xOf(note.at) + kFlag / 2 - x); apart < nearest)
-                nearest = apart, found = &note;
+            if (const double apart = std::abs(xOf(note.at) + kFlag / 2 - x); apart < nearest) {
+                nearest = apart;
+                found = &note;
+            }
     return found;
 }
 
@@ -186,8 +188,10 @@ bool Scrubber::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QAbstractSlider::event(event);
     const auto* const help = static_cast<QHelpEvent*>(event);
     const Recording::Note* const note = noteAt(help->pos().x());
-    note == nullptr ? QToolTip::hideText()
-                    : QToolTip::showText(help->globalPos(), fromUtf8(note->text), this);
+    if (note == nullptr)
+        QToolTip::hideText();
+    else
+        QToolTip::showText(help->globalPos(), fromUtf8(note->text), this);
     return true;
 }
 
@@ -481,7 +485,10 @@ Playback::Step TimeBar::chosenStep() const {
 
 void TimeBar::playOrPause() {
     if (!staged_) return;
-    staged_->playback().plays() ? staged_->playback().pause() : staged_->playback().play();
+    if (staged_->playback().plays())
+        staged_->playback().pause();
+    else
+        staged_->playback().play();
 }
 
 void TimeBar::step(bool forwards) {

@@ -132,7 +132,10 @@ CommandAction* addButtonCommand(QAbstractButton& button, CommandDefinition defin
     definition.enabled = [&button] { return button.isEnabled() && !button.isHidden(); };
     definition.run = [&button] {
         auto* tool = qobject_cast<QToolButton*>(&button);
-        tool != nullptr && tool->menu() != nullptr ? tool->showMenu() : button.click();
+        if (tool != nullptr && tool->menu() != nullptr)
+            tool->showMenu();
+        else
+            button.click();
     };
     if (qobject_cast<QToolButton*>(&button) == nullptr) return addCommand(button, definition);
     // A tool button would offer its own actions as a menu.

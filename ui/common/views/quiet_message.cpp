@@ -29,8 +29,12 @@ QuietMessage::QuietMessage(QWidget& place, Placement placement)
     row->addWidget(undo_);
     away_.setSingleShot(true);
     away_.setInterval(kShownMs);
-    connect(&away_, &QTimer::timeout, this,
-            [this] { underMouse() || undo_->hasFocus() ? away_.start() : hide(); });
+    connect(&away_, &QTimer::timeout, this, [this] {
+        if (underMouse() || undo_->hasFocus())
+            away_.start();
+        else
+            hide();
+    });
     connect(undo_, &QPushButton::clicked, this, [this] {
         hide();
         if (back_) back_();

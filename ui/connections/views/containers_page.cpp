@@ -135,7 +135,10 @@ void ContainersPage::search() {
     task_.start([finder = finder_,
                  scope](const auto& report) { return finder->find(scope, {}, [&] { return report({}); }); },
                 [this, scope](const zk::Result<std::vector<zk::ensemble::Deployment>>& found) {
-                    found ? showEnsembles(*found) : showFailure(found.error());
+                    if (found)
+                        showEnsembles(*found);
+                    else
+                        showFailure(found.error());
                     if (space_->isEnabled() && space_->count() == 0) loadNamespaces(scope.context);
                 });
 }

@@ -28,7 +28,10 @@ const zk::ensemble::EnsembleView& LabFaults::view() const {
 zk::ensemble::FaultInjector::Done LabFaults::reporter(const QString& confirmation) {
     return guarded(this, [this, confirmation](const zk::Sentence& problem) {
         if (ensemble_) ensemble_->look();
-        problem.empty() ? Q_EMIT succeeded(confirmation) : Q_EMIT failed(fromCore(problem));
+        if (problem.empty())
+            Q_EMIT succeeded(confirmation);
+        else
+            Q_EMIT failed(fromCore(problem));
     });
 }
 
@@ -52,7 +55,10 @@ void LabFaults::end(const ActiveFault& fault) {
 }
 
 void LabFaults::clear() {
-    isAvailable() ? ensemble_->faultInjector()->clear(reporter({})) : cutLinks(view().cuts, false);
+    if (isAvailable())
+        ensemble_->faultInjector()->clear(reporter({}));
+    else
+        cutLinks(view().cuts, false);
 }
 
 } // namespace viv

@@ -14,7 +14,10 @@ ServerFaultDialog::ServerFaultDialog(LabFaults& faults, const zk::ensemble::Faul
     explain(fromCore(type.effect));
     QSpinBox* const delay =
         addSettingFields(faults.view().faults.find(type.kind, server_->currentData().toLongLong()), "delay");
-    server != 0 && delay != nullptr ? delay->setFocus(Qt::TabFocusReason) : server_->setFocus();
+    if (server != 0 && delay != nullptr)
+        delay->setFocus(Qt::TabFocusReason);
+    else
+        server_->setFocus();
 }
 
 void ServerFaultDialog::apply(LabFaults& faults) {

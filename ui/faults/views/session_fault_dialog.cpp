@@ -89,7 +89,10 @@ void SessionFaultDialog::openTrace(LabFaults& faults, zk::SessionId session, QWi
 }
 
 void SessionFaultDialog::apply(LabFaults& faults) {
-    type_ != nullptr ? faults.inject(chosenFault(selected())) : openTrace(faults, selected(), parentWidget());
+    if (type_ != nullptr)
+        faults.inject(chosenFault(selected()));
+    else
+        openTrace(faults, selected(), parentWidget());
 }
 
 } // namespace viv

@@ -61,8 +61,12 @@ CheckRepairDialog::CheckRepairDialog(std::shared_ptr<const zk::inspect::DataDire
     });
     connect(destination_, &FileField::changed, this, &CheckRepairDialog::updateButtons);
     connect(&task_, &BackgroundTask::progressChanged, this, &CheckRepairDialog::updateButtons);
-    connect(progress, &CheckProgress::cancelled, this,
-            [this] { plan_ ? showProblem(tr("The repair was cancelled.")) : reject(); });
+    connect(progress, &CheckProgress::cancelled, this, [this] {
+        if (plan_)
+            showProblem(tr("The repair was cancelled."));
+        else
+            reject();
+    });
 
     status_->setStatus(HealthLevel::Unknown, tr("Planning the repair…"), {});
     task_.start(

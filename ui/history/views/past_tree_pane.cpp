@@ -74,8 +74,12 @@ void PastTreePane::makeWaiting() {
     progress_ = new DirectoryProgress(waiting_);
     cancelOrRetry_ = new QPushButton(waiting_);
     cancelOrRetry_->setObjectName(QStringLiteral("cancelOrRetryTree"));
-    connect(cancelOrRetry_, &QPushButton::clicked, this,
-            [this] { open_.progress() ? open_.cancel() : open_.goTo(open_.zxid()); });
+    connect(cancelOrRetry_, &QPushButton::clicked, this, [this] {
+        if (open_.progress())
+            open_.cancel();
+        else
+            open_.goTo(open_.zxid());
+    });
     auto* column = new QVBoxLayout(waiting_);
     column->setContentsMargins(16, 0, 16, 4);
     column->setSpacing(8);

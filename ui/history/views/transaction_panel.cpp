@@ -102,8 +102,12 @@ QLayout* TransactionPanel::makeBar() {
     progress_->setFixedWidth(100);
     export_ = new QPushButton(this);
     export_->setObjectName(QStringLiteral("exportTransactions"));
-    connect(export_, &QPushButton::clicked, this,
-            [this] { model_->progress() ? model_->cancel() : askToExport(); });
+    connect(export_, &QPushButton::clicked, this, [this] {
+        if (model_->progress())
+            model_->cancel();
+        else
+            askToExport();
+    });
     auto* bar = new QHBoxLayout;
     bar->setContentsMargins(12, 4, 12, 4);
     bar->setSpacing(8);

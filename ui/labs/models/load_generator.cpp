@@ -14,7 +14,10 @@ LoadGenerator::LoadGenerator(OpenLab& lab) : lab_(lab) {
 
 void LoadGenerator::setRunning(bool running) {
     if (running == isRunning()) return;
-    running ? timer_.start() : timer_.stop();
+    if (running)
+        timer_.start();
+    else
+        timer_.stop();
     delete session_;
     Q_EMIT changed();
 }

@@ -163,7 +163,10 @@ void ServerPage::showStatus(const std::optional<NodeStatus>& status) {
     if (!lab_) return;
     const auto& servers = lab_->servers().servers();
     const auto server = std::ranges::find(servers, sid_, &ServerView::sid);
-    if (server == servers.end()) return void(close()); // The server was removed from the lab.
+    if (server == servers.end()) { // The server was removed from the lab.
+        close();
+        return;
+    }
     state_->setText(tr("Server %1 \u00b7 %2").arg(sid_).arg(stateWord(server->state)));
     fillRows(*facts_, facts(*server, status));
     showConnections(status ? status->connections : std::vector<zk::admin::ConnectionStatus>());

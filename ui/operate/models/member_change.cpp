@@ -222,7 +222,10 @@ void MemberChange::apply() {
     Q_EMIT changed();
     if (isLab_) return applyToLab();
     const auto done = guarded(this, [this](const zk::Result<zk::ensemble::Configuration>& result) {
-        result ? finish({}) : refused(result.error());
+        if (result)
+            finish({});
+        else
+            refused(result.error());
     });
     health_.session().use(
         [request = request_, version = members().version, done](zk::client::Client& client) {

@@ -3,6 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/activity.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
@@ -12,7 +13,6 @@
 #include "ui/operate/models/activity_tables.h"
 #include "ui/operate/views/activity_details.h"
 #include "ui/operate/views/session_notice.h"
-#include "ui/changes/models/znode_edits.h"
 
 #include <QFontMetrics>
 #include <QHBoxLayout>
@@ -79,7 +79,10 @@ ActivityPage::ActivityPage(EnsembleHealth& health, QWidget* parent)
     state_.page = this;
     if (!state_.root.empty()) path_->setText(fromUtf8(state_.root));
     filter_->setText(state_.changes->filter());
-    state_.feed != nullptr ? refreshControls() : stop();
+    if (state_.feed != nullptr)
+        refreshControls();
+    else
+        stop();
 }
 
 // The codec rules or the language may have changed.
@@ -106,7 +109,12 @@ void ActivityPage::setUpControls() {
     status_->setObjectName(QStringLiteral("activityStatus"));
     makeQuiet(*status_);
     connect(path_, &QLineEdit::returnPressed, this, &ActivityPage::start);
-    connect(start_, &QPushButton::clicked, this, [this] { state_.feed != nullptr ? stop() : start(); });
+    connect(start_, &QPushButton::clicked, this, [this] {
+        if (state_.feed != nullptr)
+            stop();
+        else
+            start();
+    });
     connect(pause_, &QPushButton::clicked, this, [this] { setPaused(!state_.paused); });
     connect(clear_, &QPushButton::clicked, this, &ActivityPage::clear);
     connect(filter_, &QLineEdit::textChanged, state_.changes, &ActivityTable::setFilter);
@@ -200,7 +208,10 @@ void ActivityPage::start() {
                                    activityFeedOptions(health_.session()), state_.root, &state_);
     connect(state_.feed, &ActivityFeed::updated, &state_,
             [&state = state_](const zk::acts::Activity::Update& update) {
-                state.page ? state.page->take(update) : state.record(update);
+                if (state.page)
+                    state.page->take(update);
+                else
+                    state.record(update);
             });
     status_->setText(statusText({}));
     refreshControls();

@@ -64,7 +64,10 @@ void ResponsePane::refresh() {
         [reply = reply_, filter = filter_] { return filterResponse(reply->text, filter); },
         [this, filter = filter_](ResponseLines lines) {
             filtering_ = false;
-            filter == filter_ ? display(std::move(lines)) : refresh();
+            if (filter == filter_)
+                display(std::move(lines));
+            else
+                refresh();
         });
 }
 

@@ -2,13 +2,13 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/lock_button.h"
-#include "ui/browser/views/browser.h"
 
 #include <QComboBox>
 #include <QGridLayout>
@@ -44,7 +44,12 @@ CompareForm::CompareForm(Session& left, ConnectionTabs& tabs, QWidget* parent)
 
     for (QLineEdit* field : findChildren<QLineEdit*>())
         connect(field, &QLineEdit::returnPressed, this, &CompareForm::submit);
-    connect(button_, &QPushButton::clicked, this, [this] { running_ ? Q_EMIT cancelRequested() : submit(); });
+    connect(button_, &QPushButton::clicked, this, [this] {
+        if (running_)
+            Q_EMIT cancelRequested();
+        else
+            submit();
+    });
     connect(source_, &QComboBox::currentIndexChanged, this, [this](int row) {
         fileChosen_ = comparesWithFile();
         chosen_ = fileChosen_ ? nullptr : listed_[std::size_t(row)].data();

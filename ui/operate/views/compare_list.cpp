@@ -157,7 +157,10 @@ void CompareList::showRows() {
     for (int row = 0; row < kinds.size(); ++row) {
         const QString text =
             kinds[row].arg(countText(std::size_t(model_.count(DifferenceModel::Filter(row)))));
-        row < kind_->count() ? kind_->setItemText(row, text) : kind_->addItem(text);
+        if (row < kind_->count())
+            kind_->setItemText(row, text);
+        else
+            kind_->addItem(text);
     }
     setEmptyText(emptyText_);
     if (model_.rowCount() == 0) return Q_EMIT currentChanged();

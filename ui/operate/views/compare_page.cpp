@@ -2,16 +2,16 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/operate/views/compare_details.h"
 #include "ui/operate/views/compare_form.h"
 #include "ui/operate/views/compare_list.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 
@@ -68,7 +68,10 @@ ComparePage::ComparePage(Session& left, ConnectionTabs& tabs, QWidget* parent)
     connect(model_, &DifferenceModel::selectionChanged, this, &ComparePage::showActions);
     connect(list_, &CompareList::currentChanged, this, [this] {
         const Difference* current = list_->current();
-        current != nullptr ? details_->showDifference(*comparison_, *current) : details_->clear();
+        if (current != nullptr)
+            details_->showDifference(*comparison_, *current);
+        else
+            details_->clear();
     });
     connect(details_, &CompareDetails::znodeRequested, this, &ComparePage::znodeRequested);
     discard(tr("Choose two subtrees and click Compare. The znodes whose values or ACLs differ appear here."));

@@ -1,12 +1,12 @@
 #include "ui/operate/views/directory_pages.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/cut_label.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/history/models/directory_text.h"
 #include "ui/history/views/check_page.h"
 #include "ui/history/views/directory_progress.h"
@@ -116,8 +116,12 @@ QWidget* DirectoryPages::makeWaitingPage() {
     progress_->setFixedWidth(kDirectoryProgressWidth);
     cancelOrRetry_ = new QPushButton(waiting);
     cancelOrRetry_->setObjectName(QStringLiteral("cancelOrRetry"));
-    connect(cancelOrRetry_, &QPushButton::clicked, this,
-            [this] { directory_.progress() ? directory_.cancel() : directory_.reload(); });
+    connect(cancelOrRetry_, &QPushButton::clicked, this, [this] {
+        if (directory_.progress())
+            directory_.cancel();
+        else
+            directory_.reload();
+    });
     auto* centred = new QHBoxLayout;
     centred->addStretch(1);
     centred->addWidget(progress_);
@@ -163,7 +167,10 @@ QWidget* DirectoryPages::makePage(Page page) {
     made->setLeftIsPast(inexactTreeWarning(*directory_.tree()));
     connect(made, &ComparePage::znodeRequested, this,
             [this, past](Session* session, const std::string& path) {
-                session == past ? showHistory().showZnode(path) : Q_EMIT znodeRequested(session, path);
+                if (session == past)
+                    showHistory().showZnode(path);
+                else
+                    Q_EMIT znodeRequested(session, path);
             });
     return made;
 }

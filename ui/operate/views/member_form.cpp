@@ -103,7 +103,10 @@ QFormLayout* MemberForm::makeFields(bool usesTls) {
         row->addWidget(first, first == host_ ? 1 : 0);
         follow(first);
         if (!secondText.isEmpty()) row->addWidget(labelFor(secondText, second));
-        if (second != nullptr) row->addWidget(second), follow(second);
+        if (second != nullptr) {
+            row->addWidget(second);
+            follow(second);
+        }
         if (first != host_) row->addStretch(1);
         form->addRow(labelFor(text, first), row);
     };

@@ -91,8 +91,12 @@ QLayout* SpacePage::makeScanBar() {
     scan_ = new QPushButton(tr("&Scan"), this);
     scan_->setObjectName(QStringLiteral("spaceScan"));
     makePrimary(*scan_);
-    connect(scan_, &QPushButton::clicked, this,
-            [this, startTyped] { scans().running() != nullptr ? scans().cancel() : startTyped(); });
+    connect(scan_, &QPushButton::clicked, this, [this, startTyped] {
+        if (scans().running() != nullptr)
+            scans().cancel();
+        else
+            startTyped();
+    });
 
     rate_ = new QComboBox(this);
     rate_->setObjectName(QStringLiteral("spaceRate"));

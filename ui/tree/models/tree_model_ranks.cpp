@@ -63,7 +63,10 @@ void TreeModel::takeRanks(const std::string& path, std::uint32_t ticket, TreeOrd
     TreeNode* node = find(path);
     if (node == nullptr || !node->level || node->level->ticket != ticket) return;
     TreeLevel& level = *node->level;
-    if (order != order_) return isByStat(order_) ? askRanks(node) : void();
+    if (order != order_) {
+        if (isByStat(order_)) askRanks(node);
+        return;
+    }
     auto ranks = level.ranks ? std::make_shared<TreeRanks>(*level.ranks) : std::make_shared<TreeRanks>();
     for (const auto& [name, rank] : ranked)
         if (const TreeNode* child = level.find(name)) ranks->insert_or_assign(child, rank);

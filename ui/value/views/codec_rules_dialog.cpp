@@ -275,7 +275,10 @@ void CodecRulesDialog::accept() {
             }
         pause_.stop();
         const QString error = saved_.save(rules_);
-        error.isEmpty() ? QDialog::accept() : showProblem(error);
+        if (error.isEmpty())
+            QDialog::accept();
+        else
+            showProblem(error);
     });
 }
 

@@ -101,7 +101,10 @@ void FindBar::tell() {
 bool FindBar::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) return QWidget::eventFilter(watched, event);
     const auto* key = static_cast<QKeyEvent*>(event);
-    if (key->key() == Qt::Key_Escape) return close(), true;
+    if (key->key() == Qt::Key_Escape) {
+        close();
+        return true;
+    }
     if (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter)
         return QWidget::eventFilter(watched, event);
     step(!(key->modifiers() & Qt::ShiftModifier));

@@ -308,7 +308,13 @@ void BrowseWorkspace::addPanel(QWidget* panel, const QString& name, const QStrin
     const auto isShown = [panel] { return !panel->visibleRegion().isEmpty(); };
     panels.addChoice(
         QStringLiteral("panel.") + name, title,
-        [=, this] { isShown() ? work_->putAway(panel) : showPanel(panel); }, isShown);
+        [=, this] {
+            if (isShown())
+                work_->putAway(panel);
+            else
+                showPanel(panel);
+        },
+        isShown);
 }
 
 void BrowseWorkspace::showPanel(QWidget* panel) {
@@ -368,7 +374,10 @@ void BrowseWorkspace::findHere() {
                 return command->trigger();
         if (each == &tree()) return tree().filter();
     }
-    page().path().empty() ? tree().filter() : page().find();
+    if (page().path().empty())
+        tree().filter();
+    else
+        page().find();
 }
 
 void BrowseWorkspace::keepLook() {

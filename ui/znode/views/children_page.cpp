@@ -46,8 +46,10 @@ ChildrenPage::ChildrenPage(QWidget* parent)
         refreshOnShow(menu);
     });
     connect(table_, &Table::doubleClicked, this, [this](const QModelIndex& cell) {
-        cell.column() == ChildrenModel::Value ? startEdit()
-                                              : Q_EMIT openRequested(model_->pathAt(cell.row()));
+        if (cell.column() == ChildrenModel::Value)
+            startEdit();
+        else
+            Q_EMIT openRequested(model_->pathAt(cell.row()));
     });
     connect(model_, &ChildrenModel::emptied, table_, &Table::setEmptyText);
     connect(model_, &ChildrenModel::secretMasked, reveal_, &QWidget::show);

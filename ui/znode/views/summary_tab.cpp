@@ -51,31 +51,48 @@ void SummaryTab::select(const std::string& path) {
     if (path != loader_.path()) loader_.open({});
 }
 
-// The page is chosen once per znode, so that it does not change while the user is working with it.
+// Returns the tab to show for a znode that was just opened, or null if the user's choice stays in front.
+QWidget* SummaryTab::tabFor(const zk::jute::Stat& stat) const {
+    const QWidget* const current = page_.tabs().currentWidget();
+    const bool isParent = stat.numChildren > 0;
+    if (current == &page_.childrenPage()) {
+        const bool wasSelectedByUser = autoSelection_ == AutoSelection::None;
+        if (wasSelectedByUser && isParent) return nullptr;
+    } else if (current != this && current != &page_.editor()) {
+        return nullptr;
+    }
+    if (isParent && stat.dataLength == 0 && !page_.edit()->modified()) return &page_.childrenPage();
+    return &page_.editor();
+}
+
+// The tab is chosen once per znode, so that it does not change while the user is working with it.
 void SummaryTab::follow(const std::string& path, const zk::jute::Stat& stat) {
     if (path == loader_.path()) return loader_.refresh();
-    QTabWidget& tabs = page_.tabs();
-    QWidget* const editor = &page_.editor();
-    const bool replacesValue = stat.dataLength == 0 && stat.numChildren > 0 && !page_.edit()->modified();
-    QWidget *const list = &page_.childrenPage(), *const current = tabs.currentWidget();
-    // If the user has selected Children, it stays in front for every parent.
-    const bool chooses = current == this || current == editor ||
-                         (current == list && (chosen_ == list || stat.numChildren == 0));
-    chosen_ = !chooses ? nullptr : replacesValue ? list : editor;
-    if (chooses) tabs.setCurrentWidget(chosen_);
+    QWidget* const tab = tabFor(stat);
+    autoSelection_ = AutoSelection::None;
+    if (tab != nullptr) page_.tabs().setCurrentWidget(tab);
     revealed_ = false;
     loader_.open(path);
-    recognising_ = chosen_ == list;
-    loader_.setActive(recognising_ || isVisible());
+    if (tab == &page_.childrenPage()) autoSelection_ = AutoSelection::AwaitingSummary;
+    loader_.setActive(autoSelection_ == AutoSelection::AwaitingSummary || isVisible());
+}
+
+// Switches from Children to this tab if there is a summary, unless the user has left Children or edits a
+// child.
+void SummaryTab::finishAutoSelection() {
+    const ChildrenPage& children = page_.childrenPage();
+    const bool isUntouched = page_.tabs().currentWidget() == &children && children.edit() == nullptr;
+    if (loader_.summary() != nullptr && isUntouched) {
+        autoSelection_ = AutoSelection::None;
+        page_.tabs().setCurrentWidget(this);
+    } else {
+        autoSelection_ = AutoSelection::Children;
+    }
+    loader_.setActive(isVisible());
 }
 
 void SummaryTab::showLoaded() {
-    if (std::exchange(recognising_, false)) {
-        if (loader_.summary() != nullptr && page_.tabs().currentWidget() == chosen_ &&
-            page_.childrenPage().edit() == nullptr)
-            page_.tabs().setCurrentWidget(chosen_ = this);
-        loader_.setActive(isVisible());
-    }
+    if (autoSelection_ == AutoSelection::AwaitingSummary) finishAutoSelection();
     if (loader_.summary() == nullptr) {
         reveal_->hide();
         return showMessage(loader_.problem().isEmpty() ? tr("Reading the summary\u2026") : loader_.problem());

@@ -30,17 +30,25 @@ class SummaryTab : public SummaryView {
     void hideEvent(QHideEvent* event) override;
 
   private:
+    // Records whether this class, rather than the user, has selected the Children tab for the open znode.
+    enum class AutoSelection {
+        None,            // It has not.
+        AwaitingSummary, // It has, and it switches to this tab if the read in progress finds a summary.
+        Children,        // It has, and the read has ended.
+    };
+
+    QWidget* tabFor(const zk::jute::Stat& stat) const;
     void follow(const std::string& path, const zk::jute::Stat& stat);
+    void finishAutoSelection();
     void showLoaded();
     void editValue();
 
     NodePage& page_;
     SummaryLoader loader_;
     QPushButton* reveal_;
-    QWidget* chosen_ = nullptr; // The tab that follow() has last brought to the front.
-    bool recognising_ = false;  // True while a read decides whether to switch from Children to this tab.
-    bool revealed_ = false;     // True if the user has revealed the secrets of this znode's summary.
-    bool modified_ = false;     // True if the value had unsaved edits when it was last checked.
+    AutoSelection autoSelection_ = AutoSelection::None;
+    bool revealed_ = false; // True if the user has revealed the secrets of this znode's summary.
+    bool modified_ = false; // True if the value had unsaved edits when it was last checked.
 };
 
 } // namespace viv

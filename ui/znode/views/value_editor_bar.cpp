@@ -3,13 +3,13 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/command.h"
+#include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/timestamp_text.h"
 #include "ui/value/models/view_choices.h"
 #include "ui/value/views/codec_rules_dialog.h"
 #include "ui/value/views/find_bar.h"
 #include "ui/value/views/hex_view.h"
-#include "ui/common/views/page_layout.h"
 
 #include <QActionGroup>
 #include <QButtonGroup>
@@ -159,10 +159,11 @@ void ValueEditor::addCodecMenu(QMenu& menu, zk::codecs::Layer layer) {
         other.codecs[layer] = codec;
         if (codec != nullptr && layer == zk::codecs::Layer::Format) other = Reading{other.codecs};
         QAction* action = sub->addAction(text, this, [this, other] {
-            other.codecs.format != nullptr&& other.codecs.format->needsMessageType &&
-                    !other.codecs.messageType
-                ? editCodecRules()
-                : read(other);
+            if (other.codecs.format != nullptr && other.codecs.format->needsMessageType &&
+                !other.codecs.messageType)
+                editCodecRules();
+            else
+                read(other);
         });
         action->setCheckable(true);
         action->setChecked(codec == reading().codecs[layer]);

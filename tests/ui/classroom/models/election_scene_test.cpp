@@ -171,7 +171,12 @@ TEST(ElectionScene, VotesInGroupsCountByWeight) {
         one.group = group;
         scene.seat(sid, one);
     };
-    seat(1, 3, 1), seat(2, 1, 1), seat(3, 1, 2), seat(4, 1, 2), seat(5, 1, 3), seat(6, 0, 4);
+    seat(1, 3, 1);
+    seat(2, 1, 1);
+    seat(3, 1, 2);
+    seat(4, 1, 2);
+    seat(5, 1, 3);
+    seat(6, 0, 4);
     using zk::ensemble::Share;
     EXPECT_EQ(scene.shares({1, 3}), (std::vector<Share>{{1, 3, 4}, {2, 1, 2}, {3, 0, 1}}))
         << "a group without any weight does not count";

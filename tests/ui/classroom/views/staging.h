@@ -41,8 +41,10 @@ class Staging {
         settle();
     }
     void start(std::vector<Sid> servers) {
-        for (const Sid sid : servers)
-            staged.act(StagedEnsemble::Verb::Start, sid), settle();
+        for (const Sid sid : servers) {
+            staged.act(StagedEnsemble::Verb::Start, sid);
+            settle();
+        }
     }
 
     zk::ensemble::Stage::Opened opened;

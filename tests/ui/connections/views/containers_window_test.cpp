@@ -55,8 +55,10 @@ class ContainersWindow : public LabWindow {
     }
     void changePod(zk::ensemble::Verb verb, const zk::health::Member& member) {
         const bool starts = verb == zk::ensemble::Verb::Start;
-        if (!servers)
-            return void(std::cout << (starts ? "CREATE " : "DELETE ") << member.pod->name << std::endl);
+        if (!servers) {
+            std::cout << (starts ? "CREATE " : "DELETE ") << member.pod->name << std::endl;
+            return;
+        }
         servers->act(verb, member.id.value(), [](const zk::Sentence&) {});
         programs.setPods(ports, starts ? 1 : 0);
     }

@@ -3,6 +3,7 @@
 
 #include "ensemble/partition.h"
 #include "local/ask_and_wait.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/models/words.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/diagram_view.h"
@@ -10,7 +11,6 @@
 #include "ui/common/views/question.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
-#include "ui/chart/views/zxid_chart.h"
 #include "ui/window/views/command_registry.h"
 
 #include <QAction>
@@ -69,7 +69,10 @@ class Classroom : public LabWindow {
     // Runs a command as the menu bar would. Returns false if it is not available.
     bool run(const char* id) {
         for (CommandAction* command : console->window().registry().commands())
-            if (command->id == QLatin1String(id) && command->isAvailable()) return command->trigger(), true;
+            if (command->id == QLatin1String(id) && command->isAvailable()) {
+                command->trigger();
+                return true;
+            }
         return false;
     }
 

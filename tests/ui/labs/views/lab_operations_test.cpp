@@ -57,7 +57,10 @@ class RandomLabUser {
         ExpectedLab& lab = labs_[rng_.below(labs_.size())];
         const bool byConsole = rng_.chance(0.5);
         if (byConsole && lab.process && !lab.inConsole) return openInConsole(lab);
-        lab.runs() ? changeRunning(lab, byConsole) : changeStopped(lab, byConsole);
+        if (lab.runs())
+            changeRunning(lab, byConsole);
+        else
+            changeStopped(lab, byConsole);
     }
     void verify() {
         SCOPED_TRACE(history_);
@@ -179,7 +182,10 @@ class RandomLabUser {
     void changeSettings(ExpectedLab& lab, bool byConsole) {
         const std::string key = rng_.chance(0.5) ? "maxClientCnxns" : "maxSessionTimeout";
         const std::string value = rng_.chance(0.25) ? "" : std::to_string(50000 + ++counter_);
-        value.empty() ? void(lab.settings.erase(key)) : void(lab.settings[key] = value);
+        if (value.empty())
+            lab.settings.erase(key);
+        else
+            lab.settings[key] = value;
         if (!byConsole) return viv(lab, {"settings", "--set", key + "=" + value});
         note(lab, "console set " + key + "=" + value);
         const auto problem = std::make_shared<std::optional<QString>>();
@@ -191,8 +197,10 @@ class RandomLabUser {
     }
     void movePorts(ExpectedLab& lab, bool byConsole) {
         lab.firstPort = newPorts();
-        byConsole ? actInConsole(lab, Verb::MovePorts, lab.firstPort)
-                  : viv(lab, {"move-ports", std::to_string(lab.firstPort)});
+        if (byConsole)
+            actInConsole(lab, Verb::MovePorts, lab.firstPort);
+        else
+            viv(lab, {"move-ports", std::to_string(lab.firstPort)});
     }
     void resize(ExpectedLab& lab, bool byConsole) {
         if (lab.servers.size() == 1 || (lab.servers.size() < kMostServers && rng_.chance(0.5))) {
@@ -202,8 +210,10 @@ class RandomLabUser {
         const zk::Sid sid = lab.servers[rng_.below(lab.servers.size())];
         if (sid == lab.servers.front()) lab.firstPort = 0;
         std::erase(lab.servers, sid);
-        byConsole ? actInConsole(lab, Verb::RemoveServer, sid)
-                  : viv(lab, {"remove-server", std::to_string(sid)});
+        if (byConsole)
+            actInConsole(lab, Verb::RemoveServer, sid);
+        else
+            viv(lab, {"remove-server", std::to_string(sid)});
     }
 
     void changeRunning(ExpectedLab& lab, bool byConsole) {
@@ -212,7 +222,9 @@ class RandomLabUser {
         case 1: return movePorts(lab, byConsole);
         case 2: return resize(lab, byConsole);
         case 3: return closeInConsole(lab);
-        case 4: return lab.process ? killProcess(lab) : closeInConsole(lab);
+        case 4:
+            if (lab.process) return killProcess(lab);
+            return closeInConsole(lab);
         default:
             if (!lab.process) return closeInConsole(lab);
             viv(lab, {"down"});
@@ -228,7 +240,9 @@ class RandomLabUser {
             lab.znodes.clear();
             return onStage(lab, "wipe", [&](auto done) { stage_->wipeLab(lab.name, done); });
         case 4:
-        case 5: return labs_.size() < kMostLabs ? copy(lab, byConsole) : rename(lab, byConsole);
+        case 5:
+            if (labs_.size() < kMostLabs) return copy(lab, byConsole);
+            return rename(lab, byConsole);
         default:
             if (!byConsole) return startProcess(lab);
             if (!lab.inConsole) return openInConsole(lab);
@@ -270,7 +284,10 @@ class RandomLabUser {
             settings[each.toObject()[u"key"].toString().toStdString()] =
                 each.toObject()[u"value"].toString().toStdString();
         EXPECT_EQ(settings, lab.settings);
-        lab.runs() ? verifyRunning(lab, client) : verifyStopped(lab);
+        if (lab.runs())
+            verifyRunning(lab, client);
+        else
+            verifyStopped(lab);
         if (!lab.inConsole) return;
         OpenLab& shown = *lab.inConsole;
         EXPECT_TRUE(eventually([&] {

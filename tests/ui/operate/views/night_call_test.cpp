@@ -44,8 +44,10 @@ class NightCall : public LabWindow {
     }
 
     void freeze(const zk::health::Member& member) {
-        if (!servers)
-            return void(std::cout << "FREEZE " << zk::client::toString(member.address) << std::endl);
+        if (!servers) {
+            std::cout << "FREEZE " << zk::client::toString(member.address) << std::endl;
+            return;
+        }
         for (const zk::ensemble::ServerView& server : servers->view().servers)
             if (server.clientPort == member.address.port)
                 servers->act(zk::ensemble::Verb::Pause, server.sid, [](const zk::Sentence&) {});
