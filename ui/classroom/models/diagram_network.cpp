@@ -140,10 +140,7 @@ void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backw
 } // namespace
 
 Partitions partitionsOf(const ElectionScene& scene) {
-    zk::ensemble::Links cuts;
-    for (const auto& [from, to] : scene.cuts)
-        cuts.insert({from, to});
-    return zk::ensemble::findPartition(serversOf(scene), cuts).sides;
+    return zk::ensemble::findPartition(serversOf(scene), cutsOf(scene)).sides;
 }
 
 std::vector<Sid> ringOrder(const Partitions& partitions) {

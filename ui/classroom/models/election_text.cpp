@@ -1,5 +1,6 @@
 #include "ui/classroom/models/election_text.h"
 
+#include "base/time_format.h"
 #include "ui/bridge/text.h"
 
 #include <algorithm>
@@ -256,8 +257,8 @@ QString ElectionText::bannerOf(const Election& election) {
 
 QString ElectionText::lengthOf(Duration length) {
     const double ms = std::chrono::duration<double, std::milli>(length).count();
-    if (ms >= 1000) return tr("%1 s").arg(ms / 1000, 0, 'f', 1);
-    return tr("%1 ms").arg(ms, 0, 'f', ms < 1 ? 2 : int(ms < 100));
+    if (ms < 1) return tr("%1 ms").arg(ms, 0, 'f', 2);
+    return fromCore(zk::durationText(length));
 }
 
 } // namespace viv

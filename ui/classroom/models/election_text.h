@@ -19,7 +19,7 @@ class ElectionText {
     static QString stageOf(const ElectionStep& step);
     // Returns the text of the banner that says which election is being replayed, and how long it took.
     static QString bannerOf(const Election& election);
-    // Formats a real duration with a precision that suits it, such as "0.04 ms", "2.5 ms" or "10.2 s".
+    // Like zk::durationText(), but with two decimals below a millisecond, because a step can take "0.04 ms".
     static QString lengthOf(Duration length);
 };
 

@@ -61,6 +61,13 @@ std::vector<ServerView> serversOf(const ElectionScene& scene) {
     return servers;
 }
 
+zk::ensemble::Links cutsOf(const ElectionScene& scene) {
+    zk::ensemble::Links links;
+    for (const auto& [from, to] : scene.cuts)
+        links.insert({from, to});
+    return links;
+}
+
 // --- Input ---
 
 void Recording::begin(const std::vector<ServerView>& servers, Instant at) {

@@ -183,5 +183,7 @@ class Recording : public QObject {
 
 // Returns the servers of a scene with their seats, states, epochs and zxids.
 std::vector<zk::ensemble::ServerView> serversOf(const ElectionScene& scene);
+// Returns the links that are cut in a scene.
+zk::ensemble::Links cutsOf(const ElectionScene& scene);
 
 } // namespace viv

@@ -259,11 +259,7 @@ std::vector<zk::ensemble::ServerView> StagedEnsemble::servers() const {
 }
 
 zk::ensemble::Links StagedEnsemble::cuts() const {
-    if (ensemble_ && !simulated_) return ensemble_->view().cuts;
-    zk::ensemble::Links links;
-    for (const auto& [from, to] : scene().cuts)
-        links.insert({from, to});
-    return links;
+    return ensemble_ && !simulated_ ? ensemble_->view().cuts : cutsOf(scene());
 }
 
 void StagedEnsemble::act(Verb verb, Sid sid) {

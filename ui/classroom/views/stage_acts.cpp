@@ -154,11 +154,11 @@ std::optional<ServerState> StageActs::chosenState() const {
 }
 
 // Returns the leader with the latest epoch, or 0.
+// Returns 0 if there is no leader. A standalone server does not count as one.
 Sid StageActs::leader() const {
-    ServerView found;
-    for (const ServerView& server : staged_->servers())
-        if (server.state == ServerState::Leading && server.epoch >= found.epoch) found = server;
-    return found.sid;
+    const std::vector<ServerView> servers = staged_->servers();
+    const ServerView* const found = findLeader(servers);
+    return found != nullptr && found->state == ServerState::Leading ? found->sid : 0;
 }
 
 bool StageActs::isCutOff() const {

@@ -211,8 +211,12 @@ QString OpenLab::connectString() const {
 }
 
 const ServerView* OpenLab::leader() const {
+    return findLeader(servers_.servers());
+}
+
+const ServerView* findLeader(const std::vector<ServerView>& servers) {
     const ServerView* found = nullptr;
-    for (const ServerView& server : servers_.servers()) {
+    for (const ServerView& server : servers) {
         const bool leads = server.state == zk::trace::ServerState::Leading ||
                            server.state == zk::trace::ServerState::Standalone;
         if (leads && (found == nullptr || server.epoch > found->epoch)) found = &server;

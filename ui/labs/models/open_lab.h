@@ -131,4 +131,7 @@ class OpenLab : public QObject {
     std::function<void()> waiting_; // This function runs when `busy_` becomes false.
 };
 
+// Returns the element of `servers` that leads with the latest epoch or runs standalone, or null.
+const zk::ensemble::ServerView* findLeader(const std::vector<zk::ensemble::ServerView>& servers);
+
 } // namespace viv
