@@ -148,6 +148,18 @@ TEST_F(Walk, ButtonsInTheWrongTabOrderAreFound) {
     EXPECT_TRUE(findingsIn(dialog).join(u' ').contains(QStringLiteral("Tab goes back")));
 }
 
+TEST_F(Walk, ADuplicateAccessKeyIsFound) {
+    QDialog dialog;
+    auto* label = new QLabel(QObject::tr("&Language"), &dialog);
+    auto* button = new QPushButton(QObject::tr("&Load"), &dialog);
+    label->setBuddy(button);
+    dialog.show();
+    const auto findings = [&] { return findingsIn(dialog).filter(QStringLiteral("same access key")); };
+    EXPECT_EQ(findings().size(), 1);
+    label->setText(QObject::tr("Lan&guage"));
+    EXPECT_EQ(findings().size(), 0);
+}
+
 TEST_F(Walk, AControlThatTabNeverReachesIsFound) {
     struct Trap : QDialog {
         bool focusNextPrevChild(bool next) override {

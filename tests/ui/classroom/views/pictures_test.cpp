@@ -6,6 +6,7 @@
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
 
 #include <QApplication>
@@ -13,10 +14,20 @@
 #include <QGridLayout>
 #include <QTranslator>
 
+#include <algorithm>
 #include <chrono>
 
 namespace viv::test {
 namespace {
+
+using zk::trace::ServerState;
+
+bool containsColour(const QImage& image, const QColor& colour) {
+    for (int y = 0; y < image.height(); ++y)
+        for (int x = 0; x < image.width(); ++x)
+            if (image.pixel(x, y) == colour.rgb()) return true;
+    return false;
+}
 
 // The three main widgets, arranged as in the classroom.
 class Page : public QWidget {
@@ -47,45 +58,64 @@ class ClassroomPictures : public testing::TestWithParam<std::string> {
   protected:
     void SetUp() override { applyTheme(*qApp, *themeNamed(QString::fromStdString(GetParam()))); }
 
-    void take(Staging& staging, const char* name) {
+    // Checks that the diagram names each server's state, and that the screenshot has it in the state's
+    // colour. `states` starts with server 1.
+    void take(Staging& staging, const char* name, const std::vector<ServerState>& states) {
+        SCOPED_TRACE(name);
         page.show(&staging.staged);
         page.ensurePolished();
-        const QPixmap picture = page.grab();
-        ASSERT_FALSE(picture.isNull());
+        const QImage screenshot = page.grab().toImage();
+        std::size_t servers = 0;
+        for (const FrameItem& item : page.stage.frame().items) {
+            if (item.role != FrameItem::Role::Server) continue;
+            ++servers;
+            SCOPED_TRACE(qPrintable(item.key));
+            const ServerState state = states.at(std::size_t(item.server.value() - 1));
+            EXPECT_EQ(std::ranges::count(item.shapes, stateWord(state), &Shape::text), 1)
+                << qPrintable(page.stage.frame().description);
+            const QRect area(page.stage.toWidget(item.bounds.topLeft()),
+                             page.stage.toWidget(item.bounds.bottomRight()));
+            EXPECT_TRUE(containsColour(screenshot.copy(area.translated(page.stage.pos())),
+                                       themeOf(page).state(state)));
+        }
+        EXPECT_EQ(servers, states.size());
+        page.show(nullptr);
+
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty()) return;
         const QString file = QStringLiteral("classroom-%1-%2.png")
                                  .arg(QString::fromLatin1(name), QString::fromStdString(GetParam()));
-        EXPECT_TRUE(picture.save(QDir(folder).filePath(file)));
-        page.show(nullptr);
+        EXPECT_TRUE(screenshot.save(QDir(folder).filePath(file)));
     }
 
     Page page;
 };
 
 TEST_P(ClassroomPictures, OfFiveServersOneAfterAnother) {
+    using enum ServerState;
     Staging five(5);
     five.start({1});
     five.go(300);
     five.start({2});
     five.go(602);
-    take(five, "second");
+    take(five, "second", {Looking, Looking, Stopped, Stopped, Stopped});
     five.start({3});
     five.go(602.6);
-    take(five, "third-votes");
+    take(five, "third-votes", {Looking, Looking, Looking, Stopped, Stopped});
     five.go(604.5);
-    take(five, "third");
+    take(five, "third", {Looking, Looking, Looking, Stopped, Stopped});
     five.go(700);
-    take(five, "last-wait");
+    take(five, "last-wait", {Looking, Looking, Looking, Stopped, Stopped});
     five.go(811);
-    take(five, "epoch");
+    take(five, "epoch", {Following, Following, Leading, Stopped, Stopped});
     five.go(1500);
     five.start({4, 5});
     five.go(2500);
-    take(five, "led");
+    take(five, "led", {Following, Following, Leading, Following, Following});
 }
 
 TEST_P(ClassroomPictures, OfASplitRoom) {
+    using enum ServerState;
     Staging some(7, 2);
     some.start({1, 2, 3, 4, 5, 6, 7, 8, 9});
     some.go(1500);
@@ -96,9 +126,11 @@ TEST_P(ClassroomPictures, OfASplitRoom) {
     some.staged.act(StagedEnsemble::Verb::Crash, 7);
     some.settle();
     some.go(1504);
-    take(some, "split");
+    take(some, "split",
+         {Following, Following, Following, Looking, Looking, Looking, Crashed, Looking, Looking});
     some.go(9000);
-    take(some, "split-later");
+    take(some, "split-later",
+         {Looking, Looking, Looking, Looking, Looking, Looking, Crashed, Looking, Looking});
 }
 
 INSTANTIATE_TEST_SUITE_P(All, ClassroomPictures, testing::Values("light", "dark", "contrast"),

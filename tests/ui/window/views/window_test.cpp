@@ -27,6 +27,7 @@
 #include <QToolButton>
 #include <QTreeView>
 #include <algorithm>
+#include <set>
 
 namespace viv::test {
 namespace {
@@ -123,7 +124,21 @@ TEST_F(Window, WhatCanBeDoneWithOneServerCanBeDoneWithAll) {
     EXPECT_TRUE(wait([this] { return count(ServerState::Crashed) == 3; }));
     choose(QStringLiteral("Start all"));
     EXPECT_TRUE(wait([this] { return count(ServerState::Leading) == 1; }));
+    ASSERT_TRUE(wait([this] { return count(ServerState::Following) == 2; }));
+    std::set<zk::Sid> restarted;
+    const QObject receiver;
+    QObject::connect(console->ensemble(), &LiveEnsemble::told, &receiver,
+                     [&](const std::vector<zk::trace::Event>& events) {
+                         for (const zk::trace::Event& event : events) {
+                             const auto* change = event.as<zk::trace::StateChanged>();
+                             if (change != nullptr && change->state == ServerState::Looking)
+                                 restarted.insert(event.server);
+                         }
+                     });
     choose(QStringLiteral("Restart all"));
+    EXPECT_TRUE(wait([&] { return restarted.size() == 3; })) << "each server starts an election";
+    EXPECT_TRUE(
+        wait([this] { return count(ServerState::Leading) == 1 && count(ServerState::Following) == 2; }));
     choose(QStringLiteral("Stop all"));
     EXPECT_TRUE(wait([this] { return count(ServerState::Stopped) == 3; }));
 }
