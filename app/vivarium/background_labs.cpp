@@ -4,7 +4,7 @@
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/labs/views/leave_dialog.h"
+#include "ui/labs/views/quit_dialog.h"
 #include "ui/tree/views/node_tree.h"
 #include "vivarium/console.h"
 
@@ -26,16 +26,16 @@ BackgroundLabs::BackgroundLabs(Console& console)
 }
 
 void BackgroundLabs::ask(const std::vector<OpenLab*>& running, QWidget* window,
-                         std::function<void(bool runOn)> then) {
-    if (window->findChild<LeaveDialog*>() != nullptr) return; // The dialog is already open.
+                         std::function<void(bool keepRunning)> then) {
+    if (window->findChild<QuitDialog*>() != nullptr) return; // The dialog is already open.
     QStringList kept, lost;
     QStringList places; // OpenLab::place() of each lab in `kept`.
     for (const OpenLab* lab : running) {
-        (lab->isKept() ? kept : lost) += lab->name();
-        if (lab->isKept()) places += lab->place();
+        (lab->isSaved() ? kept : lost) += lab->name();
+        if (lab->isSaved()) places += lab->place();
     }
-    auto* dialog = new LeaveDialog(kept, lost, !viv_.isEmpty(), window);
-    connect(dialog, &LeaveDialog::chosen, this,
+    auto* dialog = new QuitDialog(kept, lost, !viv_.isEmpty(), window);
+    connect(dialog, &QuitDialog::chosen, this,
             [this, places, then = std::move(then)](const QList<int>& keepRunning) {
                 selected_.clear();
                 for (const int index : keepRunning)
@@ -56,7 +56,7 @@ void BackgroundLabs::host(std::function<void(const QString& problem)> done) {
         if (--outcome->left == 0) done(outcome->problems.join(QLatin1Char('\n')));
     };
     for (const auto& each : console_.openLabs().all()) {
-        if (!each->isKept() || !each->isHostedHere() || !selected_.contains(each->place())) continue;
+        if (!each->isSaved() || !each->isHostedHere() || !selected_.contains(each->place())) continue;
         ++outcome->left;
         each->close([this, lab = each.get(), one] {
             run({QStringLiteral("up"), QStringLiteral("--detach")}, *lab,
@@ -71,7 +71,7 @@ void BackgroundLabs::host(std::function<void(const QString& problem)> done) {
     one({});
 }
 
-void BackgroundLabs::takeBack(OpenLab& lab) {
+void BackgroundLabs::hostHere(OpenLab& lab) {
     lab.close([this, lab = QPointer<OpenLab>(&lab)] {
         run({QStringLiteral("down")}, *lab, [this, lab](const QString& problem) {
             if (lab) lab->open();
@@ -116,7 +116,7 @@ void BackgroundLabs::remember() {
     QString front;
     for (Browser* browser : console_.window().connections().browsers()) {
         const OpenLab* shownLab = console_.openLabs().ownerOf(browser->session());
-        if (shownLab == nullptr || !shownLab->isKept()) continue;
+        if (shownLab == nullptr || !shownLab->isSaved()) continue;
         places += shownLab->place();
         paths += fromUtf8(browser->tree().openPath());
         if (browser->session() == console_.session()) front = places.back();

@@ -24,13 +24,14 @@ class BackgroundLabs : public QObject {
     explicit BackgroundLabs(Console& console);
 
     // Asks the user whether to stop the running labs. Calls `then` unless the user cancels.
-    void ask(const std::vector<OpenLab*>& running, QWidget* window, std::function<void(bool runOn)> then);
+    void ask(const std::vector<OpenLab*>& running, QWidget* window,
+             std::function<void(bool keepRunning)> then);
     // Moves the labs that the user selected in ask() to background processes.
     // `done` receives an error message, or an empty string. A lab that could not be moved remains closed.
     void host(std::function<void(const QString& problem)> done);
 
     // Stops the process that hosts the lab, and opens the lab in this process.
-    void takeBack(OpenLab& lab);
+    void hostHere(OpenLab& lab);
 
     // Saves, for the next start, which labs keep running after this window closes, and their tabs.
     void remember();

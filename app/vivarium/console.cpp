@@ -31,7 +31,7 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
     connect(&openLabs_, &OpenLabs::changed, this, &Console::showFront);
     connect(&openLabs_, &OpenLabs::changed, this, [this] { labs_.refresh(); });
     if (monitored()) connect(monitored(), &MonitoredEnsembles::replaced, this, &Console::showFront);
-    language_.speak(settings_.value(Choice::Language).toString());
+    language_.switchTo(settings_.value(Choice::Language).toString());
     makeWindow();
 }
 
@@ -42,11 +42,11 @@ Console::~Console() {
 void Console::makeWindow() {
     window_ = std::make_unique<ConsoleWindow>(*this, classroom_, viewChoices_);
     window_->connector().setPorts(ports_);
-    sessions_.join(*window_);
-    openLabs_.join(*window_);
+    sessions_.attachTo(*window_);
+    openLabs_.attachTo(*window_);
     labs_.join(*window_);
-    previousTabs_.join(*window_);
-    shutdown_.join(*window_);
+    previousTabs_.attachTo(*window_);
+    shutdown_.attachTo(*window_);
     connect(&window_->connections(), &ConnectionTabs::currentChanged, this, &Console::showFront);
     connect(window_.get(), &MainWindow::themeAsked, this,
             [this](const QString& name) { settings_.set(Choice::Theme, name); });
@@ -66,7 +66,7 @@ void Console::recreateWindow() {
         choosing = true;
     }
     const QString former = language_.name();
-    language_.speak(settings_.value(Choice::Language).toString());
+    language_.switchTo(settings_.value(Choice::Language).toString());
     if (language_.name() == former) return;
 
     window_->saveLayout();

@@ -2,23 +2,23 @@
 
 #include "vivarium/console.h"
 
+#include "ui/browser/views/browser.h"
 #include "ui/browser/views/changes_panel.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/lesson_menu.h"
-#include "ui/classroom/views/record_menu.h"
+#include "ui/classroom/views/recording_menu.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/common/views/quiet_message.h"
-#include "ui/browser/views/connection_tabs.h"
-#include "ui/labs/views/fault_bar.h"
+#include "ui/common/views/success_message.h"
 #include "ui/faults/views/fault_menu.h"
-#include "ui/operate/views/directory_pages.h"
 #include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/fault_bar.h"
 #include "ui/labs/views/log_panel.h"
-#include "ui/chart/views/zxid_chart.h"
 #include "ui/operate/models/monitored_ensembles.h"
+#include "ui/operate/views/directory_pages.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/shell/views/shell_panel.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/settings_dialog.h"
@@ -134,7 +134,7 @@ void ConsoleWindow::addFaults() {
     addBar(bar);
     connect(this, &ConsoleWindow::frontChanged, bar, &FaultBar::setLabs);
     connect(bar, &FaultBar::succeeded, this, [this](const QString& message) {
-        if (!message.isEmpty()) done().tell(message);
+        if (!message.isEmpty()) done().showMessage(message);
     });
     connect(bar, &FaultBar::failed, this,
             [this, bar](const QString& message) { say(message)->until(bar, &FaultBar::succeeded); });
@@ -155,12 +155,13 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
         "lab.replayElection", tr("Replay the last election"), nullptr, {},
         [this] { replayElection(ensemblePanel().lab(), std::nullopt); },
         [this] { return ensemblePanel().lab() != nullptr; });
-    connect(classroom_, &ClassroomPage::said, this, [this, &model](const QString& sentence) {
+    connect(classroom_, &ClassroomPage::noticeRequested, this, [this, &model](const QString& sentence) {
         say(sentence)->until(&model, &ClassroomModel::currentChanged);
     });
-    connect(&classroom_->records(), &RecordMenu::opened, this, [this] { showWorkspace(classroom_); });
+    connect(&classroom_->recordingMenu(), &RecordingMenu::opened, this,
+            [this] { showWorkspace(classroom_); });
     connect(&browse_->welcome(), &Welcome::classroomAsked, this, [this, &model] {
-        classroom_->records().letGo([&model] { model.teachFirst(); });
+        classroom_->recordingMenu().confirmDiscard([&model] { model.teachFirst(); });
         showWorkspace(classroom_);
     });
     auto* lessons = classroom_->findChild<LessonMenu*>();
@@ -168,8 +169,8 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
     connect(this, &MainWindow::searchOpening, lessons, [this, lessons](std::vector<Command>& entries) {
         lessons->addSearchEntries(entries, [this] { showWorkspace(classroom_); });
     });
-    connect(&browse_->welcome(), &Welcome::openRecordingAsked, &classroom_->records(),
-            &RecordMenu::askToOpen);
+    connect(&browse_->welcome(), &Welcome::openRecordingAsked, &classroom_->recordingMenu(),
+            &RecordingMenu::askToOpen);
 }
 
 // The commands on labs, servers and faults belong to the sidebar's panel. While the classroom covers it, they
@@ -186,14 +187,14 @@ void ConsoleWindow::replayElection(const OpenLab* lab, std::optional<zk::Instant
 }
 
 void ConsoleWindow::playRecording(const QString& file, const QString& screenshot) {
-    RecordMenu& records = classroom_->records();
+    RecordingMenu& records = classroom_->recordingMenu();
     if (!screenshot.isEmpty()) {
-        connect(&records, &RecordMenu::opened, this, [this, &records, screenshot] {
-            classroom_->staged()->playback().seek(classroom_->staged()->recording().end());
+        connect(&records, &RecordingMenu::opened, this, [this, &records, screenshot] {
+            classroom_->ensemble()->playback().seek(classroom_->ensemble()->recording().end());
             records.exportTo(screenshot);
         });
-        connect(&records, &RecordMenu::written, this, [this] { Q_EMIT screenshotTaken(true); });
-        connect(&records, &RecordMenu::failed, this,
+        connect(&records, &RecordingMenu::written, this, [this] { Q_EMIT screenshotTaken(true); });
+        connect(&records, &RecordingMenu::failed, this,
                 [this](const QString& problem) { Q_EMIT screenshotTaken(false, problem); });
     }
     records.open(file);
@@ -202,7 +203,8 @@ void ConsoleWindow::playRecording(const QString& file, const QString& screenshot
 void ConsoleWindow::takeScreenshot(const QString& file) {
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, [this, timer, file, ticksLeft = 25]() mutable {
-        const bool serving = console_.openLabs().shown().standing().state() == Standing::State::Serving;
+        const bool serving =
+            console_.openLabs().shown().quorumStatus().state() == QuorumStatus::State::Serving;
         const QModelIndex root = tree().model().index(0, 0);
         if ((console_.choices().startLab && !serving) || tree().model().rowCount(root) == 0) return;
         if (!tree().view().currentIndex().isValid()) tree().view().setCurrentIndex(root);
@@ -214,7 +216,7 @@ void ConsoleWindow::takeScreenshot(const QString& file) {
 }
 
 void ConsoleWindow::confirmQuit(const std::function<void()>& then) {
-    classroom_->records().letGo(then);
+    classroom_->recordingMenu().confirmDiscard(then);
 }
 
 void ConsoleWindow::showSettings() {

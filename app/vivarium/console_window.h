@@ -45,7 +45,7 @@ class ConsoleWindow : public MainWindow {
     ConnectionTabs& connections() { return browse_->connections(); }
     Connector& connector() { return browse_->connector(); }
     EnsemblePanel& ensemblePanel() { return browse_->ensemblePanel(); }
-    QuietMessage& done() { return browse_->done(); }
+    SuccessMessage& done() { return browse_->done(); }
     void askToConnect() { browse_->askToConnect(); }
     void askToConnectTo(const Connection& connection) { connector().ask(connection); }
     void undoChange() { browse_->undoChange(); }

@@ -7,7 +7,7 @@
 #include "ui/bridge/english_plurals.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/views/course_export.h"
-#include "ui/classroom/views/film.h"
+#include "ui/classroom/views/gif_export.h"
 #include "ui/classroom/views/web_player.h"
 
 #include <QCommandLineParser>
@@ -163,7 +163,7 @@ int runExport(const QCommandLineParser& parser) {
     const QString file = parser.value(kOutputOption);
     if (isGif) {
         const Theme* const theme = themeNamed(parser.value(kThemeOption));
-        Film film(std::move(walk), theme != nullptr ? *theme : lightTheme(), file);
+        GifExport film(std::move(walk), theme != nullptr ? *theme : lightTheme(), file);
         return completeExport(film, file);
     }
     WebPlayer page(std::move(walk), file);

@@ -69,8 +69,8 @@ void LabDesk::listInSidebar() {
 }
 
 void LabDesk::join(ConsoleWindow& window) {
-    connect(&window.ensemblePanel().menu(), &LabMenu::newLabAsked, this, &LabDesk::showNew);
-    connect(&window.ensemblePanel().menu(), &LabMenu::labsAsked, this, &LabDesk::showLabs);
+    connect(&window.ensemblePanel().menu(), &LabMenu::newLabRequested, this, &LabDesk::showNew);
+    connect(&window.ensemblePanel().menu(), &LabMenu::labsRequested, this, &LabDesk::showLabs);
     connect(&window.ensemblePanel().list(), &LabList::openRequested, this, &LabDesk::open);
     connect(&window, &MainWindow::searchOpening, this, [this](std::vector<Command>& all) {
         for (int row = 0; row < labs_.rowCount(); ++row)
@@ -79,15 +79,15 @@ void LabDesk::join(ConsoleWindow& window) {
                                portsText(lab.clientPorts),
                                [this, name = lab.name] { open(OpenLab::existingAt(name)); }});
     });
-    connect(&window.ensemblePanel().menu(), &LabMenu::wipeAsked, this, &LabDesk::wipe);
+    connect(&window.ensemblePanel().menu(), &LabMenu::wipeRequested, this, &LabDesk::wipe);
     connect(&window.ensemblePanel(), &EnsemblePanel::portsWanted, this, &LabDesk::proposePorts);
-    connect(&window.ensemblePanel().menu(), &LabMenu::closeAsked, this, [this] { close(); });
-    connect(&window.ensemblePanel().menu(), &LabMenu::samplesAsked, this, [this] {
+    connect(&window.ensemblePanel().menu(), &LabMenu::closeRequested, this, [this] { close(); });
+    connect(&window.ensemblePanel().menu(), &LabMenu::samplesRequested, this, [this] {
         if (console_.lab() != nullptr) fill(*console_.session());
     });
-    connect(&window.ensemblePanel().menu(), &LabMenu::takeBackAsked, this, [this, &window] {
+    connect(&window.ensemblePanel().menu(), &LabMenu::hostHereRequested, this, [this, &window] {
         window.notices().dismiss(window.session()); // The notice reports that another process runs the lab.
-        if (console_.lab() != nullptr) console_.background().takeBack(*console_.lab());
+        if (console_.lab() != nullptr) console_.background().hostHere(*console_.lab());
     });
     if (window.operate() != nullptr)
         connect(window.operate(), &OperateWorkspace::labFromTreeRequested, this, &LabDesk::showNewFrom);
@@ -254,7 +254,7 @@ void LabDesk::leave(OpenLab& lab, const QString& button, std::function<void()> t
         QStringList reasons;
         if (stops && !others.empty())
             reasons += tr("%Ln other clients will be disconnected.", nullptr, int(others.size()));
-        if (!lab->isKept()) reasons += tr("The lab's data will be lost.");
+        if (!lab->isSaved()) reasons += tr("The lab's data will be lost.");
         if (const int unsaved = console_.window().connections().unsaved(lab->session()); unsaved > 0)
             reasons += tr("Unsaved edits and pending changes that will be lost: %1.").arg(unsaved);
         if (reasons.isEmpty()) return then();

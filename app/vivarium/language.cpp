@@ -37,7 +37,7 @@ const QString kEnglish = QStringLiteral("en"), kChinese = QStringLiteral("zh_CN"
 };
 } // namespace
 
-QString Language::firstOf(const QStringList& read) {
+QString Language::firstSupported(const QStringList& read) {
     for (const QString& each : read) {
         const QLocale one(each);
         if (one.language() == QLocale::Chinese && one.script() == QLocale::SimplifiedHanScript)
@@ -47,12 +47,12 @@ QString Language::firstOf(const QStringList& read) {
     return kEnglish;
 }
 
-void Language::speak(const QString& chosen) {
+void Language::switchTo(const QString& chosen) {
     installEnglishPlurals();
     const bool asSystem = chosen == QLatin1String("system");
-    name_ = asSystem ? firstOf(QLocale::system().uiLanguages()) : chosen;
+    name_ = asSystem ? firstSupported(QLocale::system().uiLanguages()) : chosen;
     const QLocale locale(name_);
-    QLocale::setDefault(asSystem || found_.language() == locale.language() ? found_ : locale);
+    QLocale::setDefault(asSystem || initialLocale_.language() == locale.language() ? initialLocale_ : locale);
     QCoreApplication::removeTranslator(&own_);
     QCoreApplication::removeTranslator(&qt_);
     if (name_ == kEnglish) return;
@@ -66,7 +66,7 @@ void Language::speak(const QString& chosen) {
 }
 
 Language::~Language() {
-    QLocale::setDefault(found_);
+    QLocale::setDefault(initialLocale_);
 }
 
 } // namespace viv

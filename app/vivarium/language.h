@@ -17,15 +17,15 @@ class Language {
 
     // Switches to `chosen`, which is "system" or a language name: "en", "zh_CN". Texts that are already on
     // the screen do not change.
-    void speak(const QString& chosen);
+    void switchTo(const QString& chosen);
     // Returns the name of the current language.
     const QString& name() const { return name_; }
     // Returns the first supported language in a list of system language tags, such as "zh-Hans-CN". Returns
     // English if none is supported.
-    static QString firstOf(const QStringList& read);
+    static QString firstSupported(const QStringList& read);
 
   private:
-    const QLocale found_; // The default locale at construction. The destructor restores it.
+    const QLocale initialLocale_; // The default locale at construction. The destructor restores it.
     QString name_;
     QTranslator own_, qt_;
 };

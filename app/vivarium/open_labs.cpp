@@ -25,7 +25,7 @@ OpenLabs::OpenLabs(Console& console, zk::ensemble::Stage& stage)
     });
 }
 
-void OpenLabs::join(ConsoleWindow& window) {
+void OpenLabs::attachTo(ConsoleWindow& window) {
     window_ = &window;
     window.browse().welcome().showLastLab(lastLab());
     connect(&window.browse(), &BrowseWorkspace::startLabRequested, this, &OpenLabs::start);
@@ -62,14 +62,14 @@ void OpenLabs::start() {
 OpenLab* OpenLabs::find(const LabOptions& lab) const {
     if (lab.data != LabOptions::Data::Kept) return nullptr;
     const auto at = std::ranges::find_if(
-        open_, [&](const auto& each) { return each->isKept() && each->place() == OpenLab::placeOf(lab); });
+        open_, [&](const auto& each) { return each->isSaved() && each->place() == OpenLab::placeOf(lab); });
     return at == open_.end() ? nullptr : at->get();
 }
 
 OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
     if (console_.isClosing()) return nullptr;
     if (OpenLab* const there = find(lab)) {
-        if (there->isKept() && there->asked().directory.empty()) remember(there->name());
+        if (there->isSaved() && there->options().directory.empty()) remember(there->name());
         window_->perform(Workspace::Request::ShowConnection);
         browse(*there);
         if (there->isUnhosted() && when == OpenLab::When::Always) there->open();
@@ -79,7 +79,7 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
     OpenLab* const made = open_.back().get();
     connect(made, &OpenLab::opened, this, [this, made] { onOpened(*made); });
     connect(made, &OpenLab::refused, this, [this, made](const QString& why) { onRefused(*made, why); });
-    connect(made, &OpenLab::said, this, [this, made](const QString& sentence) {
+    connect(made, &OpenLab::operationFailed, this, [this, made](const QString& sentence) {
         const auto isWell = [made] {
             return std::ranges::all_of(made->servers().servers(),
                                        [](const ServerView& each) { return each.problem.empty(); });
@@ -95,7 +95,7 @@ OpenLab* OpenLabs::open(const LabOptions& lab, OpenLab::When when) {
 }
 
 void OpenLabs::onRefused(OpenLab& lab, const QString& why) {
-    const LabOptions asked = lab.asked();
+    const LabOptions asked = lab.options();
     forget(lab);
     if (why.isEmpty()) return;
     if (asked.mustExist && asked.name == lastLab().toStdString())
@@ -122,7 +122,7 @@ QString OpenLabs::labProblem(const LabOptions& lab, const QString& why) const {
 void OpenLabs::onOpened(OpenLab& lab) {
     if (console_.isClosing()) return;
     if (lab.wasReplaced()) return Q_EMIT changed(); // This must not take the user away from their tab.
-    if (lab.isKept() && lab.asked().directory.empty()) remember(lab.name());
+    if (lab.isSaved() && lab.options().directory.empty()) remember(lab.name());
     browse(lab);
     reportDifferences(lab);
     Q_EMIT opened(&lab);
@@ -205,7 +205,7 @@ void OpenLabs::browse(OpenLab& lab) {
     options.sessionTimeout = std::chrono::seconds(connection.timeoutSeconds);
     connection.name = lab.name();
     // Version 0.1.0 stored the bookmarks of such a lab under the translated title of its tab.
-    if (lab.isKept() && (lab.asked().name.empty() || lab.asked().name == "lab"))
+    if (lab.isSaved() && (lab.options().name.empty() || lab.options().name == "lab"))
         for (const QString& former : {QStringLiteral("Local lab"), tr("Local lab")})
             if (console_.saved().rowOf(former) < 0) window_->browse().rename(former, lab.name(), {});
     lab.setSession(

@@ -14,7 +14,7 @@ class OpenLabs : public QObject {
 
     OpenLabs(Console& console, zk::ensemble::Stage& stage);
     // Shows the labs in this window from now on.
-    void join(ConsoleWindow& window);
+    void attachTo(ConsoleWindow& window);
 
     // Opens the lab that the command line names, or else the one that was opened last.
     void start();

@@ -1,19 +1,19 @@
 #include "vivarium/open_sessions.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/common/models/shared_file.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "vivarium/console.h"
 #include "vivarium/production_check.h"
 
 namespace viv {
 
 static const QString kRecentKey = QStringLiteral("recent");
-static constexpr int kRecentAtMost = 10;
+static constexpr int kMaxRecent = 10;
 
-void OpenSessions::join(ConsoleWindow& window) {
+void OpenSessions::attachTo(ConsoleWindow& window) {
     window_ = &window;
     window.browse().setRecent(console_.settings().file().value(kRecentKey).toStringList());
     connect(&window.connector(), &Connector::ready, this, &OpenSessions::onEntered);
@@ -32,7 +32,7 @@ void OpenSessions::onEntered(const zk::client::Options& options, const Connectio
         recent = console_.settings().file().value(kRecentKey).toStringList();
         recent.removeAll(connection.hosts);
         recent.prepend(connection.hosts);
-        console_.settings().file().setValue(kRecentKey, QStringList(recent.mid(0, kRecentAtMost)));
+        console_.settings().file().setValue(kRecentKey, QStringList(recent.mid(0, kMaxRecent)));
     });
     window_->browse().setRecent(recent);
     Connection named = connection;

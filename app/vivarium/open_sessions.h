@@ -12,7 +12,7 @@ class OpenSessions : public QObject {
   public:
     OpenSessions(Console& console, zk::ensemble::Dialer& dialer) : console_(console), dialer_(dialer) {}
     // Shows new sessions in this window from now on.
-    void join(ConsoleWindow& window);
+    void attachTo(ConsoleWindow& window);
 
     // Returns an unsaved connection with the default settings.
     Connection newConnection(const QString& hosts) const;

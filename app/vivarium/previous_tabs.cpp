@@ -1,9 +1,9 @@
 #include "vivarium/previous_tabs.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/command.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/command.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/window/views/welcome.h"
 #include "vivarium/console.h"
@@ -39,11 +39,11 @@ PreviousTabs::PreviousTabs(Console& console) : console_(console) {
                 onOpened(session, &Tab::hosts, connection.hosts);
             });
     connect(&console.openLabs(), &OpenLabs::opened, this, [this](OpenLab* lab) {
-        if (lab->isKept()) onOpened(lab->session(), &Tab::lab, lab->place());
+        if (lab->isSaved()) onOpened(lab->session(), &Tab::lab, lab->place());
     });
 }
 
-void PreviousTabs::join(ConsoleWindow& window) {
+void PreviousTabs::attachTo(ConsoleWindow& window) {
     CommandSet{window, MenuSection::FileOpen}.add(
         "window.reopenTabs", tr("Reopen previous tabs"), nullptr, {}, [this] { reopen(); },
         [this] { return isOffered_; });
@@ -68,7 +68,7 @@ void PreviousTabs::remember() {
     int count = 0;
     for (Browser* browser : console_.window().connections().browsers()) {
         const OpenLab* const lab = console_.openLabs().ownerOf(browser->session());
-        if (lab != nullptr && !lab->isKept()) continue;
+        if (lab != nullptr && !lab->isSaved()) continue;
         file.setArrayIndex(count++);
         put("name", browser->connection().name);
         put("path", fromUtf8(browser->tree().openPath()));

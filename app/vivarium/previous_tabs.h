@@ -14,7 +14,7 @@ class PreviousTabs : public QObject {
   public:
     explicit PreviousTabs(Console& console);
     // Adds the offer to the window's welcome page and File menu.
-    void join(ConsoleWindow& window);
+    void attachTo(ConsoleWindow& window);
     // Replaces the stored tabs with the open ones, except those of temporary labs.
     void remember();
 

@@ -19,7 +19,7 @@ static QString historyLossWarning(const QString& connections, int changes) {
         .arg(connections);
 }
 
-void Shutdown::join(ConsoleWindow& window) {
+void Shutdown::attachTo(ConsoleWindow& window) {
     window_ = &window;
     connect(&window.browse(), &BrowseWorkspace::closeSessionRequested, this, &Shutdown::closeTab);
     connect(&window, &MainWindow::closeAsked, this, &Shutdown::quitUnlessEditsAreLost);
@@ -61,7 +61,7 @@ void Shutdown::quitUnlessHistoryIsLost() {
         const OpenLab* const owner = console_.openLabs().ownerOf(each.get());
         const int own = Journal::of(*each).onlyCopies();
         // A temporary lab loses all of its data anyway, and has its own warning.
-        if (own == 0 || (owner != nullptr && !owner->isKept())) continue;
+        if (own == 0 || (owner != nullptr && !owner->isSaved())) continue;
         names += each->name();
         copies += own;
     }
@@ -75,11 +75,11 @@ void Shutdown::askToClose() {
     std::vector<OpenLab*> running;
     for (const auto& lab : console_.openLabs().all())
         if (lab->ensemble() != nullptr && !lab->ensemble()->attached() &&
-            lab->standing().state() != Standing::State::Stopped)
+            lab->quorumStatus().state() != QuorumStatus::State::Stopped)
             running.push_back(lab.get());
     if (running.empty()) return closeWithoutDrafts();
-    console_.background().ask(running, window_, [this](bool runsOn) {
-        if (runsOn)
+    console_.background().ask(running, window_, [this](bool keepsRunning) {
+        if (keepsRunning)
             leaveRunning();
         else
             closeWithoutDrafts();

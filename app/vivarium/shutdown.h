@@ -12,7 +12,7 @@ class Shutdown : public QObject {
   public:
     explicit Shutdown(Console& console) : console_(console) {}
     // Handles this window's requests to close from now on.
-    void join(ConsoleWindow& window);
+    void attachTo(ConsoleWindow& window);
 
     // Asks whether to stop the running labs, and then calls close().
     void askToClose();

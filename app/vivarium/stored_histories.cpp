@@ -64,9 +64,9 @@ void StoredHistories::store(Session& session, const Connection& connection) {
 
 void StoredHistories::store(OpenLab& lab) {
     if (lab.session() == nullptr) return;
-    const std::string key = lab.isKept() ? std::string(kLabKeyPrefix) + lab.place().toStdString() : "";
+    const std::string key = lab.isSaved() ? std::string(kLabKeyPrefix) + lab.place().toStdString() : "";
     if (monitored_) monitored_->put(*lab.session(), lab.dialer(), key);
-    if (lab.isKept()) storeChanges(*lab.session(), history_, key);
+    if (lab.isSaved()) storeChanges(*lab.session(), history_, key);
 }
 
 void StoredHistories::findClients(const std::vector<zk::SessionId>& ids,

@@ -39,6 +39,16 @@
     </message>
 </context>
 <context>
+    <name>HistoryPlotLayout</name>
+    <message numerus="yes">
+        <source>%Ln servers</source>
+        <translation>
+            <numerusform>%Ln server</numerusform>
+            <numerusform>%Ln servers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Java</name>
     <message numerus="yes">
         <source>%Ln bytes of custom data</source>
@@ -56,17 +66,7 @@
     </message>
 </context>
 <context>
-    <name>Script</name>
-    <message numerus="yes">
-        <source>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</source>
-        <translation>
-            <numerusform>(%Ln znode is omitted from this script: it is ephemeral, too large, or cannot be written as a command)</numerusform>
-            <numerusform>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>Standing</name>
+    <name>QuorumStatus</name>
     <message numerus="yes">
         <source>%1 of %n voters</source>
         <translation>
@@ -79,6 +79,16 @@
         <translation>
             <numerusform>%1 of %n observer</numerusform>
             <numerusform>%1 of %n observers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Script</name>
+    <message numerus="yes">
+        <source>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</source>
+        <translation>
+            <numerusform>(%Ln znode is omitted from this script: it is ephemeral, too large, or cannot be written as a command)</numerusform>
+            <numerusform>(%Ln znodes are omitted from this script: they are ephemeral, too large, or cannot be written as a command)</numerusform>
         </translation>
     </message>
 </context>
@@ -119,37 +129,6 @@
         <translation>
             <numerusform>%Ln change not listed</numerusform>
             <numerusform>%Ln changes not listed</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::BranchReader</name>
-    <message numerus="yes">
-        <source>%Ln ephemeral znodes are skipped, because they belong to their sessions.</source>
-        <translation>
-            <numerusform>%Ln ephemeral znode is skipped, because it belongs to its session.</numerusform>
-            <numerusform>%Ln ephemeral znodes are skipped, because they belong to their sessions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln znodes are skipped, because they could not be read. %1</source>
-        <translation>
-            <numerusform>%Ln znode is skipped, because it could not be read. %1</numerusform>
-            <numerusform>%Ln znodes are skipped, because they could not be read. %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Listing %1: %Ln znodes so far.</source>
-        <translation>
-            <numerusform>Listing %1: %Ln znode so far.</numerusform>
-            <numerusform>Listing %1: %Ln znodes so far.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Reading %1: %2 of %Ln znodes.</source>
-        <translation>
-            <numerusform>Reading %1: %2 of %Ln znode.</numerusform>
-            <numerusform>Reading %1: %2 of %Ln znodes.</numerusform>
         </translation>
     </message>
 </context>
@@ -378,26 +357,6 @@
         <translation>
             <numerusform>%Ln part of the logs cannot be read.</numerusform>
             <numerusform>%Ln parts of the logs cannot be read.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::HistoryPlot</name>
-    <message numerus="yes">
-        <source>%Ln servers</source>
-        <translation>
-            <numerusform>%Ln server</numerusform>
-            <numerusform>%Ln servers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>HistoryPlotLayout</name>
-    <message numerus="yes">
-        <source>%Ln servers</source>
-        <translation>
-            <numerusform>%Ln server</numerusform>
-            <numerusform>%Ln servers</numerusform>
         </translation>
     </message>
 </context>
@@ -891,6 +850,37 @@
         <translation>
             <numerusform>%Ln unsaved edit</numerusform>
             <numerusform>%Ln unsaved edits</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::SubtreeReader</name>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes are skipped, because they belong to their sessions.</source>
+        <translation>
+            <numerusform>%Ln ephemeral znode is skipped, because it belongs to its session.</numerusform>
+            <numerusform>%Ln ephemeral znodes are skipped, because they belong to their sessions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, because they could not be read. %1</source>
+        <translation>
+            <numerusform>%Ln znode is skipped, because it could not be read. %1</numerusform>
+            <numerusform>%Ln znodes are skipped, because they could not be read. %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Listing %1: %Ln znodes so far.</source>
+        <translation>
+            <numerusform>Listing %1: %Ln znode so far.</numerusform>
+            <numerusform>Listing %1: %Ln znodes so far.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading %1: %2 of %Ln znodes.</source>
+        <translation>
+            <numerusform>Reading %1: %2 of %Ln znode.</numerusform>
+            <numerusform>Reading %1: %2 of %Ln znodes.</numerusform>
         </translation>
     </message>
 </context>

@@ -2,6 +2,169 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>ClassroomTooltips</name>
+    <message>
+        <source>This server has no leader and is sending its vote to the other servers. It does not serve clients until a majority agrees on a leader.</source>
+        <translation>这台服务器还没有 Leader，正在向其他服务器发送选票。在过半服务器选出同一个 Leader 之前，它不对外提供服务。</translation>
+    </message>
+    <message>
+        <source>This follower logs and acknowledges the writes that the leader proposes. It serves reads itself and forwards writes to the leader.</source>
+        <translation>这个 Follower 把 Leader 提议的写入记入日志并确认。读请求由它自己处理，写请求则转发给 Leader。</translation>
+    </message>
+    <message>
+        <source>The leader assigns a zxid to each write and commits the write once a majority has it on disk. It remains the leader as long as a majority follows it.</source>
+        <translation>Leader 为每次写入分配 zxid，过半服务器落盘后便提交。只要还有过半服务器跟随，它就一直是 Leader。</translation>
+    </message>
+    <message>
+        <source>This observer receives committed writes and serves reads. Observers do not vote in elections or on writes, so adding them does not slow down the ensemble.</source>
+        <translation>这个观察者接收已提交的写入，并处理读请求。观察者既不参加选举，也不对写入表决，所以增加观察者不会拖慢集群。</translation>
+    </message>
+    <message>
+        <source>This server shut down cleanly, and every write that it accepted is on its disk. It cannot vote until it restarts.</source>
+        <translation>这台服务器已正常关闭，它接受过的写入都在磁盘上。重启之前，它不能投票。</translation>
+    </message>
+    <message>
+        <source>This server was killed, and any data that had not reached its disk is lost. It cannot vote until it restarts.</source>
+        <translation>这台服务器被强行终止，尚未落盘的数据已丢失。重启之前，它不能投票。</translation>
+    </message>
+    <message>
+        <source>This server is standalone and not part of an ensemble. It commits a write as soon as the write is on its disk.</source>
+        <translation>这台服务器以单机模式运行，不属于任何集群。写入一落盘就提交。</translation>
+    </message>
+    <message>
+        <source>This server&apos;s process is frozen, as in a long garbage collection pause. The other servers notice only after a timeout.</source>
+        <translation>这台服务器的进程已冻结，如同长时间的垃圾回收停顿。其他服务器要到超时后才会发现。</translation>
+    </message>
+    <message>
+        <source>Election: the servers vote for the candidate with the most recent data. The election ends when a majority votes for the same server.</source>
+        <translation>选举：各服务器投票给数据最新的候选者。过半服务器投给同一台时，选举结束。</translation>
+    </message>
+    <message>
+        <source>Discovery: the new leader collects the epochs of a majority of the servers and proposes a larger epoch. Servers that accept it reject proposals from earlier leaders.</source>
+        <translation>发现：新 Leader 收集过半服务器的纪元，再提出一个更大的纪元。接受新纪元的服务器会拒绝旧 Leader 的提议。</translation>
+    </message>
+    <message>
+        <source>Synchronisation: each follower receives the transactions that it is missing and discards any that the leader does not have. Afterwards, all followers have the same history as the leader.</source>
+        <translation>同步：每个 Follower 补齐缺少的事务，并丢弃 Leader 没有的事务。之后所有 Follower 的历史都与 Leader 一致。</translation>
+    </message>
+    <message>
+        <source>Broadcast: the ensemble serves clients. The leader proposes each write and commits it once a majority has acknowledged it.</source>
+        <translation>广播：集群对外提供服务。每次写入先由 Leader 提议，过半服务器确认后提交。</translation>
+    </message>
+    <message>
+        <source>A vote names the sender&apos;s candidate for leader, with that candidate&apos;s epoch and zxid. The receiver adopts the vote if it is better than its own, and otherwise replies with its own vote.</source>
+        <translation>选票包含发送方推举的 Leader 候选者，以及该候选者的纪元和 zxid。如果这张选票优于接收方自己的选票，接收方就改投该选票推举的服务器；否则回复自己的选票。</translation>
+    </message>
+    <message>
+        <source>This message is part of agreeing on a new epoch. The epoch starts once a majority has accepted it.</source>
+        <translation>这条消息用于协商新纪元。过半服务器接受之后，新纪元开始。</translation>
+    </message>
+    <message>
+        <source>This message is part of synchronising a follower with the leader. Once the follower is synchronised, it serves clients.</source>
+        <translation>这条消息用于让 Follower 与 Leader 同步。同步完成后，Follower 即可对外提供服务。</translation>
+    </message>
+    <message>
+        <source>This message is part of a write. The leader proposes the write, a majority acknowledges it, and the leader commits it.</source>
+        <translation>这条消息是一次写入的一部分：Leader 提议，过半服务器确认，然后 Leader 提交。</translation>
+    </message>
+    <message>
+        <source>Final wait: a majority agrees with this server&apos;s vote. The server waits up to 200 ms for a better vote and then ends the election.</source>
+        <translation>最后的等待：过半服务器的选票已与这台服务器一致。它最多再等 200 ms，若没有更好的选票就结束选举。</translation>
+    </message>
+    <message>
+        <source>This message was lost because the link is cut or the receiver is down. Votes are resent. A server that is waiting for any other message eventually times out.</source>
+        <translation>由于连接已切断或接收方没有运行，这条消息丢失了。选票会重发；等待其他消息的服务器最终会超时。</translation>
+    </message>
+    <message>
+        <source>This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.</source>
+        <translation>这是播放速度。1:100 表示集群中的 10 ms 在屏幕上播放 1 秒。</translation>
+    </message>
+    <message>
+        <source>This column shows each server and its state. Every server has one vote, except observers.</source>
+        <translation>这一列是各服务器及其状态。除观察者外，每台服务器一票。</translation>
+    </message>
+    <message>
+        <source>This is the election round (logical clock) in which the server cast its vote. Votes from an earlier round are ignored.</source>
+        <translation>这是该服务器投票时的选举轮次（逻辑时钟）。之前轮次的选票会被忽略。</translation>
+    </message>
+    <message>
+        <source>The bar shows the votes for the top candidate. When the votes reach the mark, the candidate has a quorum and can become the leader.</source>
+        <translation>横条表示领先候选者的得票。得票到达刻度线即达到法定人数，该候选者便可成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Each line shows one server over time, coloured by its state. The line is dotted while the server is down.</source>
+        <translation>每条线表示一台服务器随时间的变化，颜色表示状态。虚线表示服务器没有运行。</translation>
+    </message>
+    <message>
+        <source>Nothing happened during this period, so the timeline compresses it.</source>
+        <translation>这段时间没有任何事件，所以在时间线上被压缩显示。</translation>
+    </message>
+    <message>
+        <source>At this point, a leader starts serving in a new epoch. Every later zxid begins with the new epoch number.</source>
+        <translation>Leader 从此刻起以新纪元提供服务。此后每个 zxid 的高位都是新纪元的编号。</translation>
+    </message>
+    <message>
+        <source>At this point, a link was cut or restored. The dashed mark touches the server at the receiving end of the link.</source>
+        <translation>一条连接在这里被切断或恢复。虚线标记靠近连接的接收方。</translation>
+    </message>
+    <message>
+        <source>This server has lost contact with its leader or, if it is the leader, with the majority. When the countdown ring runs out (syncLimit), the server starts a new election.</source>
+        <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是与多数派失去了联系。倒计时圆环走完时（syncLimit），该服务器会发起新的选举。</translation>
+    </message>
+    <message>
+        <source>The console can only poll the status of servers drawn with a dashed outline, and numbers them by their order in the connection string. A server that does not respond may be down or unreachable.</source>
+        <translation>对于用虚线绘制的服务器，控制台只能轮询其状态，并按连接字符串中的顺序为其编号。没有响应的服务器可能已停止，也可能只是无法访问。</translation>
+    </message>
+    <message>
+        <source>This is the playback position. Click anywhere on the timeline to jump to that point.</source>
+        <translation>这是当前的播放位置。单击时间线的任意位置即可跳转。</translation>
+    </message>
+    <message>
+        <source>When the thin ring runs out, the server resends its vote. The interval starts at 200 ms and doubles each time.</source>
+        <translation>细圆环走完时，服务器会重发选票。间隔从 200 ms 开始，每次加倍。</translation>
+    </message>
+    <message>
+        <source>Unless the disconnected client reconnects before the small ring runs out, its session expires and its ephemeral znodes are deleted.</source>
+        <translation>断开的客户端若没能在小圆环走完前重连，会话就会过期，其临时节点也会被删除。</translation>
+    </message>
+    <message>
+        <source>This is the network link between two servers.</source>
+        <translation>这是两台服务器之间的网络连接。</translation>
+    </message>
+    <message>
+        <source>This link is cut, so its messages are lost. If it has an arrowhead, messages in that direction still arrive.</source>
+        <translation>这条连接已切断，经过它的消息会丢失。如果带有箭头，则箭头方向的消息仍能送达。</translation>
+    </message>
+    <message>
+        <source>A quorum is a majority of the voting servers. Any two quorums share a server, so an epoch never has two leaders.</source>
+        <translation>法定人数是指过半的投票服务器。任意两个多数派必有交集，所以同一纪元内不会有两个 Leader。</translation>
+    </message>
+    <message>
+        <source>During an election, this is the candidate that the server votes for. An arrow leads from its previous candidate to the current one. After the election, this is the server&apos;s role.</source>
+        <translation>选举期间，这一列是该服务器推举的候选者，箭头从上一个候选者指向当前候选者。选举结束后，这一列是该服务器的角色。</translation>
+    </message>
+    <message>
+        <source>This is the last zxid in the server&apos;s own log. 1·2 is the second transaction of epoch 1. If two candidates have the same epoch, the one with the larger zxid wins.</source>
+        <translation>这是该服务器自己日志中最后的 zxid。1·2 表示纪元 1 的第 2 个事务。两个候选者的纪元相同时，zxid 大者胜出。</translation>
+    </message>
+    <message>
+        <source>This is the server&apos;s own current epoch, which increases with each new leader. It can be larger than the epoch in its last zxid. The candidate with the larger epoch wins, regardless of its zxid.</source>
+        <translation>这是该服务器自己的当前纪元 (epoch)，每换一任 Leader 就会增大，可能大于其最后一个 zxid 中的纪元。纪元大的候选者胜出，与 zxid 无关。</translation>
+    </message>
+    <message>
+        <source>This is why the server last changed its vote. It compares the candidates&apos; epochs, then their zxids, then their IDs. The numbers are those at the time of the vote.</source>
+        <translation>这是该服务器最近一次改投的原因。它依次比较候选者的纪元、zxid 和 ID (myid)。这里显示的是投票当时的数值。</translation>
+    </message>
+    <message>
+        <source>This ensemble uses groups and weighted votes, and ×2 is a weight of 2. A quorum needs more than half of the weight in more than half of the groups.</source>
+        <translation>这个集群使用分组和加权投票，×2 表示权重为 2。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
+    </message>
+    <message>
+        <source>The console predicts the leader from each server&apos;s data and the working links. After the election, it lists the leader&apos;s voters, or explains why the prediction was wrong.</source>
+        <translation>控制台根据各服务器的数据和连通情况预测 Leader。选举结束后会列出支持 Leader 的服务器；若预测有误，则说明原因。</translation>
+    </message>
+</context>
+<context>
     <name>ClientArrowTexts</name>
     <message>
         <source>data watch</source>
@@ -10094,10 +10257,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>这些步骤实际用时 %1。</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
@@ -10541,6 +10700,64 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
 </context>
 <context>
+    <name>HistoryPlotLayout</name>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>MMM d</source>
+        <extracomment>A date in the format of QDateTime::toString().</extracomment>
+        <translation>M月d日</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>NO RESPONSE</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>UNKNOWN</source>
+        <translation>未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln servers</source>
+        <translation>
+            <numerusform>%Ln 台服务器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%L1 s</source>
+        <translation>%L1 秒</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>%1 · Replay</source>
+        <translation>%1 · 回放</translation>
+    </message>
+</context>
+<context>
     <name>Java</name>
     <message>
         <source>the same %1 as above</source>
@@ -10865,169 +11082,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
 </context>
 <context>
-    <name>Meanings</name>
-    <message>
-        <source>This server has no leader and is sending its vote to the other servers. It does not serve clients until a majority agrees on a leader.</source>
-        <translation>这台服务器还没有 Leader，正在向其他服务器发送选票。在过半服务器选出同一个 Leader 之前，它不对外提供服务。</translation>
-    </message>
-    <message>
-        <source>This follower logs and acknowledges the writes that the leader proposes. It serves reads itself and forwards writes to the leader.</source>
-        <translation>这个 Follower 把 Leader 提议的写入记入日志并确认。读请求由它自己处理，写请求则转发给 Leader。</translation>
-    </message>
-    <message>
-        <source>The leader assigns a zxid to each write and commits the write once a majority has it on disk. It remains the leader as long as a majority follows it.</source>
-        <translation>Leader 为每次写入分配 zxid，过半服务器落盘后便提交。只要还有过半服务器跟随，它就一直是 Leader。</translation>
-    </message>
-    <message>
-        <source>This observer receives committed writes and serves reads. Observers do not vote in elections or on writes, so adding them does not slow down the ensemble.</source>
-        <translation>这个观察者接收已提交的写入，并处理读请求。观察者既不参加选举，也不对写入表决，所以增加观察者不会拖慢集群。</translation>
-    </message>
-    <message>
-        <source>This server shut down cleanly, and every write that it accepted is on its disk. It cannot vote until it restarts.</source>
-        <translation>这台服务器已正常关闭，它接受过的写入都在磁盘上。重启之前，它不能投票。</translation>
-    </message>
-    <message>
-        <source>This server was killed, and any data that had not reached its disk is lost. It cannot vote until it restarts.</source>
-        <translation>这台服务器被强行终止，尚未落盘的数据已丢失。重启之前，它不能投票。</translation>
-    </message>
-    <message>
-        <source>This server is standalone and not part of an ensemble. It commits a write as soon as the write is on its disk.</source>
-        <translation>这台服务器以单机模式运行，不属于任何集群。写入一落盘就提交。</translation>
-    </message>
-    <message>
-        <source>This server&apos;s process is frozen, as in a long garbage collection pause. The other servers notice only after a timeout.</source>
-        <translation>这台服务器的进程已冻结，如同长时间的垃圾回收停顿。其他服务器要到超时后才会发现。</translation>
-    </message>
-    <message>
-        <source>Election: the servers vote for the candidate with the most recent data. The election ends when a majority votes for the same server.</source>
-        <translation>选举：各服务器投票给数据最新的候选者。过半服务器投给同一台时，选举结束。</translation>
-    </message>
-    <message>
-        <source>Discovery: the new leader collects the epochs of a majority of the servers and proposes a larger epoch. Servers that accept it reject proposals from earlier leaders.</source>
-        <translation>发现：新 Leader 收集过半服务器的纪元，再提出一个更大的纪元。接受新纪元的服务器会拒绝旧 Leader 的提议。</translation>
-    </message>
-    <message>
-        <source>Synchronisation: each follower receives the transactions that it is missing and discards any that the leader does not have. Afterwards, all followers have the same history as the leader.</source>
-        <translation>同步：每个 Follower 补齐缺少的事务，并丢弃 Leader 没有的事务。之后所有 Follower 的历史都与 Leader 一致。</translation>
-    </message>
-    <message>
-        <source>Broadcast: the ensemble serves clients. The leader proposes each write and commits it once a majority has acknowledged it.</source>
-        <translation>广播：集群对外提供服务。每次写入先由 Leader 提议，过半服务器确认后提交。</translation>
-    </message>
-    <message>
-        <source>A vote names the sender&apos;s candidate for leader, with that candidate&apos;s epoch and zxid. The receiver adopts the vote if it is better than its own, and otherwise replies with its own vote.</source>
-        <translation>选票包含发送方推举的 Leader 候选者，以及该候选者的纪元和 zxid。如果这张选票优于接收方自己的选票，接收方就改投该选票推举的服务器；否则回复自己的选票。</translation>
-    </message>
-    <message>
-        <source>This message is part of agreeing on a new epoch. The epoch starts once a majority has accepted it.</source>
-        <translation>这条消息用于协商新纪元。过半服务器接受之后，新纪元开始。</translation>
-    </message>
-    <message>
-        <source>This message is part of synchronising a follower with the leader. Once the follower is synchronised, it serves clients.</source>
-        <translation>这条消息用于让 Follower 与 Leader 同步。同步完成后，Follower 即可对外提供服务。</translation>
-    </message>
-    <message>
-        <source>This message is part of a write. The leader proposes the write, a majority acknowledges it, and the leader commits it.</source>
-        <translation>这条消息是一次写入的一部分：Leader 提议，过半服务器确认，然后 Leader 提交。</translation>
-    </message>
-    <message>
-        <source>Final wait: a majority agrees with this server&apos;s vote. The server waits up to 200 ms for a better vote and then ends the election.</source>
-        <translation>最后的等待：过半服务器的选票已与这台服务器一致。它最多再等 200 ms，若没有更好的选票就结束选举。</translation>
-    </message>
-    <message>
-        <source>This message was lost because the link is cut or the receiver is down. Votes are resent. A server that is waiting for any other message eventually times out.</source>
-        <translation>由于连接已切断或接收方没有运行，这条消息丢失了。选票会重发；等待其他消息的服务器最终会超时。</translation>
-    </message>
-    <message>
-        <source>This is the playback speed. At 1:100, 10 ms in the ensemble takes one second on screen.</source>
-        <translation>这是播放速度。1:100 表示集群中的 10 ms 在屏幕上播放 1 秒。</translation>
-    </message>
-    <message>
-        <source>This column shows each server and its state. Every server has one vote, except observers.</source>
-        <translation>这一列是各服务器及其状态。除观察者外，每台服务器一票。</translation>
-    </message>
-    <message>
-        <source>This is the election round (logical clock) in which the server cast its vote. Votes from an earlier round are ignored.</source>
-        <translation>这是该服务器投票时的选举轮次（逻辑时钟）。之前轮次的选票会被忽略。</translation>
-    </message>
-    <message>
-        <source>The bar shows the votes for the top candidate. When the votes reach the mark, the candidate has a quorum and can become the leader.</source>
-        <translation>横条表示领先候选者的得票。得票到达刻度线即达到法定人数，该候选者便可成为 Leader。</translation>
-    </message>
-    <message>
-        <source>Each line shows one server over time, coloured by its state. The line is dotted while the server is down.</source>
-        <translation>每条线表示一台服务器随时间的变化，颜色表示状态。虚线表示服务器没有运行。</translation>
-    </message>
-    <message>
-        <source>Nothing happened during this period, so the timeline compresses it.</source>
-        <translation>这段时间没有任何事件，所以在时间线上被压缩显示。</translation>
-    </message>
-    <message>
-        <source>At this point, a leader starts serving in a new epoch. Every later zxid begins with the new epoch number.</source>
-        <translation>Leader 从此刻起以新纪元提供服务。此后每个 zxid 的高位都是新纪元的编号。</translation>
-    </message>
-    <message>
-        <source>At this point, a link was cut or restored. The dashed mark touches the server at the receiving end of the link.</source>
-        <translation>一条连接在这里被切断或恢复。虚线标记靠近连接的接收方。</translation>
-    </message>
-    <message>
-        <source>This server has lost contact with its leader or, if it is the leader, with the majority. When the countdown ring runs out (syncLimit), the server starts a new election.</source>
-        <translation>这台服务器与 Leader 失去了联系；若它就是 Leader，则是与多数派失去了联系。倒计时圆环走完时（syncLimit），该服务器会发起新的选举。</translation>
-    </message>
-    <message>
-        <source>The console can only poll the status of servers drawn with a dashed outline, and numbers them by their order in the connection string. A server that does not respond may be down or unreachable.</source>
-        <translation>对于用虚线绘制的服务器，控制台只能轮询其状态，并按连接字符串中的顺序为其编号。没有响应的服务器可能已停止，也可能只是无法访问。</translation>
-    </message>
-    <message>
-        <source>This is the playback position. Click anywhere on the timeline to jump to that point.</source>
-        <translation>这是当前的播放位置。单击时间线的任意位置即可跳转。</translation>
-    </message>
-    <message>
-        <source>When the thin ring runs out, the server resends its vote. The interval starts at 200 ms and doubles each time.</source>
-        <translation>细圆环走完时，服务器会重发选票。间隔从 200 ms 开始，每次加倍。</translation>
-    </message>
-    <message>
-        <source>Unless the disconnected client reconnects before the small ring runs out, its session expires and its ephemeral znodes are deleted.</source>
-        <translation>断开的客户端若没能在小圆环走完前重连，会话就会过期，其临时节点也会被删除。</translation>
-    </message>
-    <message>
-        <source>This is the network link between two servers.</source>
-        <translation>这是两台服务器之间的网络连接。</translation>
-    </message>
-    <message>
-        <source>This link is cut, so its messages are lost. If it has an arrowhead, messages in that direction still arrive.</source>
-        <translation>这条连接已切断，经过它的消息会丢失。如果带有箭头，则箭头方向的消息仍能送达。</translation>
-    </message>
-    <message>
-        <source>A quorum is a majority of the voting servers. Any two quorums share a server, so an epoch never has two leaders.</source>
-        <translation>法定人数是指过半的投票服务器。任意两个多数派必有交集，所以同一纪元内不会有两个 Leader。</translation>
-    </message>
-    <message>
-        <source>During an election, this is the candidate that the server votes for. An arrow leads from its previous candidate to the current one. After the election, this is the server&apos;s role.</source>
-        <translation>选举期间，这一列是该服务器推举的候选者，箭头从上一个候选者指向当前候选者。选举结束后，这一列是该服务器的角色。</translation>
-    </message>
-    <message>
-        <source>This is the last zxid in the server&apos;s own log. 1·2 is the second transaction of epoch 1. If two candidates have the same epoch, the one with the larger zxid wins.</source>
-        <translation>这是该服务器自己日志中最后的 zxid。1·2 表示纪元 1 的第 2 个事务。两个候选者的纪元相同时，zxid 大者胜出。</translation>
-    </message>
-    <message>
-        <source>This is the server&apos;s own current epoch, which increases with each new leader. It can be larger than the epoch in its last zxid. The candidate with the larger epoch wins, regardless of its zxid.</source>
-        <translation>这是该服务器自己的当前纪元 (epoch)，每换一任 Leader 就会增大，可能大于其最后一个 zxid 中的纪元。纪元大的候选者胜出，与 zxid 无关。</translation>
-    </message>
-    <message>
-        <source>This is why the server last changed its vote. It compares the candidates&apos; epochs, then their zxids, then their IDs. The numbers are those at the time of the vote.</source>
-        <translation>这是该服务器最近一次改投的原因。它依次比较候选者的纪元、zxid 和 ID (myid)。这里显示的是投票当时的数值。</translation>
-    </message>
-    <message>
-        <source>This ensemble uses groups and weighted votes, and ×2 is a weight of 2. A quorum needs more than half of the weight in more than half of the groups.</source>
-        <translation>这个集群使用分组和加权投票，×2 表示权重为 2。只有在超过一半的组中都获得过半权重，才算达到法定人数。</translation>
-    </message>
-    <message>
-        <source>The console predicts the leader from each server&apos;s data and the working links. After the election, it lists the leader&apos;s voters, or explains why the prediction was wrong.</source>
-        <translation>控制台根据各服务器的数据和连通情况预测 Leader。选举结束后会列出支持 Leader 的服务器；若预测有误，则说明原因。</translation>
-    </message>
-</context>
-<context>
     <name>MessageText</name>
     <message>
         <source>%1 from server %2 to server %3 is lost.</source>
@@ -11203,6 +11257,333 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     </message>
 </context>
 <context>
+    <name>ProtocolText</name>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>discovery</source>
+        <translation>发现</translation>
+    </message>
+    <message>
+        <source>synchronisation</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>broadcast</source>
+        <translation>广播</translation>
+    </message>
+    <message>
+        <source>There is no other candidate.</source>
+        <translation>没有其他候选者。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>1 vote each</source>
+        <translation>各得 1 票</translation>
+    </message>
+    <message>
+        <source>Server %1 was predicted to win, but a majority had already chosen another server.</source>
+        <translation>原本预测服务器 %1 当选，但过半服务器此前已选定了另一台。</translation>
+    </message>
+    <message>
+        <source>Server %1 was predicted to win, but its vote did not reach server %2 before the final wait ended.</source>
+        <translation>原本预测服务器 %1 当选，但最后的等待结束时，它的选票还没有到达服务器 %2。</translation>
+    </message>
+    <message>
+        <source>No leader possible</source>
+        <translation>无法选出 Leader</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running, quorum %3.</source>
+        <translation>%2 台中有 %1 台在运行，法定人数为 %3。</translation>
+    </message>
+    <message>
+        <source>Enough servers are running, but too few can reach each other.</source>
+        <translation>运行中的服务器数量足够，但能互相通信的太少。</translation>
+    </message>
+    <message>
+        <source>Leader: server %1</source>
+        <translation>Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>No prediction</source>
+        <translation>无法预测</translation>
+    </message>
+    <message>
+        <source>These servers do not report which transactions they have.</source>
+        <translation>这些服务器不提供各自的事务信息。</translation>
+    </message>
+    <message>
+        <source>1 vote for server %1</source>
+        <translation>服务器 %1 得 1 票</translation>
+    </message>
+    <message>
+        <source>%1 votes for server %2</source>
+        <translation>服务器 %2 得 %1 票</translation>
+    </message>
+    <message>
+        <source>The sender asks for the receiver&apos;s vote.</source>
+        <translation>发送方请求接收方的选票。</translation>
+    </message>
+    <message>
+        <source>The sender joins the leader and reports its last accepted epoch, %1.</source>
+        <translation>发送方请求跟随 Leader，并报告自己最近接受的纪元 %1。</translation>
+    </message>
+    <message>
+        <source>The leader proposes epoch %1.</source>
+        <translation>Leader 提议纪元 %1。</translation>
+    </message>
+    <message>
+        <source>The sender accepts the new epoch. Its last zxid is %1.</source>
+        <translation>发送方接受新纪元。它最后的 zxid 是 %1。</translation>
+    </message>
+    <message>
+        <source>The leader sends the missing transactions, up to zxid %1.</source>
+        <translation>Leader 发送对方缺少的事务，截至 zxid %1。</translation>
+    </message>
+    <message>
+        <source>The receiver must truncate its log after zxid %1.</source>
+        <translation>接收方必须截断 zxid %1 之后的日志。</translation>
+    </message>
+    <message>
+        <source>The leader sends a full snapshot as of zxid %1.</source>
+        <translation>Leader 发送截至 zxid %1 的完整快照。</translation>
+    </message>
+    <message>
+        <source>The leader of epoch %1 has sent all synchronisation data.</source>
+        <translation>纪元 %1 的 Leader 已发完全部同步数据。</translation>
+    </message>
+    <message>
+        <source>The receiver is up to date and can serve clients.</source>
+        <translation>接收方已同步完毕，可以对外提供服务。</translation>
+    </message>
+    <message>
+        <source>The sender has written zxid %1 to disk.</source>
+        <translation>发送方已把 zxid %1 写入磁盘。</translation>
+    </message>
+    <message>
+        <source>The leader proposes zxid %1. The follower must log and acknowledge it.</source>
+        <translation>Leader 提议 zxid %1。Follower 须记入日志并确认。</translation>
+    </message>
+    <message>
+        <source>A majority has logged zxid %1. The follower can apply it.</source>
+        <translation>过半服务器已将 zxid %1 写入日志，Follower 可以应用该事务。</translation>
+    </message>
+    <message>
+        <source>Zxid %1 is committed. The observer can apply it.</source>
+        <translation>zxid %1 已提交，观察者可以应用该事务。</translation>
+    </message>
+    <message>
+        <source>The sender forwards a client&apos;s write to the leader.</source>
+        <translation>发送方把客户端的写请求转发给 Leader。</translation>
+    </message>
+    <message>
+        <source>The servers check whether a client session is still valid.</source>
+        <translation>服务器之间核实客户端会话是否仍然有效。</translation>
+    </message>
+    <message>
+        <source>The leader has sent all writes that preceded the sync request.</source>
+        <translation>Leader 已发完 sync 请求之前的全部写入。</translation>
+    </message>
+    <message>
+        <source>This heartbeat shows that the sender is alive.</source>
+        <translation>心跳，表明发送方仍在运行。</translation>
+    </message>
+    <message>
+        <source>The running servers form a majority in too few groups. More than half of the groups are required.</source>
+        <translation>可用的组太少：需要超过一半的组各有过半服务器在运行。</translation>
+    </message>
+    <message>
+        <source>Server %1 wins the vote, but too few servers can connect to it.</source>
+        <translation>服务器 %1 赢得了投票，但能连上它的服务器太少。</translation>
+    </message>
+    <message>
+        <source>Candidate: server %1, with zxid %2.</source>
+        <translation>候选者：服务器 %1，zxid 为 %2。</translation>
+    </message>
+    <message>
+        <source>Candidate: server %1, with epoch %2 and zxid %3. Round: %4.</source>
+        <translation>候选者：服务器 %1，纪元为 %2，zxid 为 %3。第 %4 轮。</translation>
+    </message>
+    <message>
+        <source>%1: %2 &gt; %3</source>
+        <translation>%1：%2 &gt; %3</translation>
+    </message>
+    <message>
+        <source>majority vote</source>
+        <translation>服从多数</translation>
+    </message>
+    <message>
+        <source>A majority votes for server %1.</source>
+        <translation>过半服务器投票给服务器 %1。</translation>
+    </message>
+    <message>
+        <source>existing leader</source>
+        <translation>已有 Leader</translation>
+    </message>
+    <message>
+        <source>Server %1 is already the leader.</source>
+        <translation>服务器 %1 已经是 Leader。</translation>
+    </message>
+    <message>
+        <source>newer round</source>
+        <translation>轮次更高</translation>
+    </message>
+    <message>
+        <source>Round %1 started, so all servers vote again.</source>
+        <translation>第 %1 轮已开始，所有服务器重新投票。</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>没有响应</translation>
+    </message>
+    <message>
+        <source>Server %1 did not respond.</source>
+        <translation>服务器 %1 没有响应。</translation>
+    </message>
+    <message>
+        <source>larger epoch</source>
+        <translation>纪元更大</translation>
+    </message>
+    <message>
+        <source>zxids do not matter</source>
+        <translation>不再比较 zxid</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: larger epoch.</source>
+        <translation>服务器 %1 胜过服务器 %2：纪元更大。</translation>
+    </message>
+    <message>
+        <source>larger zxid</source>
+        <translation>zxid 更大</translation>
+    </message>
+    <message>
+        <source>same epoch</source>
+        <translation>纪元相同</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: larger zxid.</source>
+        <translation>服务器 %1 胜过服务器 %2：zxid 更大。</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: same epoch, larger zxid.</source>
+        <translation>服务器 %1 胜过服务器 %2：纪元相同，zxid 更大。</translation>
+    </message>
+    <message>
+        <source>larger ID</source>
+        <translation>ID 更大</translation>
+    </message>
+    <message>
+        <source>same zxid</source>
+        <translation>zxid 相同</translation>
+    </message>
+    <message>
+        <source>same epoch and zxid</source>
+        <translation>纪元和 zxid 相同</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: same zxid, larger ID.</source>
+        <translation>服务器 %1 胜过服务器 %2：zxid 相同，ID (myid) 更大。</translation>
+    </message>
+    <message>
+        <source>Server %1 beats server %2: same epoch and zxid, larger ID.</source>
+        <translation>服务器 %1 胜过服务器 %2：纪元和 zxid 相同，ID (myid) 更大。</translation>
+    </message>
+    <message>
+        <source>Server %1 has the largest epoch.</source>
+        <translation>服务器 %1 的纪元最大。</translation>
+    </message>
+    <message>
+        <source>Server %1 is still LEADING, but without a quorum it cannot commit writes.</source>
+        <translation>服务器 %1 仍处于 LEADING 状态，但已失去多数派，无法提交写入。</translation>
+    </message>
+    <message>
+        <source>No new leader possible</source>
+        <translation>无法选出新 Leader</translation>
+    </message>
+    <message>
+        <source>Prediction: server %1 will lead</source>
+        <translation>预测：服务器 %1 将当选</translation>
+    </message>
+    <message>
+        <source>Next leader: server %1</source>
+        <translation>下一任 Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>No votes</source>
+        <translation>还没有选票</translation>
+    </message>
+    <message>
+        <source>Groups for server %1: %2 of %3</source>
+        <translation>%3 组中有 %2 组支持服务器 %1</translation>
+    </message>
+    <message>
+        <source>Leader %1 has %2 of %3 voters</source>
+        <translation>%3 台中有 %2 台支持 Leader %1</translation>
+    </message>
+    <message>
+        <source>Vote: %1</source>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>The sender confirms that it is synchronised with the leader of epoch %1.</source>
+        <translation>发送方确认已与纪元 %1 的 Leader 同步。</translation>
+    </message>
+    <message>
+        <source>Server %1 is down.</source>
+        <translation>服务器 %1 没有运行。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are down.</source>
+        <translation>服务器 %1 没有运行。</translation>
+    </message>
+    <message>
+        <source>Server %1 is unreachable.</source>
+        <translation>与服务器 %1 不连通。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are unreachable.</source>
+        <translation>与服务器 %1 不连通。</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>Vote request</source>
+        <translation>询问选票</translation>
+    </message>
+    <message>
+        <source>NO RESPONSE</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Servers without a response: %1. They may be down or only unreachable.</source>
+        <translation>没有响应的服务器：%1。它们可能已停止，也可能只是无法访问。</translation>
+    </message>
+    <message>
+        <source>Of the candidates with the largest epoch, server %1 has the largest zxid.</source>
+        <translation>在纪元最大的候选者中，服务器 %1 的 zxid 最大。</translation>
+    </message>
+    <message>
+        <source>Of the candidates with the newest data, server %1 has the largest ID.</source>
+        <translation>在数据最新的候选者中，服务器 %1 的 ID (myid) 最大。</translation>
+    </message>
+    <message>
+        <source>A quorum supports this leader. Its voters: %1.</source>
+        <translation>支持这个 Leader 的服务器已达到法定人数：%1。</translation>
+    </message>
+</context>
+<context>
     <name>QObject</name>
     <message>
         <source>this system has no keychain service</source>
@@ -11358,6 +11739,132 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Select All</source>
         <translation>全选</translation>
+    </message>
+</context>
+<context>
+    <name>QuantityText</name>
+    <message>
+        <source>%1 B</source>
+        <translation>%1 B</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1前</translation>
+    </message>
+</context>
+<context>
+    <name>QuorumStatus</name>
+    <message>
+        <source>same epoch</source>
+        <translation>纪元相同</translation>
+    </message>
+    <message>
+        <source>latest epoch</source>
+        <translation>纪元最新</translation>
+    </message>
+    <message>
+        <source>same zxid</source>
+        <translation>zxid 相同</translation>
+    </message>
+    <message>
+        <source>latest zxid</source>
+        <translation>zxid 最新</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>Starting…</source>
+        <translation>正在启动…</translation>
+    </message>
+    <message>
+        <source>The lab is stopped.</source>
+        <translation>实验集群已停止。</translation>
+    </message>
+    <message>
+        <source>The servers are starting.</source>
+        <translation>服务器正在启动。</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s only server is not running.</source>
+        <translation>实验集群唯一的服务器未运行。</translation>
+    </message>
+    <message>
+        <source>The servers are electing a leader.</source>
+        <translation>服务器正在选举 Leader。</translation>
+    </message>
+    <message>
+        <source>Standalone server</source>
+        <translation>单机服务器</translation>
+    </message>
+    <message>
+        <source>Server not running</source>
+        <translation>服务器未运行</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation>运行中 %1/%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running, quorum %3</source>
+        <translation>运行中 %1/%2，法定人数 %3</translation>
+    </message>
+    <message>
+        <source>Leader: server %1</source>
+        <translation>Leader：服务器 %1</translation>
+    </message>
+    <message>
+        <source>Leader: server %1 (%2)</source>
+        <translation>Leader：服务器 %1（%2）</translation>
+    </message>
+    <message>
+        <source>No quorum: %1 of %2 servers running, %3 required.</source>
+        <translation>未达到法定人数：%2 台服务器中有 %1 台在运行，需要 %3 台。</translation>
+    </message>
+    <message>
+        <source>largest ID</source>
+        <translation>ID 最大</translation>
+    </message>
+    <message>
+        <source>larger ID than %1</source>
+        <translation>ID 大于 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n voters</source>
+        <translation>
+            <numerusform>投票成员 %1/%n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n observers</source>
+        <translation>
+            <numerusform>观察者 %1/%n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 running, no quorum</source>
+        <translation>运行中 %1/%2，未达法定人数</translation>
+    </message>
+    <message>
+        <source>No quorum: %1 of %2 voters running, %3 required.</source>
+        <translation>未达法定人数：%2 个投票成员中有 %1 个在运行，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>No quorum: enough servers are running, but too few can reach each other.</source>
+        <translation>未达法定人数：运行中的服务器数量足够，但能互相通信的太少。</translation>
+    </message>
+    <message>
+        <source>No leader has a quorum. The servers elect a new one when they notice this.</source>
+        <translation>没有获得法定人数支持的 Leader。服务器发现后会重新选举。</translation>
     </message>
 </context>
 <context>
@@ -11670,117 +12177,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>A client has lost its connection to server %1.</source>
         <translation>有客户端与服务器 %1 断开了连接。</translation>
-    </message>
-</context>
-<context>
-    <name>Standing</name>
-    <message>
-        <source>same epoch</source>
-        <translation>纪元相同</translation>
-    </message>
-    <message>
-        <source>latest epoch</source>
-        <translation>纪元最新</translation>
-    </message>
-    <message>
-        <source>same zxid</source>
-        <translation>zxid 相同</translation>
-    </message>
-    <message>
-        <source>latest zxid</source>
-        <translation>zxid 最新</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
-        <source>Starting…</source>
-        <translation>正在启动…</translation>
-    </message>
-    <message>
-        <source>The lab is stopped.</source>
-        <translation>实验集群已停止。</translation>
-    </message>
-    <message>
-        <source>The servers are starting.</source>
-        <translation>服务器正在启动。</translation>
-    </message>
-    <message>
-        <source>The lab&apos;s only server is not running.</source>
-        <translation>实验集群唯一的服务器未运行。</translation>
-    </message>
-    <message>
-        <source>The servers are electing a leader.</source>
-        <translation>服务器正在选举 Leader。</translation>
-    </message>
-    <message>
-        <source>Standalone server</source>
-        <translation>单机服务器</translation>
-    </message>
-    <message>
-        <source>Server not running</source>
-        <translation>服务器未运行</translation>
-    </message>
-    <message>
-        <source>%1 of %2 running</source>
-        <translation>运行中 %1/%2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 running, quorum %3</source>
-        <translation>运行中 %1/%2，法定人数 %3</translation>
-    </message>
-    <message>
-        <source>Leader: server %1</source>
-        <translation>Leader：服务器 %1</translation>
-    </message>
-    <message>
-        <source>Leader: server %1 (%2)</source>
-        <translation>Leader：服务器 %1（%2）</translation>
-    </message>
-    <message>
-        <source>No quorum: %1 of %2 servers running, %3 required.</source>
-        <translation>未达到法定人数：%2 台服务器中有 %1 台在运行，需要 %3 台。</translation>
-    </message>
-    <message>
-        <source>largest ID</source>
-        <translation>ID 最大</translation>
-    </message>
-    <message>
-        <source>larger ID than %1</source>
-        <translation>ID 大于 %1</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n voters</source>
-        <translation>
-            <numerusform>投票成员 %1/%n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n observers</source>
-        <translation>
-            <numerusform>观察者 %1/%n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 running, no quorum</source>
-        <translation>运行中 %1/%2，未达法定人数</translation>
-    </message>
-    <message>
-        <source>No quorum: %1 of %2 voters running, %3 required.</source>
-        <translation>未达法定人数：%2 个投票成员中有 %1 个在运行，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>No quorum: enough servers are running, but too few can reach each other.</source>
-        <translation>未达法定人数：运行中的服务器数量足够，但能互相通信的太少。</translation>
-    </message>
-    <message>
-        <source>No leader has a quorum. The servers elect a new one when they notice this.</source>
-        <translation>没有获得法定人数支持的 Leader。服务器发现后会重新选举。</translation>
     </message>
 </context>
 <context>
@@ -12129,333 +12525,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Cannot replace %1 because it is not a page of an exported course. Move it, or choose another directory.</source>
         <translation>无法替换 %1，因为它不是导出的课程网页。请移走该文件，或选择其他目录。</translation>
-    </message>
-</context>
-<context>
-    <name>Words</name>
-    <message>
-        <source>election</source>
-        <translation>选举</translation>
-    </message>
-    <message>
-        <source>discovery</source>
-        <translation>发现</translation>
-    </message>
-    <message>
-        <source>synchronisation</source>
-        <translation>同步</translation>
-    </message>
-    <message>
-        <source>broadcast</source>
-        <translation>广播</translation>
-    </message>
-    <message>
-        <source>There is no other candidate.</source>
-        <translation>没有其他候选者。</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>1 vote each</source>
-        <translation>各得 1 票</translation>
-    </message>
-    <message>
-        <source>Server %1 was predicted to win, but a majority had already chosen another server.</source>
-        <translation>原本预测服务器 %1 当选，但过半服务器此前已选定了另一台。</translation>
-    </message>
-    <message>
-        <source>Server %1 was predicted to win, but its vote did not reach server %2 before the final wait ended.</source>
-        <translation>原本预测服务器 %1 当选，但最后的等待结束时，它的选票还没有到达服务器 %2。</translation>
-    </message>
-    <message>
-        <source>No leader possible</source>
-        <translation>无法选出 Leader</translation>
-    </message>
-    <message>
-        <source>%1 of %2 running, quorum %3.</source>
-        <translation>%2 台中有 %1 台在运行，法定人数为 %3。</translation>
-    </message>
-    <message>
-        <source>Enough servers are running, but too few can reach each other.</source>
-        <translation>运行中的服务器数量足够，但能互相通信的太少。</translation>
-    </message>
-    <message>
-        <source>Leader: server %1</source>
-        <translation>Leader：服务器 %1</translation>
-    </message>
-    <message>
-        <source>No prediction</source>
-        <translation>无法预测</translation>
-    </message>
-    <message>
-        <source>These servers do not report which transactions they have.</source>
-        <translation>这些服务器不提供各自的事务信息。</translation>
-    </message>
-    <message>
-        <source>1 vote for server %1</source>
-        <translation>服务器 %1 得 1 票</translation>
-    </message>
-    <message>
-        <source>%1 votes for server %2</source>
-        <translation>服务器 %2 得 %1 票</translation>
-    </message>
-    <message>
-        <source>The sender asks for the receiver&apos;s vote.</source>
-        <translation>发送方请求接收方的选票。</translation>
-    </message>
-    <message>
-        <source>The sender joins the leader and reports its last accepted epoch, %1.</source>
-        <translation>发送方请求跟随 Leader，并报告自己最近接受的纪元 %1。</translation>
-    </message>
-    <message>
-        <source>The leader proposes epoch %1.</source>
-        <translation>Leader 提议纪元 %1。</translation>
-    </message>
-    <message>
-        <source>The sender accepts the new epoch. Its last zxid is %1.</source>
-        <translation>发送方接受新纪元。它最后的 zxid 是 %1。</translation>
-    </message>
-    <message>
-        <source>The leader sends the missing transactions, up to zxid %1.</source>
-        <translation>Leader 发送对方缺少的事务，截至 zxid %1。</translation>
-    </message>
-    <message>
-        <source>The receiver must truncate its log after zxid %1.</source>
-        <translation>接收方必须截断 zxid %1 之后的日志。</translation>
-    </message>
-    <message>
-        <source>The leader sends a full snapshot as of zxid %1.</source>
-        <translation>Leader 发送截至 zxid %1 的完整快照。</translation>
-    </message>
-    <message>
-        <source>The leader of epoch %1 has sent all synchronisation data.</source>
-        <translation>纪元 %1 的 Leader 已发完全部同步数据。</translation>
-    </message>
-    <message>
-        <source>The receiver is up to date and can serve clients.</source>
-        <translation>接收方已同步完毕，可以对外提供服务。</translation>
-    </message>
-    <message>
-        <source>The sender has written zxid %1 to disk.</source>
-        <translation>发送方已把 zxid %1 写入磁盘。</translation>
-    </message>
-    <message>
-        <source>The leader proposes zxid %1. The follower must log and acknowledge it.</source>
-        <translation>Leader 提议 zxid %1。Follower 须记入日志并确认。</translation>
-    </message>
-    <message>
-        <source>A majority has logged zxid %1. The follower can apply it.</source>
-        <translation>过半服务器已将 zxid %1 写入日志，Follower 可以应用该事务。</translation>
-    </message>
-    <message>
-        <source>Zxid %1 is committed. The observer can apply it.</source>
-        <translation>zxid %1 已提交，观察者可以应用该事务。</translation>
-    </message>
-    <message>
-        <source>The sender forwards a client&apos;s write to the leader.</source>
-        <translation>发送方把客户端的写请求转发给 Leader。</translation>
-    </message>
-    <message>
-        <source>The servers check whether a client session is still valid.</source>
-        <translation>服务器之间核实客户端会话是否仍然有效。</translation>
-    </message>
-    <message>
-        <source>The leader has sent all writes that preceded the sync request.</source>
-        <translation>Leader 已发完 sync 请求之前的全部写入。</translation>
-    </message>
-    <message>
-        <source>This heartbeat shows that the sender is alive.</source>
-        <translation>心跳，表明发送方仍在运行。</translation>
-    </message>
-    <message>
-        <source>The running servers form a majority in too few groups. More than half of the groups are required.</source>
-        <translation>可用的组太少：需要超过一半的组各有过半服务器在运行。</translation>
-    </message>
-    <message>
-        <source>Server %1 wins the vote, but too few servers can connect to it.</source>
-        <translation>服务器 %1 赢得了投票，但能连上它的服务器太少。</translation>
-    </message>
-    <message>
-        <source>Candidate: server %1, with zxid %2.</source>
-        <translation>候选者：服务器 %1，zxid 为 %2。</translation>
-    </message>
-    <message>
-        <source>Candidate: server %1, with epoch %2 and zxid %3. Round: %4.</source>
-        <translation>候选者：服务器 %1，纪元为 %2，zxid 为 %3。第 %4 轮。</translation>
-    </message>
-    <message>
-        <source>%1: %2 &gt; %3</source>
-        <translation>%1：%2 &gt; %3</translation>
-    </message>
-    <message>
-        <source>majority vote</source>
-        <translation>服从多数</translation>
-    </message>
-    <message>
-        <source>A majority votes for server %1.</source>
-        <translation>过半服务器投票给服务器 %1。</translation>
-    </message>
-    <message>
-        <source>existing leader</source>
-        <translation>已有 Leader</translation>
-    </message>
-    <message>
-        <source>Server %1 is already the leader.</source>
-        <translation>服务器 %1 已经是 Leader。</translation>
-    </message>
-    <message>
-        <source>newer round</source>
-        <translation>轮次更高</translation>
-    </message>
-    <message>
-        <source>Round %1 started, so all servers vote again.</source>
-        <translation>第 %1 轮已开始，所有服务器重新投票。</translation>
-    </message>
-    <message>
-        <source>no response</source>
-        <translation>没有响应</translation>
-    </message>
-    <message>
-        <source>Server %1 did not respond.</source>
-        <translation>服务器 %1 没有响应。</translation>
-    </message>
-    <message>
-        <source>larger epoch</source>
-        <translation>纪元更大</translation>
-    </message>
-    <message>
-        <source>zxids do not matter</source>
-        <translation>不再比较 zxid</translation>
-    </message>
-    <message>
-        <source>Server %1 beats server %2: larger epoch.</source>
-        <translation>服务器 %1 胜过服务器 %2：纪元更大。</translation>
-    </message>
-    <message>
-        <source>larger zxid</source>
-        <translation>zxid 更大</translation>
-    </message>
-    <message>
-        <source>same epoch</source>
-        <translation>纪元相同</translation>
-    </message>
-    <message>
-        <source>Server %1 beats server %2: larger zxid.</source>
-        <translation>服务器 %1 胜过服务器 %2：zxid 更大。</translation>
-    </message>
-    <message>
-        <source>Server %1 beats server %2: same epoch, larger zxid.</source>
-        <translation>服务器 %1 胜过服务器 %2：纪元相同，zxid 更大。</translation>
-    </message>
-    <message>
-        <source>larger ID</source>
-        <translation>ID 更大</translation>
-    </message>
-    <message>
-        <source>same zxid</source>
-        <translation>zxid 相同</translation>
-    </message>
-    <message>
-        <source>same epoch and zxid</source>
-        <translation>纪元和 zxid 相同</translation>
-    </message>
-    <message>
-        <source>Server %1 beats server %2: same zxid, larger ID.</source>
-        <translation>服务器 %1 胜过服务器 %2：zxid 相同，ID (myid) 更大。</translation>
-    </message>
-    <message>
-        <source>Server %1 beats server %2: same epoch and zxid, larger ID.</source>
-        <translation>服务器 %1 胜过服务器 %2：纪元和 zxid 相同，ID (myid) 更大。</translation>
-    </message>
-    <message>
-        <source>Server %1 has the largest epoch.</source>
-        <translation>服务器 %1 的纪元最大。</translation>
-    </message>
-    <message>
-        <source>Server %1 is still LEADING, but without a quorum it cannot commit writes.</source>
-        <translation>服务器 %1 仍处于 LEADING 状态，但已失去多数派，无法提交写入。</translation>
-    </message>
-    <message>
-        <source>No new leader possible</source>
-        <translation>无法选出新 Leader</translation>
-    </message>
-    <message>
-        <source>Prediction: server %1 will lead</source>
-        <translation>预测：服务器 %1 将当选</translation>
-    </message>
-    <message>
-        <source>Next leader: server %1</source>
-        <translation>下一任 Leader：服务器 %1</translation>
-    </message>
-    <message>
-        <source>No votes</source>
-        <translation>还没有选票</translation>
-    </message>
-    <message>
-        <source>Groups for server %1: %2 of %3</source>
-        <translation>%3 组中有 %2 组支持服务器 %1</translation>
-    </message>
-    <message>
-        <source>Leader %1 has %2 of %3 voters</source>
-        <translation>%3 台中有 %2 台支持 Leader %1</translation>
-    </message>
-    <message>
-        <source>Vote: %1</source>
-        <translation>投给 %1</translation>
-    </message>
-    <message>
-        <source>The sender confirms that it is synchronised with the leader of epoch %1.</source>
-        <translation>发送方确认已与纪元 %1 的 Leader 同步。</translation>
-    </message>
-    <message>
-        <source>Server %1 is down.</source>
-        <translation>服务器 %1 没有运行。</translation>
-    </message>
-    <message>
-        <source>Servers %1 are down.</source>
-        <translation>服务器 %1 没有运行。</translation>
-    </message>
-    <message>
-        <source>Server %1 is unreachable.</source>
-        <translation>与服务器 %1 不连通。</translation>
-    </message>
-    <message>
-        <source>Servers %1 are unreachable.</source>
-        <translation>与服务器 %1 不连通。</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
-        <source>Vote request</source>
-        <translation>询问选票</translation>
-    </message>
-    <message>
-        <source>NO RESPONSE</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>Servers without a response: %1. They may be down or only unreachable.</source>
-        <translation>没有响应的服务器：%1。它们可能已停止，也可能只是无法访问。</translation>
-    </message>
-    <message>
-        <source>Of the candidates with the largest epoch, server %1 has the largest zxid.</source>
-        <translation>在纪元最大的候选者中，服务器 %1 的 zxid 最大。</translation>
-    </message>
-    <message>
-        <source>Of the candidates with the newest data, server %1 has the largest ID.</source>
-        <translation>在数据最新的候选者中，服务器 %1 的 ID (myid) 最大。</translation>
-    </message>
-    <message>
-        <source>A quorum supports this leader. Its voters: %1.</source>
-        <translation>支持这个 Leader 的服务器已达到法定人数：%1。</translation>
     </message>
 </context>
 <context>
@@ -13148,49 +13217,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>All bookmarks (Ctrl+B)</source>
         <translation>全部书签 (Ctrl+B)</translation>
-    </message>
-</context>
-<context>
-    <name>viv::BranchReader</name>
-    <message numerus="yes">
-        <source>%Ln ephemeral znodes are skipped, because they belong to their sessions.</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个临时节点，因为它们属于各自的会话。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln znodes are skipped, because they could not be read. %1</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个无法读取的节点。%1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The values total more than %1. Choose a smaller subtree.</source>
-        <translation>值的总大小超过 %1。请选择较小的子树。</translation>
-    </message>
-    <message>
-        <source>The operation was stopped. Nothing was changed.</source>
-        <translation>操作已停止，未做任何更改。</translation>
-    </message>
-    <message>
-        <source>There are more than %1 znodes. Choose a smaller subtree.</source>
-        <translation>节点数超过 %1 个。请选择较小的子树。</translation>
-    </message>
-    <message>
-        <source>There is nothing to copy, because ephemeral znodes cannot be copied.</source>
-        <translation>没有可复制的内容，因为临时节点无法复制。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Listing %1: %Ln znodes so far.</source>
-        <translation>
-            <numerusform>正在列出 %1：已有 %Ln 个节点。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Reading %1: %2 of %Ln znodes.</source>
-        <translation>
-            <numerusform>正在读取 %1：已读取 %2 个，共 %Ln 个节点。</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -14080,6 +14106,13 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
+    <name>viv::ClassroomEnsemble</name>
+    <message>
+        <source>Cannot start another ending: at most %1 are kept, and the others all have unsaved notes. Switch to one of them, and save it or delete its notes.</source>
+        <translation>无法开始新的结局：最多保留 %1 个，而其他结局都有未保存的注释。请切换到其中一个，将其保存或删除其注释。</translation>
+    </message>
+</context>
+<context>
     <name>viv::ClassroomPage</name>
     <message>
         <source>Votes</source>
@@ -14906,25 +14939,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Nothing was copied, because the source has changed since the comparison: %1. Review the new differences, and select them again.</source>
         <translation>未复制任何内容，因为源在比较之后发生了变化：%1。请查看新的差异，然后重新选择。</translation>
-    </message>
-</context>
-<context>
-    <name>viv::Comparison</name>
-    <message>
-        <source>Compared with %1</source>
-        <translation>与 %1 对比</translation>
-    </message>
-    <message>
-        <source>Timeline of the second recording</source>
-        <translation>第二个录制文件的时间线</translation>
-    </message>
-    <message>
-        <source>Close the comparison</source>
-        <translation>关闭对比</translation>
-    </message>
-    <message>
-        <source>Ending %1 (above) compared with ending %2 (below)</source>
-        <translation>结局 %1（上）与结局 %2（下）的比较</translation>
     </message>
 </context>
 <context>
@@ -15909,6 +15923,21 @@ Missing parents are created as persistent znodes with this ACL.</source>
     </message>
 </context>
 <context>
+    <name>viv::DestinationDialog</name>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Destination &amp;path:</source>
+        <translation>目标路径(&amp;P)：</translation>
+    </message>
+    <message>
+        <source>This path is reserved for ZooKeeper.</source>
+        <translation>此路径是 ZooKeeper 的保留路径。</translation>
+    </message>
+</context>
+<context>
     <name>viv::DiagnosisDialog</name>
     <message>
         <source>Ce&amp;rtificate…</source>
@@ -16391,6 +16420,113 @@ What to do: %2</source>
     </message>
 </context>
 <context>
+    <name>viv::EnsembleActions</name>
+    <message>
+        <source>Start &amp;all servers</source>
+        <translation>启动全部服务器(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Create a &amp;znode</source>
+        <translation>创建节点(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>&amp;Links</source>
+        <translation>连接(&amp;L)</translation>
+    </message>
+    <message>
+        <source>What is t&amp;his?</source>
+        <translation>这是什么？(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Start server</source>
+        <translation>启动服务器(&amp;S)</translation>
+    </message>
+    <message>
+        <source>S&amp;top server</source>
+        <translation>停止服务器(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Crash server, like kill -9</source>
+        <translation>使服务器崩溃，如同 kill -9(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause or resume server</source>
+        <translation>暂停或恢复服务器(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Is&amp;olate or reconnect server</source>
+        <translation>隔离或重新连接服务器(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Wipe the server&apos;s disk</source>
+        <translation>清空服务器的磁盘(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Give this server the n&amp;ewest zxid</source>
+        <translation>让此服务器拥有最新的 zxid(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Restore all lin&amp;ks</source>
+        <translation>恢复全部连接(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Wipe the disk of server %1? On its next start, it copies the data from the other servers. Data that exists only on this server will be lost.</source>
+        <translation>要清空服务器 %1 的磁盘吗？它下次启动时会从其他服务器复制数据。只存在于这台服务器上的数据将会丢失。</translation>
+    </message>
+    <message>
+        <source>W&amp;ipe disk</source>
+        <translation>清空磁盘(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Cut the link to server %1</source>
+        <translation>切断与服务器 %1 的连接</translation>
+    </message>
+    <message>
+        <source>Restore the link to server %1</source>
+        <translation>恢复与服务器 %1 的连接</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Crash the leader</source>
+        <translation>让 Leader 崩溃</translation>
+    </message>
+    <message>
+        <source>Partition…</source>
+        <translation>网络分区…</translation>
+    </message>
+    <message>
+        <source>Start all</source>
+        <translation>全部启动</translation>
+    </message>
+    <message>
+        <source>Stop the load</source>
+        <translation>停止负载</translation>
+    </message>
+    <message>
+        <source>Generate load</source>
+        <translation>生成负载</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Select a se&amp;rver</source>
+        <translation>选择服务器(&amp;R)</translation>
+    </message>
+</context>
+<context>
     <name>viv::EnsembleList</name>
     <message>
         <source>%1: %2</source>
@@ -16734,25 +16870,6 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
-    <name>viv::Film</name>
-    <message>
-        <source>The animated GIF would be longer than %1 minutes. Choose a higher playback speed or make a shorter recording.</source>
-        <translation>GIF 动画将超过 %1 分钟。请提高播放速度，或缩短录制时间。</translation>
-    </message>
-    <message>
-        <source>Cannot create the animated GIF because encoding failed.</source>
-        <translation>编码失败，无法生成 GIF 动画。</translation>
-    </message>
-    <message>
-        <source>GIF export is not supported because Vivarium was built without giflib.</source>
-        <translation>不支持导出 GIF，因为构建 Vivarium 时没有包含 giflib。</translation>
-    </message>
-    <message>
-        <source>The animated GIF would be longer than %1 minutes. Export the lesson as an HTML page instead.</source>
-        <translation>GIF 动画会超过 %1 分钟。请改为把课程导出为 HTML 网页。</translation>
-    </message>
-</context>
-<context>
     <name>viv::FindBar</name>
     <message>
         <source>Find in this value</source>
@@ -16911,38 +17028,22 @@ This lab runs in another process.</source>
     </message>
 </context>
 <context>
-    <name>viv::HappenedView</name>
+    <name>viv::GifExport</name>
     <message>
-        <source>epoch %1</source>
-        <translation>纪元 %1</translation>
+        <source>The animated GIF would be longer than %1 minutes. Choose a higher playback speed or make a shorter recording.</source>
+        <translation>GIF 动画将超过 %1 分钟。请提高播放速度，或缩短录制时间。</translation>
     </message>
     <message>
-        <source>Server &amp;%1</source>
-        <translation>服务器 &amp;%1</translation>
+        <source>Cannot create the animated GIF because encoding failed.</source>
+        <translation>编码失败，无法生成 GIF 动画。</translation>
     </message>
     <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
+        <source>GIF export is not supported because Vivarium was built without giflib.</source>
+        <translation>不支持导出 GIF，因为构建 Vivarium 时没有包含 giflib。</translation>
     </message>
     <message>
-        <source>Server %1 to %2: %3</source>
-        <translation>服务器 %1 发往 %2：%3</translation>
-    </message>
-    <message>
-        <source>Never received</source>
-        <translation>未送达</translation>
-    </message>
-    <message>
-        <source>Latency: %1 ms</source>
-        <translation>延迟：%1 ms</translation>
-    </message>
-    <message>
-        <source>Server %1 appended transaction %2 to its log: %3</source>
-        <translation>服务器 %1 将事务 %2 追加到了日志：%3</translation>
-    </message>
-    <message>
-        <source>Still in flight</source>
-        <translation>仍在传输中</translation>
+        <source>The animated GIF would be longer than %1 minutes. Export the lesson as an HTML page instead.</source>
+        <translation>GIF 动画会超过 %1 分钟。请改为把课程导出为 HTML 网页。</translation>
     </message>
 </context>
 <context>
@@ -17226,154 +17327,12 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>在此时间范围内，没有服务器报告此指标。</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>MMM d</source>
-        <extracomment>A date in the format of QDateTime::toString().</extracomment>
-        <translation>M月d日</translation>
-    </message>
-    <message>
-        <source>Server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
         <source>%L1 s ago</source>
         <translation>%L1 秒前</translation>
     </message>
     <message>
-        <source>NO RESPONSE</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>UNKNOWN</source>
-        <translation>未知</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln servers</source>
-        <translation>
-            <numerusform>%Ln 台服务器</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Press the Up and Down keys to choose an election, and Enter to replay it.</source>
         <translation>按上、下方向键选择一次选举，按 Enter 键回放。</translation>
-    </message>
-    <message>
-        <source>Servers %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%L1 s</source>
-        <translation>%L1 秒</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>%1 · Replay</source>
-        <translation>%1 · 回放</translation>
-    </message>
-</context>
-<context>
-    <name>HistoryPlotLayout</name>
-    <message>
-        <source>election</source>
-        <translation>选举</translation>
-    </message>
-    <message>
-        <source>From %1 to %2</source>
-        <translation>%1 至 %2</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>已宕机</translation>
-    </message>
-    <message>
-        <source>not responding</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Press the Left and Right keys to read the values.</source>
-        <translation>按左右方向键可查看数值。</translation>
-    </message>
-    <message>
-        <source>MMM d, HH:mm</source>
-        <extracomment>A date and time in the format of QDateTime::toString().</extracomment>
-        <translation>M月d日 HH:mm</translation>
-    </message>
-    <message>
-        <source>The chart appears after the first poll.</source>
-        <translation>第一次轮询后将显示图表。</translation>
-    </message>
-    <message>
-        <source>No server reported this metric in this time range.</source>
-        <translation>在此时间范围内，没有服务器报告此指标。</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>MMM d</source>
-        <extracomment>A date in the format of QDateTime::toString().</extracomment>
-        <translation>M月d日</translation>
-    </message>
-    <message>
-        <source>Server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>%L1 s ago</source>
-        <translation>%L1 秒前</translation>
-    </message>
-    <message>
-        <source>NO RESPONSE</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>UNKNOWN</source>
-        <translation>未知</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln servers</source>
-        <translation>
-            <numerusform>%Ln 台服务器</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Press the Up and Down keys to choose an election, and Enter to replay it.</source>
-        <translation>按上、下方向键选择一次选举，按 Enter 键回放。</translation>
-    </message>
-    <message>
-        <source>Servers %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%L1 s</source>
-        <translation>%L1 秒</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>%1 · Replay</source>
-        <translation>%1 · 回放</translation>
     </message>
 </context>
 <context>
@@ -18415,65 +18374,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     </message>
 </context>
 <context>
-    <name>viv::LeaveDialog</name>
-    <message>
-        <source>Labs are running</source>
-        <translation>实验集群正在运行</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Leave “%1” running</source>
-        <translation>让“%1”继续运行</translation>
-    </message>
-    <message>
-        <source>&amp;Leave selected labs running</source>
-        <translation>让选中的实验集群继续运行(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop all labs</source>
-        <translation>停止所有实验集群(&amp;S)</translation>
-    </message>
-    <message>
-        <source>If you stop the labs, their data is kept and their clients are disconnected.</source>
-        <translation>如果停止实验集群，其数据会保留，客户端会断开连接。</translation>
-    </message>
-    <message>
-        <source>The labs cannot be left running, because the viv command-line program was not found.</source>
-        <translation>未找到命令行程序 viv，因此无法让实验集群继续运行。</translation>
-    </message>
-    <message>
-        <source>These labs cannot be left running, and their data will be lost: %1.</source>
-        <translation>以下实验集群无法继续运行，其数据将会丢失：%1。</translation>
-    </message>
-    <message>
-        <source>&amp;Leave running</source>
-        <translation>继续运行(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop labs</source>
-        <translation>停止实验集群(&amp;S)</translation>
-    </message>
-    <message>
-        <source>If you leave the labs running, each moves to a background process. All servers, including stopped ones, restart on the same ports, and any links that you cut are restored. Clients reconnect and keep their sessions. The console reopens the labs the next time it starts.</source>
-        <translation>如果让实验集群继续运行，每个实验集群会移到一个后台进程中。所有服务器（包括已停止的）都会在原端口上重启，已切断的链路也会恢复。客户端会自动重连并保留会话。控制台下次启动时会重新打开这些实验集群。</translation>
-    </message>
-    <message>
-        <source>&amp;Leave all labs running</source>
-        <translation>让所有实验集群继续运行(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Stop lab “%1” and quit?</source>
-        <translation>停止实验集群“%1”并退出？</translation>
-    </message>
-    <message>
-        <source>Stop labs %1 and quit?</source>
-        <translation>停止实验集群 %1 并退出？</translation>
-    </message>
-</context>
-<context>
     <name>viv::LessonFiles</name>
     <message>
         <source>The manual page “Lesson files” lists all keys, actions and conditions.</source>
@@ -18737,101 +18637,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>The correct answer is “%1”. %2</source>
         <translation>正确答案是“%1”。%2</translation>
-    </message>
-</context>
-<context>
-    <name>viv::LetterDialog</name>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
-        <source>zxid</source>
-        <translation>zxid</translation>
-    </message>
-    <message>
-        <source>round</source>
-        <translation>轮次</translation>
-    </message>
-    <message>
-        <source>epoch</source>
-        <translation>纪元</translation>
-    </message>
-    <message>
-        <source>version</source>
-        <translation>版本</translation>
-    </message>
-    <message>
-        <source>members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>type</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>data</source>
-        <translation>数据</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>&amp;Caused by: %1</source>
-        <translation>起因：%1(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Led to: %1</source>
-        <translation>后续：%1(&amp;L)</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>list of all servers</source>
-        <translation>全部服务器的列表</translation>
-    </message>
-    <message>
-        <source>payload (not recorded)</source>
-        <translation>消息体（未录制）</translation>
-    </message>
-    <message>
-        <source>Server %1 to %2: %3</source>
-        <translation>服务器 %1 发往 %2：%3</translation>
-    </message>
-    <message>
-        <source>Message details</source>
-        <translation>消息详情</translation>
-    </message>
-    <message>
-        <source>Sent at %1 and never received.</source>
-        <translation>于 %1 发出，未送达。</translation>
-    </message>
-    <message>
-        <source>Sent at %1 and received %2 later.</source>
-        <translation>于 %1 发出，%2 后送达。</translation>
-    </message>
-    <message>
-        <source>This message was triggered by a timer or a client request, not by another message.</source>
-        <translation>这条消息由定时器或客户端请求触发，而不是由其他消息引起。</translation>
-    </message>
-    <message>
-        <source>The receiver sent %1 messages in response.</source>
-        <translation>接收方因此发出了 %1 条消息。</translation>
-    </message>
-    <message>
-        <source>previously %1</source>
-        <translation>上一条为 %1</translation>
-    </message>
-    <message>
-        <source>Sent at %1 and still in flight.</source>
-        <translation>发送于 %1，仍在传输中。</translation>
     </message>
 </context>
 <context>
@@ -19710,6 +19515,101 @@ Uses Qt %1.</source>
     <message>
         <source>Change role…</source>
         <translation>更改角色…</translation>
+    </message>
+</context>
+<context>
+    <name>viv::MessageDialog</name>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>round</source>
+        <translation>轮次</translation>
+    </message>
+    <message>
+        <source>epoch</source>
+        <translation>纪元</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>&amp;Caused by: %1</source>
+        <translation>起因：%1(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Led to: %1</source>
+        <translation>后续：%1(&amp;L)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>list of all servers</source>
+        <translation>全部服务器的列表</translation>
+    </message>
+    <message>
+        <source>payload (not recorded)</source>
+        <translation>消息体（未录制）</translation>
+    </message>
+    <message>
+        <source>Server %1 to %2: %3</source>
+        <translation>服务器 %1 发往 %2：%3</translation>
+    </message>
+    <message>
+        <source>Message details</source>
+        <translation>消息详情</translation>
+    </message>
+    <message>
+        <source>Sent at %1 and never received.</source>
+        <translation>于 %1 发出，未送达。</translation>
+    </message>
+    <message>
+        <source>Sent at %1 and received %2 later.</source>
+        <translation>于 %1 发出，%2 后送达。</translation>
+    </message>
+    <message>
+        <source>This message was triggered by a timer or a client request, not by another message.</source>
+        <translation>这条消息由定时器或客户端请求触发，而不是由其他消息引起。</translation>
+    </message>
+    <message>
+        <source>The receiver sent %1 messages in response.</source>
+        <translation>接收方因此发出了 %1 条消息。</translation>
+    </message>
+    <message>
+        <source>previously %1</source>
+        <translation>上一条为 %1</translation>
+    </message>
+    <message>
+        <source>Sent at %1 and still in flight.</source>
+        <translation>发送于 %1，仍在传输中。</translation>
     </message>
 </context>
 <context>
@@ -21091,21 +20991,6 @@ You see a preview before anything is written.</source>
     </message>
 </context>
 <context>
-    <name>viv::PlaceDialog</name>
-    <message>
-        <source>Path</source>
-        <translation>路径</translation>
-    </message>
-    <message>
-        <source>Destination &amp;path:</source>
-        <translation>目标路径(&amp;P)：</translation>
-    </message>
-    <message>
-        <source>This path is reserved for ZooKeeper.</source>
-        <translation>此路径是 ZooKeeper 的保留路径。</translation>
-    </message>
-</context>
-<context>
     <name>viv::Presenter</name>
     <message>
         <source>Presentation controls</source>
@@ -21503,14 +21388,62 @@ You see a preview before anything is written.</source>
     </message>
 </context>
 <context>
-    <name>viv::QuietMessage</name>
+    <name>viv::QuitDialog</name>
     <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
+        <source>Labs are running</source>
+        <translation>实验集群正在运行</translation>
     </message>
     <message>
-        <source>Last completed operation</source>
-        <translation>最近完成的操作</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Leave “%1” running</source>
+        <translation>让“%1”继续运行</translation>
+    </message>
+    <message>
+        <source>&amp;Leave selected labs running</source>
+        <translation>让选中的实验集群继续运行(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop all labs</source>
+        <translation>停止所有实验集群(&amp;S)</translation>
+    </message>
+    <message>
+        <source>If you stop the labs, their data is kept and their clients are disconnected.</source>
+        <translation>如果停止实验集群，其数据会保留，客户端会断开连接。</translation>
+    </message>
+    <message>
+        <source>The labs cannot be left running, because the viv command-line program was not found.</source>
+        <translation>未找到命令行程序 viv，因此无法让实验集群继续运行。</translation>
+    </message>
+    <message>
+        <source>These labs cannot be left running, and their data will be lost: %1.</source>
+        <translation>以下实验集群无法继续运行，其数据将会丢失：%1。</translation>
+    </message>
+    <message>
+        <source>&amp;Leave running</source>
+        <translation>继续运行(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop labs</source>
+        <translation>停止实验集群(&amp;S)</translation>
+    </message>
+    <message>
+        <source>If you leave the labs running, each moves to a background process. All servers, including stopped ones, restart on the same ports, and any links that you cut are restored. Clients reconnect and keep their sessions. The console reopens the labs the next time it starts.</source>
+        <translation>如果让实验集群继续运行，每个实验集群会移到一个后台进程中。所有服务器（包括已停止的）都会在原端口上重启，已切断的链路也会恢复。客户端会自动重连并保留会话。控制台下次启动时会重新打开这些实验集群。</translation>
+    </message>
+    <message>
+        <source>&amp;Leave all labs running</source>
+        <translation>让所有实验集群继续运行(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Stop lab “%1” and quit?</source>
+        <translation>停止实验集群“%1”并退出？</translation>
+    </message>
+    <message>
+        <source>Stop labs %1 and quit?</source>
+        <translation>停止实验集群 %1 并退出？</translation>
     </message>
 </context>
 <context>
@@ -21625,7 +21558,7 @@ You see a preview before anything is written.</source>
     </message>
 </context>
 <context>
-    <name>viv::RecordMenu</name>
+    <name>viv::RecordingMenu</name>
     <message>
         <source>&amp;Recording</source>
         <translation>录制(&amp;R)</translation>
@@ -23711,113 +23644,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     </message>
 </context>
 <context>
-    <name>viv::StageActs</name>
-    <message>
-        <source>Start &amp;all servers</source>
-        <translation>启动全部服务器(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Create a &amp;znode</source>
-        <translation>创建节点(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>&amp;Links</source>
-        <translation>连接(&amp;L)</translation>
-    </message>
-    <message>
-        <source>What is t&amp;his?</source>
-        <translation>这是什么？(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Start server</source>
-        <translation>启动服务器(&amp;S)</translation>
-    </message>
-    <message>
-        <source>S&amp;top server</source>
-        <translation>停止服务器(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Crash server, like kill -9</source>
-        <translation>使服务器崩溃，如同 kill -9(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause or resume server</source>
-        <translation>暂停或恢复服务器(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Is&amp;olate or reconnect server</source>
-        <translation>隔离或重新连接服务器(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Wipe the server&apos;s disk</source>
-        <translation>清空服务器的磁盘(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Give this server the n&amp;ewest zxid</source>
-        <translation>让此服务器拥有最新的 zxid(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Restore all lin&amp;ks</source>
-        <translation>恢复全部连接(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Wipe the disk of server %1? On its next start, it copies the data from the other servers. Data that exists only on this server will be lost.</source>
-        <translation>要清空服务器 %1 的磁盘吗？它下次启动时会从其他服务器复制数据。只存在于这台服务器上的数据将会丢失。</translation>
-    </message>
-    <message>
-        <source>W&amp;ipe disk</source>
-        <translation>清空磁盘(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Cut the link to server %1</source>
-        <translation>切断与服务器 %1 的连接</translation>
-    </message>
-    <message>
-        <source>Restore the link to server %1</source>
-        <translation>恢复与服务器 %1 的连接</translation>
-    </message>
-    <message>
-        <source>Classroom</source>
-        <translation>课堂</translation>
-    </message>
-    <message>
-        <source>Crash the leader</source>
-        <translation>让 Leader 崩溃</translation>
-    </message>
-    <message>
-        <source>Partition…</source>
-        <translation>网络分区…</translation>
-    </message>
-    <message>
-        <source>Start all</source>
-        <translation>全部启动</translation>
-    </message>
-    <message>
-        <source>Stop the load</source>
-        <translation>停止负载</translation>
-    </message>
-    <message>
-        <source>Generate load</source>
-        <translation>生成负载</translation>
-    </message>
-    <message>
-        <source>Server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Select a se&amp;rver</source>
-        <translation>选择服务器(&amp;R)</translation>
-    </message>
-</context>
-<context>
     <name>viv::StageList</name>
     <message>
         <source>Stages of the election</source>
@@ -23825,19 +23651,8 @@ A scan sends one read request per znode. It does not read values or change anyth
     </message>
 </context>
 <context>
-    <name>viv::StagedEnsemble</name>
-    <message>
-        <source>Cannot start another ending: at most %1 are kept, and the others all have unsaved notes. Switch to one of them, and save it or delete its notes.</source>
-        <translation>无法开始新的结局：最多保留 %1 个，而其他结局都有未保存的注释。请切换到其中一个，将其保存或删除其注释。</translation>
-    </message>
-</context>
-<context>
     <name>viv::StatModel</name>
     <message>
-        <source>%1 B</source>
-        <translation>%1 B</translation>
-    </message>
-    <message>
         <source>epoch %1, counter %2</source>
         <translation>纪元 %1，计数 %2</translation>
     </message>
@@ -23852,10 +23667,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Raw</source>
         <translation>原始值</translation>
-    </message>
-    <message>
-        <source>just now</source>
-        <translation>刚刚</translation>
     </message>
     <message>
         <source>not set (built-in znode)</source>
@@ -23920,105 +23731,6 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>none (TTL znode)</source>
         <translation>无（TTL 节点）</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>%1前</translation>
-    </message>
-</context>
-<context>
-    <name>QuantityText</name>
-    <message>
-        <source>%1 B</source>
-        <translation>%1 B</translation>
-    </message>
-    <message>
-        <source>epoch %1, counter %2</source>
-        <translation>纪元 %1，计数 %2</translation>
-    </message>
-    <message>
-        <source>session %1</source>
-        <translation>会话 %1</translation>
-    </message>
-    <message>
-        <source>Field</source>
-        <translation>字段</translation>
-    </message>
-    <message>
-        <source>Raw</source>
-        <translation>原始值</translation>
-    </message>
-    <message>
-        <source>just now</source>
-        <translation>刚刚</translation>
-    </message>
-    <message>
-        <source>not set (built-in znode)</source>
-        <translation>未设置（内置节点）</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>the transaction that created the znode</source>
-        <translation>创建该节点的事务</translation>
-    </message>
-    <message>
-        <source>the last transaction that changed the value</source>
-        <translation>最后一次修改值的事务</translation>
-    </message>
-    <message>
-        <source>the last transaction that added or deleted a child</source>
-        <translation>最后一次添加或删除子节点的事务</translation>
-    </message>
-    <message>
-        <source>when the znode was created</source>
-        <translation>节点的创建时间</translation>
-    </message>
-    <message>
-        <source>when the value last changed</source>
-        <translation>值的最后修改时间</translation>
-    </message>
-    <message>
-        <source>value changes: %1</source>
-        <translation>值的更改次数：%1</translation>
-    </message>
-    <message>
-        <source>child list changes: %1</source>
-        <translation>子节点列表的更改次数：%1</translation>
-    </message>
-    <message>
-        <source>ACL changes: %1</source>
-        <translation>ACL 的更改次数：%1</translation>
-    </message>
-    <message>
-        <source>the session that owns the znode, if it is ephemeral</source>
-        <translation>临时节点所属的会话</translation>
-    </message>
-    <message>
-        <source>the size of the value in bytes</source>
-        <translation>值的字节数</translation>
-    </message>
-    <message>
-        <source>Formatted</source>
-        <translation>格式化的值</translation>
-    </message>
-    <message>
-        <source>none (persistent znode)</source>
-        <translation>无（持久节点）</translation>
-    </message>
-    <message>
-        <source>none (container znode)</source>
-        <translation>无（容器节点）</translation>
-    </message>
-    <message>
-        <source>none (TTL znode)</source>
-        <translation>无（TTL 节点）</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>%1前</translation>
     </message>
 </context>
 <context>
@@ -24146,6 +23858,60 @@ A scan sends one read request per znode. It does not read values or change anyth
     <message>
         <source>Connect</source>
         <translation>连接</translation>
+    </message>
+</context>
+<context>
+    <name>viv::SubtreeReader</name>
+    <message numerus="yes">
+        <source>%Ln ephemeral znodes are skipped, because they belong to their sessions.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个临时节点，因为它们属于各自的会话。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped, because they could not be read. %1</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个无法读取的节点。%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The values total more than %1. Choose a smaller subtree.</source>
+        <translation>值的总大小超过 %1。请选择较小的子树。</translation>
+    </message>
+    <message>
+        <source>The operation was stopped. Nothing was changed.</source>
+        <translation>操作已停止，未做任何更改。</translation>
+    </message>
+    <message>
+        <source>There are more than %1 znodes. Choose a smaller subtree.</source>
+        <translation>节点数超过 %1 个。请选择较小的子树。</translation>
+    </message>
+    <message>
+        <source>There is nothing to copy, because ephemeral znodes cannot be copied.</source>
+        <translation>没有可复制的内容，因为临时节点无法复制。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Listing %1: %Ln znodes so far.</source>
+        <translation>
+            <numerusform>正在列出 %1：已有 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading %1: %2 of %Ln znodes.</source>
+        <translation>
+            <numerusform>正在读取 %1：已读取 %2 个，共 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::SuccessMessage</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Last completed operation</source>
+        <translation>最近完成的操作</translation>
     </message>
 </context>
 <context>
@@ -24409,6 +24175,60 @@ Click or drag to choose a moment. Scroll to zoom.</source>
 事务：%2
 删除：%3
 单击或拖动以选择时刻，滚动以缩放。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TimelineComparison</name>
+    <message>
+        <source>Compared with %1</source>
+        <translation>与 %1 对比</translation>
+    </message>
+    <message>
+        <source>Timeline of the second recording</source>
+        <translation>第二个录制文件的时间线</translation>
+    </message>
+    <message>
+        <source>Close the comparison</source>
+        <translation>关闭对比</translation>
+    </message>
+    <message>
+        <source>Ending %1 (above) compared with ending %2 (below)</source>
+        <translation>结局 %1（上）与结局 %2（下）的比较</translation>
+    </message>
+</context>
+<context>
+    <name>viv::TimelineView</name>
+    <message>
+        <source>epoch %1</source>
+        <translation>纪元 %1</translation>
+    </message>
+    <message>
+        <source>Server &amp;%1</source>
+        <translation>服务器 &amp;%1</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Server %1 to %2: %3</source>
+        <translation>服务器 %1 发往 %2：%3</translation>
+    </message>
+    <message>
+        <source>Never received</source>
+        <translation>未送达</translation>
+    </message>
+    <message>
+        <source>Latency: %1 ms</source>
+        <translation>延迟：%1 ms</translation>
+    </message>
+    <message>
+        <source>Server %1 appended transaction %2 to its log: %3</source>
+        <translation>服务器 %1 将事务 %2 追加到了日志：%3</translation>
+    </message>
+    <message>
+        <source>Still in flight</source>
+        <translation>仍在传输中</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,6 @@
 // Imports the client operations of znodes/acts into the console's namespace. They run on the dialer's thread,
-// the background thread on which a Session does its network I/O. subtree.h, search.h, branch.h and requests.h
-// deliver their results to the GUI thread.
+// the background thread on which a Session does its network I/O. subtree.h, search.h, subtree_reader.h and
+// requests.h deliver their results to the GUI thread.
 #pragma once
 
 #include "acts/branch_acts.h"

@@ -50,9 +50,9 @@ void readListedZnodes(Session& session, const std::string& root, const std::vect
         if (subtree->stage() != Subtree::Stage::Counted)
             return end({},
                        ComparisonJob::tr("The session expired while the znodes were being read. Try again."));
-        if (subtree->survey().bytes <= BranchReader::kBytesAtMost) return subtree->perform(reading(read));
+        if (subtree->survey().bytes <= SubtreeReader::kMaxBytes) return subtree->perform(reading(read));
         end({}, ComparisonJob::tr("The values total more than %1. Select fewer znodes.")
-                    .arg(QLocale().formattedDataSize(BranchReader::kBytesAtMost, 0,
+                    .arg(QLocale().formattedDataSize(SubtreeReader::kMaxBytes, 0,
                                                      QLocale::DataSizeTraditionalFormat)));
     });
     QObject::connect(&session, &QObject::destroyed, subtree,

@@ -9,7 +9,7 @@
 #include <QPointer>
 
 #include "acts/compare.h"
-#include "ui/bridge/branch.h"
+#include "ui/bridge/subtree_reader.h"
 
 namespace viv {
 

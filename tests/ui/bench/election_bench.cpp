@@ -9,7 +9,7 @@
 #include "local/lab.h"
 #include "net/clock.h"
 #include "tests/ui/bench/program.h"
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/classroom_ensemble.h"
 
 #include <QEventLoop>
 
@@ -26,9 +26,9 @@ using zk::trace::ServerState;
 using zk::trace::Serving;
 using zk::trace::StateChanged;
 
-constexpr double kMostPercent = 5;
+constexpr double kMaxPercent = 5;
 
-class Ear : public zk::ensemble::Observer {
+class EventCollector : public zk::ensemble::Observer {
   public:
     void event(const Event& event) override { events.put(event); }
     void changed() override {}
@@ -44,17 +44,17 @@ class Lab {
         auto opened = zk::local::openLab(options);
         if (!opened) qFatal("%s", opened.error().message().c_str());
         live_ = std::make_unique<LiveEnsemble>(opened->ensemble, false);
-        listening_ = opened->ensemble->subscribe(ear_);
+        listening_ = opened->ensemble->subscribe(collector_);
         live_->actOnAll(Verb::Start);
         settle();
     }
 
     // Measures the time from the leader's crash until a new leader serves.
     double election(bool recorded) {
-        std::unique_ptr<StagedEnsemble> staged;
-        if (recorded) staged = std::make_unique<StagedEnsemble>(*live_, nullptr);
+        std::unique_ptr<ClassroomEnsemble> ensemble;
+        if (recorded) ensemble = std::make_unique<ClassroomEnsemble>(*live_, nullptr);
         if (recorded) // Connected after the classroom, which therefore receives the events first.
-            QObject::connect(live_.get(), &LiveEnsemble::told, staged.get(),
+            QObject::connect(live_.get(), &LiveEnsemble::told, ensemble.get(),
                              [this](const std::vector<Event>& events) {
                                  for (const Event& event : events)
                                      latest_ = std::max(latest_, zk::net::now() - event.at);
@@ -62,12 +62,12 @@ class Lab {
         const auto& servers = live_->view().servers;
         const Sid leader =
             std::ranges::find(servers, ServerState::Leading, &zk::ensemble::ServerView::state)->sid;
-        ear_.events.take();
+        collector_.events.take();
         live_->act(Verb::Crash, leader);
         Instant crashed{}, serves{};
         while (serves == Instant()) {
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents, 5);
-            for (const Event& event : ear_.events.take().values) {
+            for (const Event& event : collector_.events.take().values) {
                 const auto* const changed = event.as<StateChanged>();
                 if (changed != nullptr && changed->state == ServerState::Crashed) crashed = event.at;
                 if (event.is<Serving>() && serves == Instant()) serves = event.at;
@@ -90,12 +90,12 @@ class Lab {
     }
 
     Duration latest_{};
-    Ear ear_;
+    EventCollector collector_;
     std::unique_ptr<LiveEnsemble> live_;
     zk::ensemble::Subscription listening_;
 };
 
-double middle(std::vector<double> all) {
+double median(std::vector<double> all) {
     std::ranges::sort(all);
     return all[all.size() / 2];
 }
@@ -107,10 +107,10 @@ std::vector<Figure> run(int rounds) {
         plain.push_back(lab.election(false));
         recorded.push_back(lab.election(true));
     }
-    const double before = middle(plain), with = middle(recorded);
+    const double before = median(plain), with = median(recorded);
     return {{"an election", before, 0, "ms"},
             {"one that is recorded", with, 0, "ms"},
-            {"what that costs it", std::max(0.0, (with / before - 1) * 100), kMostPercent, "%"},
+            {"what that costs it", std::max(0.0, (with / before - 1) * 100), kMaxPercent, "%"},
             {"an event has reached the classroom within", lab.latestMs(), 100, "ms"}};
 }
 

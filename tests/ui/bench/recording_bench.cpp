@@ -9,8 +9,8 @@
 #include "sim/sim_ensemble.h"
 #include "tests/ui/bench/program.h"
 #include "tests/ui/support/many_votes.h"
-#include "ui/classroom/models/staged_ensemble.h"
-#include "ui/classroom/views/happened_view.h"
+#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/classroom/views/timeline_view.h"
 
 #include <QElapsedTimer>
 #include <QMouseEvent>
@@ -53,15 +53,15 @@ std::pair<double, double> frames() {
     constexpr int kFrames = 60;
     const auto opened = *zk::sim::openSimulation({.servers = 7});
     LiveEnsemble live(opened.ensemble, false);
-    StagedEnsemble staged(live, opened.dialer);
+    ClassroomEnsemble ensemble(live, opened.dialer);
     Q_EMIT live.told(manyVotes(10'000));
-    staged.playback().seek(staged.recording().end());
-    HappenedView view;
+    ensemble.playback().seek(ensemble.recording().end());
+    TimelineView view;
     view.resize(1400, 260);
-    view.show(&staged);
-    const QPointF middle(700, 130);
+    view.show(&ensemble);
+    const QPointF median(700, 130);
     const auto turn = [&](int angle, Qt::KeyboardModifiers keys) {
-        QWheelEvent event(middle, middle, {}, {0, angle}, Qt::NoButton, keys, Qt::NoScrollPhase, false);
+        QWheelEvent event(median, median, {}, {0, angle}, Qt::NoButton, keys, Qt::NoScrollPhase, false);
         QApplication::sendEvent(&view, &event);
     };
     for (int each = 0; each < 20; ++each)

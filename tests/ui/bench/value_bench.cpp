@@ -33,7 +33,7 @@ constexpr int kPatienceMs = 60000;
 constexpr double kLimitMs = 100;
 const char *const kPath = "/large", *const kLines = "/lines";
 
-class Quiet : public zk::trace::Sink {
+class NullSink : public zk::trace::Sink {
     void event(const zk::trace::Event&) override {}
 };
 
@@ -213,7 +213,7 @@ class Bench {
     ValueEditor& editor() { return page().editor(); }
 
     QTemporaryDir folder_;
-    Quiet quiet_;
+    NullSink quiet_;
     zk::host::Host host_{1, quiet_};
     zk::client::Options options_;
     std::string value_;

@@ -250,14 +250,14 @@ bool overflowsAncestor(const QWidget& widget) {
     return false;
 }
 
-// It has less room than its text. A CutLabel shows that itself.
+// It has less room than its text. A ElidedLabel shows that itself.
 bool isCutOff(const QWidget& widget) {
     if (const auto* button = qobject_cast<const QAbstractButton*>(&widget))
         return !button->text().isEmpty() &&
                (button->sizeHint().width() > button->width() ||
                 button->fontMetrics().height() > button->height() || overflowsAncestor(widget));
     const auto* label = qobject_cast<const QLabel*>(&widget);
-    if (label == nullptr || label->text().isEmpty() || label->inherits("viv::CutLabel")) return false;
+    if (label == nullptr || label->text().isEmpty() || label->inherits("viv::ElidedLabel")) return false;
     if (label->fontMetrics().height() > label->height() || overflowsAncestor(widget)) return true;
     return label->wordWrap() ? label->heightForWidth(label->width()) > label->height()
                              : label->sizeHint().width() > label->width();

@@ -30,7 +30,7 @@ class LessonPictures : public testing::TestWithParam<Look> {
     }
 };
 
-TEST_P(LessonPictures, OfWhatEachIsAbout) {
+TEST_P(LessonPictures, OfEachLessonsTopic) {
     const auto [theme, language] = GetParam();
     Tour tour(QString::fromLatin1(theme), Tour::Letters::Latin, {}, QString::fromLatin1(language));
     tour.window().resize(1440, 900);
@@ -39,16 +39,16 @@ TEST_P(LessonPictures, OfWhatEachIsAbout) {
     const QString into = qEnvironmentVariable("VIV_PICTURES");
     for (std::size_t each = 0; each < zk::lesson::shipped().size(); ++each) {
         const std::string name(zk::lesson::shipped()[each].name);
-        const QPointer<LessonPlay> before = classroom->lesson();
+        const QPointer<LessonPlayback> before = classroom->lesson();
         classroom->findChild<LessonMenu*>()->open(each);
         ASSERT_TRUE(tour.wait([&] {
             return classroom->lesson() != nullptr && classroom->lesson() != before;
         })) << name;
-        LessonPlay& lesson = *classroom->lesson();
+        LessonPlayback& lesson = *classroom->lesson();
         const std::size_t key = keyStep(lesson.lesson());
         ASSERT_TRUE(tour.wait([&] {
             if (lesson.step() == key && lesson.isOver() && !lesson.isUnanswered()) return true;
-            if (!lesson.isBusy()) lesson.goOn();
+            if (!lesson.isBusy()) lesson.goForward();
             return false;
         })) << name;
         EXPECT_EQ(lesson.problem().english(), "") << name;
@@ -74,7 +74,7 @@ TEST(FirstPage, StartsTheFirstLessonAndAValidLessonEndsTheErrorNotice) {
     Tour tour(QStringLiteral("light"), Tour::Letters::Latin, {}, QStringLiteral("en"));
     auto* classroom = tour.window().findChild<ClassroomPage*>();
     const auto reaches = [&](const char* place) {
-        return tour.wait([&] { return classroom->model().lessonPlace().startsWith(QLatin1String(place)); });
+        return tour.wait([&] { return classroom->model().lessonLabel().startsWith(QLatin1String(place)); });
     };
     Q_EMIT tour.window().findChild<Welcome*>()->classroomAsked();
     EXPECT_TRUE(classroom->isVisible());

@@ -3,15 +3,15 @@
 
 #include "ui/changes/models/journal.h"
 #include "ui/classroom/views/classroom_page.h"
-#include "ui/classroom/views/comparison.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/gif_writer.h"
-#include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_problems_dialog.h"
-#include "ui/classroom/views/letter_dialog.h"
-#include "ui/classroom/views/record_menu.h"
+#include "ui/classroom/views/message_dialog.h"
+#include "ui/classroom/views/recording_menu.h"
+#include "ui/classroom/views/timeline_comparison.h"
+#include "ui/classroom/views/timeline_view.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/link_strip.h"
@@ -19,10 +19,10 @@
 #include "ui/tree/views/search_panel.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/value/views/code_editor.h"
-#include "ui/znode/views/value_editor.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/welcome.h"
 #include "ui/znode/views/children_page.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <QBuffer>
 #include <QFile>
@@ -116,7 +116,7 @@ void faces(Tour& tour) {
     tour.look("value-image", editor);
     editor.showFace(int(Face::Text));
     edit.replace(std::string(256 * 1024 + 1, '7'));
-    ASSERT_TRUE(tour.wait([&] { return !edit.underWay(); }));
+    ASSERT_TRUE(tour.wait([&] { return !edit.isBusy(); }));
     tour.look("value-large", editor);
     edit.discard();
     ASSERT_TRUE(tour.go("/app/config"));
@@ -176,15 +176,15 @@ void panels(Tour& tour) {
 }
 
 void recordings(Tour& tour, ClassroomPage& classroom) {
-    RecordMenu& records = classroom.records();
+    RecordingMenu& records = classroom.recordingMenu();
     tour.look("menu-recording", *records.menu());
     const QTemporaryDir folder;
     const QString file = folder.filePath(tour.text("election"));
-    classroom.staged()->note(classroom.staged()->playback().moment(), tour.word("3 is the largest"));
+    classroom.ensemble()->note(classroom.ensemble()->playback().moment(), tour.word("3 is the largest"));
     findCommand(tour.window(), "help.about")->trigger();
     tour.look("about", *tour.dialog<QMessageBox>());
     tour.closeDialogs();
-    classroom.records().letGo([] {});
+    classroom.recordingMenu().confirmDiscard([] {});
     tour.look("unsaved-notes", *tour.dialog<QMessageBox>());
     tour.closeDialogs();
     records.save(file);
@@ -192,18 +192,18 @@ void recordings(Tour& tour, ClassroomPage& classroom) {
     records.openToCompare(file);
     ASSERT_TRUE(tour.wait([&] { return classroom.comparison().other() != nullptr; }));
     tour.look("classroom-compared", tour.window());
-    if (!GifWriter::isBuilt()) return;
-    classroom.staged()->playback().setSlowness(1000); // so that it takes a while
+    if (!GifWriter::isSupported()) return;
+    classroom.ensemble()->playback().setSlowness(1000); // so that it takes a while
     records.exportTo(folder.filePath(QStringLiteral("film.gif")));
     tour.look("film", *tour.dialog<QProgressDialog>());
     tour.closeDialogs();
 }
 
 void endings(Tour& tour, ClassroomPage& classroom) {
-    StagedEnsemble& staged = *classroom.staged();
-    staged.playback().step(Playback::Step::State, false);
+    ClassroomEnsemble& ensemble = *classroom.ensemble();
+    ensemble.playback().step(Playback::Step::State, false);
     tour.press("fork", &classroom);
-    ASSERT_TRUE(tour.wait([&] { return staged.endings().all().size() == 2; }));
+    ASSERT_TRUE(tour.wait([&] { return ensemble.endings().all().size() == 2; }));
     QMenu& menu = *tour.child<QPushButton>("endings", &classroom)->menu();
     tour.look("menu-endings", menu);
     menu.actions().back()->trigger();
@@ -221,10 +221,10 @@ void presentation(Tour& tour, ClassroomPage& classroom, const char* name) {
 void electionReplay(Tour& tour, ClassroomPage& classroom) {
     ASSERT_NE(classroom.model().lab(), nullptr);
     tour.look("classroom-live", tour.window());
-    const std::vector<Election>& elections = classroom.staged()->recording().elections();
+    const std::vector<Election>& elections = classroom.ensemble()->recording().elections();
     ASSERT_FALSE(elections.empty());
     const std::vector<ElectionStep>& steps = elections.front().steps;
-    classroom.staged()->playback().pauseAt(steps[steps.size() / 3]);
+    classroom.ensemble()->playback().pauseAt(steps[steps.size() / 3]);
     tour.look("classroom-replay", tour.window());
     QMenu& menu = *tour.child<QPushButton>("serverMenu", &classroom)->menu();
     tour.look("menu-classroom-server", menu);
@@ -237,27 +237,27 @@ void classroom(Tour& tour) {
     electionReplay(tour, *classroom);
     classroom->model().choose(0);
     ASSERT_TRUE(
-        tour.wait([&] { return classroom->staged() != nullptr && classroom->staged()->isSimulated(); }));
-    Playback& playback = classroom->staged()->playback();
+        tour.wait([&] { return classroom->ensemble() != nullptr && classroom->ensemble()->isSimulated(); }));
+    Playback& playback = classroom->ensemble()->playback();
     playback.pause();
-    const zk::Instant votes = classroom->staged()->recording().start() + std::chrono::milliseconds(3);
+    const zk::Instant votes = classroom->ensemble()->recording().start() + std::chrono::milliseconds(3);
     ASSERT_TRUE(tour.wait([&] {
         playback.seek(votes);
-        return playback.moment() == votes && classroom->staged()->scene().servers.at(1).isUp();
+        return playback.moment() == votes && classroom->ensemble()->scene().servers.at(1).isUp();
     }));
     tour.look("classroom", tour.window());
     tour.lookAtContextMenu("menu-stage", classroom->view());
     if (!tour.child<QAbstractButton>("messages", classroom)->isChecked()) tour.press("messages", classroom);
-    QTest::keyClick(classroom->findChild<HappenedView*>(), Qt::Key_Return);
-    tour.look("letter", *tour.dialog<LetterDialog>());
+    QTest::keyClick(classroom->findChild<TimelineView*>(), Qt::Key_Return);
+    tour.look("letter", *tour.dialog<MessageDialog>());
     tour.closeDialogs();
     presentation(tour, *classroom, "classroom-presented");
     auto* lessons = classroom->findChild<LessonMenu*>();
     lessons->open(1);
     ASSERT_TRUE(tour.wait([&] { return classroom->lesson() != nullptr; }));
-    LessonPlay& lesson = *classroom->lesson();
+    LessonPlayback& lesson = *classroom->lesson();
     ASSERT_TRUE(tour.wait([&] { // to its second question, and what is right
-        if (!lesson.isBusy() && (lesson.step() < 2 || !lesson.answered().revealed)) lesson.goOn();
+        if (!lesson.isBusy() && (lesson.step() < 2 || !lesson.answered().revealed)) lesson.goForward();
         return lesson.step() == 2 && lesson.answered().revealed;
     }));
     tour.look("lesson", tour.window());

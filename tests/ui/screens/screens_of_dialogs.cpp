@@ -9,6 +9,7 @@
 #include "ui/changes/views/delete_dialog.h"
 #include "ui/changes/views/remainder_dialog.h"
 #include "ui/changes/views/undo_dialog.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/changes/views/write_dialog.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/question.h"
@@ -25,23 +26,22 @@
 #include "ui/labs/views/lab_removal_dialog.h"
 #include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
-#include "ui/labs/views/leave_dialog.h"
+#include "ui/labs/views/quit_dialog.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/labs/views/server_page.h"
 #include "ui/tree/views/create_dialog.h"
+#include "ui/tree/views/destination_dialog.h"
 #include "ui/tree/views/path_list_dialog.h"
-#include "ui/tree/views/place_dialog.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/codec_rules_dialog.h"
 #include "ui/value/views/conflict_dialog.h"
 #include "ui/value/views/diff_dialog.h"
-#include "ui/znode/views/value_editor.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/help_window.h"
 #include "ui/window/views/settings_dialog.h"
 #include "ui/window/views/shortcuts_dialog.h"
 #include "ui/znode/views/owned_dialog.h"
-#include "ui/changes/views/write_confirmation.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <QCheckBox>
 #include <QTabWidget>
@@ -180,14 +180,14 @@ void znodes(Tour& tour) {
 void moving(Tour& tour) {
     ASSERT_TRUE(tour.go("/app/config"));
     tour.tree().rename();
-    tour.look("rename", *tour.dialog<PlaceDialog>());
+    tour.look("rename", *tour.dialog<DestinationDialog>());
     tour.closeDialogs();
     Branch branch;
     branch.roots = {tour.word("/app/config")};
     branch.znodes = {{branch.roots.front(), tour.word("another"), zk::jute::openAcl(), {}},
                      {branch.roots.front() + tour.word("/new"), tour.word("new"), zk::jute::openAcl(), {}}};
     const auto exists = [](const std::string&) { return true; };
-    (new WriteDialog(tour.session(), {WriteDialog::Why::Move, branch, branch.roots, false, exists},
+    (new WriteDialog(tour.session(), {WriteDialog::Kind::Move, branch, branch.roots, false, exists},
                      &tour.window()))
         ->open();
     auto* plan = tour.dialog<WriteDialog>();
@@ -293,7 +293,7 @@ void access(Tour& tour) {
 
 void labServers(Tour& tour) {
     EnsemblePanel& panel = tour.window().ensemblePanel();
-    Q_EMIT panel.menu().addAsked(false);
+    Q_EMIT panel.menu().addRequested(false);
     tour.look("lab-more-servers", tour.window());
     panel.findChild<Question*>()->end();
     tour.lookAtContextMenu("menu-server", *panel.findChild<ServerCard*>());
@@ -305,7 +305,7 @@ void labServers(Tour& tour) {
     }
     page->close();
     tour.console->shutdown().askToClose();
-    tour.look("leave", *tour.dialog<LeaveDialog>());
+    tour.look("leave", *tour.dialog<QuitDialog>());
 }
 
 void labs(Tour& tour) {

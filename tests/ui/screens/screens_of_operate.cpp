@@ -6,11 +6,11 @@
 #include "tests/ui/support/foreign_ensemble.h"
 #include "tests/ui/support/shown_child.h"
 #include "ui/monitoring/models/ensemble_health.h"
+#include "ui/monitoring/views/monitor_settings_dialog.h"
 #include "ui/operate/views/activity_page.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/gaps_dialog.h"
 #include "ui/operate/views/member_dialog.h"
-#include "ui/monitoring/views/monitor_settings_dialog.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/operate/views/sessions_page.h"
 #include "ui/value/views/code_editor.h"
@@ -231,9 +231,9 @@ void memberScreens(Tour& tour) {
 } // namespace
 
 void operateScreens(Tour& tour) {
-    const auto staging = startForeignEnsemble(tour.stage(), 3),
+    const auto simulation = startForeignEnsemble(tour.stage(), 3),
                payments = startForeignEnsemble(tour.stage(), 1);
-    openAs(tour, "staging", *staging);
+    openAs(tour, "staging", *simulation);
     tour.create("/app/config/db", "{\n  \"host\": \"10.0.1.7\",\n  \"port\": 5432,\n  \"pool\": 4\n}\n");
     tour.create("/app/config/tracing", "on");
     InventedEnsemble(tour, 3, false).publishAll(tour.monitors.last());

@@ -24,7 +24,7 @@
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/address_bar.h"
 #include "ui/tree/views/create_dialog.h"
-#include "ui/tree/views/place_dialog.h"
+#include "ui/tree/views/destination_dialog.h"
 #include "ui/tree/views/search_panel.h"
 #include "ui/value/views/hex_view.h"
 #include "ui/value/views/image_view.h"
@@ -212,7 +212,7 @@ void treeShortcuts(Typist& user) {
     user.expect("Ctrl+A", [&] { return model.marked() == 3; });
     user.expect("Ctrl+Shift+U", [&] { return model.marked() == 0; });
     user.expectWindow<CreateDialog>("Ctrl+N");
-    user.expectWindow<PlaceDialog>("F2");
+    user.expectWindow<DestinationDialog>("F2");
     user.expectWindow<PreviewDialog>("Del");
     user.expectWindow<AuthenticateDialog>("Ctrl+Shift+K");
 
@@ -346,13 +346,13 @@ void createDialogShortcut(Typist& user) {
 ClassroomPage& enterClassroom(Typist& user) {
     ClassroomPage& classroom = *user.window().findChild<ClassroomPage*>();
     user.window().showWorkspace(&classroom);
-    EXPECT_TRUE(user.wait([&] { return classroom.staged() != nullptr; }));
-    Playback& playback = classroom.staged()->playback();
+    EXPECT_TRUE(user.wait([&] { return classroom.ensemble() != nullptr; }));
+    Playback& playback = classroom.ensemble()->playback();
     playback.pause();
-    const zk::Instant elected = classroom.staged()->recording().start() + std::chrono::seconds(2);
+    const zk::Instant elected = classroom.ensemble()->recording().start() + std::chrono::seconds(2);
     EXPECT_TRUE(user.wait([&] {
         playback.seek(elected);
-        return playback.moment() == elected && classroom.staged()->scene().servers.at(1).isUp();
+        return playback.moment() == elected && classroom.ensemble()->scene().servers.at(1).isUp();
     }));
     classroom.view().choose(1);
     user.focus(classroom.view());
@@ -361,8 +361,8 @@ ClassroomPage& enterClassroom(Typist& user) {
 
 void stageShortcuts(Typist& user) {
     using zk::trace::ServerState;
-    StagedEnsemble& staged = *enterClassroom(user).staged();
-    const auto server = [&](zk::Sid sid) { return staged.scene().servers.at(sid); };
+    ClassroomEnsemble& ensemble = *enterClassroom(user).ensemble();
+    const auto server = [&](zk::Sid sid) { return ensemble.scene().servers.at(sid); };
     // An action is available only once the stage shows the result of the previous one.
     const auto act = [&](const char* keys, const std::function<bool()>& effect) {
         const auto actions = user.window().workspace()->actions();
@@ -374,18 +374,18 @@ void stageShortcuts(Typist& user) {
     };
     const zk::Zxid before = server(3).zxid;
     act("Alt+Z", [&] {
-        staged.playback().seek(staged.recording().end());
+        ensemble.playback().seek(ensemble.recording().end());
         return server(3).zxid > before;
     });
-    act("Alt+O", [&] { return !staged.scene().cuts.empty(); });
-    act("Alt+J", [&] { return staged.scene().cuts.empty(); });
+    act("Alt+O", [&] { return !ensemble.scene().cuts.empty(); });
+    act("Alt+J", [&] { return ensemble.scene().cuts.empty(); });
     act("Alt+P", [&] { return server(1).state == ServerState::Paused; });
     act("Alt+X", [&] { return server(1).state == ServerState::Crashed; });
     act("Alt+S", [&] { return server(1).isUp(); });
     act("Alt+T", [&] { return server(1).state == ServerState::Stopped; });
-    staged.actOnAll(zk::ensemble::Verb::Stop); // A running leader might use the newer zxid itself.
+    ensemble.actOnAll(zk::ensemble::Verb::Stop); // A running leader might use the newer zxid itself.
     ASSERT_TRUE(user.wait([&] {
-        return std::ranges::none_of(staged.scene().servers,
+        return std::ranges::none_of(ensemble.scene().servers,
                                     [](const auto& each) { return each.second.isUp(); });
     }));
     act("Alt+E", [&] { return server(1).zxid > server(3).zxid; });
@@ -395,24 +395,24 @@ void stageShortcuts(Typist& user) {
 
 void classroomShortcuts(Typist& user) {
     ClassroomPage& classroom = enterClassroom(user);
-    StagedEnsemble& staged = *classroom.staged();
-    Playback& playback = staged.playback();
+    ClassroomEnsemble& ensemble = *classroom.ensemble();
+    Playback& playback = ensemble.playback();
     const zk::Instant last = playback.moment(), first = last - std::chrono::seconds(1);
-    staged.note(first, "first");
-    staged.note(last, "last");
+    ensemble.note(first, "first");
+    ensemble.note(last, "last");
     user.expect("Alt+PgUp", [&] { return playback.moment() == first; });
     user.expect("Alt+PgDown", [&] { return playback.moment() == last; });
     user.expect("Alt+N", [&] { return user.focusIsIn<NoteLine>(); });
     user.send("Esc");
     for (const zk::Instant each : {first, last}) // Unsaved notes would prevent the lesson from opening.
-        staged.note(each, {});
+        ensemble.note(each, {});
     user.focus(classroom.view());
     user.expect("PgUp", [&] { return playback.moment() < last; });
     const zk::Instant earlier = playback.moment();
     user.expect("PgDown", [&] { return playback.moment() > earlier; });
-    user.expect("Space", [&] { return playback.plays(); });
+    user.expect("Space", [&] { return playback.isPlaying(); });
     playback.pause();
-    user.expect("Alt+F", [&] { return staged.endings().all().size() == 2; });
+    user.expect("Alt+F", [&] { return ensemble.endings().all().size() == 2; });
     user.expectWindow<LessonGallery>("Alt+L");
     user.focus(classroom.view());
     user.expect("Shift+F1", [] {
@@ -429,9 +429,9 @@ void classroomShortcuts(Typist& user) {
 
     classroom.findChild<LessonMenu*>()->open(1);
     ASSERT_TRUE(user.wait([&] { return classroom.lesson() != nullptr; }));
-    LessonPlay& lesson = *classroom.lesson();
+    LessonPlayback& lesson = *classroom.lesson();
     ASSERT_TRUE(user.wait([&] { // Skips to the end of the first step.
-        if (!lesson.isBusy() && !lesson.isOver()) lesson.goOn();
+        if (!lesson.isBusy() && !lesson.isOver()) lesson.goForward();
         return lesson.isOver();
     }));
     user.focus(classroom.view());

@@ -3,16 +3,16 @@
 #include "tests/ui/screens/inspection.h"
 #include "tests/ui/screens/tour.h"
 
-#include "ui/classroom/views/comparison.h"
+#include "ui/chart/views/history_plot.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/timeline_comparison.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/common/views/quiet_message.h"
+#include "ui/common/views/success_message.h"
 #include "ui/labs/views/server_card.h"
-#include "ui/chart/views/zxid_chart.h"
 #include "ui/operate/views/history_charts.h"
-#include "ui/chart/views/history_plot.h"
 #include "ui/operate/views/members_table.h"
 #include "ui/operate/views/operate_workspace.h"
 #include "ui/window/views/dock.h"
@@ -82,7 +82,7 @@ TEST_F(SmallScreens, EveryPageFits) {
     expectFits("empty-lab", kSmallestWindow);
     EXPECT_FALSE(tour.window().findChild<Dock*>()->isVisible()) << "the panels are collapsed";
     tour.window().say(QStringLiteral("A notice that is long enough to need two lines. ").repeated(3));
-    tour.window().done().tell(QStringLiteral("/app/config: value saved"), [] {});
+    tour.window().done().showMessage(QStringLiteral("/app/config: value saved"), [] {});
     expectFits("notice", kSmallestWindow);
     EXPECT_FALSE(needsScrolling(tour.tree()));
     tour.window().showSearch();
@@ -98,7 +98,8 @@ TEST_F(SmallScreens, EveryPageFits) {
         EXPECT_FALSE(needsScrolling(*tour.window().operate()));
     }
     tour.window().showWorkspace(tour.window().findChild<ClassroomPage*>());
-    ASSERT_TRUE(tour.wait([this] { return tour.window().findChild<ClassroomPage*>()->staged() != nullptr; }));
+    ASSERT_TRUE(
+        tour.wait([this] { return tour.window().findChild<ClassroomPage*>()->ensemble() != nullptr; }));
     expectFits("classroom", kSmallestWindow);
     EXPECT_FALSE(needsScrolling(*tour.window().findChild<ClassroomPage*>()));
 }
@@ -109,8 +110,8 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
     lessons->open(1);
     tour.window().showWorkspace(classroom);
     ASSERT_TRUE(tour.wait([classroom] {
-        LessonPlay* const lesson = classroom->lesson();
-        if (lesson != nullptr && !lesson->isBusy() && !lesson->showsQuestion()) lesson->goOn();
+        LessonPlayback* const lesson = classroom->lesson();
+        if (lesson != nullptr && !lesson->isBusy() && !lesson->showsQuestion()) lesson->goForward();
         return lesson != nullptr && lesson->showsQuestion();
     }));
     for (const QSize size : {kLaptopWindow, kSmallestWindow}) {
@@ -123,10 +124,10 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
         savePicture(*gallery, "gallery", size);
         tour.closeDialogs();
     }
-    StagedEnsemble& staged = *classroom->staged();
-    staged.playback().step(Playback::Step::State, false);
+    ClassroomEnsemble& ensemble = *classroom->ensemble();
+    ensemble.playback().step(Playback::Step::State, false);
     tour.press("fork", classroom);
-    ASSERT_TRUE(tour.wait([&] { return staged.endings().all().size() == 2; }));
+    ASSERT_TRUE(tour.wait([&] { return ensemble.endings().all().size() == 2; }));
     expectFits("fork", kSmallestWindow);
     EXPECT_FALSE(needsScrolling(*classroom));
     Q_EMIT classroom->findChild<TimeBar*>()->comparisonRequested(1);
@@ -139,20 +140,20 @@ TEST_F(SmallScreens, ALessonItsForkAndTheGalleryFit) {
 TEST_F(SmallScreens, TheClassroomsChartFitsAndFollowsThePlayback) {
     auto* classroom = tour.window().findChild<ClassroomPage*>();
     tour.window().showWorkspace(classroom);
-    ASSERT_TRUE(tour.wait([&] { return classroom->staged() != nullptr; }));
+    ASSERT_TRUE(tour.wait([&] { return classroom->ensemble() != nullptr; }));
     tour.press("showChart", classroom);
     const auto states = [&](const char* text) {
         return classroom->findChild<HistoryPlot*>()->accessibleDescription().contains(QLatin1String(text));
     };
-    StagedEnsemble& staged = *classroom->staged();
-    staged.actOnAll(zk::ensemble::Verb::Start);
-    staged.playback().setSlowness(1);
-    staged.playback().play();
+    ClassroomEnsemble& ensemble = *classroom->ensemble();
+    ensemble.actOnAll(zk::ensemble::Verb::Start);
+    ensemble.playback().setSlowness(1);
+    ensemble.playback().play();
     ASSERT_TRUE(tour.wait([&] { return states("elected in"); }));
     expectFits("classroom-chart", kLaptopWindow);
     EXPECT_FALSE(needsScrolling(*classroom));
-    staged.playback().pause();
-    staged.playback().seek(staged.recording().start());
+    ensemble.playback().pause();
+    ensemble.playback().seek(ensemble.recording().start());
     EXPECT_TRUE(tour.wait([&] { return !states("elected in"); }));
 }
 

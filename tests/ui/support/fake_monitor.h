@@ -90,7 +90,7 @@ class FakeMonitorService : public zk::health::MonitorService {
 };
 
 // Sets one metric of a member, or clears it.
-inline void setFigure(zk::health::Member& member, zk::health::Metric metric, std::optional<double> value) {
+inline void setMetric(zk::health::Member& member, zk::health::Metric metric, std::optional<double> value) {
     member.values[static_cast<std::size_t>(metric)] = value;
 }
 

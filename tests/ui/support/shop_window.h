@@ -7,7 +7,7 @@
 #include "ui/changes/models/journal.h"
 #include "ui/changes/views/preview_dialog.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/tree/views/place_dialog.h"
+#include "ui/tree/views/destination_dialog.h"
 
 #include <QLabel>
 #include <QLineEdit>

@@ -9,15 +9,15 @@
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/changes/views/unknown_writes_bar.h"
 #include "ui/common/models/settings.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/lock_button.h"
-#include "ui/znode/views/summary_tab.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 #include "ui/znode/views/children_page.h"
 #include "ui/znode/views/node_page.h"
+#include "ui/znode/views/summary_tab.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -30,7 +30,7 @@
 namespace viv {
 
 Browser::Browser(NoticeBar& notices, QWidget* parent)
-    : QWidget(parent), notices_(notices), band_(new CutLabel(this)) {
+    : QWidget(parent), notices_(notices), band_(new ElidedLabel(this)) {
     // Both are made where they are to stand: what comes to another parent is styled anew, with all that is in
     // it.
     auto* across = new QSplitter(Qt::Horizontal, this);

@@ -25,8 +25,8 @@ RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const 
     return [record = record_, done = std::move(done)](zk::Result<Created> created) {
         if (created && !zk::tree::isAtOrBelow(created->path, zk::tree::kQuotaRoot))
             record([znode = *created](Session& session) {
-                Seen::of(session).saw(Seen::Part::Value, znode.path, znode.stat);
-                Seen::of(session).saw(Seen::Part::Acl, znode.path, znode.stat);
+                SeenVersions::of(session).record(SeenVersions::Part::Value, znode.path, znode.stat);
+                SeenVersions::of(session).record(SeenVersions::Part::Acl, znode.path, znode.stat);
                 Journal::of(session).created(znode.path, znode.stat);
             });
         done(std::move(created));
@@ -52,7 +52,7 @@ void RecordingClient::setData(std::string path, zk::Buffer data, std::int32_t ve
             if (after && before && before->stat.czxid == after->czxid &&
                 before->stat.version + 1 == after->version)
                 record([=](Session& session) {
-                    Seen::of(session).saw(Seen::Part::Value, path, *after);
+                    SeenVersions::of(session).record(SeenVersions::Part::Value, path, *after);
                     Journal::of(session).wrote(path, before->bytes, *after);
                 });
             done(after);
@@ -67,7 +67,7 @@ void RecordingClient::setAcl(std::string path, Acls acl, std::int32_t version, D
             if (after && before && before->stat.czxid == after->czxid &&
                 before->stat.aversion + 1 == after->aversion)
                 record([=](Session& session) {
-                    Seen::of(session).saw(Seen::Part::Acl, path, *after);
+                    SeenVersions::of(session).record(SeenVersions::Part::Acl, path, *after);
                     Journal::of(session).changedAcl(path, before->acl, *after);
                 });
             done(after);

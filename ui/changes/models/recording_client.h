@@ -6,7 +6,7 @@
 
 #include "client/forwarding_client.h"
 #include "ui/changes/models/journal.h"
-#include "ui/changes/models/seen.h"
+#include "ui/changes/models/seen_versions.h"
 
 namespace viv {
 
@@ -30,20 +30,22 @@ class RecordingClient : public zk::client::ForwardingClient {
     void setData(std::string path, zk::Buffer data, std::int32_t version, Done<Stat> done) override;
     void setAcl(std::string path, Acls acl, std::int32_t version, Done<Stat> done) override;
     void getData(std::string path, zk::client::Watcher watcher, Done<zk::client::Data> done) override {
-        client_.getData(path, std::move(watcher), sighted(Seen::Part::Value, path, std::move(done)));
+        client_.getData(path, std::move(watcher), sighted(SeenVersions::Part::Value, path, std::move(done)));
     }
     void getAcl(std::string path, Done<zk::client::AclAndStat> done) override {
-        client_.getAcl(path, sighted(Seen::Part::Acl, path, std::move(done)));
+        client_.getAcl(path, sighted(SeenVersions::Part::Acl, path, std::move(done)));
     }
 
   private:
     Client& target() const override { return client_; }
     Done<zk::client::Created> noted(Done<zk::client::Created> done) const;
     template <class T>
-    Done<T> sighted(Seen::Part part, const std::string& path, Done<T> done) const {
+    Done<T> sighted(SeenVersions::Part part, const std::string& path, Done<T> done) const {
         return [record = record_, part, path, done = std::move(done)](zk::Result<T> read) {
             if (read)
-                record([=, stat = read->stat](Session& session) { Seen::of(session).saw(part, path, stat); });
+                record([=, stat = read->stat](Session& session) {
+                    SeenVersions::of(session).record(part, path, stat);
+                });
             done(std::move(read));
         };
     }

@@ -6,7 +6,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/recording_client.h"
-#include "ui/changes/models/seen.h"
+#include "ui/changes/models/seen_versions.h"
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/value_merge.h"
 #include "ui/value/models/view_choices.h"
@@ -78,18 +78,18 @@ std::size_t ZnodeEdit::size() const {
 }
 
 void ZnodeEdit::reload() {
-    lost_ = false;
+    isResponseLost_ = false;
     readAcl(); // Responses arrive in order, so the ACL is known when the value arrives.
     session_.data(path_, true, this, [this](zk::Result<zk::client::Data> result) {
         if (result) return take(std::move(*result));
         if (std::exchange(comparing_, false)) stopMerging();
-        lost_ = zk::client::toErrorCode(result.error()) == ErrorCode::ConnectionLoss;
+        isResponseLost_ = zk::client::toErrorCode(result.error()) == ErrorCode::ConnectionLoss;
         if (zk::client::is(result.error(), ErrorCode::NoNode)) {
             deleted_ = true;
-            leaveWatch();
+            renewWatch();
             Q_EMIT changed();
         }
-        Q_EMIT unreadable(result.error());
+        Q_EMIT readFailed(result.error());
     });
 }
 
@@ -117,19 +117,19 @@ void ZnodeEdit::take(zk::client::Data read) {
     } else if (isRead_ && modified() && !isSameValue(now, base_.stat)) {
         // Never replace text that the user is editing. Saving will show both versions.
         outdated_ = true;
-        if (comparing) lookAt(read);
+        if (comparing) buildConflict(read);
     } else {
         if (comparing) stopMerging();
         const bool isNew = !std::exchange(isRead_, true) || read.bytes != base_.bytes;
-        if (!isSameValue(now, base_.stat)) ++count_.bases;
+        if (!isSameValue(now, base_.stat)) ++generation_.bases;
         base_ = std::move(read);
         outdated_ = false;
-        Seen::of(session_).saw(Seen::Part::Value, path_, now);
+        SeenVersions::of(session_).record(SeenVersions::Part::Value, path_, now);
         if (isNew) replacesUnseen_ = isTyped();
         if (isNew) keepsTyped_ = true; // The Children tab accepts text before the value has been decoded.
         if (isNew) decodeBase();
     }
-    Q_EMIT came(now);
+    Q_EMIT loaded(now);
 }
 
 void ZnodeEdit::startFrom(const zk::client::Data& seen) {
@@ -169,15 +169,15 @@ void ZnodeEdit::decodeBase() {
 }
 
 void ZnodeEdit::decode(std::size_t bytes, std::function<Decoded()> work) {
-    underWay_ = true;
+    isBusy_ = true;
     BackgroundTask::run(bytes, this, std::move(work), [this, mine = ++decoding_](const Decoded& decoded) {
         if (mine != decoding_) return;
-        underWay_ = false;
+        isBusy_ = false;
         if (decoded.document) return setDocument(decoded.document);
         Q_EMIT changed();
-        Q_EMIT notReadSo(decoded.why);
+        Q_EMIT decodingFailed(decoded.why);
     });
-    if (underWay_) Q_EMIT changed();
+    if (isBusy_) Q_EMIT changed();
 }
 
 void ZnodeEdit::setDocument(Document document) {
@@ -185,7 +185,7 @@ void ZnodeEdit::setDocument(Document document) {
     const Text typed = std::exchange(typed_, nullptr);
     if (std::exchange(keepsTyped_, false) && typed && *typed != *shown()) typed_ = typed;
     isOfBase_ = document_->raw() == base_.bytes;
-    ++count_.documents;
+    ++generation_.documents;
     Q_EMIT documentChanged();
     Q_EMIT changed();
 }
@@ -200,7 +200,7 @@ void ZnodeEdit::type(std::string now) {
 }
 
 void ZnodeEdit::readAs(const std::optional<Reading>& wanted) {
-    if (underWay_) return;
+    if (isBusy_) return;
     if (choices_ != nullptr) {
         if (wanted)
             choices_->remember(path_, *wanted);
@@ -228,7 +228,7 @@ void ZnodeEdit::replace(zk::Buffer bytes) {
 }
 
 void ZnodeEdit::discard() {
-    giveUp();
+    resetEdit();
     if (document_->raw() == base_.bytes)
         setDocument(document_);
     else
@@ -236,8 +236,8 @@ void ZnodeEdit::discard() {
     reload();
 }
 
-void ZnodeEdit::giveUp() {
-    ++count_.edits;
+void ZnodeEdit::resetEdit() {
+    ++generation_.edits;
     mergesLeft_ = 0;
     next_ = nullptr;
     typed_ = accepted_ = nullptr;
@@ -245,9 +245,10 @@ void ZnodeEdit::giveUp() {
     outdated_ = replacesUnseen_ = false;
 }
 
-void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults) {
+void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> then,
+                        SyntaxErrors syntaxErrors) {
     if (!modified() && !deleted_) return;
-    if (underWay_ || (!isRead_ && !deleted_))
+    if (isBusy_ || (!isRead_ && !deleted_))
         return Q_EMIT refused(
             tr("%1 was not saved, because its value is still being processed. Try again in a moment.")
                 .arg(fromUtf8(path_)));
@@ -255,7 +256,8 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
         BytesOrWhy bytes;
         std::optional<Fault> fault;
     };
-    const bool accepted = faults == Faults::Accept || (typed_ && accepted_ && *typed_ == *accepted_);
+    const bool accepted =
+        syntaxErrors == SyntaxErrors::Accept || (typed_ && accepted_ && *typed_ == *accepted_);
     BackgroundTask::run(
         size(), receiver,
         [document = document_, typed = typed_, accepted]() -> Checked {
@@ -263,7 +265,7 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
                 if (const auto fault = newFaultOf(*document, typed)) return {{}, fault};
             return {bytesOf(*document, typed), {}};
         },
-        [edit = QPointer(this), count = count_, document = document_, typed = typed_,
+        [edit = QPointer(this), count = generation_, document = document_, typed = typed_,
          then = std::move(then)](Checked checked) {
             if (!edit || !edit->isCurrent(count)) return;
             if (checked.bytes)
@@ -271,7 +273,7 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
                     Prepared{std::move(checked.bytes.bytes), document, typed, count}));
             if (checked.fault) edit->accepted_ = typed;
             if (checked.fault)
-                Q_EMIT edit->faulty(*checked.fault);
+                Q_EMIT edit->validationFailed(*checked.fault);
             else
                 Q_EMIT edit->refused(
                     tr("%1 was not saved. %2").arg(fromUtf8(edit->path_), checked.bytes.why));
@@ -279,9 +281,9 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
 }
 
 // Returns false if a result was prepared for another edit or another base value. It must not be written then.
-bool ZnodeEdit::isCurrent(const Count& count) {
-    if (count.edits != count_.edits) return false;
-    if (count.bases == count_.bases) return true;
+bool ZnodeEdit::isCurrent(const Generation& count) {
+    if (count.edits != generation_.edits) return false;
+    if (count.bases == generation_.bases) return true;
     Q_EMIT refused(
         failureSentence(Deed::Write, path_, zk::Error{zk::client::toErrorCode(ErrorCode::BadVersion), {}}));
     return false;
@@ -303,7 +305,7 @@ void ZnodeEdit::write(const Ready& ready) {
                                   .arg(fromUtf8(path_)));
     beginWrite(ready, false);
     setValueOf(session_, path_, ready->bytes, base_.stat, this,
-               [this](const zk::Result<zk::jute::Stat>& result) { answered(result); });
+               [this](const zk::Result<zk::jute::Stat>& result) { onWriteResponse(result); });
 }
 
 void ZnodeEdit::recreate(const Ready& ready) {
@@ -315,8 +317,8 @@ void ZnodeEdit::recreate(const Ready& ready) {
                                   .arg(fromUtf8(path_)));
     beginWrite(ready, true);
     createWithParents(session_, creationOf(znode), this, [this](const auto& result) {
-        if (!result) return answered(result.error());
-        answered(result->znode.stat);
+        if (!result) return onWriteResponse(result.error());
+        onWriteResponse(result->znode.stat);
         readAcl();
     });
 }
@@ -339,11 +341,11 @@ void ZnodeEdit::beginWrite(const Ready& ready, bool recreates) {
         },
         [this, writing = writing_](const Document& document) {
             writing->document = document;
-            settle();
+            finishWrite();
         });
 }
 
-void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
+void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
     const auto writing = std::exchange(writing_, nullptr);
     const bool noticed = std::exchange(noticed_, false);
     const bool conflict = !result && zk::client::is(result.error(), ErrorCode::BadVersion);
@@ -356,7 +358,7 @@ void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
         if (conflict && wasMerging)
             Q_EMIT refused(tr("%1 was not saved after %2 attempts, because another client keeps changing it.")
                                .arg(fromUtf8(path_), QString::number(kMergeAttempts)));
-        if (conflict) return Q_EMIT overtaken();
+        if (conflict) return Q_EMIT versionMismatch();
         if (noticed) reload();
         return Q_EMIT refused(failureSentence(writing->recreates ? Deed::Create : Deed::Write, path_,
                                               result.error(), writing->ready->bytes->size()));
@@ -366,25 +368,25 @@ void ZnodeEdit::answered(const zk::Result<zk::jute::Stat>& result) {
     zk::Buffer before = std::exchange(base_.bytes, writing->ready->bytes);
     base_.stat = *result;
     outdated_ = deleted_ = replacesUnseen_ = false;
-    Seen::of(session_).saw(Seen::Part::Value, path_, *result);
-    leaveWatch();
+    SeenVersions::of(session_).record(SeenVersions::Part::Value, path_, *result);
+    renewWatch();
     if (!writing->recreates) Journal::of(session_).wrote(path_, std::move(before), *result);
     if (hitNewZnode)
         Q_EMIT refused(tr("%1 was saved, but another client had just recreated it. That client's value was "
                           "overwritten, and undo cannot restore it.")
                            .arg(fromUtf8(path_)));
-    if (writing->ready->count.edits == count_.edits)
+    if (writing->ready->count.edits == generation_.edits)
         written_ = writing;
     else if (modified())
         isOfBase_ = document_->raw() == base_.bytes;
     else
         decodeBase(); // The edit was discarded in the meantime, so show the server's value.
     if (next_) write(std::exchange(next_, nullptr));
-    settle();
+    finishWrite();
 }
 
 // Makes the written value the new base. Anything typed since the save becomes an edit of it.
-void ZnodeEdit::settle() {
+void ZnodeEdit::finishWrite() {
     if (!written_ || !written_->document) return;
     const auto done = std::exchange(written_, nullptr);
     const Document& document = done->document;
@@ -392,7 +394,7 @@ void ZnodeEdit::settle() {
     const bool more = typed_ != done->ready->typed;
     bool isAnother = false;
     // Keep the stored layout (one line or several) for the next save, whatever has been typed since.
-    if (count_.documents == done->ready->count.documents &&
+    if (generation_.documents == done->ready->count.documents &&
         (!more || document->isLaidOut() == document_->isLaidOut())) {
         document_ = document;
         typed_ = nullptr;
@@ -408,9 +410,9 @@ void ZnodeEdit::settle() {
 
 // Sets the watch again after our own write has fired it. Reads the value only if another client has changed
 // it.
-void ZnodeEdit::leaveWatch() {
+void ZnodeEdit::renewWatch() {
     session_.watch(path_, this, [this](const zk::Result<std::optional<zk::jute::Stat>>& now) {
-        lost_ = lost_ || !now;
+        isResponseLost_ = isResponseLost_ || !now;
         if (now && (*now ? !isSameValue(**now, base_.stat) : !deleted_)) reload();
     });
 }
@@ -420,7 +422,7 @@ void ZnodeEdit::compare() {
     reload();
 }
 
-void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
+void ZnodeEdit::buildConflict(const zk::client::Data& theirs) {
     BackgroundTask::run(
         std::max(size(), sizeOf(theirs.bytes)), this,
         [document = document_, typed = typed_, isText = isText(), base = base_.bytes, theirs]() -> Conflict {
@@ -441,7 +443,7 @@ void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
         },
         [this, now = shown()](const Conflict& conflict) {
             if (!modified()) return stopMerging();
-            if (now != shown()) return lookAt(conflict.theirs);
+            if (now != shown()) return buildConflict(conflict.theirs);
             if (isMerging())
                 mergeAgain(conflict);
             else
@@ -450,21 +452,21 @@ void ZnodeEdit::lookAt(const zk::client::Data& theirs) {
 }
 
 void ZnodeEdit::rebase(const zk::client::Data& theirs) {
-    ++count_.bases;
+    ++generation_.bases;
     base_ = theirs;
     outdated_ = false;
     isOfBase_ = document_->raw() == base_.bytes;
-    Seen::of(session_).saw(Seen::Part::Value, path_, base_.stat);
+    SeenVersions::of(session_).record(SeenVersions::Part::Value, path_, base_.stat);
     Q_EMIT changed();
 }
 
-void ZnodeEdit::giveWayTo(const zk::client::Data& theirs) {
+void ZnodeEdit::acceptTheirs(const zk::client::Data& theirs) {
     rebase(theirs);
-    giveUp();
+    resetEdit();
     decodeBase();
 }
 
-std::function<std::string(const zk::Buffer&)> ZnodeEdit::wording() const {
+std::function<std::string(const zk::Buffer&)> ZnodeEdit::textDecoder() const {
     return [reading = reading(), isText = isText()](const zk::Buffer& bytes) {
         if (isText)
             if (const ValueDocument document(bytes, reading); document.isDecoded()) return document.text();
@@ -474,13 +476,13 @@ std::function<std::string(const zk::Buffer&)> ZnodeEdit::wording() const {
 
 // --- Merging with another client's change ---
 
-void ZnodeEdit::takeMerged(const zk::client::Data& theirs, std::string text) {
+void ZnodeEdit::acceptMerged(const zk::client::Data& theirs, std::string text) {
     applyMerge(theirs, [text = std::move(text)] { return std::optional(text); });
 }
 
 void ZnodeEdit::mergeAndSave(const zk::client::Data& theirs, std::string text) {
     mergesLeft_ = kMergeAttempts;
-    takeMerged(theirs, std::move(text));
+    acceptMerged(theirs, std::move(text));
 }
 
 void ZnodeEdit::stopMerging() {
@@ -490,7 +492,7 @@ void ZnodeEdit::stopMerging() {
 void ZnodeEdit::abandonMerge() {
     mergesLeft_ = 0;
     Q_EMIT changed();
-    Q_EMIT overtaken();
+    Q_EMIT versionMismatch();
 }
 
 void ZnodeEdit::mergeAgain(const Conflict& conflict) {
@@ -504,16 +506,16 @@ void ZnodeEdit::mergeAgain(const Conflict& conflict) {
 
 void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
                            std::function<std::optional<std::string>()> merge) {
-    underWay_ = true;
+    isBusy_ = true;
     BackgroundTask::run(
         size() + (theirs.bytes ? theirs.bytes->size() : 0), this,
         [merge = std::move(merge), bytes = theirs.bytes, reading = reading()] {
             return mergedValueOf(merge(), ValueDocument(bytes, reading));
         },
-        [this, theirs, edits = count_.edits, mine = ++decoding_](const MergedValue& merged) {
+        [this, theirs, edits = generation_.edits, mine = ++decoding_](const MergedValue& merged) {
             if (mine != decoding_) return stopMerging();
-            underWay_ = false;
-            if (edits != count_.edits) return Q_EMIT changed();
+            isBusy_ = false;
+            if (edits != generation_.edits) return Q_EMIT changed();
             if (!merged.error.isEmpty())
                 Q_EMIT refused(tr("%1 was not saved. %2").arg(fromUtf8(path_), merged.error));
             if (!merged.document) return abandonMerge();
@@ -521,17 +523,17 @@ void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
             setDocument(merged.document);
             if (!isMerging()) return;
             if (modified() && !merged.fault)
-                return write(
-                    std::make_shared<const Prepared>(Prepared{document_->raw(), document_, nullptr, count_}));
+                return write(std::make_shared<const Prepared>(
+                    Prepared{document_->raw(), document_, nullptr, generation_}));
             stopMerging();
             // If there is no syntax error, the merged value equals `theirs` and nothing needs to be written.
             // Reload, because `theirs` may be out of date.
             if (merged.fault)
-                Q_EMIT faulty(*merged.fault);
+                Q_EMIT validationFailed(*merged.fault);
             else
                 reload();
         });
-    if (underWay_) Q_EMIT changed();
+    if (isBusy_) Q_EMIT changed();
 }
 
 } // namespace viv

@@ -2,8 +2,8 @@
 // the write in flight, and changes by other clients. Widgets display it and pass it the typed text.
 //
 // Invariant: a write replaces only base(), and base() is a version that the user has seen. If the server has
-// another version, nothing is written and overtaken() is emitted. Only mergeAndSave() advances base() to
-// versions that the user has not seen, and it keeps their changes.
+// another version, nothing is written and versionMismatch() is emitted. Only mergeAndSave() advances base()
+// to versions that the user has not seen, and it keeps their changes.
 //
 // Small values are decoded, checked and encoded immediately, and large ones in the background. A result is
 // dropped if its input has changed in the meantime. GUI thread only.
@@ -50,12 +50,14 @@ class ZnodeEdit : public QObject {
     bool modified() const { return typed_ != nullptr || !isOfBase_; }
     // Returns true if another client has changed the value since base() was read.
     bool outdated() const { return outdated_; }
-    bool underWay() const { return underWay_; } // True while decoding or merging; typing is not possible.
+    bool isBusy() const { return isBusy_; } // True while decoding or merging; typing is not possible.
     bool isWriting() const { return writing_ != nullptr; }
-    bool lost() const { return lost_; } // True if the connection was lost before the response.
-    bool isText() const;                // True if the value can be compared line by line.
+    bool isResponseLost() const {
+        return isResponseLost_;
+    } // True if the connection was lost before the response.
+    bool isText() const; // True if the value can be compared line by line.
 
-    // Reads the ACL and the value, and watches the value. Emits aclRead(), and then came() or unreadable().
+    // Reads the ACL and the value, and watches the value. Emits aclRead(), and then loaded() or readFailed().
     // An edit in progress keeps its base.
     void reload();
     // Uses a value that the user has seen elsewhere as the base, unless the edit is modified or more recent.
@@ -73,13 +75,13 @@ class ZnodeEdit : public QObject {
     // Records the editor's complete contents.
     void type(std::string now);
     // Decodes the contents with other settings, and remembers them for similar paths. An empty argument
-    // returns to automatic detection. Emits notReadSo() if the settings do not fit the value.
+    // returns to automatic detection. Emits decodingFailed() if the settings do not fit the value.
     void readAs(const std::optional<Reading>& wanted);
     void replace(zk::Buffer bytes); // Replaces the contents as an unsaved edit.
     void discard();                 // Discards the edit, and shows the server's value.
 
     // Generation counters, which show whether a background result is still current.
-    struct Count {
+    struct Generation {
         int edits = 0;     // Incremented when the edit is discarded.
         int documents = 0; // Incremented when the editor gets a new document.
         int bases = 0;     // Incremented when another client's value becomes the base.
@@ -90,15 +92,16 @@ class ZnodeEdit : public QObject {
         zk::Buffer bytes;
         Document document;
         Text typed;
-        Count count;
+        Generation count;
     };
     using Ready = std::shared_ptr<const Prepared>;
     // prepare() encodes the contents and passes them to `then`, unless the edit is discarded first. It emits
-    // refused() if encoding fails or underWay() is true. With Faults::Report, an edit that introduces a
-    // syntax error emits faulty() instead; a second call with the same text accepts the error.
-    enum class Faults { Report, Accept };
-    void prepare(QObject* receiver, std::function<void(const Ready&)> then, Faults faults = Faults::Report);
-    // Writes run one at a time. Each emits saved(), overtaken() or refused().
+    // refused() if encoding fails or isBusy() is true. With SyntaxErrors::Report, an edit that introduces a
+    // syntax error emits validationFailed() instead; a second call with the same text accepts the error.
+    enum class SyntaxErrors { Report, Accept };
+    void prepare(QObject* receiver, std::function<void(const Ready&)> then,
+                 SyntaxErrors syntaxErrors = SyntaxErrors::Report);
+    // Writes run one at a time. Each emits saved(), versionMismatch() or refused().
     void write(const Ready& ready);
     void save();
     // Creates the deleted znode again, with its previous ACL and type, and with any missing parents.
@@ -111,15 +114,16 @@ class ZnodeEdit : public QObject {
     };
     // Reads the server's current version, and emits conflicted().
     void compare();
-    // Both functions make `theirs` the base. rebase() keeps the edit, and giveWayTo() discards it. Call them
-    // only after the user has seen `theirs`.
+    // Both functions make `theirs` the base. rebase() keeps the edit, and acceptTheirs() discards it. Call
+    // them only after the user has seen `theirs`.
     void rebase(const zk::client::Data& theirs);
-    void giveWayTo(const zk::client::Data& theirs);
+    void acceptTheirs(const zk::client::Data& theirs);
     // Replaces the edit with the merged text. `theirs` becomes the base, and the text gets the compression
     // header, byte order mark and layout of `theirs`.
-    void takeMerged(const zk::client::Data& theirs, std::string text);
-    // Like takeMerged(), and saves the result. If the value has changed again, it is merged and saved again,
-    // up to kMergeAttempts times in all. A conflict or the last failed attempt emits overtaken().
+    void acceptMerged(const zk::client::Data& theirs, std::string text);
+    // Like acceptMerged(), and saves the result. If the value has changed again, it is merged and saved
+    // again, up to kMergeAttempts times in all. A conflict or the last failed attempt emits
+    // versionMismatch().
     void mergeAndSave(const zk::client::Data& theirs, std::string text);
     static constexpr int kMergeAttempts = 50;
     // Returns true while mergeAndSave() is in progress.
@@ -129,10 +133,10 @@ class ZnodeEdit : public QObject {
     void stopMerging();
 
     // Returns a function that decodes bytes like this value, for comparisons. It may be called on any thread.
-    std::function<std::string(const zk::Buffer&)> wording() const;
+    std::function<std::string(const zk::Buffer&)> textDecoder() const;
     // Calls `then(work(text))`, unless the text changes before the work has finished.
     template <class Work, class Then>
-    void study(QObject* receiver, Work work, Then then) {
+    void analyse(QObject* receiver, Work work, Then then) {
         const Text now = shown();
         BackgroundTask::run(
             now->size(), receiver, [now, work = std::move(work)] { return work(*now); },
@@ -143,16 +147,17 @@ class ZnodeEdit : public QObject {
 
   Q_SIGNALS:
     void aclRead(const viv::ZnodeEdit::AclRead& read);
-    void came(const zk::jute::Stat& now); // Emitted after a read, with the znode's current Stat.
-    void unreadable(const zk::Error& error);
+    void loaded(const zk::jute::Stat& now); // Emitted after a read, with the znode's current Stat.
+    void readFailed(const zk::Error& error);
     void documentChanged(); // Emitted when the editor must display new contents.
-    // Emitted when modified(), outdated(), underWay(), isWriting(), isMerging() or base() may have changed.
+    // Emitted when modified(), outdated(), isBusy(), isWriting(), isMerging() or base() may have changed.
     void changed();
     void textEdited(); // Emitted by type().
-    void notReadSo(const QString& why);
-    void faulty(const viv::Fault& fault);
+    void decodingFailed(const QString& why);
+    void validationFailed(const viv::Fault& fault);
     void refused(const QString& sentence);
-    void overtaken(); // Emitted if nothing was written because the server's version is no longer base().
+    void
+    versionMismatch(); // Emitted if nothing was written because the server's version is no longer base().
     void conflicted(const viv::ZnodeEdit::Conflict& conflict);
     void saved();
 
@@ -171,12 +176,12 @@ class ZnodeEdit : public QObject {
     void beginWrite(const Ready& ready, bool recreates);
     void decode(std::size_t bytes, std::function<Decoded()> work);
     void setDocument(Document document);
-    void giveUp();
-    bool isCurrent(const Count& count);
-    void answered(const zk::Result<zk::jute::Stat>& result);
-    void settle();
-    void leaveWatch();
-    void lookAt(const zk::client::Data& theirs);
+    void resetEdit();
+    bool isCurrent(const Generation& count);
+    void onWriteResponse(const zk::Result<zk::jute::Stat>& result);
+    void finishWrite();
+    void renewWatch();
+    void buildConflict(const zk::client::Data& theirs);
     void mergeAgain(const Conflict& conflict);
     // `merge` runs on any thread. It returns nothing if there is a conflict.
     void applyMerge(const zk::client::Data& theirs, std::function<std::optional<std::string>()> merge);
@@ -191,14 +196,15 @@ class ZnodeEdit : public QObject {
     Document document_ = std::make_shared<ValueDocument>(); // It is decoded from base_ or from the edit.
     Text typed_;                                            // Null if nothing has been typed.
     Text accepted_;                                         // The text whose syntax error was last reported.
-    bool isRead_ = false, isOfBase_ = true, outdated_ = false, underWay_ = false, lost_ = false;
+    bool isRead_ = false, isOfBase_ = true, outdated_ = false, isBusy_ = false, isResponseLost_ = false;
     bool comparing_ = false, noticed_ = false, deleted_ = false, replacesUnseen_ = false;
     bool keepsTyped_ = false; // True if typed_ is older than the document that is being decoded.
     int decoding_ = 0;        // The number of the latest decoding job.
     int mergesLeft_ = 0;      // The remaining attempts of mergeAndSave(), including the one in progress.
-    Count count_;
-    std::shared_ptr<Writing> writing_, written_; // written_ holds a completed write until settle() has run.
-    Ready next_;                                 // A save that waits for the write in flight.
+    Generation generation_;
+    std::shared_ptr<Writing> writing_,
+        written_; // written_ holds a completed write until finishWrite() has run.
+    Ready next_;  // A save that waits for the write in flight.
 };
 
 } // namespace viv

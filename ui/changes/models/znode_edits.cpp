@@ -19,7 +19,7 @@ ZnodeEdits::ZnodeEdits(Session& session) : QObject(&session), session_(session) 
     connect(&session, &Session::identified, this, reload); // A denied read may be allowed now.
     connect(&session, &Session::statusChanged, this, [this] {
         for (ZnodeEdit* edit : {open_, child_})
-            if (edit != nullptr && edit->lost() && session_.connected()) edit->reload();
+            if (edit != nullptr && edit->isResponseLost() && session_.connected()) edit->reload();
     });
 }
 
@@ -55,7 +55,7 @@ ZnodeEdit& ZnodeEdits::editOf(const std::string& path) {
     auto* edit = new ZnodeEdit(session_, path, choices_, this);
     all_[path] = edit;
     connect(edit, &ZnodeEdit::refused, this, &ZnodeEdits::refused);
-    connect(edit, &ZnodeEdit::overtaken, this, [this, edit] {
+    connect(edit, &ZnodeEdit::versionMismatch, this, [this, edit] {
         // The edit is not displayed, so the conflict dialog waits for the next save.
         if (edit != open_ && edit != child_)
             Q_EMIT refused(

@@ -18,7 +18,7 @@
 
 namespace viv {
 
-static QString specialOf(const Subtree::Found& one) {
+static QString previewNoteOf(const Subtree::Found& one) {
     QStringList words;
     if (one.session != 0 && one.obstacle == Subtree::Obstacle::None) words += PreviewDialog::tr("ephemeral");
     if (one.isProtected) words += PreviewDialog::tr("protected: children unknown");
@@ -150,7 +150,7 @@ void PreviewDialog::showRows(const std::vector<Subtree::Found>& rows) {
         const bool unobstructed = one.obstacle == Subtree::Obstacle::None;
         if (unobstructed || Subtree::differs(one.obstacle)) changedRows[one.path] = rows_->rowCount();
         const bool isNew = act_.writing && unobstructed && one.risk == Subtree::Risk::None;
-        auto* special = new QStandardItem(isNew ? tr("new") : specialOf(one));
+        auto* special = new QStandardItem(isNew ? tr("new") : previewNoteOf(one));
         special->setData(Subtree::differs(one.obstacle), Qt::UserRole);
         rows_->appendRow(
             {new QStandardItem(fromUtf8(one.path)), new QStandardItem(sizeText(one.bytes)), special});

@@ -15,14 +15,14 @@ namespace viv {
 RemainderDialog::RemainderDialog(const QString& source, const zk::acts::Remainder& remainder,
                                  const QString& problem, QWidget* parent)
     : QDialog(parent) {
-    constexpr std::size_t kMostRows = 5000; // For each of the two lists.
+    constexpr std::size_t kMaxRows = 5000; // For each of the two lists.
     setWindowTitle(tr("Incomplete move"));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(640, 400);
     auto* rows = new QStandardItemModel(this);
     rows->setHorizontalHeaderLabels({tr("Path"), tr("Status")});
     const auto add = [rows](const std::vector<std::string>& paths, const QString& status) {
-        for (std::size_t at = 0; at < paths.size() && at < kMostRows; ++at)
+        for (std::size_t at = 0; at < paths.size() && at < kMaxRows; ++at)
             rows->appendRow({new QStandardItem(fromUtf8(paths[at])), new QStandardItem(status)});
     };
     add(remainder.modified, tr("modified after it was copied"));

@@ -3,7 +3,7 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/diff_dialog.h"
 
@@ -47,7 +47,7 @@ QDialog* openConfirmation(QWidget& parent, const QString& question, const QStrin
 
 void addWriteTarget(QDialog& dialog, const Session& session, const std::string& path) {
     if (session.name().isEmpty()) return;
-    auto* target = new CutLabel(session.describe(fromUtf8(path)), &dialog);
+    auto* target = new ElidedLabel(session.describe(fromUtf8(path)), &dialog);
     target->setObjectName(QStringLiteral("writeTarget"));
     target->setProperty("problem", session.isProduction());
     QFont font = target->font();

@@ -29,7 +29,7 @@ struct WriteDialog::Work {
 
     // Takes the values out of the plan's znodes.
     explicit Work(Plan& plan)
-        : reread(plan.reread), isSourceUnchanged(plan.isSourceUnchanged), moves(plan.why == Why::Move) {
+        : reread(plan.reread), isSourceUnchanged(plan.isSourceUnchanged), moves(plan.kind == Kind::Move) {
         for (const Image& znode : plan.branch.znodes)
             read.push_back({znode.path, {}, znode.acl, znode.stat, znode.deleted, znode.parentCounter});
         Images placed =
@@ -43,22 +43,22 @@ struct WriteDialog::Work {
 
 namespace {
 
-QString buttonFor(WriteDialog::Why why, int count) {
-    switch (why) {
-    case WriteDialog::Why::Copy: return WriteDialog::tr("C&opy %Ln znodes", nullptr, count);
-    case WriteDialog::Why::Move:
+QString buttonFor(WriteDialog::Kind kind, int count) {
+    switch (kind) {
+    case WriteDialog::Kind::Copy: return WriteDialog::tr("C&opy %Ln znodes", nullptr, count);
+    case WriteDialog::Kind::Move:
         if (count == 0) return WriteDialog::tr("Finish the m&ove"); // Only the deletion remains.
         return WriteDialog::tr("M&ove %Ln znodes", nullptr, count);
-    case WriteDialog::Why::Restore: return WriteDialog::tr("Rest&ore %Ln znodes", nullptr, count);
+    case WriteDialog::Kind::Restore: return WriteDialog::tr("Rest&ore %Ln znodes", nullptr, count);
     default: return WriteDialog::tr("Imp&ort %Ln znodes", nullptr, count);
     }
 }
 
-QString titleFor(WriteDialog::Why why, const QString& target) {
-    switch (why) {
-    case WriteDialog::Why::Copy: return WriteDialog::tr("Copy to %1?").arg(target);
-    case WriteDialog::Why::Move: return WriteDialog::tr("Move to %1?").arg(target);
-    case WriteDialog::Why::Restore: return WriteDialog::tr("Restore to %1?").arg(target);
+QString titleFor(WriteDialog::Kind kind, const QString& target) {
+    switch (kind) {
+    case WriteDialog::Kind::Copy: return WriteDialog::tr("Copy to %1?").arg(target);
+    case WriteDialog::Kind::Move: return WriteDialog::tr("Move to %1?").arg(target);
+    case WriteDialog::Kind::Restore: return WriteDialog::tr("Restore to %1?").arg(target);
     default: return WriteDialog::tr("Import to %1?").arg(target);
     }
 }
@@ -70,7 +70,7 @@ QString notesFor(const WriteDialog::Plan& plan) {
                                  "updated. Changed znodes: %1.")
                      .arg(pathsText(plan.changed));
     notes += plan.warning;
-    notes += leftOutText(plan.branch);
+    notes += skippedZnodesText(plan.branch);
     const Protection protection = protectionOf(plan.branch.znodes);
     if (protection.restricted > 0 && !plan.reviewed)
         notes += WriteDialog::tr("The ACLs are copied from the source, and %Ln znodes have a restricted ACL.",
@@ -78,7 +78,7 @@ QString notesFor(const WriteDialog::Plan& plan) {
     if (protection.unreadable > 0)
         notes += WriteDialog::tr("Unless you authenticate as a user listed in these ACLs, you may be unable "
                                  "to read the znodes or undo this operation.");
-    if (plan.why == WriteDialog::Why::Move)
+    if (plan.kind == WriteDialog::Kind::Move)
         notes += plan.branch.ephemerals + plan.branch.leftOut == 0
                      ? WriteDialog::tr("The source is deleted after it has been copied.")
                      : WriteDialog::tr("Skipped znodes and their ancestors remain at the source. The rest of "
@@ -88,9 +88,9 @@ QString notesFor(const WriteDialog::Plan& plan) {
 }
 
 Operation operationFor(const WriteDialog::Plan& plan) {
-    if (plan.why == WriteDialog::Why::Move)
+    if (plan.kind == WriteDialog::Kind::Move)
         return {Operation::Kind::Move, plan.targets, plan.branch.roots, plan.sameConnection};
-    return {plan.why == WriteDialog::Why::Copy ? Operation::Kind::Copy : Operation::Kind::Import,
+    return {plan.kind == WriteDialog::Kind::Copy ? Operation::Kind::Copy : Operation::Kind::Import,
             plan.targets};
 }
 
@@ -126,16 +126,16 @@ void WriteDialog::Work::compare(Session& session, const std::string& path) const
 BulkAct WriteDialog::actFor(Session& session, const Plan& plan, const std::shared_ptr<Work>& work) {
     BulkAct act;
     const QString target = rootsText(plan.targets);
-    act.title = titleFor(plan.why, target);
+    act.title = titleFor(plan.kind, target);
     act.heading = target;
     act.source = plan.source;
     act.showsAcls = true;
     act.operation = operationFor(plan);
     act.plan = work->wanted;
     act.button = "write";
-    act.careful = plan.careful;
-    act.dangerous = plan.why == Why::Move;
-    act.buttonText = [why = plan.why](int count) { return buttonFor(why, count); };
+    act.careful = plan.requiresTypedName;
+    act.dangerous = plan.kind == Kind::Move;
+    act.buttonText = [kind = plan.kind](int count) { return buttonFor(kind, count); };
     act.note = [text = notesFor(plan), work, isProtected = protectionOf(plan.branch.znodes).unreadable > 0](
                    const Subtree::Survey& survey) {
         if (!isProtected || !work->options.keepsAcls || survey.differing == 0) return text;
@@ -231,7 +231,7 @@ void WriteDialog::rereadSource() {
     });
 }
 
-Images WriteDialog::whole() const {
+Images WriteDialog::copiedZnodes() const {
     Images images;
     std::vector<std::size_t> places = work_->writing->whole;
     std::sort(places.begin(), places.end());

@@ -2,7 +2,7 @@
 // ones differ. After confirmation it writes them, and records the change in the journal for undo.
 #pragma once
 
-#include "ui/bridge/branch.h"
+#include "ui/bridge/subtree_reader.h"
 #include "ui/changes/views/preview_dialog.h"
 
 namespace viv {
@@ -11,13 +11,14 @@ class WriteDialog : public PreviewDialog {
     Q_OBJECT
 
   public:
-    enum class Why { Copy, Move, Import, Restore };
-    // Describes the znodes to write. For a move, the caller deletes the source afterwards; see whole().
+    enum class Kind { Copy, Move, Import, Restore };
+    // Describes the znodes to write. For a move, the caller deletes the source afterwards; see
+    // copiedZnodes().
     struct Plan {
-        Why why;
+        Kind kind;
         Branch branch;
         std::vector<std::string> targets; // The destination path for each root of `branch`.
-        bool careful = false;             // If true, the user must type the name to confirm.
+        bool requiresTypedName = false;   // If true, the user must type the name to confirm.
         // Returns true if the destination is known to have a znode at `path`.
         std::function<bool(const std::string& path)> exists = {};
         QString source = {};         // For a copy or a move, the connection and the path that were read.
@@ -42,7 +43,7 @@ class WriteDialog : public PreviewDialog {
 
     // Returns the source znodes, as they were read, that now have an identical copy at the destination. They
     // include their values only for a move.
-    Images whole() const;
+    Images copiedZnodes() const;
 
   Q_SIGNALS:
     // Emitted after the dialog has closed because the source changed. The receiver shows a new plan.

@@ -28,7 +28,7 @@ std::optional<std::size_t> builtInLessonIndex(const zk::lesson::Lesson& lesson) 
     return std::size_t(found - all.begin());
 }
 
-QString builtInLessonPlace(std::size_t index) {
+QString builtInLessonLabel(std::size_t index) {
     return QCoreApplication::translate("viv::LessonMenu", "Lesson %1 of %2")
         .arg(index + 1)
         .arg(zk::lesson::shipped().size());

@@ -16,6 +16,6 @@ const std::vector<zk::lesson::Lesson>& builtInLessons();
 // Returns the index of the built-in lesson with the same title and description, if there is one.
 std::optional<std::size_t> builtInLessonIndex(const zk::lesson::Lesson& lesson);
 // Returns a label such as "Lesson 2 of 32" for a zero-based index.
-QString builtInLessonPlace(std::size_t index);
+QString builtInLessonLabel(std::size_t index);
 
 } // namespace viv

@@ -17,7 +17,7 @@ namespace viv {
 namespace {
 
 constexpr double kTextLineHeight = 1.2, kTextBaseline = 0.95; // As multiples of the font's size.
-constexpr qsizetype kMostCachedTexts = 2048;                  // For each font.
+constexpr qsizetype kMaxCachedTexts = 2048;                   // For each font.
 
 struct MeasuredText {
     QString printable;
@@ -66,7 +66,7 @@ QString printableLine(QString text) {
 MeasuredText measuredText(const QString& text, const TextStyle& style) {
     MeasuredFont& cache = measuredFont(style);
     if (const auto found = cache.texts.constFind(text); found != cache.texts.constEnd()) return *found;
-    if (cache.texts.size() >= kMostCachedTexts) cache.texts.clear();
+    if (cache.texts.size() >= kMaxCachedTexts) cache.texts.clear();
     const QString printable = printableLine(text);
     return *cache.texts.insert(text, {printable, QFontMetricsF(cache.font).horizontalAdvance(printable)});
 }
@@ -127,7 +127,7 @@ QStringList wrapText(const QString& text, const TextStyle& style, double width) 
     MeasuredFont& cache = measuredFont(style);
     const std::pair key(text, width);
     if (const auto found = cache.wrapped.constFind(key); found != cache.wrapped.constEnd()) return *found;
-    if (cache.wrapped.size() >= kMostCachedTexts) cache.wrapped.clear();
+    if (cache.wrapped.size() >= kMaxCachedTexts) cache.wrapped.clear();
     const QFontMetricsF metrics(cache.font);
     QStringList lines;
     for (const QString& paragraph : text.split(QLatin1Char('\n')))

@@ -14,10 +14,10 @@
 namespace viv {
 
 std::optional<std::size_t> causeOf(const Recording& recording, std::size_t message);
-// Returns the messages that this one caused, at most kMostEffects of them.
+// Returns the messages that this one caused, at most kMaxEffects of them.
 std::vector<std::size_t> effectsOf(const Recording& recording, std::size_t message);
-inline constexpr std::size_t kMostEffects = 64;
+inline constexpr std::size_t kMaxEffects = 64;
 // Returns the previous message of the same kind (vote or packet) with the same sender and receiver.
-std::optional<std::size_t> formerOf(const Recording& recording, std::size_t message);
+std::optional<std::size_t> previousMessageOf(const Recording& recording, std::size_t message);
 
 } // namespace viv

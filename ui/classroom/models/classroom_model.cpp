@@ -34,25 +34,25 @@ void ClassroomModel::setLabs(const std::vector<OpenLab*>& labs, const std::vecto
         clear(Problem::Closed);
     }
     // A lab that was reopened has a new ensemble.
-    if (const Source& source = sources_[std::size_t(current_)]; source.lab && source.staged != staged_)
+    if (const Source& source = sources_[std::size_t(current_)]; source.lab && source.ensemble != ensemble_)
         choose(current_);
-    if (refusal_ && !staged_ && viewers_ > 0) chooseFirstLab();
+    if (refusal_ && !ensemble_ && viewers_ > 0) chooseFirstLab();
 }
 
 // Returns the lab's recording from `before`, or starts one.
-std::shared_ptr<StagedEnsemble> ClassroomModel::record(OpenLab& lab, const std::vector<Source>& before) {
+std::shared_ptr<ClassroomEnsemble> ClassroomModel::record(OpenLab& lab, const std::vector<Source>& before) {
     if (lab.ensemble() == nullptr) return nullptr;
     const auto known = std::ranges::find_if(
-        before, [&](const Source& each) { return each.staged && each.staged->isOf(lab.ensemble()); });
-    std::shared_ptr<StagedEnsemble> staged = known != before.end() ? known->staged : nullptr;
-    if (!staged) {
-        staged = std::make_shared<StagedEnsemble>(*lab.ensemble(), nullptr);
-        staged->setWatched(false);
-        staged->playback().pause();
-        connect(&lab, &OpenLab::sampled, staged.get(), &StagedEnsemble::sample);
+        before, [&](const Source& each) { return each.ensemble && each.ensemble->isOf(lab.ensemble()); });
+    std::shared_ptr<ClassroomEnsemble> ensemble = known != before.end() ? known->ensemble : nullptr;
+    if (!ensemble) {
+        ensemble = std::make_shared<ClassroomEnsemble>(*lab.ensemble(), nullptr);
+        ensemble->setOnScreen(false);
+        ensemble->playback().pause();
+        connect(&lab, &OpenLab::sampled, ensemble.get(), &ClassroomEnsemble::sample);
     }
-    staged->setClient(lab.session());
-    return staged;
+    ensemble->setClient(lab.session());
+    return ensemble;
 }
 
 void ClassroomModel::select(int index) {
@@ -68,9 +68,9 @@ void ClassroomModel::choose(int index) {
     switch (source.kind) {
     case Source::Kind::Simulated: return simulate();
     case Source::Kind::Lab:
-        if (!source.staged) return clear(Problem::LabNotOpen);
-        setEnsemble(source.staged);
-        return updateWatched();
+        if (!source.ensemble) return clear(Problem::LabNotOpen);
+        setEnsemble(source.ensemble);
+        return updateOnScreen();
     case Source::Kind::Remote:
         if (source.session) watch(source.session->options());
         return;
@@ -95,24 +95,25 @@ void ClassroomModel::simulate() {
     zk::ensemble::SimulationOptions options;
     options.servers = voters_;
     options.observers = observers_;
-    open(options, StagedEnsemble::Time::OfThePicture, [this](const Opened&) {
-        staged_->actOnAll(zk::ensemble::Verb::Start);
-        if (viewers_ > 0) staged_->playback().play();
+    open(options, ClassroomEnsemble::TimeSource::Playback, [this](const Opened&) {
+        ensemble_->actOnAll(zk::ensemble::Verb::Start);
+        if (viewers_ > 0) ensemble_->playback().play();
     });
 }
 
 void ClassroomModel::teach(const zk::lesson::Lesson& lesson, const QString& place, std::size_t from) {
     select(0);
-    open(lesson.simulation(), StagedEnsemble::Time::Led, [this, lesson, place, from](const Opened& opened) {
-        setLesson(std::make_unique<LessonPlay>(lesson, *staged_, opened, from), place);
-    });
+    open(lesson.simulation(), ClassroomEnsemble::TimeSource::External,
+         [this, lesson, place, from](const Opened& opened) {
+             setLesson(std::make_unique<LessonPlayback>(lesson, *ensemble_, opened, from), place);
+         });
 }
 
 void ClassroomModel::teachFirst() {
-    teach(builtInLessons().front(), builtInLessonPlace(0));
+    teach(builtInLessons().front(), builtInLessonLabel(0));
 }
 
-void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, StagedEnsemble::Time time,
+void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, ClassroomEnsemble::TimeSource time,
                           const std::function<void(const Opened& opened)>& begin) {
     const auto done = [this, time, begin, request = requests_](const zk::Result<Opened>& opened) {
         if (request != requests_) return;
@@ -121,10 +122,10 @@ void ClassroomModel::open(const zk::ensemble::SimulationOptions& options, Staged
             clear(Problem::Refused);
             return chooseFirstLab();
         }
-        auto ensemble = std::make_unique<LiveEnsemble>(opened->ensemble, false);
-        auto staged = std::make_unique<StagedEnsemble>(*ensemble, opened->dialer, time);
-        staged->enableForks(opened->ensemble);
-        setEnsemble(std::move(staged), std::move(ensemble));
+        auto live = std::make_unique<LiveEnsemble>(opened->ensemble, false);
+        auto ensemble = std::make_unique<ClassroomEnsemble>(*live, opened->dialer, time);
+        ensemble->enableForks(opened->ensemble);
+        setEnsemble(std::move(ensemble), std::move(live));
         begin(*opened);
     };
     stage_.openSimulation(options, guarded(this, done));
@@ -136,8 +137,8 @@ void ClassroomModel::chooseFirstLab() {
 }
 
 void ClassroomModel::watch(const zk::client::Options& remote) {
-    setEnsemble(std::make_unique<StagedEnsemble>(*monitors_, remote));
-    updateWatched();
+    setEnsemble(std::make_unique<ClassroomEnsemble>(*monitors_, remote));
+    updateOnScreen();
 }
 
 void ClassroomModel::replay(const zk::recording::Recorded& recorded, const QString& name) {
@@ -146,14 +147,14 @@ void ClassroomModel::replay(const zk::recording::Recorded& recorded, const QStri
     sources_.push_back(source);
     Q_EMIT sourcesChanged();
     select(int(sources_.size()) - 1);
-    setEnsemble(std::make_unique<StagedEnsemble>(recorded));
+    setEnsemble(std::make_unique<ClassroomEnsemble>(recorded));
     hiddenRecording_.reset();
 }
 
 void ClassroomModel::addViewer() {
     if (++viewers_ > 1) return;
     const bool holdsWork =
-        lab() == nullptr && staged_ && (staged_->hasNewNotes() || staged_->endings().all().size() > 1);
+        lab() == nullptr && ensemble_ && (ensemble_->hasNewNotes() || ensemble_->endings().all().size() > 1);
     if (prefersLab_ && !holdsWork) {
         if (front_ && (frontIsNew_ || lab() == nullptr))
             choose(*front_);
@@ -164,45 +165,45 @@ void ClassroomModel::addViewer() {
         choose(0);
         prefersLab_ = true; // The user did not choose this simulation.
     }
-    updateWatched();
+    updateOnScreen();
 }
 
 void ClassroomModel::removeViewer() {
     frontIsNew_ = false;
-    if (--viewers_ == 0) updateWatched();
+    if (--viewers_ == 0) updateOnScreen();
 }
 
-void ClassroomModel::updateWatched() {
-    if (!staged_) return;
-    staged_->setWatched(viewers_ > 0);
+void ClassroomModel::updateOnScreen() {
+    if (!ensemble_) return;
+    ensemble_->setOnScreen(viewers_ > 0);
     if (viewers_ == 0)
-        staged_->playback().pause();
-    else if (staged_->isLive())
-        staged_->playback().follow();
+        ensemble_->playback().pause();
+    else if (ensemble_->isLive())
+        ensemble_->playback().follow();
 }
 
-void ClassroomModel::setLesson(std::unique_ptr<LessonPlay> lesson, const QString& place) {
-    const std::unique_ptr<LessonPlay> previous = std::exchange(lesson_, std::move(lesson));
-    lessonPlace_ = place;
+void ClassroomModel::setLesson(std::unique_ptr<LessonPlayback> lesson, const QString& place) {
+    const std::unique_ptr<LessonPlayback> previous = std::exchange(lesson_, std::move(lesson));
+    lessonLabel_ = place;
     Q_EMIT lessonChanged();
 }
 
-void ClassroomModel::setEnsemble(std::shared_ptr<StagedEnsemble> staged,
+void ClassroomModel::setEnsemble(std::shared_ptr<ClassroomEnsemble> ensemble,
                                  std::unique_ptr<LiveEnsemble> owned) {
-    if (staged && staged == staged_) return;
+    if (ensemble && ensemble == ensemble_) return;
     setLesson(nullptr, {});
-    std::shared_ptr<StagedEnsemble> previous = std::exchange(staged_, std::move(staged));
-    if (staged_) {
+    std::shared_ptr<ClassroomEnsemble> previous = std::exchange(ensemble_, std::move(ensemble));
+    if (ensemble_) {
         problem_ = Problem::None;
         // A lab also reports the failures of actions that were started elsewhere.
-        connect(staged_.get(), &StagedEnsemble::said, this, [this](const QString& message) {
+        connect(ensemble_.get(), &ClassroomEnsemble::actionFailed, this, [this](const QString& message) {
             if (viewers_ > 0 || lab() == nullptr) Q_EMIT actionRefused(message);
         });
     }
     Q_EMIT ensembleChanged();
     if (previous) {
         previous->disconnect(this);
-        previous->setWatched(false);
+        previous->setOnScreen(false);
         previous->playback().pause();
         if (previous->recording().isOver()) hiddenRecording_ = previous;
     }

@@ -6,8 +6,8 @@
 // GUI thread only.
 #pragma once
 
-#include "ui/classroom/models/lesson_play.h"
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/classroom/models/lesson_playback.h"
 #include "ui/labs/models/open_lab.h"
 
 #include <QPointer>
@@ -26,9 +26,9 @@ class ClassroomModel : public QObject {
     struct Source {
         enum class Kind { Simulated, Lab, Remote, Recording } kind = Kind::Simulated;
         QString name{};
-        QPointer<OpenLab> lab{};                  // This is set only for a lab.
-        QPointer<Session> session{};              // This is set only for a remote ensemble.
-        std::shared_ptr<StagedEnsemble> staged{}; // This is set only for a lab that has opened.
+        QPointer<OpenLab> lab{};                       // This is set only for a lab.
+        QPointer<Session> session{};                   // This is set only for a remote ensemble.
+        std::shared_ptr<ClassroomEnsemble> ensemble{}; // This is set only for a lab that has opened.
     };
     // An open connection to an ensemble that is not a lab.
     struct Remote {
@@ -57,7 +57,7 @@ class ClassroomModel : public QObject {
     // Shows this lab, if it is one of the sources.
     void choose(const OpenLab& lab);
     // Returns the lab that is shown, or null if another source is.
-    OpenLab* lab() const { return staged_ ? sources_[std::size_t(current_)].lab.data() : nullptr; }
+    OpenLab* lab() const { return ensemble_ ? sources_[std::size_t(current_)].lab.data() : nullptr; }
 
     // The size of a simulation without a lesson. Setting it starts a new simulation.
     int voters() const { return voters_; }
@@ -78,12 +78,12 @@ class ClassroomModel : public QObject {
     void removeViewer();
 
     // Returns the ensemble that is shown, or null if there is none.
-    StagedEnsemble* staged() const { return staged_.get(); }
+    ClassroomEnsemble* ensemble() const { return ensemble_.get(); }
     // Returns the last opened recording if another source is shown, or null. It may have unsaved notes.
-    StagedEnsemble* hiddenRecording() const { return hiddenRecording_.get(); }
+    ClassroomEnsemble* hiddenRecording() const { return hiddenRecording_.get(); }
     // Returns the lesson that is being played, or null if there is none.
-    LessonPlay* lesson() const { return lesson_.get(); }
-    const QString& lessonPlace() const { return lessonPlace_; }
+    LessonPlayback* lesson() const { return lesson_.get(); }
+    const QString& lessonLabel() const { return lessonLabel_; }
     Problem problem() const { return problem_; }
     // Returns the error that caused Problem::Refused.
     const zk::Sentence& refusal() const { return refusal_; }
@@ -102,15 +102,16 @@ class ClassroomModel : public QObject {
 
     void select(int index);
     void simulate();
-    void open(const zk::ensemble::SimulationOptions& options, StagedEnsemble::Time time,
+    void open(const zk::ensemble::SimulationOptions& options, ClassroomEnsemble::TimeSource time,
               const std::function<void(const Opened& opened)>& begin);
-    std::shared_ptr<StagedEnsemble> record(OpenLab& lab, const std::vector<Source>& before);
+    std::shared_ptr<ClassroomEnsemble> record(OpenLab& lab, const std::vector<Source>& before);
     void watch(const zk::client::Options& remote);
     void chooseFirstLab();
-    void setLesson(std::unique_ptr<LessonPlay> lesson, const QString& place);
-    void setEnsemble(std::shared_ptr<StagedEnsemble> staged, std::unique_ptr<LiveEnsemble> owned = nullptr);
+    void setLesson(std::unique_ptr<LessonPlayback> lesson, const QString& place);
+    void setEnsemble(std::shared_ptr<ClassroomEnsemble> ensemble,
+                     std::unique_ptr<LiveEnsemble> owned = nullptr);
     void clear(Problem problem);
-    void updateWatched();
+    void updateOnScreen();
 
     zk::ensemble::Stage& stage_;
     zk::health::MonitorService* const monitors_;
@@ -118,10 +119,10 @@ class ClassroomModel : public QObject {
     int current_ = 0;
     int voters_ = 5, observers_ = 0;
     std::unique_ptr<LiveEnsemble> owned_; // This is null unless the ensemble is simulated.
-    std::shared_ptr<StagedEnsemble> staged_;
-    std::shared_ptr<StagedEnsemble> hiddenRecording_;
-    std::unique_ptr<LessonPlay> lesson_; // Refers to staged_.
-    QString lessonPlace_;
+    std::shared_ptr<ClassroomEnsemble> ensemble_;
+    std::shared_ptr<ClassroomEnsemble> hiddenRecording_;
+    std::unique_ptr<LessonPlayback> lesson_; // Refers to ensemble_.
+    QString lessonLabel_;
     Problem problem_ = Problem::None;
     zk::Sentence refusal_;
     int requests_ = 0; // Counts source changes, to drop a simulation that finishes opening after a later one.

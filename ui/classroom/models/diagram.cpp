@@ -1,7 +1,7 @@
 #include "ui/classroom/models/diagram.h"
 
+#include "ui/classroom/models/classroom_tooltips.h"
 #include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/meanings.h"
 
 #include <QCoreApplication>
 
@@ -25,16 +25,16 @@ bool isStackedDiagram(QSizeF size) {
 }
 
 // Many servers form two columns, and the label of a message must fit between these.
-double leastServersWidth(std::size_t servers) {
+double minimumServersWidth(std::size_t servers) {
     return servers <= 5 ? 400 : 490;
 }
 
 // Returns the least area of the panel next to the servers.
-QSizeF leastPanelSize(const DiagramInput& input, std::size_t servers) {
+QSizeF minimumPanelSize(const DiagramInput& input, std::size_t servers) {
     const QSizeF caption(0, input.step != nullptr ? kStepCaptionHeight : 0);
-    if (input.view == View::Logs) return leastLogsSize(input) + caption;
-    if (input.view == View::Timeline) return leastTimelineSize(input) + caption;
-    return QSizeF(440, leastVotesHeight(servers)) + caption;
+    if (input.view == View::Logs) return minimumLogsSize(input) + caption;
+    if (input.view == View::Timeline) return minimumTimelineSize(input) + caption;
+    return QSizeF(440, minimumVotesHeight(servers)) + caption;
 }
 
 QString ensemblePhaseText(const ElectionScene& scene) {
@@ -71,18 +71,18 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
         return canvas.take();
     }
     const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
-    const QSizeF least = leastPanelSize(input, count);
+    const QSizeF least = minimumPanelSize(input, count);
     QRectF servers = area, panel = area;
     if (isStackedDiagram(size)) {
         const double wanted = area.height() * (count <= 3 ? 0.55 : 0.48);
         const double available = area.height() - kDiagramMargin - least.height();
-        servers.setHeight(std::max(std::min(wanted, available), leastServersHeight(count)));
+        servers.setHeight(std::max(std::min(wanted, available), minimumServersHeight(count)));
         panel.setTop(servers.bottom() + kDiagramMargin);
     } else {
         // Many servers need more room for the messages between them, and the votes for their reasons.
         const double wanted = area.width() * (count > 5 ? 0.48 : input.view == View::Votes ? 0.42 : 0.46);
         servers.setWidth(
-            std::max(std::min(wanted, area.width() - side - least.width()), leastServersWidth(count)));
+            std::max(std::min(wanted, area.width() - side - least.width()), minimumServersWidth(count)));
         panel.setLeft(servers.right() + side);
     }
     if (input.step != nullptr) {
@@ -99,16 +99,16 @@ Frame layOutDiagram(const DiagramInput& input, QSizeF size) {
     return canvas.take();
 }
 
-QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available) {
+QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available) {
     const bool stacked = isStackedDiagram(available);
     const QSizeF margins(2 * kNarrowSideMargin, 2 * kDiagramMargin);
     const QSizeF usual = stacked ? QSizeF(540, 760) : QSizeF(900, 400);
-    if (input.view == View::Clients) return usual.expandedTo(leastClientsSize(stacked) + margins);
+    if (input.view == View::Clients) return usual.expandedTo(minimumClientsSize(stacked) + margins);
     const std::size_t count = input.recording.sceneAt(input.moment).servers.size();
-    const QSizeF panel = leastPanelSize(input, count);
-    const double servers = leastServersHeight(count);
+    const QSizeF panel = minimumPanelSize(input, count);
+    const double servers = minimumServersHeight(count);
     const QSizeF needed = stacked ? QSizeF(panel.width(), servers + kDiagramMargin + panel.height())
-                                  : QSizeF(leastServersWidth(count) + kNarrowSideMargin + panel.width(),
+                                  : QSizeF(minimumServersWidth(count) + kNarrowSideMargin + panel.width(),
                                            std::max(servers, panel.height()));
     return usual.expandedTo(needed + margins);
 }
@@ -137,7 +137,7 @@ Phase phaseOf(const ElectionScene& scene) {
 QString statusOf(const DiagramInput& input) {
     const ElectionScene& scene = input.recording.sceneAt(input.moment);
     const int running = int(scene.running().size()), voters = scene.voters();
-    if (const std::size_t unknown = Words::unresponsive(scene).size(); unknown > 0)
+    if (const std::size_t unknown = ProtocolText::unresponsive(scene).size(); unknown > 0)
         return DiagramStatusText::tr("%1 of %2 responding")
             .arg(scene.servers.size() - unknown)
             .arg(scene.servers.size());
@@ -157,8 +157,8 @@ QString statusOf(const DiagramInput& input) {
 }
 
 QString statusExplanation(const DiagramInput& input) {
-    QStringList parts = {Meanings::of(phaseOf(input.recording.sceneAt(input.moment))),
-                         Meanings::of(Meanings::OnStage::Majority)};
+    QStringList parts = {ClassroomTooltips::of(phaseOf(input.recording.sceneAt(input.moment))),
+                         ClassroomTooltips::of(ClassroomTooltips::InDiagram::Majority)};
     parts.removeAll(QString());
     return parts.join(QStringLiteral("\n\n"));
 }

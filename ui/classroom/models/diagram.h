@@ -39,7 +39,7 @@ struct DiagramInput {
 Frame layOutDiagram(const DiagramInput& input, QSizeF size);
 // Returns the size below which the diagram of this input would lose important content, for an area with the
 // proportions of `available`. A view that has less space scales the diagram down.
-QSizeF leastDiagramSize(const DiagramInput& input, QSizeF available);
+QSizeF minimumDiagramSize(const DiagramInput& input, QSizeF available);
 // Returns a one-line summary, such as "Synchronisation, epoch 2 · quorum: 2 of 3".
 QString statusOf(const DiagramInput& input);
 // Returns the phase of a server. Its synchronisation starts as soon as the leader sends DIFF, TRUNC or SNAP.
@@ -59,8 +59,8 @@ void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 void drawStepCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 inline constexpr double kStepCaptionHeight = 124;
 // These return the heights below which drawServers() and drawVotes() cannot show this many servers.
-double leastServersHeight(std::size_t servers);
-double leastVotesHeight(std::size_t servers);
+double minimumServersHeight(std::size_t servers);
+double minimumVotesHeight(std::size_t servers);
 
 // Returns the protocol's name of the message that an event sends, such as "FOLLOWERINFO", or "VOTE".
 std::string messageName(const zk::trace::Event& sending);

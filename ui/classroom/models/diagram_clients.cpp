@@ -1,8 +1,8 @@
 // Draws the Clients panel: the clients, the znodes, and the watches and notifications between them.
 #include "ui/classroom/models/diagram_clients_content.h"
 
+#include "ui/classroom/models/classroom_tooltips.h"
 #include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/meanings.h"
 #include "ui/common/models/state_look.h"
 
 #include <QCoreApplication>
@@ -29,7 +29,7 @@ class ClientsPanel {
     using Role = FrameItem::Role;
 
     static constexpr double kLabelHeight = 30, kLegendRow = 26;
-    static constexpr std::size_t kMostArrows = 16;
+    static constexpr std::size_t kMaxArrows = 16;
 
     // An arrow between two visible cards.
     struct Route {
@@ -129,7 +129,7 @@ void ClientsPanel::chooseCards(std::size_t clients, std::size_t znodes) {
             clients_, [&](const ClientCard& card) { return card.client.name == arrow.client; });
         const auto znode = std::ranges::find_if(
             znodes_, [&](const ZnodeCard& card) { return card.znode.path == arrow.path; });
-        if (client != clients_.end() && znode != znodes_.end() && routes_.size() < kMostArrows)
+        if (client != clients_.end() && znode != znodes_.end() && routes_.size() < kMaxArrows)
             routes_.push_back({arrow, &*client, &*znode});
         else
             ++hiddenArrows_;
@@ -238,22 +238,21 @@ void ClientsPanel::placeLabel(Route& route, double left, double right) const {
 
 // The labels of a client's arrows are under its card. Each arrow runs down its own lane on the right.
 void ClientsPanel::layOutStacked(const QRectF& area) {
-    constexpr double kLeastCard = 3 * kClientCardLine + kClientCardPadding + 6, kLeastZnode = 33,
-                     kLabelRow = 30;
+    constexpr double kMinCard = 3 * kClientCardLine + kClientCardPadding + 6, kMinZnode = 33, kLabelRow = 30;
     const double height = area.height() - 2 * kPanelHeadingHeight - 4;
-    const auto clients = std::min(clients_.size(), std::size_t(height * 0.55 / kLeastCard));
+    const auto clients = std::min(clients_.size(), std::size_t(height * 0.55 / kMinCard));
     const auto arrows = std::min(clientArrowsOf(input_).size(), std::size_t(height * 0.2 / kLabelRow));
-    const double rest = height - double(clients) * kLeastCard - double(arrows) * kLabelRow;
-    chooseCards(clients, std::size_t(std::max(1.0, rest / kLeastZnode)));
-    const double znodesHeight = std::max(1.0, double(znodes_.size())) * kLeastZnode;
+    const double rest = height - double(clients) * kMinCard - double(arrows) * kLabelRow;
+    chooseCards(clients, std::size_t(std::max(1.0, rest / kMinZnode)));
+    const double znodesHeight = std::max(1.0, double(znodes_.size())) * kMinZnode;
     while (!routes_.empty() &&
-           double(clients) * kLeastCard + double(routes_.size()) * kLabelRow + znodesHeight > height) {
+           double(clients) * kMinCard + double(routes_.size()) * kLabelRow + znodesHeight > height) {
         routes_.pop_back();
         ++hiddenArrows_;
     }
     const double spare =
-        height - double(clients) * kLeastCard - double(routes_.size()) * kLabelRow - znodesHeight;
-    const double pitch = kLeastCard + std::clamp(spare / double(clients + znodes_.size() + 1), 0.0, 48.0);
+        height - double(clients) * kMinCard - double(routes_.size()) * kLabelRow - znodesHeight;
+    const double pitch = kMinCard + std::clamp(spare / double(clients + znodes_.size() + 1), 0.0, 48.0);
     const double lane = std::min(12.0, 60 / double(routes_.size() + 1));
     const double right = area.right() - (routes_.empty() ? 0 : 22 + lane * double(routes_.size() - 1));
 
@@ -327,7 +326,9 @@ void ClientsPanel::drawEnsemble(const QRectF& area) {
             x -= 22 + widthOfText(textOf(sid, server), kQuietText) + 16;
         if (x < area.left()) continue;
         for (const auto& [sid, server] : servers) {
-            canvas_.begin(Role::Label, QStringLiteral("ensemble:%1").arg(sid), Meanings::of(server.state))
+            canvas_
+                .begin(Role::Label, QStringLiteral("ensemble:%1").arg(sid),
+                       ClassroomTooltips::of(server.state))
                 .server = sid;
             canvas_.stateIcon(server.state, QRectF(x, area.center().y() - 9, 18, 18), server.inferred);
             x = canvas_.text(textOf(sid, server), kQuietText, {x + 22, area.center().y()}).right() + 16;
@@ -338,7 +339,7 @@ void ClientsPanel::drawEnsemble(const QRectF& area) {
 
 } // namespace
 
-QSizeF leastClientsSize(bool stacked) {
+QSizeF minimumClientsSize(bool stacked) {
     return stacked ? QSizeF(490, 700) : QSizeF(840, 384);
 }
 

@@ -2,8 +2,8 @@
 #include "ui/classroom/models/diagram_logs_columns.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/classroom_tooltips.h"
 #include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/meanings.h"
 #include "ui/common/models/state_look.h"
 
 #include <QCoreApplication>
@@ -265,7 +265,9 @@ void LogsPanel::drawServer(const LogRow& row, double middle) {
            "server synchronised with, and can be larger than the epoch in its last zxid.")
             .arg(row.sid)
             .arg(row.epoch);
-    canvas_.begin(Role::Label, QStringLiteral("log:%1").arg(row.sid), Meanings::of(row.state) + u'\n' + epoch)
+    canvas_
+        .begin(Role::Label, QStringLiteral("log:%1").arg(row.sid),
+               ClassroomTooltips::of(row.state) + u'\n' + epoch)
         .server = row.sid;
     const double left = area_.left() + 4, y = hasTwoLines() ? middle - 12 : middle;
     canvas_.stateIcon(row.state, QRectF(left, y - 10, 20, 20), row.polled);
@@ -430,9 +432,9 @@ QString LogsPanel::explanationOf(const LogRow& row, const LogCell& cell) const {
 }
 
 void LogsPanel::describe(const LogRow& row) {
-    constexpr std::size_t kMostDescribed = 6;
+    constexpr std::size_t kMaxDescribed = 6;
     QStringList entries;
-    for (std::size_t index = row.cells.size() - std::min(row.cells.size(), kMostDescribed);
+    for (std::size_t index = row.cells.size() - std::min(row.cells.size(), kMaxDescribed);
          index < row.cells.size(); ++index) {
         const LogCell& cell = row.cells[index];
         QStringList facts;
@@ -452,7 +454,7 @@ void LogsPanel::describe(const LogRow& row) {
 
 } // namespace
 
-QSizeF leastLogsSize(const DiagramInput& input) {
+QSizeF minimumLogsSize(const DiagramInput& input) {
     const auto rows = double(input.recording.sceneAt(input.moment).servers.size());
     return {440, std::max(240.0, 100 + 26 * rows)};
 }

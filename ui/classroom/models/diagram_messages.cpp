@@ -1,7 +1,7 @@
 #include "ui/classroom/models/diagram_messages.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/meanings.h"
+#include "ui/classroom/models/classroom_tooltips.h"
 
 #include <QCoreApplication>
 
@@ -19,10 +19,10 @@ class MessageText {
     Q_DECLARE_TR_FUNCTIONS(MessageText)
 };
 
-constexpr std::size_t kMostMessageLabels = 7; // With more labels than this, messages are combined.
-constexpr std::size_t kMostBoldArrows = 12;   // With more arrows than this, they are drawn lighter.
-constexpr std::size_t kMostMessageDots = 60;  // With more messages than this, only their arrows are drawn.
-constexpr std::size_t kMostExplainedMessages = 6;
+constexpr std::size_t kMaxMessageLabels = 7; // With more labels than this, messages are combined.
+constexpr std::size_t kMaxBoldArrows = 12;   // With more arrows than this, they are drawn lighter.
+constexpr std::size_t kMaxMessageDots = 60;  // With more messages than this, only their arrows are drawn.
+constexpr std::size_t kMaxExplainedMessages = 6;
 constexpr double kLostArrowLength = 0.72; // The share of its link that a lost message's arrow covers.
 
 // A message with everything that its layout needs.
@@ -77,9 +77,9 @@ std::vector<ShownMessage> messagesOfElectionStep(const DiagramInput& input) {
     std::set<std::uint64_t> numbers; // A message that was repeated is drawn once.
     const auto& all = input.recording.messages();
     // A cut link or a paused server can delay a message, so it may have been sent before the election.
-    constexpr std::ptrdiff_t kMostSearched = 2000;
+    constexpr std::ptrdiff_t kMaxSearched = 2000;
     const auto end = std::ranges::upper_bound(all, input.step->until, {}, &Recording::Message::sent);
-    for (auto message = end - std::min(kMostSearched, end - all.begin()); message != end; ++message) {
+    for (auto message = end - std::min(kMaxSearched, end - all.begin()); message != end; ++message) {
         const auto matches = [&](const ElectionStep::Message& wanted) {
             return wanted.number == message->number &&
                    (wanted.at == message->sent || wanted.at == message->received);
@@ -182,7 +182,7 @@ std::optional<QRectF> placeOnRoute(const MessageTag& tag, const std::vector<Rout
             const QRectF box = tagBoxOnRoute(*tag.messages[each], step / 20.0, size);
             if (!space.isFree(box)) continue;
             double cost = 5 * std::abs(step / 20.0 - preferred);
-            if (all.size() <= 2 * kMostBoldArrows)
+            if (all.size() <= 2 * kMaxBoldArrows)
                 for (const RoutedMessage& other : all)
                     if (routeCrosses(other.route, box))
                         cost += std::ranges::find(tag.messages, &other) == tag.messages.end() ? 0.5 : -0.5;
@@ -224,10 +224,10 @@ std::vector<MessageTag> layOutTags(const std::vector<RoutedMessage>& messages, c
         const bool separate = combining == Combining::None;
         if (separate && mostCopies > 2) continue; // A broadcast to many servers is clearer with one label.
         std::vector<MessageTag> tags = combineMessages(messages, combining);
-        if (tags.size() <= kMostMessageLabels && placeTags(tags, messages, space,
-                                                           separate                             ? 40
-                                                           : combining == Combining::SameServer ? 110
-                                                                                                : 220))
+        if (tags.size() <= kMaxMessageLabels && placeTags(tags, messages, space,
+                                                          separate                             ? 40
+                                                          : combining == Combining::SameServer ? 110
+                                                                                               : 220))
             return tags;
     }
     std::vector<MessageTag> tags = combineMessages(messages, Combining::SameName);
@@ -249,14 +249,14 @@ QString routeSentence(const RoutedMessage& message) {
 QString explainTag(const MessageTag& tag) {
     const RoutedMessage& first = *tag.messages.front();
     QStringList lines;
-    for (std::size_t each = 0; each < std::min(tag.messages.size(), kMostExplainedMessages); ++each)
+    for (std::size_t each = 0; each < std::min(tag.messages.size(), kMaxExplainedMessages); ++each)
         lines += routeSentence(*tag.messages[each]);
-    if (tag.messages.size() > kMostExplainedMessages)
-        lines += MessageText::tr("Messages not listed: %1").arg(tag.messages.size() - kMostExplainedMessages);
-    if (tag.text.startsWith(first.label)) lines += letterOf(*first.sending).whole;
+    if (tag.messages.size() > kMaxExplainedMessages)
+        lines += MessageText::tr("Messages not listed: %1").arg(tag.messages.size() - kMaxExplainedMessages);
+    if (tag.text.startsWith(first.label)) lines += describeMessage(*first.sending).whole;
     lines += QString();
-    lines += first.shown.lost ? Meanings::of(Meanings::OnStage::LostMessage)
-                              : Meanings::of(matterOf(*first.sending));
+    lines += first.shown.lost ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::LostMessage)
+                              : ClassroomTooltips::of(categoryOf(*first.sending));
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -265,7 +265,7 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
     std::map<std::tuple<Sid, Sid, bool>, const RoutedMessage*> arrows;
     for (const RoutedMessage& message : messages)
         arrows.try_emplace({message.from, message.to, message.shown.lost}, &message);
-    const bool bold = arrows.size() <= kMostBoldArrows;
+    const bool bold = arrows.size() <= kMaxBoldArrows;
     for (const auto& [ends, message] : arrows) {
         const QLineF& route = message->route;
         const QString key = QStringLiteral("arrow:%1:%2:%3")
@@ -273,9 +273,9 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
                                 .arg(message->to)
                                 .arg(int(message->shown.lost));
         canvas.begin(FrameItem::Role::Link, key, routeSentence(*message)).index = message->shown.index;
-        const Stroke stroke{{message->hue(), bold                                   ? 100
-                                             : arrows.size() <= 2 * kMostBoldArrows ? 60
-                                                                                    : 35},
+        const Stroke stroke{{message->hue(), bold                                  ? 100
+                                             : arrows.size() <= 2 * kMaxBoldArrows ? 60
+                                                                                   : 35},
                             bold ? 3.0 : 2.0};
         if (message->shown.lost) {
             canvas.line(QPolygonF() << route.p1() << route.p2(),
@@ -288,7 +288,7 @@ void drawMessageArrows(Canvas& canvas, const std::vector<RoutedMessage>& message
         if (bold) space.occupy(centredAt(route.pointAt(tip), {14, 14}));
     }
     for (const RoutedMessage& message : messages) {
-        if (!message.shown.progress || messages.size() > kMostMessageDots) continue;
+        if (!message.shown.progress || messages.size() > kMaxMessageDots) continue;
         canvas.begin(FrameItem::Role::Link, QStringLiteral("dot:%1").arg(message.shown.index));
         const double side = bold ? 16 : 10;
         // The dot stops before the arrowhead.
@@ -306,18 +306,18 @@ std::string messageName(const zk::trace::Event& sending) {
 }
 
 QString messageLabel(const zk::trace::Event& sending) {
-    return letterOf(sending).brief;
+    return describeMessage(sending).brief;
 }
 
 Hue messageHue(const zk::trace::Event& sending) {
     const auto* const packet = sending.as<zk::trace::PacketSent>();
     if (packet != nullptr && packet->type == zk::jute::PacketType::Trunc)
         return Hue::Crashed; // It deletes data.
-    switch (matterOf(sending)) {
-    case Matter::Votes: return Hue::Looking;
-    case Matter::Epoch: return Hue::Leading;
-    case Matter::Synchronisation: return Hue::Observing;
-    case Matter::Transactions: break;
+    switch (categoryOf(sending)) {
+    case MessageCategory::Votes: return Hue::Looking;
+    case MessageCategory::Epoch: return Hue::Leading;
+    case MessageCategory::Synchronisation: return Hue::Observing;
+    case MessageCategory::Transactions: break;
     }
     return Hue::Following;
 }
@@ -353,7 +353,7 @@ LegendEntry lostMessageLegend() {
     return {.kind = Shape::Kind::Line,
             .stroke = {{Hue::Crashed}, 3, Stroke::Dash::Dashed},
             .text = MessageText::tr("lost message"),
-            .explanation = Meanings::of(Meanings::OnStage::LostMessage)};
+            .explanation = ClassroomTooltips::of(ClassroomTooltips::InDiagram::LostMessage)};
 }
 
 void drawMessages(Canvas& canvas, const Recording& recording, const std::vector<ShownMessage>& messages,

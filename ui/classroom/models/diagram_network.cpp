@@ -2,7 +2,7 @@
 
 #include "ensemble/partition.h"
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/meanings.h"
+#include "ui/classroom/models/classroom_tooltips.h"
 
 #include <QCoreApplication>
 
@@ -116,7 +116,8 @@ void drawRegions(Canvas& canvas, const ElectionScene& scene, Partitions partitio
             if (outline.intersects(avoided)) outline = outline.subtracted(avoided);
         }
         const LegendEntry look = regionLegend(partitionHasQuorum(scene, *group));
-        const QString members = NetworkText::tr("Servers in this partition: %1.").arg(Words::list(*group));
+        const QString members =
+            NetworkText::tr("Servers in this partition: %1.").arg(ProtocolText::list(*group));
         canvas.begin(FrameItem::Role::Background, QStringLiteral("region:%1").arg(*group->begin()),
                      oneAfterTheOther({members, look.explanation}));
         canvas.polygon(outline, look.fill, look.stroke);
@@ -170,15 +171,15 @@ std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partiti
                            .stroke = kCutLinkStroke,
                            .text = twoWay ? NetworkText::tr("cut link") : NetworkText::tr("one-way cut"),
                            .crossed = true,
-                           .explanation = Meanings::of(Meanings::OnStage::CutLink)});
+                           .explanation = ClassroomTooltips::of(ClassroomTooltips::InDiagram::CutLink)});
     return entries;
 }
 
 void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
                  LabelSpace& space) {
     if (partitions.size() > 1) drawRegions(canvas, scene, partitions, ring);
-    const QString working = Meanings::of(Meanings::OnStage::Link),
-                  cut = Meanings::of(Meanings::OnStage::CutLink);
+    const QString working = ClassroomTooltips::of(ClassroomTooltips::InDiagram::Link),
+                  cut = ClassroomTooltips::of(ClassroomTooltips::InDiagram::CutLink);
     const int strength = scene.servers.size() > 6 ? 22 : 34; // Many links must not dominate the diagram.
     for (const auto& [one, first] : scene.servers)
         for (const auto& [other, second] : scene.servers) {

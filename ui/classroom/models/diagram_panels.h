@@ -13,9 +13,9 @@ namespace viv {
 
 // These return the smallest area in which drawLogs(), drawTimeline() or drawClients() shows all important
 // content.
-QSizeF leastLogsSize(const DiagramInput& input);
-QSizeF leastTimelineSize(const DiagramInput& input);
-QSizeF leastClientsSize(bool stacked);
+QSizeF minimumLogsSize(const DiagramInput& input);
+QSizeF minimumTimelineSize(const DiagramInput& input);
+QSizeF minimumClientsSize(bool stacked);
 
 inline constexpr double kPanelHeadingHeight = 32;
 inline constexpr TextStyle kQuietText{kSmallestText, {Hue::Quiet}};

@@ -2,9 +2,9 @@
 #include "ui/classroom/models/diagram.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/classroom_tooltips.h"
 #include "ui/classroom/models/diagram_messages.h"
 #include "ui/classroom/models/diagram_network.h"
-#include "ui/classroom/models/meanings.h"
 #include "ui/common/models/state_look.h"
 
 #include <QCoreApplication>
@@ -28,13 +28,13 @@ constexpr TextStyle kServerZxidStyle{.fixed = true}, kServerDetailStyle{.tint = 
 enum class Countdown { Resend, FinalWait, SyncTimeout, Session };
 
 LegendEntry countdownLegend(Countdown countdown) {
-    using Thing = Meanings::OnStage;
+    using Thing = ClassroomTooltips::InDiagram;
     const auto entry = [](Hue hue, double width, const QString& text, Thing thing) {
         return LegendEntry{.kind = Shape::Kind::Arc,
                            .fill = {thing == Thing::Session ? Hue::Quiet : Hue::None},
                            .stroke = {{hue}, width},
                            .text = text,
-                           .explanation = Meanings::of(thing)};
+                           .explanation = ClassroomTooltips::of(thing)};
     };
     switch (countdown) {
     case Countdown::Resend: return entry(Hue::Looking, 2, ServerText::tr("resend timer"), Thing::Resend);
@@ -99,8 +99,9 @@ std::vector<LegendEntry> serverLegend(const DiagramInput& input, const ElectionS
         entries.push_back({.kind = Shape::Kind::Ellipse,
                            .stroke = {{Hue::Quiet}, 2, Stroke::Dash::Dashed},
                            .text = polled ? ServerText::tr("polled server") : ServerText::tr("observer"),
-                           .explanation = polled ? Meanings::of(Meanings::OnStage::Inferred)
-                                                 : Meanings::of(zk::trace::ServerState::Observing)});
+                           .explanation = polled
+                                              ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred)
+                                              : ClassroomTooltips::of(zk::trace::ServerState::Observing)});
     for (const Countdown countdown : running)
         entries.push_back(countdownLegend(countdown));
     return entries;
@@ -118,19 +119,20 @@ bool isCatchingUp(const SceneServer& server) {
 // of a timer, because it would then differ in every frame of an exported page.
 QString explainServer(Sid sid, const SceneServer& server, Instant moment) {
     QStringList lines = {
-        ServerText::tr("Server %1, %2").arg(sid).arg(Words::of(server.state, server.inferred)),
+        ServerText::tr("Server %1, %2").arg(sid).arg(ProtocolText::of(server.state, server.inferred)),
         ServerText::tr("Epoch %1, last zxid %2").arg(server.epoch).arg(zxidText(server.zxid))};
-    if (const QString why = Words::whyChanged(server); !why.isEmpty()) lines += why;
-    if (server.inferred) lines += Meanings::of(Meanings::OnStage::Inferred);
+    if (const QString why = ProtocolText::whyChanged(server); !why.isEmpty()) lines += why;
+    if (server.inferred) lines += ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred);
     // A remote server that does not respond may still be running, so its state is not explained.
     if (server.inferred && !zk::ensemble::isRunning(server.state)) return lines.join(QLatin1Char('\n'));
     lines += QString();
-    lines += isCatchingUp(server) ? Meanings::of(phaseOf(server)) : Meanings::of(server.state);
+    lines +=
+        isCatchingUp(server) ? ClassroomTooltips::of(phaseOf(server)) : ClassroomTooltips::of(server.state);
     if (const auto countdown = countdownOf(server, moment)) {
         lines += countdownLegend(countdown->kind).explanation;
         if (countdown->kind == Countdown::Resend)
             lines += ServerText::tr("Current interval: %1")
-                         .arg(Words::time(server.notice.until - server.notice.from));
+                         .arg(ProtocolText::time(server.notice.until - server.notice.from));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -155,7 +157,7 @@ QRectF fillServerDisc(Canvas& canvas, Sid sid, const SceneServer& server, const 
     canvas.text(zxid, kServerZxidStyle, {x + width / 2 - zxidWidth, zxidY});
     canvas.text(serverEpochText(server), kServerDetailStyle, {x, zxidY + 22}, Qt::AlignCenter);
 
-    canvas.text(Words::of(server.state, server.inferred),
+    canvas.text(ProtocolText::of(server.state, server.inferred),
                 {.size = radius >= 62 ? 19 : 18, .tint = {hueOf(server.state)}, .bold = true},
                 ring.stateBox(sid).center(), Qt::AlignCenter);
     return disc.adjusted(-7, -7, 7, 7);
@@ -172,8 +174,8 @@ QRectF fillServerCard(Canvas& canvas, Sid sid, const SceneServer& server, const 
     canvas.text(zxidText(server.zxid), kServerZxidStyle, {card.right() - 9, icon.y()},
                 Qt::AlignRight | Qt::AlignVCenter);
     const QPointF state(card.center().x(), icon.y() + 24);
-    canvas.text(Words::of(server.state, server.inferred), {.tint = {hueOf(server.state)}, .bold = true},
-                state, Qt::AlignCenter);
+    canvas.text(ProtocolText::of(server.state, server.inferred),
+                {.tint = {hueOf(server.state)}, .bold = true}, state, Qt::AlignCenter);
     if (!compact)
         canvas.text(serverEpochText(server), kServerDetailStyle, state + QPointF(0, 22), Qt::AlignCenter);
     return centredAt(icon, {21, 21});
@@ -199,7 +201,7 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
                               : fillServerCard(canvas, sid, server, ring, countdown.has_value());
     if (countdown) drawCountdown(canvas, *countdown, input.moment, timer);
     canvas.describe(ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
-                        .arg(QString::number(sid), Words::of(server.state, server.inferred),
+                        .arg(QString::number(sid), ProtocolText::of(server.state, server.inferred),
                              QString::number(server.epoch), zxidText(server.zxid)));
 }
 
@@ -232,13 +234,14 @@ void drawServerPhases(Canvas& canvas, const ElectionScene& scene, const Ring& ri
     if (ring.form() != Ring::Form::Disc) return;
     for (const auto& [sid, server] : scene.servers) {
         if (!isCatchingUp(server) || server.inferred) continue;
-        const QString phase = QLatin1Char('(') + Words::of(phaseOf(server)) + QLatin1Char(')');
+        const QString phase = QLatin1Char('(') + ProtocolText::of(phaseOf(server)) + QLatin1Char(')');
         const QSizeF size = measureText(phase, kServerDetailStyle);
         const auto place =
             placeNextToServer(space, ring, sid, size, (ring.bounds(sid).width() + size.width()) / 2 + 5);
         if (!place) continue;
         canvas
-            .begin(FrameItem::Role::Label, QStringLiteral("phase:%1").arg(sid), Meanings::of(phaseOf(server)))
+            .begin(FrameItem::Role::Label, QStringLiteral("phase:%1").arg(sid),
+                   ClassroomTooltips::of(phaseOf(server)))
             .server = sid;
         canvas.text(phase, kServerDetailStyle, place->center(), Qt::AlignCenter);
     }
@@ -256,8 +259,8 @@ double widestServerNumber(const ElectionScene& scene) {
 
 } // namespace
 
-double leastServersHeight(std::size_t servers) {
-    return Ring::leastHeight(servers) + 2 * kRegionMargin + kServerLegendHeight;
+double minimumServersHeight(std::size_t servers) {
+    return Ring::minimumHeight(servers) + 2 * kRegionMargin + kServerLegendHeight;
 }
 
 void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
@@ -270,7 +273,7 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
         legend.push_back(std::move(entry));
     if (std::ranges::any_of(messages, &ShownMessage::lost)) legend.push_back(lostMessageLegend());
     // A longer legend takes room from the servers, but never so much that they overlap.
-    const double spare = std::max(0.0, area.height() - leastServersHeight(scene.servers.size()));
+    const double spare = std::max(0.0, area.height() - minimumServersHeight(scene.servers.size()));
     while (legendHeight(legend, area.width()) > kServerLegendHeight + spare)
         legend.pop_back();
     const double legendNeeds = legendHeight(legend, area.width());

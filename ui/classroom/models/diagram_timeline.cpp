@@ -2,8 +2,8 @@
 #include "ui/classroom/models/diagram_timeline_rows.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/classroom_tooltips.h"
 #include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/meanings.h"
 #include "ui/common/models/state_look.h"
 
 #include <QCoreApplication>
@@ -30,7 +30,7 @@ class TimelinePanel {
     using State = zk::trace::ServerState;
     enum class Delivery { None, Lost, InFlight, Received }; // If arrows coincide, the last of these is drawn.
 
-    static constexpr double kTimesWidth = 88, kLeastPitch = 26, kStateWidth = 150, kLabelColumn = 164;
+    static constexpr double kTimesWidth = 88, kMinPitch = 26, kStateWidth = 150, kLabelColumn = 164;
 
     void layOutLanes();
     void drawLifelines(double bottom);
@@ -75,7 +75,7 @@ void TimelinePanel::draw() {
         {Shape::Kind::Line, {}, strokeOf(Delivery::Lost, Hue::Quiet), tr("lost"), true}};
     top_ = area_.top() + kPanelHeadingHeight + (spacing_ >= 60 ? 28 : 44);
     const double bottom = area_.bottom() - legendHeight(legend, area_.width()) - 4;
-    timeline_ = timelineRowsOf(input_, std::size_t(std::max(0.0, (bottom - top_) / kLeastPitch)));
+    timeline_ = timelineRowsOf(input_, std::size_t(std::max(0.0, (bottom - top_) / kMinPitch)));
     const auto visible = std::ranges::count(timeline_.rows, false, &TimelineRow::hidden);
     pitch_ = std::min(48.0, (bottom - top_) / double(std::max<std::ptrdiff_t>(visible, 1)));
 
@@ -157,7 +157,9 @@ void TimelinePanel::drawServers() {
         const double x = lanes_.at(sid), y = top_ - 16;
         const QString id = QString::number(sid);
         const Tint tint{input_.selected == sid ? Hue::Accent : Hue::Text};
-        canvas_.begin(Role::Label, QStringLiteral("timeline:server:%1").arg(sid), Meanings::of(server.state))
+        canvas_
+            .begin(Role::Label, QStringLiteral("timeline:server:%1").arg(sid),
+                   ClassroomTooltips::of(server.state))
             .server = sid;
         if (spacing_ >= 60) {
             const TextStyle style{22, tint, true};
@@ -227,10 +229,11 @@ void TimelinePanel::drawMessageLabel(const TimelineRow& row, double y) {
     const zk::trace::Event& sending = sendingOf(row.messages.back());
     const double height = std::min(32.0, pitch_ - 1);
     QRectF box(0, y - height / 2, arrowLabelWidth(text), height);
-    QStringList explanation{summaryOf(row), letterOf(sending).whole, Meanings::of(matterOf(sending))};
+    QStringList explanation{summaryOf(row), describeMessage(sending).whole,
+                            ClassroomTooltips::of(categoryOf(sending))};
     const auto isLost = [this](std::size_t index) { return deliveryOf(messageAt(index)) == Delivery::Lost; };
     if (std::ranges::any_of(row.messages, isLost))
-        explanation += Meanings::of(Meanings::OnStage::LostMessage);
+        explanation += ClassroomTooltips::of(ClassroomTooltips::InDiagram::LostMessage);
     canvas_.begin(Role::Message, keyOf("label", row), explanation.join(u'\n')).index = row.messages.back();
     if (labelsOnArrows_) {
         // The label is between the first message's sender and the next lifeline towards its receiver.
@@ -245,11 +248,11 @@ void TimelinePanel::drawMessageLabel(const TimelineRow& row, double y) {
 
 void TimelinePanel::drawStates(const TimelineRow& row, double y) {
     const Hue hue = hueOf(row.state);
-    const QString word = Words::of(row.state, polled_);
+    const QString word = ProtocolText::of(row.state, polled_);
     const TextStyle style{kSmallestText, {hue}, true};
-    const QString explanation =
-        summaryOf(row) + u'\n' +
-        (polled_ ? Meanings::of(Meanings::OnStage::Inferred) : Meanings::of(row.state));
+    const QString explanation = summaryOf(row) + u'\n' +
+                                (polled_ ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred)
+                                         : ClassroomTooltips::of(row.state));
     const double height = std::min(30.0, pitch_ - 2);
     for (const Sid sid : row.servers) {
         canvas_.begin(Role::Label, keyOf("state", row) + QStringLiteral(":%1").arg(sid), explanation).server =
@@ -331,7 +334,7 @@ QString TimelinePanel::summaryOf(const TimelineRow& row) const {
     if (row.kind == TimelineRow::Kind::Idle) return tr("The timeline skips %1.").arg(timeText(row.idle));
     if (row.kind == TimelineRow::Kind::State)
         return (row.servers.size() == 1 ? tr("Server %1 is now %2.") : tr("Servers %1 are now %2."))
-            .arg(Words::list(row.servers), Words::of(row.state, polled_));
+            .arg(ProtocolText::list(row.servers), ProtocolText::of(row.state, polled_));
     std::set<Sid> senders, receivers;
     for (const std::size_t index : row.messages) {
         senders.insert(messageAt(index).from);
@@ -340,15 +343,15 @@ QString TimelinePanel::summaryOf(const TimelineRow& row) const {
     const zk::trace::Event& last = sendingOf(row.messages.back());
     if (row.messages.size() == 1)
         return tr("Server %1 sends %2 to server %3.")
-            .arg(Words::list(senders), labelOf(last), Words::list(receivers));
+            .arg(ProtocolText::list(senders), labelOf(last), ProtocolText::list(receivers));
     return tr("%1 %2 messages. Senders: %3. Receivers: %4.")
-        .arg(countText(row.messages.size()), fromUtf8(messageName(last)), Words::list(senders),
-             Words::list(receivers));
+        .arg(countText(row.messages.size()), fromUtf8(messageName(last)), ProtocolText::list(senders),
+             ProtocolText::list(receivers));
 }
 
 } // namespace
 
-QSizeF leastTimelineSize(const DiagramInput& input) {
+QSizeF minimumTimelineSize(const DiagramInput& input) {
     const auto lanes = double(input.recording.sceneAt(input.moment).servers.size());
     return {std::max(440.0, 164 + 23.5 * lanes), 340};
 }

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 #include "ui/common/models/state_look.h"
 
 #include <algorithm>
@@ -20,7 +20,7 @@ struct TimelineEvent {
     Sid from = 0, to = 0;
     std::size_t message = Recording::kNone; // kNone for a change of state.
     zk::trace::ServerState state = zk::trace::ServerState::Looking;
-    Matter matter = Matter::Votes;
+    MessageCategory category = MessageCategory::Votes;
     QString name{}, label{}; // Events can share a row only if they have the same name.
     bool named = false;      // The caption or the step names it.
 
@@ -66,7 +66,7 @@ class TimelineGrouping {
     // Adds the event to the earliest row that it can reach without passing an event that must precede it.
     void add(const TimelineEvent& event) {
         // Resent votes join their row, and do not end the idle period.
-        if (isRelaxed() && event.isMessage() && event.matter == Matter::Votes &&
+        if (isRelaxed() && event.isMessage() && event.category == MessageCategory::Votes &&
             event.at - last_ >= kShortestIdle && !groups.empty() && accepts(groups.back(), event))
             return groups.back().events.push_back(&event);
         addIdle(event.at);
@@ -83,7 +83,7 @@ class TimelineGrouping {
 
     bool accepts(const Group& group, const TimelineEvent& event) const {
         const TimelineEvent& first = *group.events.front();
-        if (first.name != event.name || first.matter != event.matter) return false;
+        if (first.name != event.name || first.category != event.category) return false;
         if (!event.isMessage()) return true;
         if (isRelaxed()) return detail_ == TimelineDetail::EqualNames || first.label == event.label;
         const auto all = [&group](auto predicate) { return std::ranges::all_of(group.events, predicate); };
@@ -96,12 +96,13 @@ class TimelineGrouping {
     bool mustPrecede(const TimelineEvent& earlier, const TimelineEvent& event) const {
         const bool relaxed = isRelaxed();
         if (!earlier.isMessage()) return earlier.from == event.from || (!relaxed && earlier.from == event.to);
-        const bool isVote = earlier.matter == Matter::Votes;
+        const bool isVote = earlier.category == MessageCategory::Votes;
         if (!event.isMessage()) // A server can join the other servers' row although votes were sent since.
             return (earlier.from == event.from || earlier.to == event.from) &&
                    !(relaxed && isVote && earlier.from != event.from);
-        if (relaxed && (isVote || event.matter == Matter::Votes)) return false;
-        if (relaxed && earlier.matter == Matter::Transactions && event.matter == Matter::Transactions)
+        if (relaxed && (isVote || event.category == MessageCategory::Votes)) return false;
+        if (relaxed && earlier.category == MessageCategory::Transactions &&
+            event.category == MessageCategory::Transactions)
             return false;
         return std::minmax(earlier.from, earlier.to) == std::minmax(event.from, event.to);
     }
@@ -115,13 +116,13 @@ TimelineEvent timelineEventOfMessage(const DiagramInput& input, std::size_t inde
     const zk::trace::Event& sending = input.recording.events()[message.sending];
     const std::string name = messageName(sending);
     TimelineEvent event{message.sent, message.sending, message.from, message.to, index};
-    event.matter = matterOf(sending);
+    event.category = categoryOf(sending);
     event.name = fromUtf8(name);
     event.label = messageLabel(sending);
     event.named = std::ranges::count(input.messages, name) > 0 || captionHasWord(input.caption, event.name);
     // A message whose zxid is in the caption keeps its own row, so that the zxid stays visible.
     const auto* const packet = sending.as<zk::trace::PacketSent>();
-    if (packet != nullptr && event.matter == Matter::Transactions &&
+    if (packet != nullptr && event.category == MessageCategory::Transactions &&
         captionHasWord(input.caption, zxidText(packet->zxid)))
         event.name = event.label;
     return event;
@@ -145,10 +146,10 @@ std::vector<TimelineEvent> timelineEventsOf(const DiagramInput& input, std::size
         const auto state = states.find(event.server);
         if (changed == nullptr || state == states.end() || state->second == changed->state) continue;
         state->second = changed->state;
-        const QString word = Words::of(
+        const QString word = ProtocolText::of(
             changed->state, input.recording.sceneAt(input.moment).servers.at(event.server).inferred);
         all.push_back({event.at, index, event.server, event.server, Recording::kNone, changed->state,
-                       Matter::Votes, word, word, captionHasWord(input.caption, word)});
+                       MessageCategory::Votes, word, word, captionHasWord(input.caption, word)});
     }
     return all;
 }
@@ -200,9 +201,9 @@ std::vector<std::size_t> timelineGroupsByImportance(const std::vector<TimelineGr
         const auto& events = groups[index].events;
         if (events.empty() || !events.front()->named) continue;
         const TimelineEvent& first = *events.front();
-        ranks[index] = seen.insert(first.name).second                       ? 2
-                       : first.isMessage() && first.matter == Matter::Votes ? 0
-                                                                            : 1;
+        ranks[index] = seen.insert(first.name).second                                  ? 2
+                       : first.isMessage() && first.category == MessageCategory::Votes ? 0
+                                                                                       : 1;
     }
     std::ranges::stable_sort(order, std::greater(), [&ranks](std::size_t index) { return ranks[index]; });
     return order;

@@ -2,8 +2,8 @@
 #include "ui/classroom/models/diagram.h"
 
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/classroom_tooltips.h"
 #include "ui/classroom/models/diagram_panels.h"
-#include "ui/classroom/models/meanings.h"
 
 #include <QCoreApplication>
 
@@ -72,7 +72,7 @@ QString voteCell(const SceneServer& server) {
 
 // Returns the reason why a server's role no longer matches the network, or an empty string.
 QString voteWarning(const ElectionScene& scene, Sid sid, const SceneServer& server) {
-    if (Words::lacksQuorum(scene, sid)) return VoteText::tr("has no quorum");
+    if (ProtocolText::lacksQuorum(scene, sid)) return VoteText::tr("has no quorum");
     if (server.state != ServerState::Following || !server.vote) return {};
     const auto leader = scene.servers.find(server.vote->leader);
     const bool reachable =
@@ -92,10 +92,11 @@ QString describeVote(Sid sid, const SceneServer& server) {
 
 // Returns the tooltip of a row. Only this shows the numbers in the vote, which belong to the candidate.
 QString explainVote(Sid sid, const SceneServer& server) {
-    QStringList lines = {describeVote(sid, server), Words::whyChanged(server)};
-    if (isElecting(server) && server.vote) lines += Words::of(*server.vote);
+    QStringList lines = {describeVote(sid, server), ProtocolText::whyChanged(server)};
+    if (isElecting(server) && server.vote) lines += ProtocolText::of(*server.vote);
     if (!server.isUp())
-        lines += server.inferred ? Meanings::of(Meanings::OnStage::Inferred) : Meanings::of(server.state);
+        lines += server.inferred ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred)
+                                 : ClassroomTooltips::of(server.state);
     lines.removeAll(QString());
     return lines.join(QLatin1Char('\n'));
 }
@@ -205,13 +206,14 @@ TextStyle VoteTable::style(Column column) const {
 }
 
 void VoteTable::drawHeader() const {
-    using Thing = Meanings::OfVotes;
+    using Thing = ClassroomTooltips::InVotes;
     constexpr Thing kMeanings[] = {Thing::Voter, Thing::Epoch, Thing::Zxid,
                                    Thing::Round, Thing::For,   Thing::Reason};
     for (const Column column : {Server, Epoch, Zxid, Round, Vote, Reason}) {
         if (title(column).isEmpty()) continue;
         const bool weighted = column == Server && scene_.votesInGroups();
-        canvas_.begin(FrameItem::Role::Label, {}, Meanings::of(weighted ? Thing::Weight : kMeanings[column]));
+        canvas_.begin(FrameItem::Role::Label, {},
+                      ClassroomTooltips::of(weighted ? Thing::Weight : kMeanings[column]));
         canvas_.text(title(column), kQuietText, {left_[column], area_.top()}, Qt::AlignLeft | Qt::AlignTop);
     }
     const double y = area_.top() + kVoteHeaderHeight - 2;
@@ -226,7 +228,7 @@ bool VoteTable::fitsReason(const QString& text, const TextStyle& textStyle) cons
 // Draws the reason for a changed vote, with the compared numbers and a second line if there is room.
 void VoteTable::drawReason(Sid sid, double middle) const {
     const SceneServer& server = scene_.servers.at(sid);
-    const Words::Reason reason = Words::reasonOf(server);
+    const ProtocolText::Reason reason = ProtocolText::reasonOf(server);
     const QString warning = voteWarning(scene_, sid, server);
     const TextStyle mainStyle{.size = std::max(kSmallestText, textSize_ - 2),
                               .tint = {isElecting(server) ? Hue::Looking : Hue::Text}};
@@ -256,7 +258,7 @@ void VoteTable::drawRow(Sid sid, double top, bool selected) const {
         canvas_.begin(FrameItem::Role::Label, QStringLiteral("vote:%1").arg(sid), explainVote(sid, server));
     item.server = sid;
     item.bounds = row;
-    const bool changed = isElecting(server) && !Words::reasonOf(server).brief.isEmpty();
+    const bool changed = isElecting(server) && !ProtocolText::reasonOf(server).brief.isEmpty();
     if (changed || selected) canvas_.box(row, {selected ? Hue::Accent : Hue::Looking, 8}, {}, 6);
     canvas_.stateIcon(server.state, {left_[Server], middle - 9, 18, 18}, server.inferred);
     for (const Column column : {Server, Epoch, Zxid, Round, Vote}) {
@@ -268,13 +270,13 @@ void VoteTable::drawRow(Sid sid, double top, bool selected) const {
     }
     drawReason(sid, middle);
     canvas_.describe(describeVote(sid, server));
-    canvas_.describe(Words::whyChanged(server));
+    canvas_.describe(ProtocolText::whyChanged(server));
 }
 
 // Draws the votes of all voters, or of one group, as a bar. Each voter is a segment whose width is its
 // weight, and the candidate's voters come first. A mark shows the quorum.
 void drawShareBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::Share& share,
-                  const Words::Tally& tally, const QRectF& bar) {
+                  const ProtocolText::Tally& tally, const QRectF& bar) {
     const double step = bar.width() / double(share.all), gap = std::min(4.0, step / 3);
     const Tint voted{tally.elected && scene.isMajority(tally.votes) ? Hue::Leading : Hue::Looking};
     double left = bar.left();
@@ -294,7 +296,7 @@ void drawShareBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble
 }
 
 // Draws one bar for each voting group, side by side.
-void drawGroupBars(Canvas& canvas, const ElectionScene& scene, const Words::Tally& tally,
+void drawGroupBars(Canvas& canvas, const ElectionScene& scene, const ProtocolText::Tally& tally,
                    const QRectF& area) {
     const auto shares = scene.shares(tally.votes);
     const double width = area.width() / double(std::max<std::size_t>(shares.size(), 1));
@@ -313,18 +315,19 @@ void drawGroupBars(Canvas& canvas, const ElectionScene& scene, const Words::Tall
 }
 
 void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
-    const Words::Tally tally = Words::tallyOf(scene);
+    const ProtocolText::Tally tally = ProtocolText::tallyOf(scene);
     const auto shares = scene.shares(tally.votes);
     if (shares.empty()) return;
     const bool grouped = scene.votesInGroups();
-    const QString count = Words::front(scene);
+    const QString count = ProtocolText::tallyText(scene);
     const QString quorum =
         VoteText::tr("quorum %1").arg(grouped ? qint64(shares.size() / 2 + 1) : qint64(scene.needed()));
     canvas.begin(FrameItem::Role::Background);
     canvas.line(QPolygonF() << area.topLeft() + QPointF(0, 3) << area.topRight() + QPointF(0, 3),
                 {{Hue::Line}});
     canvas.begin(FrameItem::Role::Label, QStringLiteral("tally"),
-                 Meanings::of(grouped ? Meanings::OfVotes::Weight : Meanings::OfVotes::Tally));
+                 ClassroomTooltips::of(grouped ? ClassroomTooltips::InVotes::Weight
+                                               : ClassroomTooltips::InVotes::Tally));
     const double middle = area.top() + 23;
     const QRectF left = canvas.text(count, {}, {area.left() + kVoteIndent, middle});
     const QRectF right = canvas.text(quorum, kQuietText, {area.right() - kVoteIndent, middle},
@@ -341,31 +344,32 @@ void drawTally(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
 // Draws the predicted or the elected leader, and the reason if there is room for it.
 void drawPrediction(Canvas& canvas, const ElectionScene& scene, const QRectF& area) {
     const Prediction prediction = scene.predict();
-    const Words::Told told = Words::of(prediction, scene);
-    canvas.describe(VoteText::tr("Election status. %1. %2").arg(told.title, told.reason));
+    const ProtocolText::Caption caption = ProtocolText::of(prediction, scene);
+    canvas.describe(VoteText::tr("Election status. %1. %2").arg(caption.title, caption.reason));
     if (area.height() < kPredictionTitleHeight - 0.5) return;
-    QStringList lines = wrapText(told.reason, kQuietText, area.width() - 2 * kPredictionPadding);
+    QStringList lines = wrapText(caption.reason, kQuietText, area.width() - 2 * kPredictionPadding);
     const double whole =
         kPredictionTitleHeight + double(lines.size()) * kVoteLineHeight + kPredictionPadding - 2;
     if (whole > area.height()) lines.clear();
     const QRectF card(area.topLeft(),
                       QSizeF(area.width(), lines.isEmpty() ? kPredictionTitleHeight - 1 : whole));
     canvas.begin(FrameItem::Role::Label, QStringLiteral("prediction"),
-                 told.reason + QStringLiteral("\n\n") + Meanings::of(Meanings::OfVotes::Prediction));
+                 caption.reason + QStringLiteral("\n\n") +
+                     ClassroomTooltips::of(ClassroomTooltips::InVotes::Prediction));
     canvas.box(card, {Hue::Raised}, {{Hue::Line}}, 10);
     const bool predicted = prediction.kind == Prediction::Kind::Will;
     const bool leads = predicted || prediction.kind == Prediction::Kind::Leads;
     const QPointF start(card.left() + kPredictionPadding, card.top() + (lines.isEmpty() ? 19.5 : 23));
     canvas.stateIcon(leads ? ServerState::Leading : ServerState::Looking, {start.x(), start.y() - 11, 22, 22},
                      predicted);
-    canvas.text(told.title, {.size = 20, .bold = true}, start + QPointF(30, 0));
+    canvas.text(caption.title, {.size = 20, .bold = true}, start + QPointF(30, 0));
     for (qsizetype line = 0; line < lines.size(); ++line)
         canvas.text(lines[line], kQuietText, start + QPointF(0, 28 + double(line) * kVoteLineHeight));
 }
 
 } // namespace
 
-double leastVotesHeight(std::size_t servers) {
+double minimumVotesHeight(std::size_t servers) {
     return kVoteHeaderHeight + kVoteLineHeight * double(servers);
 }
 

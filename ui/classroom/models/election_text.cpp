@@ -21,7 +21,7 @@ QString aboutServers(const ElectionStep& step, const QString& one, const QString
     std::set<Sid> servers;
     for (const auto& [sid, part] : step.servers)
         servers.insert(sid);
-    return (servers.size() == 1 ? one : several).arg(Words::list(servers));
+    return (servers.size() == 1 ? one : several).arg(ProtocolText::list(servers));
 }
 
 const ElectionStep::Part& firstPartOf(const ElectionStep& step) {
@@ -58,7 +58,7 @@ QString runningVotersText(const ElectionScene& scene) {
         .arg(scene.needed());
 }
 
-Words::Told faultCaption(const ElectionStep& step, const ElectionScene& scene) {
+ProtocolText::Caption faultCaption(const ElectionStep& step, const ElectionScene& scene) {
     if (step.servers.empty()) return {faultTitle(step), {}};
     QStringList details;
     for (const auto& [sid, part] : step.servers)
@@ -68,7 +68,7 @@ Words::Told faultCaption(const ElectionStep& step, const ElectionScene& scene) {
     return {faultTitle(step), oneAfterTheOther(details)};
 }
 
-Words::Told lookingCaption(const ElectionStep& step) {
+ProtocolText::Caption lookingCaption(const ElectionStep& step) {
     if (isStartOfServers(step))
         return {aboutServers(step, ElectionText::tr("Server %1 starts and looks for a leader"),
                              ElectionText::tr("Servers %1 start and look for a leader")),
@@ -86,10 +86,10 @@ QString voteReasonOf(const ElectionStep::Part& part) {
     server.vote = part.vote;
     server.before = part.before;
     server.polls = part.polls;
-    return Words::whyChanged(server);
+    return ProtocolText::whyChanged(server);
 }
 
-Words::Told voteChangeCaption(const ElectionStep& step) {
+ProtocolText::Caption voteChangeCaption(const ElectionStep& step) {
     std::set<Sid> candidates;
     QStringList reasons;
     for (const auto& [sid, part] : step.servers) {
@@ -110,7 +110,7 @@ Words::Told voteChangeCaption(const ElectionStep& step) {
             reason};
 }
 
-Words::Told decisionCaption(const ElectionStep& step, const ElectionScene& scene) {
+ProtocolText::Caption decisionCaption(const ElectionStep& step, const ElectionScene& scene) {
     if (step.established)
         return {aboutServers(step, ElectionText::tr("Server %1 learns that server %2 is the leader"),
                              ElectionText::tr("Servers %1 learn that server %2 is the leader"))
@@ -143,7 +143,7 @@ QString synchronisationDetail(const ElectionStep::Part& part) {
         .arg(zxidText(part.from), zxidText(part.to));
 }
 
-Words::Told synchronisationCaption(const ElectionStep& step) {
+ProtocolText::Caption synchronisationCaption(const ElectionStep& step) {
     QStringList details;
     for (const auto& [sid, part] : step.servers)
         details += synchronisationDetail(part);
@@ -155,7 +155,7 @@ Words::Told synchronisationCaption(const ElectionStep& step) {
 }
 
 // Describes the steps from a learner's first message until it serves.
-Words::Told handshakeCaption(const ElectionStep& step) {
+ProtocolText::Caption handshakeCaption(const ElectionStep& step) {
     switch (step.kind) {
     case StepKind::Contact:
         return {aboutServers(step, ElectionText::tr("Server %1 connects to the leader"),
@@ -186,14 +186,14 @@ Words::Told handshakeCaption(const ElectionStep& step) {
 
 } // namespace
 
-Words::Told ElectionText::captionOf(const ElectionStep& step, const ElectionScene& scene) {
+ProtocolText::Caption ElectionText::captionOf(const ElectionStep& step, const ElectionScene& scene) {
     if (step.isFault()) return faultCaption(step, scene);
     switch (step.kind) {
     case StepKind::Timeout:
         return {(firstPartOf(step).was == ServerState::Leading ? tr("Server %1 waits %2 for its followers")
                                                                : tr("Server %1 waits %2 for its leader"))
                     .arg(step.servers.begin()->first)
-                    .arg(lengthOf(step.length)),
+                    .arg(stepDurationText(step.length)),
                 tr("Silence counts as a failure only after a timeout. The replay shortens this wait.")};
     case StepKind::Looking: return lookingCaption(step);
     case StepKind::FirstVotes:
@@ -204,7 +204,7 @@ Words::Told ElectionText::captionOf(const ElectionStep& step, const ElectionScen
     case StepKind::FinalWait:
         return {tr("Server %1 waits %2 for a better vote")
                     .arg(step.servers.begin()->first)
-                    .arg(lengthOf(step.length)),
+                    .arg(stepDurationText(step.length)),
                 tr("A quorum agrees, but a better candidate could still appear.")};
     case StepKind::Decided: return decisionCaption(step, scene);
     case StepKind::NoLeader:
@@ -252,10 +252,10 @@ QString ElectionText::bannerOf(const Election& election) {
         what = tr("Replaying the election after server %1 was paused.").arg(first.servers.begin()->first);
     if (election.inProgress || election.steps.back().kind == StepKind::NoLeader) return what;
     return oneAfterTheOther(
-        {what, tr("These steps really took %1.").arg(lengthOf(election.until() - election.from()))});
+        {what, tr("These steps really took %1.").arg(stepDurationText(election.until() - election.from()))});
 }
 
-QString ElectionText::lengthOf(Duration length) {
+QString ElectionText::stepDurationText(Duration length) {
     const double ms = std::chrono::duration<double, std::milli>(length).count();
     if (ms < 1) return tr("%1 ms").arg(ms, 0, 'f', 2);
     return fromCore(zk::durationText(length));

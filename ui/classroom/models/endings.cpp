@@ -33,13 +33,13 @@ std::optional<int> Endings::oldestRemovable(const std::vector<Recording::Note>& 
 }
 
 bool Endings::canFork(const Recording& current) const {
-    return all_.size() < kMost || oldestRemovable(current.notes()).has_value();
+    return all_.size() < kMaxEndings || oldestRemovable(current.notes()).has_value();
 }
 
 std::optional<int> Endings::fork(Saved current, Instant moment) {
     const int number = all_.back().number + 1;
     const auto removed =
-        all_.size() < kMost ? std::nullopt : oldestRemovable(current.contents.recorded.notes);
+        all_.size() < kMaxEndings ? std::nullopt : oldestRemovable(current.contents.recorded.notes);
     std::erase_if(all_, [&removed](const Ending& each) { return each.number == removed; });
     at(current_).saved = std::move(current);
     all_.push_back({number, moment, {}});

@@ -12,7 +12,7 @@ namespace viv {
 
 class Endings {
   public:
-    static constexpr std::size_t kMost = 8;
+    static constexpr std::size_t kMaxEndings = 8;
 
     // Saved holds everything that is needed to show an ending again and to continue it.
     struct Saved {

@@ -9,18 +9,19 @@ namespace {
 
 constexpr double kTenfold = 2; // The length added when an idle period is ten times as long.
 
-double wholeMs() {
-    return std::chrono::duration<double, std::milli>(EventAxis::kWhole).count();
+double uncompressedMs() {
+    return std::chrono::duration<double, std::milli>(EventAxis::kUncompressed).count();
 }
 
 double lengthOf(zk::Duration silence) {
     const double ms = std::chrono::duration<double, std::milli>(silence).count();
-    return ms <= wholeMs() ? ms : wholeMs() + kTenfold * std::log10(ms / wholeMs());
+    return ms <= uncompressedMs() ? ms : uncompressedMs() + kTenfold * std::log10(ms / uncompressedMs());
 }
 
-zk::Duration silenceOf(double length) {
-    const double ms =
-        length <= wholeMs() ? length : wholeMs() * std::pow(10, (length - wholeMs()) / kTenfold);
+zk::Duration idleTimeOf(double length) {
+    const double ms = length <= uncompressedMs()
+                          ? length
+                          : uncompressedMs() * std::pow(10, (length - uncompressedMs()) / kTenfold);
     return std::chrono::duration_cast<zk::Duration>(
         std::chrono::duration<double, std::milli>(std::min(ms, 1e10)));
 }
@@ -49,7 +50,7 @@ double EventAxis::at(Instant moment) const {
 zk::Instant EventAxis::momentAt(double place) const {
     const auto next = std::size_t(std::ranges::upper_bound(knots_, place, {}, &Knot::place) - knots_.begin());
     const Knot from = before(next);
-    if (next == knots_.size()) return from.at + silenceOf(std::max(0.0, place - from.place));
+    if (next == knots_.size()) return from.at + idleTimeOf(std::max(0.0, place - from.place));
     const Knot& to = knots_[next];
     const double share = std::max(0.0, (place - from.place) / (to.place - from.place));
     return from.at + std::chrono::duration_cast<zk::Duration>((to.at - from.at) * share);

@@ -15,7 +15,7 @@ class EventAxis {
     using Instant = zk::Instant;
 
     // An idle period shorter than this is not compressed.
-    static constexpr zk::Duration kWhole = std::chrono::milliseconds(3);
+    static constexpr zk::Duration kUncompressed = std::chrono::milliseconds(3);
 
     explicit EventAxis(Instant start = {}) : start_(start) {}
     // Events must be added in chronological order.

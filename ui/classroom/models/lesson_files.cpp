@@ -31,7 +31,7 @@ LessonFiles::LessonFiles(QObject* parent) : QObject(parent) {
 
 void LessonFiles::storeIn(QSettings& settings) {
     settings_ = &settings;
-    recent_ = settings.value(kLessonFilesKey).toStringList().mid(0, kMostFiles);
+    recent_ = settings.value(kLessonFilesKey).toStringList().mid(0, kMaxFiles);
 }
 
 void LessonFiles::add(const QString& path) {
@@ -50,7 +50,7 @@ void LessonFiles::update(const QString& path, bool keeps) {
         if (settings_) recent_ = settings_->value(kLessonFilesKey).toStringList();
         recent_.removeAll(path);
         if (keeps) recent_.prepend(path);
-        recent_ = recent_.mid(0, kMostFiles);
+        recent_ = recent_.mid(0, kMaxFiles);
         if (settings_) settings_->setValue(kLessonFilesKey, recent_);
     };
     if (settings_)

@@ -14,7 +14,7 @@ class LessonFiles : public QObject {
 
   public:
     // The list has at most this many files. The least recently opened one is dropped.
-    static constexpr int kMostFiles = 6;
+    static constexpr int kMaxFiles = 6;
 
     explicit LessonFiles(QObject* parent = nullptr);
 

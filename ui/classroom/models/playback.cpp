@@ -22,7 +22,7 @@ namespace {
 constexpr Duration kTail = std::chrono::milliseconds(600);
 constexpr Duration kWaitOnScreen = std::chrono::milliseconds(1200);
 // If more elections than this wait for their replay, the older ones are skipped.
-constexpr std::size_t kMostWaitingElections = 2;
+constexpr std::size_t kMaxWaitingElections = 2;
 } // namespace
 
 std::span<const double> Playback::speeds() {
@@ -36,33 +36,33 @@ Playback::Playback(Recording& recording, QObject* parent)
     frames_.setTimerType(Qt::PreciseTimer);
     connect(&frames_, &QTimer::timeout, this,
             [this] { advance(std::chrono::nanoseconds(clock_.nsecsElapsed())); });
-    connect(&recording_, &Recording::changed, this, &Playback::goOn);
+    connect(&recording_, &Recording::changed, this, &Playback::continueStep);
 }
 
 Duration Playback::span(Duration onScreen) const {
-    return follows_ ? onScreen : std::chrono::duration_cast<Duration>(onScreen / slowness_);
+    return isFollowing_ ? onScreen : std::chrono::duration_cast<Duration>(onScreen / slowness_);
 }
 
 void Playback::play() {
-    if (plays_) return;
-    plays_ = true;
+    if (isPlaying_) return;
+    isPlaying_ = true;
     if (recording_.isOver() && moment_ == recording_.end()) show(recording_.start());
     run();
-    askForMore();
+    requestMoreEvents();
     Q_EMIT changed();
 }
 
 // Starts the frame timer. The present of a live ensemble needs none, because it moves with the recording.
 void Playback::run() {
-    if (!plays_ || follows_ || frames_.isActive()) return;
+    if (!isPlaying_ || isFollowing_ || frames_.isActive()) return;
     clock_.start();
     frames_.start();
 }
 
 void Playback::pause() {
     awaited_.reset();
-    if (!plays_) return;
-    plays_ = follows_ = false;
+    if (!isPlaying_) return;
+    isPlaying_ = isFollowing_ = false;
     frames_.stop();
     setSkipping(false);
     Q_EMIT changed();
@@ -99,9 +99,9 @@ Instant Playback::last() const {
 void Playback::seek(Instant moment) {
     awaited_.reset();
     leaveSteps();
-    const QScopedValueRollback seeks(seeks_, true);
+    const QScopedValueRollback isSeeking(isSeeking_, true);
     show(std::clamp(moment, recording_.start(), recording_.end()));
-    askForMore();
+    requestMoreEvents();
 }
 
 void Playback::show(Instant moment) {
@@ -111,14 +111,14 @@ void Playback::show(Instant moment) {
     Q_EMIT moved();
 }
 
-void Playback::askForMore() {
-    if (!isLive_ && recording_.end() - moment_ < kAhead) Q_EMIT needed(moment_ + 2 * kAhead);
+void Playback::requestMoreEvents() {
+    if (!isLive_ && recording_.end() - moment_ < kAhead) Q_EMIT eventsNeeded(moment_ + 2 * kAhead);
 }
 
 // Handles a recording that has grown or shrunk.
-void Playback::goOn() {
+void Playback::continueStep() {
     seen_ = std::min(seen_, last()); // The simulation may have been rewound.
-    if (follows_) return showPresent();
+    if (isFollowing_) return showPresent();
     if (const ElectionStep* const step = electionStep()) {
         if (!step->isWait()) show(step->until); // Another server may have joined the step.
         Q_EMIT changed();
@@ -135,7 +135,7 @@ void Playback::goOn() {
 // Fast-forwards through idle periods. An election timeout takes about a second on screen. If no further event
 // is known, there may never be one, so playback returns to the selected speed after kLongestStep. A change to
 // a link is not an event, but it also ends an idle period.
-Instant Playback::quickened(Instant to, Duration passed) const {
+Instant Playback::fastForwarded(Instant to, Duration passed) const {
     const auto& events = recording_.events();
     const auto& links = recording_.links();
     const std::size_t next = recording_.countAt(moment_);
@@ -149,22 +149,22 @@ Instant Playback::quickened(Instant to, Duration passed) const {
         then = recording_.end();
     }
     const Duration silence = then - before;
-    if (silence < kQuiet || (next > 0 && moment_ - before < span(kTail))) return to;
+    if (silence < kIdleGap || (next > 0 && moment_ - before < span(kTail))) return to;
     const double share = std::chrono::duration<double>(passed) / kWaitOnScreen;
     const Instant quick = moment_ + std::chrono::duration_cast<Duration>(silence * share);
-    const Instant wakes = then - kQuiet / 4;
+    const Instant wakes = then - kIdleGap / 4;
     return std::max(to, std::min(quick, wakes));
 }
 
 void Playback::advance(Duration passed) {
     clock_.start();
-    if (follows_) return;
+    if (isFollowing_) return;
     if (step_ && stepTime_ > Duration(0)) return advanceStep(passed);
     if (step_) leaveSteps();
-    const Instant usual = moment_ + span(passed), quick = quickened(usual, passed);
+    const Instant usual = moment_ + span(passed), quick = fastForwarded(usual, passed);
     const ElectionStep* const next = stepTime_ > Duration(0) ? stepAfter(moment_ - Duration(1)) : nullptr;
     if (next != nullptr && next->from <= quick) return enter(*next);
-    setSkipping(plays_ && quick > usual);
+    setSkipping(isPlaying_ && quick > usual);
     show(std::min(quick, last()));
     if (isLive_) {
         const Election* const replayed = replayed_ ? election() : nullptr;
@@ -174,7 +174,7 @@ void Playback::advance(Duration passed) {
         return showPresent();
     }
     if (recording_.isOver() && moment_ == recording_.end()) pause();
-    askForMore();
+    requestMoreEvents();
 }
 
 bool Playback::isStep(std::size_t event, Step what) const {
@@ -204,7 +204,7 @@ void Playback::step(Step what, bool forwards) {
         if (isLive_) return follow();
         if (recording_.isOver() || end - moment_ > kLongestStep) return show(end);
         awaited_ = what;
-        Q_EMIT needed(end + kAhead);
+        Q_EMIT eventsNeeded(end + kAhead);
         return;
     }
     while (at > 0 && events[at - 1].at == moment_)
@@ -212,13 +212,13 @@ void Playback::step(Step what, bool forwards) {
     while (at > 0 && !isStep(at - 1, what))
         --at;
     show(at > 0 ? events[at - 1].at : recording_.start());
-    askForMore();
+    requestMoreEvents();
 }
 
 // --- The steps of elections ---
 
 const Election* Playback::election() const {
-    if (follows_) return nullptr;
+    if (isFollowing_) return nullptr;
     return recording_.electionAt(step_.value_or(replayed_.value_or(moment_)));
 }
 
@@ -243,14 +243,14 @@ const ElectionStep* Playback::stepAfter(Instant moment) const {
 
 // The clock runs through a wait. Any other step shows its result at once.
 void Playback::enter(const ElectionStep& step) {
-    follows_ = false;
+    isFollowing_ = false;
     step_ = replayed_ = step.from;
     stepShownFor_ = {};
     replayedUntil_ = std::max(replayedUntil_, step.from);
     setSkipping(false);
     show(step.isWait() ? step.from : step.until);
     Q_EMIT changed();
-    askForMore();
+    requestMoreEvents();
 }
 
 void Playback::advanceStep(Duration passed) {
@@ -274,8 +274,8 @@ void Playback::advanceStep(Duration passed) {
 
 // Leaves the present, or the election that is being replayed.
 void Playback::leaveSteps() {
-    const bool changes = follows_ || step_;
-    follows_ = false;
+    const bool changes = isFollowing_ || step_;
+    isFollowing_ = false;
     step_.reset();
     replayed_.reset();
     run();
@@ -304,7 +304,7 @@ void Playback::stepByCaption(bool forwards) {
 
 void Playback::playFrom(const ElectionStep& first) {
     awaited_.reset();
-    plays_ = true;
+    isPlaying_ = true;
     enter(first);
     if (stepTime_ == Duration(0)) {
         step_.reset();
@@ -323,9 +323,9 @@ void Playback::follow() {
 }
 
 void Playback::showPresent() {
-    if (replayNews()) return;
-    const bool changes = !follows_;
-    plays_ = follows_ = true;
+    if (replayNewElections()) return;
+    const bool changes = !isFollowing_;
+    isPlaying_ = isFollowing_ = true;
     step_.reset();
     replayed_.reset();
     frames_.stop();
@@ -337,9 +337,9 @@ void Playback::showPresent() {
 
 // Starts the replay of whatever the latest elections have done that has not been shown. Returns false if
 // there is nothing.
-bool Playback::replayNews() {
+bool Playback::replayNewElections() {
     const std::vector<Election>& elections = recording_.elections();
-    const std::size_t waiting = std::min(elections.size(), kMostWaitingElections);
+    const std::size_t waiting = std::min(elections.size(), kMaxWaitingElections);
     for (const Election& election : std::span(elections).last(waiting)) {
         if (election.began <= dismissedUntil_ || election.steps.back().from <= replayedUntil_) continue;
         const auto next = std::ranges::upper_bound(election.steps, replayedUntil_, {}, &ElectionStep::from);

@@ -3,8 +3,8 @@
 // then takes the same time on screen.
 //
 // Playback of a live ensemble stays at the present. When an election happens, it replays that election and
-// returns to the present. A simulated ensemble advances only on request, so Playback emits needed() when it
-// requires more events.
+// returns to the present. A simulated ensemble advances only on request, so Playback emits eventsNeeded()
+// when it requires more events.
 #pragma once
 
 #include "ui/classroom/models/recording.h"
@@ -32,7 +32,7 @@ class Playback : public QObject {
     // A simulation is kept this far ahead of the playback position.
     static constexpr Duration kAhead = std::chrono::milliseconds(1000);
     // A gap of this length between events counts as an idle period.
-    static constexpr Duration kQuiet = std::chrono::milliseconds(20);
+    static constexpr Duration kIdleGap = std::chrono::milliseconds(20);
     // After this long without an event, stepping gives up and fast-forwarding stops.
     static constexpr Duration kLongestStep = std::chrono::seconds(60);
 
@@ -42,12 +42,12 @@ class Playback : public QObject {
     // Returns the latest time that has been shown. A simulation runs ahead of this time, and views must not
     // reveal the later events. For a finished recording, returns the end of the recording.
     Instant seen() const { return recording_.isOver() ? recording_.end() : seen_; }
-    bool plays() const { return plays_; }
+    bool isPlaying() const { return isPlaying_; }
     double slowness() const { return slowness_; }
     // Returns the screen time of each step of an election, or 0 if elections play at the selected speed.
     Duration stepTime() const { return stepTime_; }
     // Returns true while playback shows the present of a live ensemble.
-    bool follows() const { return follows_; }
+    bool isFollowing() const { return isFollowing_; }
     // These return the election at the playback position and its step, or null. There is a step only while
     // playback moves by such steps. The pointers are valid until the recording changes.
     const Election* election() const;
@@ -73,8 +73,8 @@ class Playback : public QObject {
     // Pauses at the end of the recording, all of which then counts as seen.
     void pauseAtEnd();
     // Returns true while moved() is being emitted because of seek(), rather than by playing.
-    bool seeks() const { return seeks_; }
-    // Moves to the next or previous event of this kind. At the end of the recording, emits needed().
+    bool isSeeking() const { return isSeeking_; }
+    // Moves to the next or previous event of this kind. At the end of the recording, emits eventsNeeded().
     void step(Step what, bool forwards);
     // Advances playback as if this much real time had passed.
     void advance(Duration passed);
@@ -85,7 +85,7 @@ class Playback : public QObject {
     void changed();
     void skippingChanged();
     // Requests that the simulation run up to this time.
-    void needed(zk::Instant until);
+    void eventsNeeded(zk::Instant until);
 
   private:
     bool isStep(std::size_t event, Step what) const;
@@ -95,14 +95,14 @@ class Playback : public QObject {
     void advanceStep(Duration passed);
     void leaveSteps();
     void showPresent();
-    bool replayNews();
+    bool replayNewElections();
     void show(Instant moment);
     Instant last() const;
     void run();
     void setSkipping(bool skipping);
-    void askForMore();
-    void goOn();
-    Instant quickened(Instant to, Duration passed) const;
+    void requestMoreEvents();
+    void continueStep();
+    Instant fastForwarded(Instant to, Duration passed) const;
 
     Recording& recording_;
     QTimer frames_;
@@ -116,7 +116,7 @@ class Playback : public QObject {
     // second.
     Instant replayedUntil_ = Instant::min(), dismissedUntil_ = Instant::min();
     bool isLive_ = false;
-    bool plays_ = false, follows_ = false, seeks_ = false, skipping_ = false;
+    bool isPlaying_ = false, isFollowing_ = false, isSeeking_ = false, skipping_ = false;
     std::optional<Step> awaited_; // A step that is waiting for the simulation to advance.
 };
 

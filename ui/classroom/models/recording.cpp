@@ -17,22 +17,22 @@ using zk::trace::VoteSent;
 
 namespace {
 
-constexpr std::size_t kKeepEvery = 512;
-constexpr Duration kLongestWay = std::chrono::seconds(2);
-constexpr std::size_t kMostFlights = 300;
+constexpr std::size_t kEventsPerCheckpoint = 512;
+constexpr Duration kMaxLatency = std::chrono::seconds(2);
+constexpr std::size_t kMaxFlights = 300;
 // How long a lost message stays visible, as a multiple of the minimum display time of a message.
-constexpr double kFallsFor = 1.6;
+constexpr double kLostMessageDurationFactor = 1.6;
 
-// The other server of a send or receive event. mailOf() returns nothing for other events.
-struct Mail {
+// The other server of a send or receive event. messagePeerOf() returns nothing for other events.
+struct MessagePeer {
     Sid peer = 0;
     bool sent = false;
 };
-std::optional<Mail> mailOf(const Event& event) {
-    if (const auto* const sent = event.as<VoteSent>()) return Mail{sent->to, true};
-    if (const auto* const received = event.as<VoteReceived>()) return Mail{received->from, false};
-    if (const auto* const sent = event.as<PacketSent>()) return Mail{sent->to, true};
-    if (const auto* const received = event.as<PacketReceived>()) return Mail{received->from, false};
+std::optional<MessagePeer> messagePeerOf(const Event& event) {
+    if (const auto* const sent = event.as<VoteSent>()) return MessagePeer{sent->to, true};
+    if (const auto* const received = event.as<VoteReceived>()) return MessagePeer{received->from, false};
+    if (const auto* const sent = event.as<PacketSent>()) return MessagePeer{sent->to, true};
+    if (const auto* const received = event.as<PacketReceived>()) return MessagePeer{received->from, false};
     return {};
 }
 
@@ -77,9 +77,9 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
     notes_.clear();
     written_.clear();
     isOver_ = false;
-    kept_.assign(1, {});
+    checkpoints_.assign(1, {});
     start_ = end_ = at;
-    ElectionScene& first = kept_.front().scene;
+    ElectionScene& first = checkpoints_.front().scene;
     for (const ServerView& view : servers) {
         first.seat(view.sid, view);
         SceneServer& server = first.servers[view.sid];
@@ -98,7 +98,7 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
             if (leader.state == zk::trace::ServerState::Leading && server.phase > Phase::Election &&
                 (!server.vote || server.epoch == leader.epoch))
                 server.vote = {leader.sid, leader.zxid, 0, leader.epoch};
-    forgetFrom(Instant::min());
+    discardFrom(Instant::min());
     indexAll();
     Q_EMIT changed();
 }
@@ -112,14 +112,14 @@ void Recording::begin(const Recorded& recorded) {
     notes_ = recorded.notes;
     if (!recorded.hasNewNotes) written_ = notes_;
     isOver_ = true;
-    reach(recorded.end);
+    extendTo(recorded.end);
 }
 
-Recorded Recording::kept(Instant until) const {
+Recorded Recording::toRecorded(Instant until) const {
     Recorded made;
     made.start = start_;
     made.end = std::clamp(until, start_, end_);
-    const ElectionScene& first = kept_.front().scene;
+    const ElectionScene& first = checkpoints_.front().scene;
     made.servers = serversOf(first);
     const auto isIn = [&made](const auto& each) { return each.at <= made.end; };
     for (const auto& [from, to] : first.cuts)
@@ -133,7 +133,7 @@ Recorded Recording::kept(Instant until) const {
 }
 
 Recording::Contents Recording::contents(Instant until) const {
-    return {kept(until), kept_.front().scene, sceneAt(until), written_};
+    return {toRecorded(until), checkpoints_.front().scene, sceneAt(until), written_};
 }
 
 void Recording::restore(Contents contents) {
@@ -144,8 +144,8 @@ void Recording::restore(Contents contents) {
     members_ = std::move(contents.recorded.members);
     notes_ = std::move(contents.recorded.notes);
     written_ = std::move(contents.savedNotes);
-    kept_.assign(1, {std::move(contents.first)});
-    forgetFrom(Instant::min());
+    checkpoints_.assign(1, {std::move(contents.first)});
+    discardFrom(Instant::min());
     indexAll();
     Q_EMIT changed();
 }
@@ -164,12 +164,13 @@ void Recording::setServers(const std::vector<ServerView>& servers, Instant at) {
         return seats;
     };
     std::map<Sid, Seat> seats = seatsOf(servers);
-    if (seats == (members_.empty() ? seatsOf(serversOf(kept_.front().scene)) : members_.back().seats)) return;
+    if (seats == (members_.empty() ? seatsOf(serversOf(checkpoints_.front().scene)) : members_.back().seats))
+        return;
     if (at <= start_ && members_.empty())
-        kept_.front().scene.setSeats(seats);
+        checkpoints_.front().scene.setSeats(seats);
     else
         members_.push_back({at, std::move(seats)});
-    forgetFrom(at);
+    discardFrom(at);
     end_ = std::max(end_, at);
     Q_EMIT changed();
 }
@@ -190,13 +191,13 @@ void Recording::take(const std::vector<Event>& told) {
     if (from < before) { // Some events arrived out of order.
         const auto begin = events_.begin() + std::ptrdiff_t(from);
         std::inplace_merge(begin, events_.begin() + std::ptrdiff_t(before), events_.end(), isEarlier);
-        forgetFrom(events_[from].at);
+        discardFrom(events_[from].at);
     }
     for (std::size_t each = from; each < events_.size(); ++each)
         index(each);
     end_ = std::max(end_, events_.back().at);
-    if (keepsElections_ && events_.size() > kMostLabEvents) forgetRoutine();
-    if (events_.size() > kMostEvents) forgetOldest();
+    if (keepsElections_ && events_.size() > kMaxLabEvents) discardRoutineEvents();
+    if (events_.size() > kMostEvents) discardOldest();
     Q_EMIT changed();
 }
 
@@ -208,12 +209,12 @@ void Recording::sample(const std::vector<ServerView>& servers, Instant at) {
         const auto from = std::size_t(first - events_.begin());
         unindexFrom(from);
         events_.erase(first, events_.begin() + std::ptrdiff_t(countAt(oldest)));
-        forgetFrom(oldest);
+        discardFrom(oldest);
         for (std::size_t each = from; each < events_.size(); ++each)
             index(each);
     }
     take(samplesOf(servers, at));
-    reach(at);
+    extendTo(at);
 }
 
 std::vector<Event> Recording::samplesOf(const std::vector<ServerView>& servers, Instant at) {
@@ -225,12 +226,12 @@ std::vector<Event> Recording::samplesOf(const std::vector<ServerView>& servers, 
 
 void Recording::setLink(const Link& link) {
     links_.insert(std::ranges::upper_bound(links_, link.at, {}, &Link::at), link);
-    forgetFrom(link.at);
+    discardFrom(link.at);
     end_ = std::max(end_, link.at); // The next event may be much later.
     Q_EMIT changed();
 }
 
-void Recording::reach(Instant moment) {
+void Recording::extendTo(Instant moment) {
     if (moment <= end_) return;
     end_ = moment;
     elections_.invalidate(moment);
@@ -245,7 +246,7 @@ void Recording::cutAfter(Instant moment) {
     std::erase_if(links_, isLater);
     std::erase_if(notes_, isLater);
     std::erase_if(members_, isLater);
-    forgetFrom(moment);
+    discardFrom(moment);
     end_ = std::max(moment, start_);
     Q_EMIT changed();
 }
@@ -294,7 +295,7 @@ Instant Recording::lastActivity() const {
 }
 
 const std::vector<Election>& Recording::elections() const {
-    return elections_.elections({kept_.front().scene, events_, links_, members_, end_});
+    return elections_.elections({checkpoints_.front().scene, events_, links_, members_, end_});
 }
 
 const Election* Recording::electionAt(Instant moment, Duration tolerance) const {
@@ -310,26 +311,26 @@ const Election* Recording::electionAt(Instant moment, Duration tolerance) const 
 }
 
 // Discards the cached scenes and elections that may include this time.
-void Recording::forgetFrom(Instant moment) {
+void Recording::discardFrom(Instant moment) {
     const auto earlier =
         std::size_t(std::ranges::lower_bound(events_, moment, {}, &Event::at) - events_.begin());
-    kept_.resize(std::min(kept_.size(), earlier / kKeepEvery + 1));
-    shown_ = kept_.front();
+    checkpoints_.resize(std::min(checkpoints_.size(), earlier / kEventsPerCheckpoint + 1));
+    shown_ = checkpoints_.front();
     shownAt_ = start_;
     elections_.invalidate(moment);
 }
 
 // Discards the older routine events, and the oldest elections too if that frees too little.
-void Recording::forgetRoutine() {
-    zk::recording::eraseRoutineEvents(events_, events_[events_.size() - kMostLabEvents / 8].at);
-    forgetFrom(Instant::min());
+void Recording::discardRoutineEvents() {
+    zk::recording::eraseRoutineEvents(events_, events_[events_.size() - kMaxLabEvents / 8].at);
+    discardFrom(Instant::min());
     indexAll();
-    if (events_.size() > kMostLabEvents * 3 / 4) forgetOldest();
+    if (events_.size() > kMaxLabEvents * 3 / 4) discardOldest();
 }
 
-void Recording::forgetOldest() {
+void Recording::discardOldest() {
     const std::size_t count = events_.size() / 2;
-    Kept first;
+    Checkpoint first;
     const Instant until = events_[count - 1].at;
     first.scene = sceneAt(until);
     const std::size_t gone = countAt(until);
@@ -338,8 +339,8 @@ void Recording::forgetOldest() {
     std::erase_if(members_, [until](const auto& members) { return members.at <= until; });
     std::erase_if(notes_, [until](const Note& note) { return note.at < until; });
     start_ = until;
-    kept_.assign(1, first);
-    forgetFrom(Instant::min());
+    checkpoints_.assign(1, first);
+    discardFrom(Instant::min());
     indexAll();
 }
 
@@ -376,7 +377,7 @@ void Recording::receive(std::size_t at) {
     for (std::size_t copy = latest, arrival = at; arrival != kNone; copy = messages_[copy].former) {
         Message& message = messages_[copy];
         message.received = events_[arrival].at;
-        longest_ = std::clamp(message.received - message.sent, longest_, kLongestWay);
+        longest_ = std::clamp(message.received - message.sent, longest_, kMaxLatency);
         std::swap(message.receiving, arrival);
     }
 }
@@ -385,7 +386,7 @@ void Recording::index(std::size_t at) {
     const Event& event = events_[at];
     axis_.add(event.at);
     if (event.is<zk::trace::StateChanged>()) changes_[event.server].push_back(at);
-    const auto mail = mailOf(event);
+    const auto mail = messagePeerOf(event);
     if (!mail) return;
     if (mail->sent) {
         const std::uint64_t number = zk::trace::messageNumber(event).value_or(0);
@@ -404,7 +405,7 @@ void Recording::unindexFrom(std::size_t first) {
     for (std::size_t at = events_.size(); at-- > first;) {
         const Event& event = events_[at];
         if (event.is<zk::trace::StateChanged>()) changes_[event.server].pop_back();
-        const auto mail = mailOf(event);
+        const auto mail = messagePeerOf(event);
         if (!mail) continue;
         if (mail->sent) {
             latest_[messages_.back().number] = messages_.back().former;
@@ -422,29 +423,32 @@ void Recording::unindexFrom(std::size_t first) {
 }
 
 // Advances a scene to the time `until`. `events` is the number of events up to that time.
-void Recording::play(Kept& kept, std::size_t events, Instant until) const {
+void Recording::play(Checkpoint& checkpoint, std::size_t events, Instant until) const {
     const auto applyChanges = [&](Instant moment) {
-        for (; kept.members < members_.size() && members_[kept.members].at <= moment; ++kept.members)
-            kept.scene.setSeats(members_[kept.members].seats);
-        for (; kept.links < links_.size() && links_[kept.links].at <= moment; ++kept.links) {
-            const Link& next = links_[kept.links];
-            kept.scene.setLink(next.from, next.to, next.cut, next.at);
+        for (; checkpoint.members < members_.size() && members_[checkpoint.members].at <= moment;
+             ++checkpoint.members)
+            checkpoint.scene.setSeats(members_[checkpoint.members].seats);
+        for (; checkpoint.links < links_.size() && links_[checkpoint.links].at <= moment;
+             ++checkpoint.links) {
+            const Link& next = links_[checkpoint.links];
+            checkpoint.scene.setLink(next.from, next.to, next.cut, next.at);
         }
     };
-    while (kept.events < events) {
-        applyChanges(events_[kept.events].at);
-        kept.scene.take(events_[kept.events]);
-        if (++kept.events == kept_.size() * kKeepEvery) kept_.push_back(kept);
+    while (checkpoint.events < events) {
+        applyChanges(events_[checkpoint.events].at);
+        checkpoint.scene.take(events_[checkpoint.events]);
+        if (++checkpoint.events == checkpoints_.size() * kEventsPerCheckpoint)
+            checkpoints_.push_back(checkpoint);
     }
     applyChanges(until);
 }
 
 const ElectionScene& Recording::sceneAt(Instant moment) const {
     const std::size_t events = countAt(moment);
-    const std::size_t nearest = std::min(events / kKeepEvery, kept_.size() - 1);
+    const std::size_t nearest = std::min(events / kEventsPerCheckpoint, checkpoints_.size() - 1);
     const bool goesOn =
-        moment >= shownAt_ && shown_.events <= events && shown_.events >= kept_[nearest].events;
-    if (!goesOn) shown_ = kept_[nearest];
+        moment >= shownAt_ && shown_.events <= events && shown_.events >= checkpoints_[nearest].events;
+    if (!goesOn) shown_ = checkpoints_[nearest];
     play(shown_, events, moment);
     shownAt_ = moment;
     return shown_.scene;
@@ -456,14 +460,14 @@ zk::trace::ServerState Recording::stateAt(Sid server, Instant moment) const {
         if (next != changes->second.begin())
             return events_[*std::prev(next)].as<zk::trace::StateChanged>()->state;
     }
-    const auto& servers = kept_.front().scene.servers;
+    const auto& servers = checkpoints_.front().scene.servers;
     const auto first = servers.find(server);
     return first == servers.end() ? zk::trace::ServerState::Stopped : first->second.state;
 }
 
 // Returns true if the message's link is cut or its receiver is down at this time.
 bool Recording::isBlocked(const Message& message, Instant moment) const {
-    bool cut = kept_.front().scene.cuts.contains({message.from, message.to});
+    bool cut = checkpoints_.front().scene.cuts.contains({message.from, message.to});
     for (const Link& link : links_)
         if (link.at <= moment && link.from == message.from && link.to == message.to) cut = link.cut;
     return cut || !zk::ensemble::isRunning(stateAt(message.to, moment));
@@ -483,10 +487,10 @@ bool Recording::isLost(const Message& message) const {
 std::vector<Recording::Flight> Recording::inFlight(Instant moment, Duration least) const {
     std::vector<Flight> all;
     const auto seconds = [](Duration span) { return std::chrono::duration<double>(span).count(); };
-    const Duration falls = std::chrono::duration_cast<Duration>(least * kFallsFor);
+    const Duration falls = std::chrono::duration_cast<Duration>(least * kLostMessageDurationFactor);
     const Instant earliest = moment - std::max(2 * least, longest_);
     auto next = std::ranges::upper_bound(messages_, moment, {}, &Message::sent);
-    while (next != messages_.begin() && all.size() < kMostFlights) {
+    while (next != messages_.begin() && all.size() < kMaxFlights) {
         const Message& message = *--next;
         if (message.sent < earliest) break;
         const bool arrives = message.receiving != kNone;

@@ -39,7 +39,7 @@ class Recording : public QObject {
     // Beyond this limit, the older half of the events is discarded.
     static constexpr std::size_t kMostEvents = zk::recording::Recorded::kMostEvents;
     // The limit for a lab, whose recording is never closed. See keepElections().
-    static constexpr std::size_t kMostLabEvents = 40'000;
+    static constexpr std::size_t kMaxLabEvents = 40'000;
     static constexpr std::size_t kNone = SIZE_MAX;
     // A message that has not been received after this time counts as lost. See isLost().
     static constexpr Duration kLostAfter = std::chrono::milliseconds(500);
@@ -77,7 +77,7 @@ class Recording : public QObject {
     bool isOver() const { return isOver_; }
     // Returns everything up to `until`, for saving. If an election was in progress at the start of the
     // recording, only the servers' states are kept from before the start, not their votes.
-    zk::recording::Recorded kept(Instant until) const;
+    zk::recording::Recorded toRecorded(Instant until) const;
     // contents() copies everything up to `until`. restore() replaces the recording with such a copy.
     Contents contents(Instant until) const;
     void restore(Contents contents);
@@ -92,11 +92,11 @@ class Recording : public QObject {
     // Returns the events that sample() records.
     static std::vector<zk::trace::Event> samplesOf(const std::vector<zk::ensemble::ServerView>& servers,
                                                    Instant at);
-    // Lowers the limit to kMostLabEvents. At the limit, routine events are discarded before elections.
+    // Lowers the limit to kMaxLabEvents. At the limit, routine events are discarded before elections.
     void keepElections() { keepsElections_ = true; }
     void setLink(const Link& link);
     // Extends the recording to this time. All events up to it must have been delivered.
-    void reach(Instant moment);
+    void extendTo(Instant moment);
     // Discards everything after this time.
     void cutAfter(Instant moment);
     // Sets or replaces the note at this time. An empty text deletes the note.
@@ -104,7 +104,7 @@ class Recording : public QObject {
     // Returns true if there are unsaved notes. Notes that were loaded from a file count as saved.
     bool hasNewNotes() const { return !notes_.empty() && notes_ != written_; }
     // Marks these notes as saved. The content of the recording does not change.
-    void notesAreWritten(const std::vector<Note>& notes) const { written_ = notes; }
+    void markNotesSaved(const std::vector<Note>& notes) const { written_ = notes; }
     // Gives both recordings the same axis, so that they can be compared. Their timestamps must be aligned.
     // Call it again after either has changed. useOwnAxis() ends the sharing for this recording.
     void shareAxis(Recording& other);
@@ -144,14 +144,14 @@ class Recording : public QObject {
     void changed();
 
   private:
-    struct Kept {
+    struct Checkpoint {
         ElectionScene scene;
         std::size_t events = 0, links = 0, members = 0; // These count the items that the scene includes.
     };
 
-    void forgetFrom(Instant moment);
-    void forgetRoutine();
-    void forgetOldest();
+    void discardFrom(Instant moment);
+    void discardRoutineEvents();
+    void discardOldest();
     std::size_t arriving(const zk::trace::Event& event) const;
     void receive(std::size_t event);
     zk::trace::ServerState stateAt(Sid server, Instant moment) const;
@@ -159,7 +159,7 @@ class Recording : public QObject {
     void index(std::size_t event);
     void unindexFrom(std::size_t first);
     void indexAll();
-    void play(Kept& kept, std::size_t events, Instant until) const;
+    void play(Checkpoint& checkpoint, std::size_t events, Instant until) const;
 
     Instant start_{}, end_{};
     std::vector<zk::trace::Event> events_;
@@ -175,9 +175,10 @@ class Recording : public QObject {
     // The most recent message for each message number.
     std::unordered_map<std::uint64_t, std::size_t> latest_;
     std::map<Sid, std::vector<std::size_t>> changes_;
-    Duration longest_{};                                    // The highest latency, at most kLongestWay.
-    mutable std::vector<Kept> kept_ = std::vector<Kept>(1); // The scene after every kKeepEvery events.
-    mutable Kept shown_;                                    // The scene that was requested last.
+    Duration longest_{}; // The highest latency, at most kMaxLatency.
+    mutable std::vector<Checkpoint> checkpoints_ =
+        std::vector<Checkpoint>(1); // The scene after every kEventsPerCheckpoint events.
+    mutable Checkpoint shown_;      // The scene that was requested last.
     mutable Instant shownAt_{};
 };
 

@@ -49,7 +49,7 @@ Ring::Ring(const QRectF& area, const std::vector<Sid>& servers, double numberWid
         arrange(area, servers, {width, kSmallServerCardHeight}, 1, 0);
 }
 
-double Ring::leastHeight(std::size_t servers) {
+double Ring::minimumHeight(std::size_t servers) {
     return double(servers / 2 + 1) * (kSmallServerCardHeight + kSmallServerCardGap) - kSmallServerCardGap;
 }
 

@@ -26,10 +26,10 @@ class Ring {
     static constexpr double kTimerMargin = 10; // The room around a disc for a timer's ring.
 
     // The first server is at the top, and the others follow clockwise. `numberWidth` is the width of the
-    // widest zxid or epoch. Servers do not overlap if the area is at least leastHeight() high and three
+    // widest zxid or epoch. Servers do not overlap if the area is at least minimumHeight() high and three
     // cards wide.
     Ring(const QRectF& area, const std::vector<Sid>& servers, double numberWidth);
-    static double leastHeight(std::size_t servers);
+    static double minimumHeight(std::size_t servers);
 
     Form form() const { return form_; }
     // These functions require one of the ring's servers. body() returns its disc or card, and bounds() also

@@ -2,7 +2,7 @@
 #include "ui/classroom/models/slide.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/lesson_playback.h"
 
 #include <QCoreApplication>
 
@@ -22,18 +22,18 @@ struct LessonText {
     }
     static QString suspended() { return tr("The lesson is suspended because you changed the ensemble."); }
     static QString failed(const QString& problem) { return tr("This step failed. %1").arg(problem); }
-    static QString titleWithoutLesson(const StagedEnsemble& staged) {
-        return staged.isSimulated() ? tr("Simulated ensemble")
-               : staged.isLive()    ? tr("Live ensemble")
-                                    : tr("Replay");
+    static QString titleWithoutLesson(const ClassroomEnsemble& ensemble) {
+        return ensemble.isSimulated() ? tr("Simulated ensemble")
+               : ensemble.isLive()    ? tr("Live ensemble")
+                                      : tr("Replay");
     }
 };
 
-constexpr Duration kLeastMessageScreenTime = std::chrono::milliseconds(250);
+constexpr Duration kMinMessageScreenTime = std::chrono::milliseconds(250);
 
-QString latestNoteOf(const StagedEnsemble& staged) {
-    const auto& notes = staged.recording().notes();
-    const auto next = std::ranges::upper_bound(notes, staged.playback().moment(), {}, &Recording::Note::at);
+QString latestNoteOf(const ClassroomEnsemble& ensemble) {
+    const auto& notes = ensemble.recording().notes();
+    const auto next = std::ranges::upper_bound(notes, ensemble.playback().moment(), {}, &Recording::Note::at);
     return next == notes.begin() ? QString() : fromUtf8(std::prev(next)->text);
 }
 
@@ -57,9 +57,9 @@ QStringList answerKeys(const QStringList& answers) {
     return areDigits ? answers : conflicts ? letters : numbers;
 }
 
-Slide::Question questionOf(const LessonPlay& lesson) {
+Slide::Question questionOf(const LessonPlayback& lesson) {
     const zk::lesson::Question& asked = *lesson.shown().question;
-    const LessonPlay::Answered& answered = lesson.answered();
+    const LessonPlayback::Answered& answered = lesson.answered();
     Slide::Question question;
     question.ask = plainTextOf(asked.ask);
     question.why = plainTextOf(asked.why);
@@ -77,19 +77,19 @@ Slide::Question questionOf(const LessonPlay& lesson) {
     return question;
 }
 
-DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* lesson) {
-    const Playback& playback = staged.playback();
-    DiagramInput input{.recording = staged.recording(),
+DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson) {
+    const Playback& playback = ensemble.playback();
+    DiagramInput input{.recording = ensemble.recording(),
                        .moment = playback.moment(),
-                       .since = staged.recording().start(),
-                       .shortest = playback.span(kLeastMessageScreenTime)};
+                       .since = ensemble.recording().start(),
+                       .shortest = playback.span(kMinMessageScreenTime)};
     if (lesson == nullptr) {
-        input.caption = latestNoteOf(staged);
+        input.caption = latestNoteOf(ensemble);
         input.step = playback.electionStep();
         if (input.step == nullptr) return input;
         input.election = playback.election();
         input.since = input.election->from();
-        if (playback.plays()) input.stepProgress = playback.stepProgress();
+        if (playback.isPlaying()) input.stepProgress = playback.stepProgress();
         return input;
     }
     // The last frame of the previous step remains until the current step has run.
@@ -97,7 +97,7 @@ DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* less
     const zk::lesson::Step& step = lesson->lesson().steps[index];
     const bool hasRun = index < lesson->played().size();
     if (hasRun) input.since = std::min(lesson->played()[index].from, input.moment);
-    if (lesson->isLeft()) { // Only a lesson reports its clients.
+    if (lesson->isSuspended()) { // Only a lesson reports its clients.
         input.view = step.view == View::Clients ? View::Votes : step.view;
         return input;
     }
@@ -112,21 +112,21 @@ DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* less
     return input;
 }
 
-Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson) {
+Slide slideOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson) {
     Slide slide;
-    slide.status = statusOf(diagramInputOf(staged, lesson));
+    slide.status = statusOf(diagramInputOf(ensemble, lesson));
     if (lesson == nullptr) {
-        slide.title = LessonText::titleWithoutLesson(staged);
-        slide.caption = latestNoteOf(staged);
+        slide.title = LessonText::titleWithoutLesson(ensemble);
+        slide.caption = latestNoteOf(ensemble);
         return slide;
     }
     slide.title = plainTextOf(lesson->lesson().title);
     slide.subtitle = plainTextOf(lesson->shown().title);
-    slide.caption = lesson->isLeft() ? LessonText::suspended() : plainTextOf(lesson->shown().text);
+    slide.caption = lesson->isSuspended() ? LessonText::suspended() : plainTextOf(lesson->shown().text);
     slide.step = lesson->step();
     slide.steps = lesson->lesson().steps.size();
     if (lesson->showsQuestion()) slide.question = questionOf(*lesson);
-    if (!lesson->isLeft() && lesson->isOver() && lesson->problem()) {
+    if (!lesson->isSuspended() && lesson->isOver() && lesson->problem()) {
         slide.notice = LessonText::failed(fromCore(lesson->problem()));
         slide.isWarning = true;
     }

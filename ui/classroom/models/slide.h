@@ -12,8 +12,8 @@
 
 namespace viv {
 
-class LessonPlay;
-class StagedEnsemble;
+class LessonPlayback;
+class ClassroomEnsemble;
 
 // All texts are plain text in the current language.
 struct Slide {
@@ -46,12 +46,12 @@ QString plainTextOf(const zk::lesson::Text& text);
 // the keys are letters.
 QStringList answerKeys(const QStringList& answers);
 // Returns the question of the lesson's current step, which must have one.
-Slide::Question questionOf(const LessonPlay& lesson);
+Slide::Question questionOf(const LessonPlayback& lesson);
 
 // These two describe the playback position. `lesson` may be null. The input has the view of the lesson's
-// step, or View::Votes without a lesson, and refers to the recording of `staged`.
-DiagramInput diagramInputOf(const StagedEnsemble& staged, const LessonPlay* lesson);
-Slide slideOf(const StagedEnsemble& staged, const LessonPlay* lesson);
+// step, or View::Votes without a lesson, and refers to the recording of `ensemble`.
+DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson);
+Slide slideOf(const ClassroomEnsemble& ensemble, const LessonPlayback* lesson);
 
 // Returns the size in units at which to lay out the slide for a screen of this size in pixels. The result has
 // the proportions of the screen. It is larger than usual if the text or the diagram needs more space.

@@ -11,7 +11,7 @@ namespace {
 constexpr double kSlideHeader = 43, kSlideBand = 122, kSlideMargin = 16, kSlideLeastDiagram = 240;
 constexpr QSizeF kSmallestSlide(900, 585);
 constexpr double kBandBottom = 4, kSmallLine = 22, kProgressPitch = 20;
-constexpr std::size_t kMostProgressDots = 12; // A longer lesson shows its progress as numbers.
+constexpr std::size_t kMaxProgressDots = 12; // A longer lesson shows its progress as numbers.
 constexpr double kAnswerGap = 8, kAnswerPadding = 8, kAnswerKey = 26, kHandsBar = 6;
 
 // The text sizes and the spacing of the band. The band uses the first of kBandStyles that fits.
@@ -154,13 +154,13 @@ class AnswerCards {
 };
 
 double progressWidthOf(const Slide& slide) {
-    return kProgressPitch * double(slide.steps > kMostProgressDots ? 5 : slide.steps);
+    return kProgressPitch * double(slide.steps > kMaxProgressDots ? 5 : slide.steps);
 }
 
 void drawSlideProgress(Canvas& canvas, const Slide& slide, QPointF right) {
     if (slide.steps == 0) return;
     canvas.begin(FrameItem::Role::Label, QStringLiteral("progress"));
-    if (slide.steps > kMostProgressDots) {
+    if (slide.steps > kMaxProgressDots) {
         canvas.text(QStringLiteral("%1 / %2").arg(slide.step + 1).arg(slide.steps), {.tint = {Hue::Quiet}},
                     right, Qt::AlignRight | Qt::AlignVCenter);
         return;
@@ -270,17 +270,17 @@ void describeSlide(Canvas& canvas, const Slide& slide) {
 } // namespace
 
 QSizeF slideSizeFor(const Slide& slide, const DiagramInput& input, QSizeF screen) {
-    constexpr int kMostAttempts = 24;
+    constexpr int kMaxAttempts = 24;
     QSizeF smallest = kSmallestSlide;
     // Above a chart, a slide is so low that it cannot spare the room of a band that it does not have.
     if (screen.width() > 2 * screen.height() && layOutBand(slide, input, smallest.width()).size.isEmpty())
         smallest.rheight() -= kSlideBand;
     QSizeF size = (screen.isEmpty() ? smallest : screen).scaled(smallest, Qt::KeepAspectRatioByExpanding);
-    for (int attempt = 0; attempt < kMostAttempts; ++attempt, size *= 1.06) {
+    for (int attempt = 0; attempt < kMaxAttempts; ++attempt, size *= 1.06) {
         const double height =
             size.height() - kSlideHeader - layOutBand(slide, input, size.width()).size.height();
         if (height < kSlideLeastDiagram) continue;
-        const QSizeF least = leastDiagramSize(input, {size.width(), height});
+        const QSizeF least = minimumDiagramSize(input, {size.width(), height});
         if (least.width() <= size.width() + 1 && least.height() <= height + 1) break;
     }
     return size;

@@ -16,7 +16,7 @@ constexpr std::size_t kTicksPerLength = 2500;
 SlideWalk::SlideWalk(zk::ensemble::Stage& stage, zk::lesson::Lesson lesson)
     : lesson_(std::move(lesson)), model_(std::make_unique<ClassroomModel>(stage)) {
     connect(model_.get(), &ClassroomModel::lessonChanged, this, [this] {
-        if (play() != nullptr) connect(play(), &LessonPlay::changed, this, &SlideWalk::awaitStep);
+        if (play() != nullptr) connect(play(), &LessonPlayback::changed, this, &SlideWalk::awaitStep);
     });
     connect(model_.get(), &ClassroomModel::ensembleChanged, this, [this] {
         if (model_->problem() == ClassroomModel::Problem::Refused) finish(fromCore(model_->refusal()));
@@ -24,7 +24,7 @@ SlideWalk::SlideWalk(zk::ensemble::Stage& stage, zk::lesson::Lesson lesson)
 }
 
 SlideWalk::SlideWalk(const zk::recording::Recorded& recorded, QString title, double slowness, View view)
-    : recorded_(std::make_unique<StagedEnsemble>(recorded)), title_(std::move(title)), view_(view) {
+    : recorded_(std::make_unique<ClassroomEnsemble>(recorded)), title_(std::move(title)), view_(view) {
     recorded_->playback().setSlowness(slowness);
     const Recording& recording = recorded_->recording();
     starts_.push_back(recording.start());
@@ -77,14 +77,14 @@ void SlideWalk::proceed() {
     }
     latest_ = stops_.front();
     stops_.pop_front();
-    staged().playback().seek(latest_.moment);
+    ensemble().playback().seek(latest_.moment);
     const double steps = double(step_ + 1) - double(stops_.size()) / double(planned_);
     Q_EMIT progressed(int(100 * steps / double(isLesson() ? lesson_->steps.size() : starts_.size())));
     Q_EMIT reached(latest_);
 }
 
 void SlideWalk::planLessonStep() {
-    staged().playback().pause();
+    ensemble().playback().pause();
     if (const zk::Sentence problem = play()->problem())
         return finish(tr("Cannot export the lesson “%1” because step %2 failed. %3")
                           .arg(slide().title, countText(step_ + 1), fromCore(problem)));
@@ -93,7 +93,7 @@ void SlideWalk::planLessonStep() {
 }
 
 void SlideWalk::planRecordingStep() {
-    const Recording& recording = staged().recording();
+    const Recording& recording = ensemble().recording();
     const Instant from = starts_[step_];
     const Instant until = step_ + 1 < starts_.size() ? starts_[step_ + 1] - Duration(1) : recording.end();
     const EventAxis& axis = recording.axis();
@@ -103,8 +103,8 @@ void SlideWalk::planRecordingStep() {
 
 // Plays the step in ticks, as the window would, and then picks at most `most` of them at equal weights.
 void SlideWalk::plan(Instant from, Instant until, int most) {
-    Playback& playback = staged().playback();
-    const Recording& recording = staged().recording();
+    Playback& playback = ensemble().playback();
+    const Recording& recording = ensemble().recording();
     playback.seek(from);
     const Duration shortest = diagramInput().shortest;
     std::vector<std::pair<Stop, int>> ticks;
@@ -137,7 +137,7 @@ void SlideWalk::plan(Instant from, Instant until, int most) {
 // Shows the question, reveals the answer or starts the next step.
 void SlideWalk::continueLesson() {
     if (play()->isFinished()) return finish({});
-    play()->goOn();
+    play()->goForward();
     if (play()->step() == step_) {
         latest_.kind = play()->isUnanswered() ? Stop::Kind::Question : Stop::Kind::Answer;
         return Q_EMIT reached(latest_);
@@ -149,13 +149,13 @@ void SlideWalk::continueLesson() {
 }
 
 DiagramInput SlideWalk::diagramInput() const {
-    DiagramInput input = diagramInputOf(staged(), play());
+    DiagramInput input = diagramInputOf(ensemble(), play());
     if (!isLesson()) input.view = view_;
     return input;
 }
 
 Slide SlideWalk::slide() const {
-    Slide shown = slideOf(staged(), play());
+    Slide shown = slideOf(ensemble(), play());
     if (!isLesson()) shown.title = title_.isEmpty() ? tr("Leader election") : title_;
     return shown;
 }

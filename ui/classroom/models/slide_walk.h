@@ -60,8 +60,8 @@ class SlideWalk : public QObject {
     void finished(const QString& problem);
 
   private:
-    StagedEnsemble& staged() const { return recorded_ ? *recorded_ : *model_->staged(); }
-    LessonPlay* play() const { return model_ ? model_->lesson() : nullptr; }
+    ClassroomEnsemble& ensemble() const { return recorded_ ? *recorded_ : *model_->ensemble(); }
+    LessonPlayback* play() const { return model_ ? model_->lesson() : nullptr; }
     void awaitStep();
     void proceed();
     void planLessonStep();
@@ -71,8 +71,8 @@ class SlideWalk : public QObject {
     void finish(const QString& problem);
 
     const std::optional<zk::lesson::Lesson> lesson_;
-    const std::unique_ptr<ClassroomModel> model_;    // This is set only for a lesson.
-    const std::unique_ptr<StagedEnsemble> recorded_; // This is set only for a recording.
+    const std::unique_ptr<ClassroomModel> model_;       // This is set only for a lesson.
+    const std::unique_ptr<ClassroomEnsemble> recorded_; // This is set only for a recording.
     const QString title_;
     const View view_ = View::Votes;
     std::vector<Instant> starts_; // The start of each step of a recording.

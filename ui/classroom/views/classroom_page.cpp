@@ -4,23 +4,23 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/models/polled_servers.h"
-#include "ui/classroom/views/comparison.h"
 #include "ui/classroom/views/course_export.h"
 #include "ui/classroom/views/diagram_view.h"
-#include "ui/classroom/views/happened_view.h"
+#include "ui/classroom/views/ensemble_actions.h"
 #include "ui/classroom/views/lesson_menu.h"
 #include "ui/classroom/views/lesson_panel.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/presenter.h"
-#include "ui/classroom/views/record_menu.h"
-#include "ui/classroom/views/stage_acts.h"
+#include "ui/classroom/views/recording_menu.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/timeline_comparison.h"
+#include "ui/classroom/views/timeline_view.h"
 #include "ui/classroom/views/view_bar.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/question.h"
-#include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/success_message.h"
 #include "ui/labs/views/fault_bar.h"
 
 #include <QAction>
@@ -46,7 +46,7 @@ namespace viv {
 
 namespace {
 
-constexpr int kMostServers = 9, kMostObservers = 3, kWidestName = 320;
+constexpr int kMostServers = 9, kMaxObservers = 3, kWidestName = 320;
 
 // A spin box with flat arrows in the theme's colours. The application's style sheet has no arrows for one.
 class ArrowSpinBox : public QSpinBox {
@@ -112,7 +112,7 @@ static std::optional<Instant> votingTimeOf(const Election* election) {
 
 ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     : QWidget(parent), model_(model), panel_(new LessonPanel(*this)), view_(new DiagramView(this)),
-      happened_(new HappenedView(this)), time_(new TimeBar(this)) {
+      timeline_(new TimelineView(this)), time_(new TimeBar(this)) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     empty_ = new QLabel(this);
@@ -122,11 +122,11 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     place_ = new QStackedWidget(this);
     place_->addWidget(empty_);
     place_->addWidget(makeWorkArea());
-    done_ = new QuietMessage(*place_);
+    done_ = new SuccessMessage(*place_);
     head_ = makeHead();
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(head_);
-    column->addWidget(&acts_->question());
+    column->addWidget(&actions_->question());
     auto* page = new QHBoxLayout;
     page->setSpacing(0);
     page->addWidget(panel_);
@@ -137,16 +137,17 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     connect(panel_, &LessonPanel::nextRequested, lessons_, &LessonMenu::openNext);
     connect(panel_, &LessonPanel::returnRequested, this, [this] {
         replaceEnsemble([this] {
-            if (lesson() != nullptr) model_.teach(lesson()->lesson(), model_.lessonPlace(), lesson()->step());
+            if (lesson() != nullptr) model_.teach(lesson()->lesson(), model_.lessonLabel(), lesson()->step());
         });
     });
     connect(&time_->notes(), &NoteLine::removed, done_, [this](const std::function<void()>& putBack) {
-        done_->tell(tr("The note was deleted."), putBack);
+        done_->showMessage(tr("The note was deleted."), putBack);
     });
-    connect(time_, &TimeBar::forked, done_, [this](const QString& sentence) { done_->tell(sentence); });
+    connect(time_, &TimeBar::forked, done_,
+            [this](const QString& sentence) { done_->showMessage(sentence); });
     connect(time_, &TimeBar::comparisonRequested, this, [this](int ending) {
         showMessages(true);
-        comparison_->beginWithEnding(*staged(), ending);
+        comparison_->beginWithEnding(*ensemble(), ending);
     });
     makePresenter();
     addShortcuts();
@@ -164,9 +165,9 @@ QWidget* ClassroomPage::makeWorkArea() {
     auto* work = new QSplitter(Qt::Vertical, this);
     viewBar_ = new ViewBar(*view_, this);
     messages_ = new QWidget(this);
-    comparison_ = new Comparison(*happened_, messages_);
+    comparison_ = new TimelineComparison(*timeline_, messages_);
     work->addWidget(stack(new QWidget(this), {viewBar_, view_, time_}));
-    work->addWidget(stack(messages_, {makeFilters(), happened_, comparison_}));
+    work->addWidget(stack(messages_, {makeFilters(), timeline_, comparison_}));
     static_cast<QBoxLayout*>(messages_->layout())->setStretchFactor(comparison_, 1);
     chart_ = new ZxidChart(this);
     connect(chart_, &ZxidChart::electionActivated, this, [this](Instant during) {
@@ -178,7 +179,7 @@ QWidget* ClassroomPage::makeWorkArea() {
     work->setHandleWidth(5);
     work->setChildrenCollapsible(false);
     connect(&viewBar_->messagesButton(), &QToolButton::clicked, this, &ClassroomPage::showMessages);
-    connect(view_, &DiagramView::messageRequested, happened_, &HappenedView::open);
+    connect(view_, &DiagramView::messageRequested, timeline_, &TimelineView::open);
     return work;
 }
 
@@ -194,7 +195,7 @@ void ClassroomPage::addShortcuts() {
     QAction* const play = CommandSet{*view_, set.section, CommandContext::Focus, set.group}.add(
         "classroom.play", tr("Play or pause"), "play", "Space", [this] { time_->playOrPause(); });
     play->setShortcutContext(Qt::WidgetShortcut);
-    happened_->addAction(play);
+    timeline_->addAction(play);
 }
 
 void ClassroomPage::showProblemsOf(ConnectionTabs& tabs) {
@@ -226,10 +227,10 @@ QWidget* ClassroomPage::makeHead() {
         return box;
     };
     voters_ = count(1, kMostServers, tr("Number of voting servers"), tr("Voters:"));
-    observers_ = count(0, kMostObservers, tr("Number of observers"), tr("Observers:"));
+    observers_ = count(0, kMaxObservers, tr("Number of observers"), tr("Observers:"));
     lessons_ = makeLessonMenu(head);
-    acts_ = new StageActs(*view_, *this);
-    records_ = makeRecords(head);
+    actions_ = new EnsembleActions(*view_, *this);
+    recordingMenu_ = makeRecordingMenu(head);
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 6, 12, 6);
     row->setSpacing(8);
@@ -238,8 +239,8 @@ QWidget* ClassroomPage::makeHead() {
     row->addWidget(observers_);
     row->addWidget(lessons_);
     row->addSpacing(16);
-    row->addWidget(acts_);
-    row->addWidget(records_);
+    row->addWidget(actions_);
+    row->addWidget(recordingMenu_);
     row->addWidget(makePresentButton(head));
     connect(which_, &QComboBox::activated, this, [this](int index) {
         replaceEnsemble([this, index] {
@@ -267,31 +268,31 @@ LessonMenu* ClassroomPage::makeLessonMenu(QWidget* head) {
     });
     connect(lessons, &LessonMenu::freePlayChosen, this,
             [this] { replaceEnsemble([this] { model_.choose(0); }); });
-    connect(lessons, &LessonMenu::refused, this, &ClassroomPage::said);
-    connect(lessons, &LessonMenu::warned, this, &ClassroomPage::said);
+    connect(lessons, &LessonMenu::refused, this, &ClassroomPage::noticeRequested);
+    connect(lessons, &LessonMenu::warned, this, &ClassroomPage::noticeRequested);
     connect(lessons, &LessonMenu::courseExportRequested, this,
             [this] { exportCourseInteractively(*this, model_.stage()); });
     return lessons;
 }
 
-RecordMenu* ClassroomPage::makeRecords(QWidget* head) {
-    auto* records = new RecordMenu(head);
+RecordingMenu* ClassroomPage::makeRecordingMenu(QWidget* head) {
+    auto* records = new RecordingMenu(head);
     records->setModel(&model_);
     connect(view_, &DiagramView::viewChanged, records, [this, records] { records->setView(view_->view()); });
-    connect(records, &RecordMenu::opened, this,
+    connect(records, &RecordingMenu::opened, this,
             [this](const auto& recorded, const QString& name) { model_.replay(*recorded, name); });
-    connect(records, &RecordMenu::compared, this, [this](const auto& other, const QString& name) {
+    connect(records, &RecordingMenu::compared, this, [this](const auto& other, const QString& name) {
         // Comparing keeps only the current ending of a simulation.
         const auto begin = [this, other, name] { compare(*other, name); };
-        const bool losesNotes = staged() != nullptr && staged()->endings().hasNewNotes();
+        const bool losesNotes = ensemble() != nullptr && ensemble()->endings().hasNewNotes();
         if (losesNotes)
-            records_->letGo(begin);
+            recordingMenu_->confirmDiscard(begin);
         else
             begin();
     });
-    connect(records, &RecordMenu::written, this,
-            [this](const QString& file) { done_->tell(tr("Saved to %1").arg(file)); });
-    connect(records, &RecordMenu::failed, this, &ClassroomPage::said);
+    connect(records, &RecordingMenu::written, this,
+            [this](const QString& file) { done_->showMessage(tr("Saved to %1").arg(file)); });
+    connect(records, &RecordingMenu::failed, this, &ClassroomPage::noticeRequested);
     return records;
 }
 
@@ -305,7 +306,7 @@ QWidget* ClassroomPage::makeFaultArea() {
     layout->addWidget(faults_);
     area->hide();
     connect(faults_, &FaultBar::failed, done_, [this](const QString& message) {
-        if (presenting_) done_->tell(message);
+        if (presenting_) done_->showMessage(message);
     });
     return area;
 }
@@ -316,7 +317,7 @@ void ClassroomPage::setLabs(const std::vector<OpenLab*>& labs) {
 
 void ClassroomPage::makePresenter() {
     presenter_ = new Presenter(*this, *view_, panel_->countHands());
-    presenter_->enlargeWhilePresenting(acts_->question());
+    presenter_->enlargeWhilePresenting(actions_->question());
     presenter_->enlargeWhilePresenting(*done_);
     presenter_->enlargeWhilePresenting(*faults_);
     presenter_->enlargeWhilePresenting(*chart_);
@@ -328,8 +329,8 @@ void ClassroomPage::makePresenter() {
         arrange();
     });
     // The window that normally shows errors is covered during a presentation.
-    connect(this, &ClassroomPage::said, done_, [this](const QString& sentence) {
-        if (presenting_) done_->tell(sentence);
+    connect(this, &ClassroomPage::noticeRequested, done_, [this](const QString& sentence) {
+        if (presenting_) done_->showMessage(sentence);
     });
 }
 
@@ -351,18 +352,18 @@ QWidget* ClassroomPage::makeFilters() {
     makeCaption(*caption);
     row->addWidget(caption);
     row->addSpacing(8);
-    for (const auto& [matter, text] :
-         {std::pair(Matter::Votes, tr("Votes")), std::pair(Matter::Epoch, tr("Epoch")),
-          std::pair(Matter::Synchronisation, tr("Synchronisation")),
-          std::pair(Matter::Transactions, tr("Transactions"))}) {
+    for (const auto& [category, text] :
+         {std::pair(MessageCategory::Votes, tr("Votes")), std::pair(MessageCategory::Epoch, tr("Epoch")),
+          std::pair(MessageCategory::Synchronisation, tr("Synchronisation")),
+          std::pair(MessageCategory::Transactions, tr("Transactions"))}) {
         auto* button = new QToolButton(bar);
         button->setText(text);
         button->setCheckable(true);
         button->setChecked(true);
         button->setFocusPolicy(Qt::TabFocus);
-        connect(button, &QToolButton::toggled, happened_, [this, matter](bool on) {
-            happened_->setShown(matter, on);
-            comparison_->view().setShown(matter, on);
+        connect(button, &QToolButton::toggled, timeline_, [this, category](bool on) {
+            timeline_->setShown(category, on);
+            comparison_->view().setShown(category, on);
         });
         row->addWidget(button);
     }
@@ -373,8 +374,8 @@ QWidget* ClassroomPage::makeFilters() {
     servers->setFocusPolicy(Qt::TabFocus);
     auto* menu = new QMenu(servers);
     servers->setMenu(menu);
-    connect(menu, &QMenu::aboutToShow, happened_, [this, menu] { happened_->listServers(*menu); });
-    connect(happened_, &HappenedView::serverChosen, comparison_,
+    connect(menu, &QMenu::aboutToShow, timeline_, [this, menu] { timeline_->listServers(*menu); });
+    connect(timeline_, &TimelineView::serverChosen, comparison_,
             [this](Sid sid, bool on) { comparison_->view().setShown(sid, on); });
     row->addSpacing(8);
     row->addWidget(servers);
@@ -393,11 +394,11 @@ void ClassroomPage::followModel() {
     connect(&model_, &ClassroomModel::currentChanged, this, &ClassroomPage::showCurrent);
     connect(&model_, &ClassroomModel::ensembleChanged, this, &ClassroomPage::showEnsemble);
     connect(&model_, &ClassroomModel::lessonChanged, this, &ClassroomPage::showLesson);
-    connect(&model_, &ClassroomModel::actionRefused, this, &ClassroomPage::said);
+    connect(&model_, &ClassroomModel::actionRefused, this, &ClassroomPage::noticeRequested);
     // The Recording menu warns about unsaved notes only for recordings that were passed to its show().
-    for (StagedEnsemble* each : {model_.hiddenRecording(), model_.staged()})
-        records_->show(each);
-    records_->show(nullptr);
+    for (ClassroomEnsemble* each : {model_.hiddenRecording(), model_.ensemble()})
+        recordingMenu_->show(each);
+    recordingMenu_->show(nullptr);
     showSources();
     showEnsemble();
     showLesson();
@@ -436,19 +437,19 @@ void ClassroomPage::showCurrent() {
 // Calls `replace`, after a confirmation if unsaved notes would be lost. The recording of a file or a lab is
 // kept.
 void ClassroomPage::replaceEnsemble(const std::function<void()>& replace) {
-    if (staged() == nullptr || staged()->recording().isOver() || model_.lab() != nullptr ||
-        !staged()->hasNewNotes())
+    if (ensemble() == nullptr || ensemble()->recording().isOver() || model_.lab() != nullptr ||
+        !ensemble()->hasNewNotes())
         return replace();
     showCurrent(); // The toolbar must not show the new choice if the user declines.
-    records_->letGo(replace);
+    recordingMenu_->confirmDiscard(replace);
 }
 
 void ClassroomPage::showEnsemble() {
     using enum ClassroomModel::Problem;
     comparison_->end();
-    if (viewing_) present(staged());
+    if (viewing_) present(ensemble());
     arrange();
-    place_->setCurrentIndex(staged() != nullptr ? 1 : 0);
+    place_->setCurrentIndex(ensemble() != nullptr ? 1 : 0);
     switch (model_.problem()) {
     case None: return empty_->clear();
     case Closed:
@@ -462,10 +463,10 @@ void ClassroomPage::showEnsemble() {
 void ClassroomPage::showLesson() {
     if (lesson() != nullptr) {
         wantsMessages_.reset();
-        connect(lesson(), &LessonPlay::changed, viewBar_, &ViewBar::refresh);
+        connect(lesson(), &LessonPlayback::changed, viewBar_, &ViewBar::refresh);
     }
     lessons_->setCurrent(lesson() != nullptr ? &lesson()->lesson() : nullptr);
-    panel_->follow(lesson(), model_.lessonPlace());
+    panel_->follow(lesson(), model_.lessonLabel());
     view_->follow(lesson());
     viewBar_->refresh();
     showCurrent();
@@ -506,12 +507,13 @@ void ClassroomPage::replayElection(const OpenLab& lab, std::optional<Instant> du
         if (!wanted) return;
         if (model_.lab() != wanted) model_.choose(*wanted);
         if (model_.lab() != wanted) return;
-        const Recording& recording = staged()->recording();
+        const Recording& recording = ensemble()->recording();
         const Election* const election = during ? recording.electionAt(*during, std::chrono::seconds(1))
                                                 : recording.electionAt(recording.end(), Duration::max());
-        if (election != nullptr) return staged()->playback().playFrom(election->steps.front());
-        Q_EMIT said(during ? tr("This election is too old to be replayed.")
-                           : tr("This lab has no recent election. Crash its leader to start one."));
+        if (election != nullptr) return ensemble()->playback().playFrom(election->steps.front());
+        Q_EMIT noticeRequested(during
+                                   ? tr("This election is too old to be replayed.")
+                                   : tr("This lab has no recent election. Crash its leader to start one."));
     });
 }
 
@@ -546,16 +548,16 @@ void ClassroomPage::setViewing(bool viewing) {
         model_.addViewer();
     else
         model_.removeViewer();
-    present(viewing ? staged() : nullptr);
+    present(viewing ? ensemble() : nullptr);
 }
 
-void ClassroomPage::present(StagedEnsemble* staged) {
-    view_->show(staged);
-    happened_->show(staged);
-    acts_->show(staged, staged != nullptr ? model_.lab() : nullptr);
-    records_->show(staged);
-    time_->show(staged);
-    showChartOf(staged);
+void ClassroomPage::present(ClassroomEnsemble* ensemble) {
+    view_->show(ensemble);
+    timeline_->show(ensemble);
+    actions_->show(ensemble, ensemble != nullptr ? model_.lab() : nullptr);
+    recordingMenu_->show(ensemble);
+    time_->show(ensemble);
+    showChartOf(ensemble);
     Q_EMIT shownChanged();
 }
 
@@ -563,28 +565,28 @@ void ClassroomPage::present(StagedEnsemble* staged) {
 // suspended lesson.
 void ClassroomPage::step(bool forwards) {
     if (lesson() == nullptr) return time_->step(forwards);
-    if (forwards || lesson()->isLeft())
-        panel_->goOn();
+    if (forwards || lesson()->isSuspended())
+        panel_->goForward();
     else
         lesson()->goBack();
 }
 
 // Both recordings are aligned at their first LOOKING.
 void ClassroomPage::compare(const zk::recording::Recorded& other, const QString& name) {
-    if (staged() == nullptr) return;
-    zk::recording::Recorded one = staged()->kept(), second = other;
+    if (ensemble() == nullptr) return;
+    zk::recording::Recorded one = ensemble()->toRecorded(), second = other;
     const Instant moment = zk::recording::firstLooking(one);
     zk::recording::align(one, second);
-    model_.replay(one, staged()->recording().isOver() ? model_.sources().back().name : tr("current run"));
+    model_.replay(one, ensemble()->recording().isOver() ? model_.sources().back().name : tr("current run"));
     showMessages(true);
-    comparison_->begin(*staged(), second, name);
-    staged()->playback().seek(moment);
+    comparison_->begin(*ensemble(), second, name);
+    ensemble()->playback().seek(moment);
 }
 
 // --- The zxid chart ---
 // A lab's chart ends at the present, and any other at the playback position.
 
-void ClassroomPage::showChartOf(StagedEnsemble* shown) {
+void ClassroomPage::showChartOf(ClassroomEnsemble* shown) {
     chartLink_ = std::make_unique<QObject>();
     OpenLab* const lab = shown != nullptr ? model_.lab() : nullptr;
     chart_->setSource({});

@@ -19,17 +19,17 @@ class QStackedWidget;
 
 namespace viv {
 
-class Comparison;
+class TimelineComparison;
 class FaultBar;
-class HappenedView;
+class TimelineView;
 class LessonMenu;
 class ConnectionTabs;
 class LessonPanel;
 class OpenLab;
 class Presenter;
-class QuietMessage;
-class RecordMenu;
-class StageActs;
+class SuccessMessage;
+class RecordingMenu;
+class EnsembleActions;
 class DiagramView;
 class TimeBar;
 class ViewBar;
@@ -52,12 +52,12 @@ class ClassroomPage : public QWidget, public Workspace {
     // Sets the labs whose active faults are listed in presentation mode, which covers the window's own list.
     void setLabs(const std::vector<OpenLab*>& labs);
     // Returns the ensemble that is shown, or null if there is none.
-    StagedEnsemble* staged() const { return model_.staged(); }
+    ClassroomEnsemble* ensemble() const { return model_.ensemble(); }
     DiagramView& view() { return *view_; }
-    RecordMenu& records() { return *records_; }
-    Comparison& comparison() { return *comparison_; }
+    RecordingMenu& recordingMenu() { return *recordingMenu_; }
+    TimelineComparison& comparison() { return *comparison_; }
     // Returns the current lesson, or null if there is none.
-    LessonPlay* lesson() const { return model_.lesson(); }
+    LessonPlayback* lesson() const { return model_.lesson(); }
 
     // Shows a lab and replays its election at this time, or else its last one. The page must be visible.
     void replayElection(const OpenLab& lab, std::optional<Instant> during = {});
@@ -65,7 +65,7 @@ class ClassroomPage : public QWidget, public Workspace {
     bool isOnScreen() const { return viewing_; }
 
   Q_SIGNALS:
-    void said(const QString& sentence);
+    void noticeRequested(const QString& sentence);
     // Emitted when the page appears or disappears, or shows another ensemble.
     void shownChanged();
 
@@ -77,7 +77,7 @@ class ClassroomPage : public QWidget, public Workspace {
   private:
     QWidget* makeHead();
     LessonMenu* makeLessonMenu(QWidget* head);
-    RecordMenu* makeRecords(QWidget* head);
+    RecordingMenu* makeRecordingMenu(QWidget* head);
     QWidget* makePresentButton(QWidget* head);
     QWidget* makeFaultArea();
     void makePresenter();
@@ -95,8 +95,8 @@ class ClassroomPage : public QWidget, public Workspace {
     void showChart(bool shown);
     void takeFocus();
     void setViewing(bool viewing);
-    void present(StagedEnsemble* staged);
-    void showChartOf(StagedEnsemble* shown);
+    void present(ClassroomEnsemble* ensemble);
+    void showChartOf(ClassroomEnsemble* shown);
     void compare(const zk::recording::Recorded& other, const QString& name);
     void step(bool forwards);
 
@@ -110,19 +110,19 @@ class ClassroomPage : public QWidget, public Workspace {
     LessonMenu* lessons_;
     LessonPanel* panel_;
     DiagramView* view_;
-    StageActs* acts_;
-    RecordMenu* records_;
+    EnsembleActions* actions_;
+    RecordingMenu* recordingMenu_;
     Presenter* presenter_;
     ViewBar* viewBar_;
     QWidget* messages_; // Contains the timeline with its filters, and the comparison.
-    HappenedView* happened_;
-    Comparison* comparison_;
+    TimelineView* timeline_;
+    TimelineComparison* comparison_;
     TimeBar* time_;
     ZxidChart* chart_;
     std::unique_ptr<QObject> chartLink_; // Owns the connections from the ensemble to the chart.
     QWidget* faultArea_; // Only presentation mode shows this area. An empty bar in it hides itself.
     FaultBar* faults_;
-    QuietMessage* done_;
+    SuccessMessage* done_;
     std::optional<bool> wantsMessages_; // This is empty until the user shows or hides the timeline.
     std::optional<bool> wantsChart_;    // This is empty until the user shows or hides the chart.
     bool presenting_ = false;

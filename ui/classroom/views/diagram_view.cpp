@@ -2,7 +2,7 @@
 
 #include "ui/classroom/models/election_text.h"
 #include "ui/classroom/models/frame_painter.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 #include "ui/common/views/style.h"
 
 #include <QContextMenuEvent>
@@ -32,35 +32,35 @@ bool strokeCrosses(const QLineF& stroke, const FrameItem& link) {
 
 } // namespace
 
-DiagramView::DiagramView(QWidget* parent) : Picture(parent) {
+DiagramView::DiagramView(QWidget* parent) : PaintedWidget(parent) {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Ensemble view"));
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
 }
 
-void DiagramView::show(StagedEnsemble* staged) {
-    if (staged_) staged_->playback().disconnect(this);
-    staged_ = staged;
+void DiagramView::show(ClassroomEnsemble* ensemble) {
+    if (ensemble_) ensemble_->playback().disconnect(this);
+    ensemble_ = ensemble;
     chosen_.reset();
-    if (staged != nullptr) {
-        connect(&staged->playback(), &Playback::moved, this, &DiagramView::followPlayback);
-        connect(&staged->playback(), &Playback::skippingChanged, this, &DiagramView::refresh);
-        connect(&staged->playback(), &Playback::changed, this, &DiagramView::refresh);
-        const auto& servers = staged->scene().servers;
+    if (ensemble != nullptr) {
+        connect(&ensemble->playback(), &Playback::moved, this, &DiagramView::followPlayback);
+        connect(&ensemble->playback(), &Playback::skippingChanged, this, &DiagramView::refresh);
+        connect(&ensemble->playback(), &Playback::changed, this, &DiagramView::refresh);
+        const auto& servers = ensemble->scene().servers;
         if (!servers.empty() && !lesson_) chosen_ = servers.begin()->first;
     }
     refresh();
     Q_EMIT choiceChanged();
 }
 
-void DiagramView::follow(LessonPlay* lesson) {
+void DiagramView::follow(LessonPlayback* lesson) {
     if (lesson == lesson_) return;
     if (lesson_) lesson_->disconnect(this);
     lesson_ = lesson;
     chosenView_.reset();
     chosen_.reset();
-    if (lesson != nullptr) connect(lesson, &LessonPlay::changed, this, &DiagramView::followStep);
+    if (lesson != nullptr) connect(lesson, &LessonPlayback::changed, this, &DiagramView::followStep);
     refresh();
     Q_EMIT choiceChanged();
 }
@@ -76,20 +76,20 @@ void DiagramView::followStep() {
 // Playback moves 60 times a second even if the ensemble is idle, so this avoids needless layouts.
 void DiagramView::followPlayback() {
     const bool moved = std::exchange(moving_, isMoving()); // One more layout is needed after motion ends.
-    if (moved || moving_ || staged_->recording().countAt(staged_->playback().moment()) != events_ ||
-        staged_->scene() != scene_ || playbackText() != status_.playback || replayText() != status_.replay)
+    if (moved || moving_ || ensemble_->recording().countAt(ensemble_->playback().moment()) != events_ ||
+        ensemble_->scene() != scene_ || playbackText() != status_.playback || replayText() != status_.replay)
         refresh();
 }
 
 bool DiagramView::isMoving() const {
-    const Playback& playback = staged_->playback();
+    const Playback& playback = ensemble_->playback();
     if (view_ == View::Timeline || followsLesson() || playback.electionStep() != nullptr) return true;
     const Instant moment = playback.moment();
-    const ElectionScene& scene = staged_->scene();
+    const ElectionScene& scene = ensemble_->scene();
     return scene.waitsAt(moment) ||
            std::ranges::any_of(scene.servers,
                                [moment](const auto& each) { return each.second.notice.runsAt(moment); }) ||
-           !staged_->recording().inFlight(moment, playback.span(kMessageSeenFor)).empty();
+           !ensemble_->recording().inFlight(moment, playback.span(kMessageSeenFor)).empty();
 }
 
 // --- Selection and view ---
@@ -103,8 +103,8 @@ void DiagramView::choose(std::optional<Sid> sid) {
 
 void DiagramView::chooseNext(int step) {
     std::vector<Sid> all;
-    if (staged_)
-        for (const auto& [sid, server] : staged_->scene().servers)
+    if (ensemble_)
+        for (const auto& [sid, server] : ensemble_->scene().servers)
             all.push_back(sid);
     if (all.empty()) return;
     const auto at =
@@ -136,16 +136,16 @@ void DiagramView::refresh() {
     const double scaleBefore = scale_;
     const Status statusBefore = std::exchange(status_, {});
     Frame frame;
-    if (staged_) {
-        DiagramInput input = diagramInputOf(*staged_, lesson_);
+    if (ensemble_) {
+        DiagramInput input = diagramInputOf(*ensemble_, lesson_);
         if (chosenView_ && offers(*chosenView_)) input.view = *chosenView_;
         input.selected = chosen_;
         input.reducedMotion = !moves(*this);
         view_ = input.view;
         status_ = {statusOf(input), statusExplanation(input), playbackText(), replayText()};
         frame = layOut(input);
-        scene_ = staged_->scene();
-        events_ = staged_->recording().countAt(input.moment);
+        scene_ = ensemble_->scene();
+        events_ = ensemble_->recording().countAt(input.moment);
         moving_ = isMoving();
     }
     if (frame != frame_ || scale_ != scaleBefore) {
@@ -158,24 +158,24 @@ void DiagramView::refresh() {
 }
 
 QString DiagramView::playbackText() const {
-    const Playback& playback = staged_->playback();
-    if (staged_->isOnlyWatched()) return tr("Polled every second; votes and messages not visible");
+    const Playback& playback = ensemble_->playback();
+    if (ensemble_->isPolled()) return tr("Polled every second; votes and messages not visible");
     if (editSlide_ && playback.isSkipping())
         return tr("Skipping idle time"); // Otherwise the time bar shows it.
     if (followsLesson()) return {};
-    if (staged_->isLive()) return playback.follows() ? tr("Live") : QString();
-    if (!playback.plays()) return staged_->isSimulated() ? tr("Paused") : tr("Replay, paused");
-    if (playback.stepTime() > Duration(0)) return staged_->isSimulated() ? tr("Simulated") : tr("Replay");
-    return (staged_->isSimulated() ? tr("Simulated, speed %1") : tr("Replay, speed %1"))
-        .arg(Words::speed(playback.slowness()));
+    if (ensemble_->isLive()) return playback.isFollowing() ? tr("Live") : QString();
+    if (!playback.isPlaying()) return ensemble_->isSimulated() ? tr("Paused") : tr("Replay, paused");
+    if (playback.stepTime() > Duration(0)) return ensemble_->isSimulated() ? tr("Simulated") : tr("Replay");
+    return (ensemble_->isSimulated() ? tr("Simulated, speed %1") : tr("Replay, speed %1"))
+        .arg(ProtocolText::speed(playback.slowness()));
 }
 
 QString DiagramView::replayText() const {
-    const Playback& playback = staged_->playback();
-    if (!staged_->isLive() || playback.follows()) return {};
+    const Playback& playback = ensemble_->playback();
+    if (!ensemble_->isLive() || playback.isFollowing()) return {};
     if (const Election* const election = playback.election()) return ElectionText::bannerOf(*election);
-    return playback.plays() ? tr("Replaying earlier events.")
-                            : tr("Playback is paused, but the servers are not.");
+    return playback.isPlaying() ? tr("Replaying earlier events.")
+                                : tr("Playback is paused, but the servers are not.");
 }
 
 // The smallest text of the diagram has the size of the view's font, unless the view is very large or small.
@@ -185,7 +185,7 @@ double DiagramView::diagramScale(const DiagramInput& input) const {
     };
     const double usual = double(std::max(1, QFontInfo(font()).pixelSize())) / kSmallestText;
     const double scale = std::clamp(fitting(kSpaciousDiagram), usual, usual * kLargestDiagramText);
-    return std::min(scale, fitting(leastDiagramSize(input, QSizeF(size()) / scale)));
+    return std::min(scale, fitting(minimumDiagramSize(input, QSizeF(size()) / scale)));
 }
 
 Frame DiagramView::layOut(const DiagramInput& input) {
@@ -194,7 +194,7 @@ Frame DiagramView::layOut(const DiagramInput& input) {
         scale_ = diagramScale(input);
         return layOutDiagram(input, QSizeF(size()) / scale_);
     }
-    Slide slide = slideOf(*staged_, lesson_);
+    Slide slide = slideOf(*ensemble_, lesson_);
     slide.status = status_.ensemble;
     slide.playback = status_.replay.isEmpty() ? status_.playback : status_.replay;
     editSlide_(slide);
@@ -227,19 +227,19 @@ void DiagramView::resizeEvent(QResizeEvent*) {
 }
 
 void DiagramView::changeEvent(QEvent* event) {
-    Picture::changeEvent(event);
+    PaintedWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) refresh();
 }
 
 // --- Input ---
 
 void DiagramView::mousePressEvent(QMouseEvent* event) {
-    if (!staged_) return;
+    if (!ensemble_) return;
     const FrameItem* const item = itemAt(event->position());
     if (item != nullptr && item->server && !item->peer) return choose(item->server);
     if (event->button() != Qt::LeftButton) return;
     if (item != nullptr && item->role == FrameItem::Role::Answer) return Q_EMIT answerClicked(*item->index);
-    if (staged_->takesActs()) stroke_ = QLineF(event->position(), event->position());
+    if (ensemble_->supportsActions()) stroke_ = QLineF(event->position(), event->position());
 }
 
 void DiagramView::mouseMoveEvent(QMouseEvent* event) {
@@ -253,7 +253,7 @@ void DiagramView::mouseReleaseEvent(QMouseEvent*) {
     const QLineF line(stroke_->p1() / scale_, stroke_->p2() / scale_);
     stroke_.reset();
     update();
-    if (staged_) cutAcross(line);
+    if (ensemble_) cutAcross(line);
 }
 
 void DiagramView::mouseDoubleClickEvent(QMouseEvent* event) {
@@ -265,20 +265,20 @@ void DiagramView::mouseDoubleClickEvent(QMouseEvent* event) {
 
 // Cuts the links that the line crosses. If all of them are already cut, restores them.
 void DiagramView::cutAcross(const QLineF& line) {
-    StagedEnsemble::Links links;
+    ClassroomEnsemble::Links links;
     for (const FrameItem& item : frame_.items)
         if (item.server && item.peer && strokeCrosses(line, item))
             links.emplace_back(*item.server, *item.peer);
-    const zk::ensemble::Links cuts = staged_->cuts();
+    const zk::ensemble::Links cuts = ensemble_->cuts();
     const bool cut = std::ranges::any_of(links, [&](const auto& link) {
         return !cuts.contains({link.first, link.second}) && !cuts.contains({link.second, link.first});
     });
-    if (!links.empty()) staged_->setLinks(links, cut);
+    if (!links.empty()) ensemble_->setLinks(links, cut);
 }
 
 void DiagramView::keyPressEvent(QKeyEvent* event) {
-    if (!staged_ || event->modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier))
-        return Picture::keyPressEvent(event);
+    if (!ensemble_ || event->modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier))
+        return PaintedWidget::keyPressEvent(event);
     switch (event->key()) {
     case Qt::Key_Right:
     case Qt::Key_Down: return chooseNext(1);
@@ -286,15 +286,15 @@ void DiagramView::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Up: return chooseNext(-1);
     case Qt::Key_V: return showNextView();
     case Qt::Key_Return:
-    case Qt::Key_Enter: return Q_EMIT menuRequested(mapToGlobal(outside(selectionPoint())));
-    default: Picture::keyPressEvent(event);
+    case Qt::Key_Enter: return Q_EMIT menuRequested(mapToGlobal(toScaled(selectionPoint())));
+    default: PaintedWidget::keyPressEvent(event);
     }
 }
 
 void DiagramView::contextMenuEvent(QContextMenuEvent* event) {
-    if (!staged_) return;
+    if (!ensemble_) return;
     const bool byMouse = event->reason() == QContextMenuEvent::Mouse;
-    Q_EMIT menuRequested(byMouse ? event->globalPos() : mapToGlobal(outside(selectionPoint())));
+    Q_EMIT menuRequested(byMouse ? event->globalPos() : mapToGlobal(toScaled(selectionPoint())));
 }
 
 // --- Explanations ---
@@ -305,11 +305,11 @@ QPointF DiagramView::selectionPoint() const {
         return item.role == FrameItem::Role::Client ||
                (item.role == FrameItem::Role::Server && (!chosen_ || item.server == chosen_));
     });
-    return found == frame_.items.end() ? area().center() : inside(found->bounds.center() * scale_);
+    return found == frame_.items.end() ? area().center() : toUnscaled(found->bounds.center() * scale_);
 }
 
 QString DiagramView::explain(QPointF place) const {
-    const FrameItem* const item = itemAt(outside(place));
+    const FrameItem* const item = itemAt(toScaled(place));
     return item == nullptr ? QString() : item->explanation;
 }
 

@@ -3,9 +3,9 @@
 // mode, the view shows the whole slide.
 #pragma once
 
-#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/lesson_playback.h"
 #include "ui/classroom/models/slide.h"
-#include "ui/classroom/views/picture.h"
+#include "ui/classroom/views/painted_widget.h"
 
 #include <QLineF>
 #include <QPointer>
@@ -14,19 +14,19 @@
 
 namespace viv {
 
-class DiagramView : public Picture {
+class DiagramView : public PaintedWidget {
     Q_OBJECT
 
   public:
     explicit DiagramView(QWidget* parent = nullptr);
     // Shows an ensemble. Null clears the view.
-    void show(StagedEnsemble* staged);
+    void show(ClassroomEnsemble* ensemble);
     // Sets the lesson that runs on the ensemble, or null. A lesson starts without a selected server.
-    void follow(LessonPlay* lesson);
-    StagedEnsemble* staged() const { return staged_; }
-    LessonPlay* lesson() const { return lesson_; }
+    void follow(LessonPlayback* lesson);
+    ClassroomEnsemble* ensemble() const { return ensemble_; }
+    LessonPlayback* lesson() const { return lesson_; }
     // Returns true if there is a lesson and it is not suspended.
-    bool followsLesson() const { return lesson_ && !lesson_->isLeft(); }
+    bool followsLesson() const { return lesson_ && !lesson_->isSuspended(); }
 
     std::optional<Sid> chosen() const { return chosen_; }
     void choose(std::optional<Sid> sid);
@@ -92,8 +92,8 @@ class DiagramView : public Picture {
     const FrameItem* itemAt(QPointF position) const { return frame_.itemAt(position / scale_); }
     void cutAcross(const QLineF& line);
 
-    QPointer<StagedEnsemble> staged_;
-    QPointer<LessonPlay> lesson_;
+    QPointer<ClassroomEnsemble> ensemble_;
+    QPointer<LessonPlayback> lesson_;
     std::function<void(Slide&)> editSlide_;
     std::optional<Sid> chosen_;
     View view_ = View::Votes;

@@ -1,7 +1,7 @@
 #include "ui/classroom/views/export_job.h"
 
 #include "ui/bridge/background_task.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 #include "ui/common/views/keyboard.h"
 
 #include <QProgressBar>

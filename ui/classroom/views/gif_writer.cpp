@@ -51,7 +51,7 @@ std::vector<QRgb> coloursOf(const Theme& theme) {
 
 } // namespace
 
-bool GifWriter::isBuilt() {
+bool GifWriter::isSupported() {
     return true;
 }
 
@@ -65,14 +65,14 @@ GifWriter::GifWriter(QSize size, const Theme& theme) : size_(size), colours_(col
         table[each] = {GifByteType(qRed(colours_[each])), GifByteType(qGreen(colours_[each])),
                        GifByteType(qBlue(colours_[each]))};
     ColorMapObject* const map = GifMakeMapObject(int(kColours), table.data());
-    sound_ = EGifPutScreenDesc(file_, size.width(), size.height(), 8, 0, map) == GIF_OK;
+    isValid_ = EGifPutScreenDesc(file_, size.width(), size.height(), 8, 0, map) == GIF_OK;
     GifFreeMapObject(map);
     // Makes the animation loop forever.
     const std::array<GifByteType, 3> loops{1, 0, 0};
-    sound_ = sound_ && EGifPutExtensionLeader(file_, APPLICATION_EXT_FUNC_CODE) == GIF_OK &&
-             EGifPutExtensionBlock(file_, 11, "NETSCAPE2.0") == GIF_OK &&
-             EGifPutExtensionBlock(file_, int(loops.size()), loops.data()) == GIF_OK &&
-             EGifPutExtensionTrailer(file_) == GIF_OK;
+    isValid_ = isValid_ && EGifPutExtensionLeader(file_, APPLICATION_EXT_FUNC_CODE) == GIF_OK &&
+               EGifPutExtensionBlock(file_, 11, "NETSCAPE2.0") == GIF_OK &&
+               EGifPutExtensionBlock(file_, int(loops.size()), loops.data()) == GIF_OK &&
+               EGifPutExtensionTrailer(file_) == GIF_OK;
 }
 
 GifWriter::~GifWriter() {
@@ -124,7 +124,7 @@ void GifWriter::add(const QImage& picture, int hundredths) {
 }
 
 void GifWriter::writePending() {
-    if (pending_.empty() || !sound_) return;
+    if (pending_.empty() || !isValid_) return;
     const int width = size_.width(), height = size_.height();
     const auto at = [width](int x, int y) { return std::size_t(y) * std::size_t(width) + std::size_t(x); };
     const bool isFirst = shown_.empty();
@@ -147,17 +147,17 @@ void GifWriter::writePending() {
     control.TransparentColor = isFirst ? NO_TRANSPARENT_COLOR : int(kSame);
     std::array<GifByteType, 4> extension{};
     EGifGCBToExtension(&control, extension.data());
-    sound_ =
+    isValid_ =
         EGifPutExtension(file_, GRAPHICS_EXT_FUNC_CODE, int(extension.size()), extension.data()) == GIF_OK &&
         EGifPutImageDesc(file_, left, top, right - left + 1, bottom - top + 1, false, nullptr) == GIF_OK;
     Indexes line(std::size_t(right - left + 1));
-    for (int y = top; sound_ && y <= bottom; ++y) {
+    for (int y = top; isValid_ && y <= bottom; ++y) {
         const unsigned char *const now = &pending_[at(left, y)], *const before =
                                                                      isFirst ? nullptr : &shown_[at(left, y)];
         unsigned char* const out = line.data();
         for (int x = 0; x <= right - left; ++x)
             out[x] = before != nullptr && now[x] == before[x] ? kSame : now[x];
-        sound_ = EGifPutLine(file_, line.data(), int(line.size())) == GIF_OK;
+        isValid_ = EGifPutLine(file_, line.data(), int(line.size())) == GIF_OK;
     }
     shown_ = std::exchange(pending_, {});
     hundredths_ = 0;
@@ -168,12 +168,12 @@ QByteArray GifWriter::finish() {
     writePending();
     int wrong = 0;
     const bool closed = EGifCloseFile(std::exchange(file_, nullptr), &wrong) == GIF_OK;
-    return sound_ && closed ? bytes_ : QByteArray();
+    return isValid_ && closed ? bytes_ : QByteArray();
 }
 
 #else
 
-bool GifWriter::isBuilt() {
+bool GifWriter::isSupported() {
     return false;
 }
 GifWriter::GifWriter(QSize size, const Theme&) : size_(size) {}

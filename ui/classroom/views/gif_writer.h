@@ -1,7 +1,7 @@
 // GifWriter encodes frames of equal size as a looping animated GIF. The palette is derived from one theme.
 // Each frame stores only its differences from the previous frame.
 //
-// In a build without giflib, isBuilt() returns false and nothing is written.
+// In a build without giflib, isSupported() returns false and nothing is written.
 #pragma once
 
 #include "ui/common/models/theme.h"
@@ -18,7 +18,7 @@ namespace viv {
 
 class GifWriter {
   public:
-    static bool isBuilt();
+    static bool isSupported();
 
     GifWriter(QSize size, const Theme& theme);
     ~GifWriter();
@@ -42,7 +42,7 @@ class GifWriter {
     Indexes shown_, pending_; // The pending frame is written once its duration is known.
     QImage latest_;           // The image of the pending frame.
     int hundredths_ = 0;
-    bool sound_ = true;
+    bool isValid_ = true;
     QByteArray bytes_;
     GifFileType* file_ = nullptr;
 };

@@ -1,7 +1,7 @@
 #include "ui/classroom/views/lesson_gallery.h"
 
 #include "ui/classroom/views/lesson_text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 
@@ -28,7 +28,7 @@ namespace viv {
 namespace {
 
 constexpr QSize kLargestGallery(1160, 760), kGalleryInset(48, 32);
-constexpr int kMostCardColumns = 3, kCardBadge = 28, kCardPadding = 12;
+constexpr int kMaxCardColumns = 3, kCardBadge = 28, kCardPadding = 12;
 constexpr int kNarrowestCard = 19; // In line heights, so that a larger font gets fewer columns.
 
 } // namespace
@@ -43,8 +43,8 @@ class LessonGallery::Card : public QAbstractButton {
     }
     // Shows the name and the directory of a lesson file. The file is not read.
     Card(const QFileInfo& file, QWidget* parent)
-        : Card(new CutLabel(file.fileName()), new CutLabel(QDir::toNativeSeparators(file.path())), {}, false,
-               parent) {}
+        : Card(new ElidedLabel(file.fileName()), new ElidedLabel(QDir::toNativeSeparators(file.path())), {},
+               false, parent) {}
     // The card takes ownership of the labels. If `number` is empty, it shows an icon instead.
     Card(QLabel* title, QLabel* about, QString number, bool isCurrent, QWidget* parent)
         : QAbstractButton(parent), number_(std::move(number)), isCurrent_(isCurrent) {
@@ -227,7 +227,7 @@ void LessonGallery::arrange() {
     if (columns_ == 0) return; // The size is not known yet.
     while (const QLayoutItem* item = grid_->takeAt(0))
         delete item;
-    for (int column = 0; column < kMostCardColumns; ++column)
+    for (int column = 0; column < kMaxCardColumns; ++column)
         grid_->setColumnStretch(column, column < columns_ ? 1 : 0);
     const QStringList words = filter_->text().simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);
     rows_.clear();
@@ -271,7 +271,7 @@ void LessonGallery::focusCard(Card& card) {
 
 void LessonGallery::resizeEvent(QResizeEvent* event) {
     QDialog::resizeEvent(event);
-    const int columns = std::clamp(width() / (kNarrowestCard * fontMetrics().height()), 1, kMostCardColumns);
+    const int columns = std::clamp(width() / (kNarrowestCard * fontMetrics().height()), 1, kMaxCardColumns);
     if (columns == columns_) return;
     columns_ = columns;
     arrange();

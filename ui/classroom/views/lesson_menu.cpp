@@ -1,7 +1,7 @@
 #include "ui/classroom/views/lesson_menu.h"
 
 #include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 #include "ui/classroom/models/built_in_lessons.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_problems_dialog.h"
@@ -38,7 +38,7 @@ void LessonMenu::showGallery() {
 // The position changes in setCurrent(), because the user may still cancel the choice to keep unsaved notes.
 void LessonMenu::open(std::size_t number) {
     const std::size_t index = number % builtInLessons().size();
-    Q_EMIT chosen(builtInLessons()[index], builtInLessonPlace(index));
+    Q_EMIT chosen(builtInLessons()[index], builtInLessonLabel(index));
 }
 
 void LessonMenu::setCurrent(const zk::lesson::Lesson* lesson) {

@@ -54,8 +54,9 @@ QIcon dot(const QColor& colour, bool filled, qreal ratio) {
 
 LessonPanel::LessonPanel(QWidget& page)
     : QFrame(&page), place_(new QLabel(this)), title_(new QLabel(this)), text_(new QLabel),
-      clients_(new QLabel), notice_(new QLabel), steps_(new QListWidget(this)), words_(new QScrollArea(this)),
-      question_(new LessonQuestion(*words_)), counts_(new QPushButton(this)), on_(new QPushButton(this)),
+      clients_(new QLabel), notice_(new QLabel), steps_(new QListWidget(this)),
+      textArea_(new QScrollArea(this)), question_(new LessonQuestion(*textArea_)),
+      counts_(new QPushButton(this)), continueButton_(new QPushButton(this)),
       answers_(new QActionGroup(this)) {
     setObjectName(QStringLiteral("sidebar"));
     followZoom(*this, [this] { setFixedWidth(zoomed(kPanelWidth)); });
@@ -66,26 +67,26 @@ LessonPanel::LessonPanel(QWidget& page)
     for (QWidget* each : std::initializer_list<QWidget*>{title_, text_, clients_, steps_})
         each->setObjectName(QStringLiteral("lesson")); // Marks the widget's text as lesson content.
     makeSteps();
-    makeWords();
+    makeTextArea();
     addShortcuts(page);
     counts_->setObjectName(QStringLiteral("countHands"));
     counts_->setToolTip(countHands_->toolTip());
     connect(counts_, &QPushButton::clicked, countHands_, &QAction::trigger);
-    makePrimary(*on_);
-    on_->setObjectName(QStringLiteral("continue"));
-    on_->setToolTip(tr("Continue (Alt+C); Page down also works"));
-    connect(on_, &QPushButton::clicked, this, &LessonPanel::goOn);
-    connect(question_, &LessonQuestion::counted, on_, [this] { on_->setFocus(); });
+    makePrimary(*continueButton_);
+    continueButton_->setObjectName(QStringLiteral("continue"));
+    continueButton_->setToolTip(tr("Continue (Alt+C); Page down also works"));
+    connect(continueButton_, &QPushButton::clicked, this, &LessonPanel::goForward);
+    connect(question_, &LessonQuestion::counted, continueButton_, [this] { continueButton_->setFocus(); });
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(counts_);
-    buttons->addWidget(on_, 1);
+    buttons->addWidget(continueButton_, 1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(kPanelIndent, 10, kPanelIndent, 10);
     column->setSpacing(kPanelSpacing);
     column->addWidget(place_);
     column->addWidget(title_);
     column->addWidget(steps_, 1000); // The list gets the height that fitSteps() allows.
-    column->addWidget(words_, 1);
+    column->addWidget(textArea_, 1);
     column->addLayout(buttons);
 }
 
@@ -105,7 +106,7 @@ void LessonPanel::makeSteps() {
         });
 }
 
-void LessonPanel::makeWords() {
+void LessonPanel::makeTextArea() {
     clients_->setFont(scaled(fixedFont(), 0.94));
     notice_->setProperty("problem", true);
     auto* line = new QFrame;
@@ -119,16 +120,16 @@ void LessonPanel::makeWords() {
     column->addStretch(1);
     // Qt runs the newest event filter first, so this one runs after the scroll area has seen the new size.
     words->installEventFilter(this);
-    words_->setWidgetResizable(true);
-    words_->setFrameShape(QFrame::NoFrame);
-    words_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    words_->setWidget(words);
-    words_->setAccessibleName(tr("Lesson text"));
+    textArea_->setWidgetResizable(true);
+    textArea_->setFrameShape(QFrame::NoFrame);
+    textArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    textArea_->setWidget(words);
+    textArea_->setAccessibleName(tr("Lesson text"));
 }
 
 void LessonPanel::addShortcuts(QWidget& page) {
     const CommandSet set{page, MenuSection::ViewPages, CommandContext::Visible, tr("Classroom")};
-    continue_ = set.add("lesson.continue", tr("Continue"), nullptr, "Alt+C", [this] { goOn(); });
+    continue_ = set.add("lesson.continue", tr("Continue"), nullptr, "Alt+C", [this] { goForward(); });
     countHands_ = set.add("lesson.countHands", tr("Count hands"), nullptr, "Alt+H", nullptr);
     countHands_->setCheckable(true);
     countHands_->setToolTip(tr("Enter how many students raised their hands for each answer (Alt+H)"));
@@ -146,10 +147,10 @@ void LessonPanel::addShortcuts(QWidget& page) {
     page.addActions(answers_->actions());
 }
 
-void LessonPanel::follow(LessonPlay* play, const QString& place) {
+void LessonPanel::follow(LessonPlayback* play, const QString& place) {
     if (play_) play_->disconnect(this);
     play_ = play;
-    lessonPlace_ = place;
+    lessonLabel_ = place;
     waits_ = false;
     answers_->setEnabled(false);
     continue_->setEnabled(play != nullptr);
@@ -161,12 +162,12 @@ void LessonPanel::follow(LessonPlay* play, const QString& place) {
     // A lesson that outlived the previous window has its own setting.
     countHands_->setChecked(countHands_->isChecked() || play->countsHands());
     play->setCountsHands(countHands_->isChecked());
-    connect(play, &LessonPlay::changed, this, &LessonPanel::refresh);
+    connect(play, &LessonPlayback::changed, this, &LessonPanel::refresh);
     refresh();
 }
 
 void LessonPanel::takeFocus() {
-    if (isVisible() && !question_->beginToCount()) on_->setFocus();
+    if (isVisible() && !question_->beginToCount()) continueButton_->setFocus();
 }
 
 void LessonPanel::listSteps() {
@@ -201,8 +202,8 @@ void LessonPanel::markSteps() {
 void LessonPanel::fitSteps() {
     if (!play_ || !isVisible()) return;
     layout()->activate();
-    const int textWidth = kPanelWidth - 2 * kPanelIndent - words_->verticalScrollBar()->sizeHint().width();
-    int room = words_->height() + (steps_->isHidden() ? -kPanelSpacing : steps_->height()) - 1;
+    const int textWidth = kPanelWidth - 2 * kPanelIndent - textArea_->verticalScrollBar()->sizeHint().width();
+    int room = textArea_->height() + (steps_->isHidden() ? -kPanelSpacing : steps_->height()) - 1;
     for (const QWidget* each : std::initializer_list<QWidget*>{text_, notice_, question_})
         if (!each->isHidden()) room -= each->heightForWidth(textWidth) + kPanelSpacing;
     steps_->setVisible(room >= 4 * fontMetrics().height());
@@ -217,20 +218,20 @@ void LessonPanel::fitSteps() {
 
 void LessonPanel::refresh() {
     if (!play_) return;
-    const bool left = play_->isLeft();
+    const bool left = play_->isSuspended();
     const bool waited = std::exchange(waits_, play_->showsQuestion() && !play_->answered().revealed);
     // The focus must leave the question before its widgets change, or it would jump to the toolbar.
     const QWidget* const inUse = window()->focusWidget();
-    if (!waits_ && (inUse == counts_ || question_->isAncestorOf(inUse))) on_->setFocus();
+    if (!waits_ && (inUse == counts_ || question_->isAncestorOf(inUse))) continueButton_->setFocus();
     markSteps();
     place_->setText(tr("%1 · step %2 of %3")
-                        .arg(lessonPlace_, QString::number(play_->step() + 1),
+                        .arg(lessonLabel_, QString::number(play_->step() + 1),
                              QString::number(play_->lesson().steps.size())));
     if (const QString text = textOf(play_->shown().text); text != text_->text()) {
         text_->setText(text);
-        words_->verticalScrollBar()->setValue(0);
+        textArea_->verticalScrollBar()->setValue(0);
     }
-    clients_->setText(saidByClients());
+    clients_->setText(clientOutputText());
     clients_->setVisible(!clients_->text().isEmpty());
     notice_->setText(left ? tr("You changed the ensemble, so it no longer follows the lesson. You can keep "
                                "experimenting or return to the lesson.")
@@ -241,10 +242,10 @@ void LessonPanel::refresh() {
     refreshAnswerKeys();
     counts_->setText(play_->countsHands() ? tr("Stop counting") : tr("Count hands"));
     counts_->setVisible(waits_);
-    on_->setText(left                  ? tr("&Back to the lesson")
-                 : waits_              ? tr("Show the answer")
-                 : play_->isFinished() ? tr("Next lesson")
-                                       : tr("Continue →"));
+    continueButton_->setText(left                  ? tr("&Back to the lesson")
+                             : waits_              ? tr("Show the answer")
+                             : play_->isFinished() ? tr("Next lesson")
+                                                   : tr("Continue →"));
     fitSteps();
     if (waits_ && !waited && play_->countsHands()) takeFocus();
 }
@@ -267,26 +268,26 @@ void LessonPanel::refreshAnswerKeys() {
 }
 
 // Returns the clients' commands and output as a transcript.
-QString LessonPanel::saidByClients() const {
+QString LessonPanel::clientOutputText() const {
     QStringList lines;
-    for (const auto& each : play_->said()) {
+    for (const auto& each : play_->clientOutput()) {
         const char* const sign = each.typed ? "> " : each.client.empty() ? "" : ": ";
         lines += fromUtf8(each.client + sign + each.text);
     }
     return lines.join(QLatin1Char('\n'));
 }
 
-void LessonPanel::goOn() {
+void LessonPanel::goForward() {
     if (!play_) return;
-    if (play_->isLeft()) return Q_EMIT returnRequested();
+    if (play_->isSuspended()) return Q_EMIT returnRequested();
     if (play_->isFinished()) return Q_EMIT nextRequested();
-    play_->goOn();
+    play_->goForward();
 }
 
 // If the text does not fit, scrolls to keep the question and its answer visible.
 bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize && question_->isVisibleTo(this))
-        words_->ensureWidgetVisible(question_, 0, 0);
+        textArea_->ensureWidgetVisible(question_, 0, 0);
     return QFrame::eventFilter(watched, event);
 }
 

@@ -2,7 +2,7 @@
 // clients' output, the question and the Continue button.
 #pragma once
 
-#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/lesson_playback.h"
 
 #include <QFrame>
 #include <QPointer>
@@ -26,9 +26,9 @@ class LessonPanel : public QFrame {
     // while the panel is hidden.
     explicit LessonPanel(QWidget& page);
     // Shows a lesson, with a label such as "Lesson 2 of 18". `play` may be null.
-    void follow(LessonPlay* play, const QString& place);
+    void follow(LessonPlayback* play, const QString& place);
     // Moves to the lesson's next stop. At its end, or if it is suspended, emits one of the signals instead.
-    void goOn();
+    void goForward();
     // Returns the checkable action that turns hand counting on or off. It keeps its state across lessons.
     QAction& countHands() { return *countHands_; }
     // Moves the keyboard focus to the first count of hands if it can be typed, or else to the main button.
@@ -47,22 +47,22 @@ class LessonPanel : public QFrame {
 
   private:
     void makeSteps();
-    void makeWords();
+    void makeTextArea();
     void addShortcuts(QWidget& page);
     void refresh();
     void refreshAnswerKeys();
     void listSteps();
     void markSteps();
     void fitSteps();
-    QString saidByClients() const;
+    QString clientOutputText() const;
 
-    QPointer<LessonPlay> play_;
-    QString lessonPlace_;
+    QPointer<LessonPlayback> play_;
+    QString lessonLabel_;
     QLabel *place_, *title_, *text_, *clients_, *notice_;
     QListWidget* steps_;
-    QScrollArea* words_; // Contains the step's text and the question.
+    QScrollArea* textArea_; // Contains the step's text and the question.
     LessonQuestion* question_;
-    QPushButton *counts_, *on_;
+    QPushButton *counts_, *continueButton_;
     QAction *continue_, *countHands_;
     QActionGroup* answers_; // These actions are enabled while a question is open.
     bool waits_ = false;    // A question is open.

@@ -1,7 +1,7 @@
 #include "ui/classroom/views/lesson_problems_dialog.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 
 #include <QDialogButtonBox>
@@ -13,7 +13,7 @@
 namespace viv {
 
 LessonProblemsDialog::LessonProblemsDialog(QWidget* parent)
-    : QDialog(parent), heading_(new CutLabel(this)), list_(new QListWidget(this)) {
+    : QDialog(parent), heading_(new ElidedLabel(this)), list_(new QListWidget(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Problems in a lesson file"));
     heading_->setFont(scaled(heading_->font(), 1.2));

@@ -101,7 +101,7 @@ LessonQuestion::LessonQuestion(QWidget& parent)
     hide();
 }
 
-void LessonQuestion::follow(LessonPlay* play) {
+void LessonQuestion::follow(LessonPlayback* play) {
     play_ = play;
     if (play == nullptr || !play->showsQuestion()) {
         step_ = SIZE_MAX;
@@ -133,7 +133,7 @@ void LessonQuestion::ask(const Slide::Question& question) {
         hands->setFont(large);
         hands->setStyleSheet(QStringLiteral("QSpinBox { padding: 0 4px; }"));
         hands->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-        hands->setRange(0, LessonPlay::kMostHands);
+        hands->setRange(0, LessonPlayback::kMaxHands);
         hands->setAlignment(Qt::AlignRight);
         hands->setButtonSymbols(QAbstractSpinBox::NoButtons);
         hands->setObjectName(QStringLiteral("lesson"));

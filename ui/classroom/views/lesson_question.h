@@ -3,7 +3,7 @@
 // correct answer and explains it.
 #pragma once
 
-#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/lesson_playback.h"
 #include "ui/classroom/models/slide.h"
 
 #include <QFrame>
@@ -26,7 +26,7 @@ class LessonQuestion : public QFrame {
     // The answers follow `parent` in the tab order, so it must accept the focus.
     explicit LessonQuestion(QWidget& parent);
     // Shows the lesson's current question. The card is hidden if `play` is null or shows no question.
-    void follow(LessonPlay* play);
+    void follow(LessonPlayback* play);
     // Moves the focus to the first count of hands. Returns false if no count can be typed now.
     bool beginToCount();
 
@@ -41,7 +41,7 @@ class LessonQuestion : public QFrame {
     void refresh(const Slide::Question& question);
 
     QWidget& tabsAfter_;
-    QPointer<LessonPlay> play_;
+    QPointer<LessonPlayback> play_;
     std::size_t step_ = SIZE_MAX; // The step whose question is shown.
     QLabel *question_, *why_;
     QGridLayout* grid_;

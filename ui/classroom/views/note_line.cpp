@@ -1,7 +1,7 @@
 #include "ui/classroom/views/note_line.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
@@ -45,33 +45,33 @@ NoteLine::NoteLine(QWidget* parent) : QWidget(parent), time_(new QLabel(this)), 
     button(QStringLiteral("trash"), tr("Delete this note"), [this] { remove(); });
     // Stores the note on every keystroke, so that saving or closing during an edit loses nothing.
     connect(text_, &QLineEdit::textEdited, this, [this](const QString& text) {
-        if (staged_ && of_) staged_->note(*of_, text.trimmed().toStdString());
+        if (ensemble_ && of_) ensemble_->note(*of_, text.trimmed().toStdString());
     });
     connect(text_, &QLineEdit::editingFinished, this, &NoteLine::end);
     refresh();
 }
 
-void NoteLine::show(StagedEnsemble* staged) {
-    if (staged_) {
-        staged_->playback().disconnect(this);
-        staged_->disconnect(this);
+void NoteLine::show(ClassroomEnsemble* ensemble) {
+    if (ensemble_) {
+        ensemble_->playback().disconnect(this);
+        ensemble_->disconnect(this);
     }
-    staged_ = staged;
-    if (staged != nullptr) {
-        connect(&staged->playback(), &Playback::moved, this, &NoteLine::refresh);
-        connect(staged, &StagedEnsemble::endingChanged, this, &NoteLine::end);
+    ensemble_ = ensemble;
+    if (ensemble != nullptr) {
+        connect(&ensemble->playback(), &Playback::moved, this, &NoteLine::refresh);
+        connect(ensemble, &ClassroomEnsemble::endingChanged, this, &NoteLine::end);
     }
     end();
 }
 
 void NoteLine::refresh() {
     if (text_->hasFocus() && of_) return; // The user is editing.
-    const auto* const notes = staged_ ? &staged_->recording().notes() : nullptr;
+    const auto* const notes = ensemble_ ? &ensemble_->recording().notes() : nullptr;
     setVisible(notes != nullptr && !notes->empty());
     const auto* const now = [&]() -> const Recording::Note* {
         if (notes == nullptr) return nullptr;
         const auto next =
-            std::ranges::upper_bound(*notes, staged_->playback().moment(), {}, &Recording::Note::at);
+            std::ranges::upper_bound(*notes, ensemble_->playback().moment(), {}, &Recording::Note::at);
         return next == notes->begin() ? nullptr : &*std::prev(next);
     }();
     of_ = now == nullptr ? std::optional<Instant>() : now->at;
@@ -79,21 +79,21 @@ void NoteLine::refresh() {
     const QString text = fromUtf8(before_);
     if (text_->text() != text) text_->setText(text);
     text_->setEnabled(now != nullptr);
-    time_->setText(now == nullptr ? QString() : Words::time(now->at - staged_->recording().start()));
+    time_->setText(now == nullptr ? QString() : ProtocolText::time(now->at - ensemble_->recording().start()));
 }
 
 void NoteLine::write() {
-    if (!staged_) return;
-    staged_->playback().pause();
+    if (!ensemble_) return;
+    ensemble_->playback().pause();
     if (!text_->hasFocus()) from_ = window()->focusWidget();
     end();
-    const auto& notes = staged_->recording().notes();
-    const Instant moment = staged_->playback().moment();
+    const auto& notes = ensemble_->recording().notes();
+    const Instant moment = ensemble_->playback().moment();
     if (!std::ranges::binary_search(notes, moment, {}, &Recording::Note::at)) {
         of_ = moment;
         before_.clear();
         text_->clear();
-        time_->setText(Words::time(moment - staged_->recording().start()));
+        time_->setText(ProtocolText::time(moment - ensemble_->recording().start()));
     }
     text_->setEnabled(true);
     setVisible(true);
@@ -114,26 +114,26 @@ void NoteLine::leave() {
 }
 
 void NoteLine::remove() {
-    if (!staged_ || !of_) return;
-    const auto& notes = staged_->recording().notes();
+    if (!ensemble_ || !of_) return;
+    const auto& notes = ensemble_->recording().notes();
     const auto found = std::ranges::find(notes, *std::exchange(of_, {}), &Recording::Note::at);
     if (found == notes.end()) return refresh();
     const Recording::Note gone = *found;
-    staged_->note(gone.at, {});
-    Q_EMIT removed([staged = staged_, gone, ending = staged_->endings().current().number] {
-        if (staged && staged->endings().current().number == ending) staged->note(gone.at, gone.text);
+    ensemble_->note(gone.at, {});
+    Q_EMIT removed([ensemble = ensemble_, gone, ending = ensemble_->endings().current().number] {
+        if (ensemble && ensemble->endings().current().number == ending) ensemble->note(gone.at, gone.text);
     });
 }
 
 void NoteLine::go(bool forwards) {
-    if (!staged_) return;
-    const auto& notes = staged_->recording().notes();
-    const Instant moment = staged_->playback().moment();
+    if (!ensemble_) return;
+    const auto& notes = ensemble_->recording().notes();
+    const Instant moment = ensemble_->playback().moment();
     const auto next = forwards ? std::ranges::upper_bound(notes, moment, {}, &Recording::Note::at)
                                : std::ranges::lower_bound(notes, moment, {}, &Recording::Note::at);
     if (next == (forwards ? notes.end() : notes.begin())) return;
-    staged_->playback().pause();
-    staged_->playback().seek(forwards ? next->at : std::prev(next)->at);
+    ensemble_->playback().pause();
+    ensemble_->playback().seek(forwards ? next->at : std::prev(next)->at);
 }
 
 bool NoteLine::eventFilter(QObject* watched, QEvent* event) {
@@ -143,7 +143,7 @@ bool NoteLine::eventFilter(QObject* watched, QEvent* event) {
         event->accept();
         if (event->type() == QEvent::ShortcutOverride) return true;
         const std::optional<Instant> of = std::exchange(of_, {});
-        if (key == Qt::Key_Escape && staged_ && of) staged_->note(*of, before_);
+        if (key == Qt::Key_Escape && ensemble_ && of) ensemble_->note(*of, before_);
         leave();
         return true;
     }

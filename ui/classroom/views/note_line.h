@@ -2,7 +2,7 @@
 // The widget is hidden while the recording has no notes.
 #pragma once
 
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/classroom_ensemble.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -19,7 +19,7 @@ class NoteLine : public QWidget {
 
   public:
     explicit NoteLine(QWidget* parent = nullptr);
-    void show(StagedEnsemble* staged);
+    void show(ClassroomEnsemble* ensemble);
 
   public Q_SLOTS:
     // Starts editing the note at the playback position, or a new one if there is none.
@@ -39,7 +39,7 @@ class NoteLine : public QWidget {
     void end();
     void leave();
 
-    QPointer<StagedEnsemble> staged_;
+    QPointer<ClassroomEnsemble> ensemble_;
     QLabel* time_;
     QLineEdit* text_;
     std::optional<Instant> of_; // The time of the note that is shown.

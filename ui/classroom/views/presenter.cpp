@@ -186,12 +186,12 @@ void Presenter::editSlide(Slide& slide) {
     }
     counted_ = 0;
     replacesCount_ = true;
-    const LessonPlay* const lesson = view_.lesson();
+    const LessonPlayback* const lesson = view_.lesson();
     if (lesson == nullptr) {
         if (!view_.status().replay.isEmpty()) slide.title = tr("Replay (press L to go back to live)");
         return;
     }
-    if (lesson->isLeft()) slide.notice = tr("Press Page down to return to the lesson.");
+    if (lesson->isSuspended()) slide.notice = tr("Press Page down to return to the lesson.");
     if (lesson->isFinished())
         slide.notice =
             oneAfterTheOther({slide.notice, tr("End of the lesson. Press Page down for the next one.")});
@@ -200,7 +200,7 @@ void Presenter::editSlide(Slide& slide) {
 // --- Counting hands ---
 
 bool Presenter::isCounting() const {
-    const LessonPlay* const lesson = view_.lesson();
+    const LessonPlayback* const lesson = view_.lesson();
     return lesson != nullptr && lesson->countsHands() && lesson->showsQuestion() &&
            !lesson->answered().revealed;
 }
@@ -212,12 +212,12 @@ void Presenter::countNext(std::size_t answer) {
 }
 
 bool Presenter::typeCount(int key) {
-    LessonPlay& lesson = *view_.lesson();
+    LessonPlayback& lesson = *view_.lesson();
     const auto& hands = lesson.answered().hands;
     const int count = hands.contains(counted_) ? hands.at(counted_) : 0;
     if (key >= Qt::Key_0 && key <= Qt::Key_9) {
         const int typed = (std::exchange(replacesCount_, false) ? 0 : count * 10) + key - Qt::Key_0;
-        if (typed <= LessonPlay::kMostHands) lesson.countHands(counted_, typed);
+        if (typed <= LessonPlayback::kMaxHands) lesson.countHands(counted_, typed);
     } else if (key == Qt::Key_Backspace) {
         replacesCount_ = false;
         lesson.countHands(counted_, count / 10);
@@ -254,8 +254,8 @@ bool Presenter::press(const QKeyEvent& event) {
     case Qt::Key_P: setPen(!ink_->isTaken()); break;
     case Qt::Key_E: ink_->wipe(); break;
     case Qt::Key_L:
-        if (view_.staged() == nullptr || !view_.staged()->isLive()) return false;
-        view_.staged()->playback().follow();
+        if (view_.ensemble() == nullptr || !view_.ensemble()->isLive()) return false;
+        view_.ensemble()->playback().follow();
         break;
     case Qt::Key_Tab: view_.chooseNext(1); break;
     case Qt::Key_Backtab: view_.chooseNext(-1); break;

@@ -2,7 +2,7 @@
 
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 
 #include <QHBoxLayout>
@@ -11,7 +11,7 @@
 
 namespace viv {
 
-ReplayBanner::ReplayBanner(QWidget* parent) : QWidget(parent), text_(new CutLabel(this)) {
+ReplayBanner::ReplayBanner(QWidget* parent) : QWidget(parent), text_(new ElidedLabel(this)) {
     text_->setObjectName(QStringLiteral("replayText"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 1, 2, 1);

@@ -1,7 +1,7 @@
 #include "ui/classroom/views/time_bar.h"
 
 #include "ui/bridge/text.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 #include "ui/classroom/views/note_line.h"
 #include "ui/classroom/views/stage_list.h"
 #include "ui/common/views/buttons.h"
@@ -49,7 +49,7 @@ QString endingLabel(const Endings::Ending& ending, const ElectionScene& last, In
     if (!ending.forkedAt) return TimeBar::tr("Ending %1 (original, %2)").arg(ending.number).arg(leader);
     return TimeBar::tr("Ending %1 (forked at %2, %3)")
         .arg(ending.number)
-        .arg(Words::time(std::max(Duration(0), *ending.forkedAt - start)), leader);
+        .arg(ProtocolText::time(std::max(Duration(0), *ending.forkedAt - start)), leader);
 }
 } // namespace
 
@@ -62,12 +62,12 @@ Scrubber::Scrubber(QWidget* parent) : QAbstractSlider(parent) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
 }
 
-void Scrubber::show(StagedEnsemble* staged) {
-    if (staged_) staged_->playback().disconnect(this);
-    staged_ = staged;
-    if (staged != nullptr)
-        connect(&staged->playback(), &Playback::moved, this, [this] {
-            setValue(int(shareOf(staged_->playback().moment()) * kShares));
+void Scrubber::show(ClassroomEnsemble* ensemble) {
+    if (ensemble_) ensemble_->playback().disconnect(this);
+    ensemble_ = ensemble;
+    if (ensemble != nullptr)
+        connect(&ensemble->playback(), &Playback::moved, this, [this] {
+            setValue(int(shareOf(ensemble_->playback().moment()) * kShares));
             update();
         });
     update();
@@ -78,8 +78,8 @@ QRectF Scrubber::groove() const {
 }
 
 double Scrubber::shareOf(Instant moment) const {
-    const EventAxis& axis = staged_->recording().axis();
-    const double whole = axis.at(staged_->playback().seen());
+    const EventAxis& axis = ensemble_->recording().axis();
+    const double whole = axis.at(ensemble_->playback().seen());
     return whole == 0 ? 0 : axis.at(moment) / whole;
 }
 
@@ -90,8 +90,8 @@ double Scrubber::xOf(Instant moment) const {
 const Recording::Note* Scrubber::noteAt(double x) const {
     const Recording::Note* found = nullptr;
     double nearest = kFlag;
-    if (staged_)
-        for (const Recording::Note& note : staged_->recording().notes())
+    if (ensemble_)
+        for (const Recording::Note& note : ensemble_->recording().notes())
             if (const double apart = std::abs(xOf(note.at) + kFlag / 2 - x); apart < nearest) {
                 nearest = apart;
                 found = &note;
@@ -100,17 +100,17 @@ const Recording::Note* Scrubber::noteAt(double x) const {
 }
 
 void Scrubber::take(double x) {
-    if (!staged_) return;
-    const EventAxis& axis = staged_->recording().axis();
+    if (!ensemble_) return;
+    const EventAxis& axis = ensemble_->recording().axis();
     const double share = std::clamp((x - groove().left()) / groove().width(), 0.0, 1.0);
-    const Instant end = staged_->playback().seen();
-    staged_->playback().seek(share == 1 ? end : std::min(end, axis.momentAt(axis.at(end) * share)));
+    const Instant end = ensemble_->playback().seen();
+    ensemble_->playback().seek(share == 1 ? end : std::min(end, axis.momentAt(axis.at(end) * share)));
 }
 
 // Marks each time a server starts, stops or crashes, and adds the server's ID if there is room.
 void Scrubber::drawMarks(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
-    const Recording& recording = staged_->recording();
+    const Recording& recording = ensemble_->recording();
     struct Mark {
         double x;
         Sid sid;
@@ -123,7 +123,7 @@ void Scrubber::drawMarks(QPainter& painter) const {
             const zk::trace::Event& event = recording.events()[each];
             const ServerState state = event.as<StateChanged>()->state;
             const bool goes = !zk::ensemble::isRunning(state);
-            if (goes != down && event.at <= staged_->playback().seen())
+            if (goes != down && event.at <= ensemble_->playback().seen())
                 marks.push_back({xOf(event.at), sid, state});
             down = goes;
         }
@@ -145,7 +145,7 @@ void Scrubber::drawMarks(QPainter& painter) const {
 // Draws a flag for each note, below the server IDs.
 void Scrubber::drawNotes(QPainter& painter) const {
     const Theme& theme = themeOf(*this);
-    for (const Recording::Note& note : staged_->recording().notes()) {
+    for (const Recording::Note& note : ensemble_->recording().notes()) {
         const double x = xOf(note.at), top = groove().top() - 12, low = top + 8;
         const QPointF flag[] = {{x, top}, {x + kFlag, top + 4}, {x, low}};
         painter.setPen(QPen(theme.accent, 1.5));
@@ -162,8 +162,8 @@ void Scrubber::paintEvent(QPaintEvent*) {
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme.line);
     painter.drawRoundedRect(groove(), kGroove / 2, kGroove / 2);
-    if (!staged_) return;
-    const double x = xOf(staged_->playback().moment());
+    if (!ensemble_) return;
+    const double x = xOf(ensemble_->playback().moment());
     QRectF passed = groove();
     passed.setRight(std::max(passed.left(), x));
     painter.setBrush(theme.accent);
@@ -179,7 +179,7 @@ void Scrubber::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
     const bool isAbove = event->position().y() < groove().top() - 3;
     if (const Recording::Note* const note = isAbove ? noteAt(event->position().x()) : nullptr)
-        staged_->playback().seek(note->at);
+        ensemble_->playback().seek(note->at);
     else
         take(event->position().x());
 }
@@ -200,12 +200,12 @@ void Scrubber::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void Scrubber::keyPressEvent(QKeyEvent* event) {
-    if (!staged_) return QAbstractSlider::keyPressEvent(event);
-    Playback& playback = staged_->playback();
+    if (!ensemble_) return QAbstractSlider::keyPressEvent(event);
+    Playback& playback = ensemble_->playback();
     switch (event->key()) {
     case Qt::Key_Left: return playback.step(Playback::Step::Message, false);
     case Qt::Key_Right: return playback.step(Playback::Step::Message, true);
-    case Qt::Key_Home: return playback.seek(staged_->recording().start());
+    case Qt::Key_Home: return playback.seek(ensemble_->recording().start());
     case Qt::Key_End: return playback.seek(playback.seen());
     default: QAbstractSlider::keyPressEvent(event);
     }
@@ -217,7 +217,7 @@ void Scrubber::keyPressEvent(QKeyEvent* event) {
 class TimeBar::Clock : public QLabel {
   public:
     using QLabel::QLabel;
-    void tell(const QString& time) {
+    void setTime(const QString& time) {
         setText(time);
         setFixedSize(sizeHint().expandedTo(minimumSize()));
     }
@@ -227,7 +227,7 @@ class TimeBar::Clock : public QLabel {
         QLabel::changeEvent(event);
         if (event->type() != QEvent::FontChange) return;
         setMinimumSize(0, 0); // The old minimum was for the previous font.
-        tell(text());
+        setTime(text());
     }
 };
 
@@ -245,7 +245,7 @@ TimeBar::TimeBar(QWidget* parent) : QWidget(parent), notes_(new NoteLine(this)) 
         return made;
     };
     toStart_ = add(QStringLiteral("to-start"), tr("Go to the start (Home)"),
-                   [this] { staged_->playback().seek(staged_->recording().start()); });
+                   [this] { ensemble_->playback().seek(ensemble_->recording().start()); });
     back_ = add(QStringLiteral("step-back"), tr("Step back (Page up)"), [this] { step(false); });
     back_->setText(tr("Previous"));
     play_ = add(QStringLiteral("play"), tr("Play or pause (Space)"), [this] { playOrPause(); });
@@ -303,9 +303,9 @@ void TimeBar::addReplayButton(QHBoxLayout& row) {
     replay_ = appendButton(row, tr("Replay the last election"), "replayElection");
     replay_->setFocusPolicy(Qt::TabFocus);
     connect(replay_, &QPushButton::clicked, this, [this] {
-        if (!staged_ || staged_->recording().elections().empty()) return;
+        if (!ensemble_ || ensemble_->recording().elections().empty()) return;
         if (replay_->hasFocus()) play_->setFocus(); // The button is about to disappear.
-        staged_->playback().playFrom(staged_->recording().elections().back().steps.front());
+        ensemble_->playback().playFrom(ensemble_->recording().elections().back().steps.front());
     });
 }
 
@@ -314,7 +314,7 @@ void TimeBar::addEndings(QHBoxLayout& row) {
     fork_->setObjectName(QStringLiteral("fork"));
     fork_->setToolTip(tr("Keep this ending and try another from the playback position (Alt+F)"));
     connect(fork_, &QPushButton::clicked, this, [this] {
-        if (staged_) staged_->fork();
+        if (ensemble_) ensemble_->fork();
     });
     endings_ = new QPushButton(this);
     endings_->setObjectName(QStringLiteral("endings"));
@@ -331,16 +331,16 @@ void TimeBar::addEndings(QHBoxLayout& row) {
 void TimeBar::listEndings() {
     QMenu& menu = *endings_->menu();
     menu.clear();
-    if (!staged_) return;
-    const Endings& endings = staged_->endings();
-    const Recording& recording = staged_->recording();
+    if (!ensemble_) return;
+    const Endings& endings = ensemble_->endings();
+    const Recording& recording = ensemble_->recording();
     for (const Endings::Ending& ending : endings.all()) {
         const bool isCurrent = &ending == &endings.current();
         const ElectionScene& last =
-            isCurrent ? recording.sceneAt(staged_->playback().seen()) : ending.saved.contents.last;
+            isCurrent ? recording.sceneAt(ensemble_->playback().seen()) : ending.saved.contents.last;
         QAction* const action = menu.addAction(endingLabel(ending, last, recording.start()), this,
                                                [this, number = ending.number] {
-                                                   if (staged_) staged_->switchToEnding(number);
+                                                   if (ensemble_) ensemble_->switchToEnding(number);
                                                });
         action->setCheckable(true);
         action->setChecked(isCurrent);
@@ -354,11 +354,11 @@ void TimeBar::listEndings() {
 
 void TimeBar::announceFork(int previous, int removed) {
     QStringList sentences{tr("Started ending %1. You can switch back to ending %2 in the time bar.")
-                              .arg(staged_->endings().current().number)
+                              .arg(ensemble_->endings().current().number)
                               .arg(previous)};
     if (removed != 0)
         sentences +=
-            tr("Ending %1 was removed, because at most %2 are kept.").arg(removed).arg(Endings::kMost);
+            tr("Ending %1 was removed, because at most %2 are kept.").arg(removed).arg(Endings::kMaxEndings);
     Q_EMIT forked(oneAfterTheOther(sentences));
 }
 
@@ -394,7 +394,7 @@ void TimeBar::showPace(double slowness, Duration stepTime) {
         for (const int seconds : {1, 2, 4})
             speed_->addItem(tr("%1 s per step").arg(seconds), double(-seconds));
         for (const double each : all)
-            speed_->addItem(Words::speed(each), each);
+            speed_->addItem(ProtocolText::speed(each), each);
     }
     const double seconds = std::chrono::duration<double>(stepTime).count();
     speed_->setCurrentIndex(speed_->findData(seconds > 0 ? -seconds : slowness));
@@ -403,9 +403,9 @@ void TimeBar::showPace(double slowness, Duration stepTime) {
 void TimeBar::choosePace() {
     const double pace = speed_->currentData().toDouble();
     if (pace > 0)
-        staged_->playback().setSlowness(pace);
+        ensemble_->playback().setSlowness(pace);
     else
-        staged_->playback().setStepTime(std::chrono::seconds(std::lround(-pace)));
+        ensemble_->playback().setStepTime(std::chrono::seconds(std::lround(-pace)));
 }
 
 void TimeBar::addKeys(QWidget& place) {
@@ -428,22 +428,22 @@ QToolButton* TimeBar::button(const QString& name, const QString& text, std::func
     return made;
 }
 
-void TimeBar::show(StagedEnsemble* staged) {
-    if (staged_) {
-        staged_->playback().disconnect(this);
-        staged_->disconnect(this);
+void TimeBar::show(ClassroomEnsemble* ensemble) {
+    if (ensemble_) {
+        ensemble_->playback().disconnect(this);
+        ensemble_->disconnect(this);
     }
-    staged_ = staged;
-    scrubber_->show(staged);
-    notes_->show(staged);
-    setEnabled(staged != nullptr);
-    if (staged != nullptr) {
-        connect(&staged->playback(), &Playback::changed, this, &TimeBar::refresh);
-        connect(&staged->playback(), &Playback::moved, this, &TimeBar::refreshTime);
-        connect(&staged->playback(), &Playback::skippingChanged, this, &TimeBar::refresh);
-        connect(staged, &StagedEnsemble::endingChanged, this, &TimeBar::refresh);
-        connect(staged, &StagedEnsemble::forked, this, &TimeBar::announceFork);
-        const bool byCaption = staged->playback().stepTime() > Duration(0);
+    ensemble_ = ensemble;
+    scrubber_->show(ensemble);
+    notes_->show(ensemble);
+    setEnabled(ensemble != nullptr);
+    if (ensemble != nullptr) {
+        connect(&ensemble->playback(), &Playback::changed, this, &TimeBar::refresh);
+        connect(&ensemble->playback(), &Playback::moved, this, &TimeBar::refreshTime);
+        connect(&ensemble->playback(), &Playback::skippingChanged, this, &TimeBar::refresh);
+        connect(ensemble, &ClassroomEnsemble::endingChanged, this, &TimeBar::refresh);
+        connect(ensemble, &ClassroomEnsemble::forked, this, &TimeBar::announceFork);
+        const bool byCaption = ensemble->playback().stepTime() > Duration(0);
         if (byCaption != (chosenStep() == Playback::Step::Caption))
             step_->setCurrentIndex(
                 step_->findData(int(byCaption ? Playback::Step::Caption : Playback::Step::Message)));
@@ -452,31 +452,31 @@ void TimeBar::show(StagedEnsemble* staged) {
 }
 
 void TimeBar::refresh() {
-    const bool plays = staged_ && staged_->playback().plays();
+    const bool plays = ensemble_ && ensemble_->playback().isPlaying();
     play_->setIcon(icon(plays ? QStringLiteral("pause") : QStringLiteral("play")));
     play_->setText(plays ? tr("Pause") : tr("Play"));
-    const bool showsStages = staged_ && staged_->playback().electionStep() != nullptr;
+    const bool showsStages = ensemble_ && ensemble_->playback().electionStep() != nullptr;
     if (showsStages && scrubber_->hasFocus()) play_->setFocus();
     scrubber_->setVisible(!showsStages);
     time_->setVisible(!showsStages);
     stages_->setVisible(showsStages);
-    stages_->display(staged_ ? &staged_->playback() : nullptr);
-    replay_->setVisible(staged_ && staged_->isLive() && staged_->takesActs() && !showsStages);
-    skipping_->setVisible(staged_ && staged_->playback().isSkipping());
-    fork_->setVisible(staged_ && staged_->offersForks());
-    endings_->setVisible(staged_ && staged_->endings().all().size() > 1);
-    if (staged_) {
-        endings_->setText(tr("Ending %1").arg(staged_->endings().current().number));
-        showPace(staged_->playback().slowness(), staged_->playback().stepTime());
+    stages_->display(ensemble_ ? &ensemble_->playback() : nullptr);
+    replay_->setVisible(ensemble_ && ensemble_->isLive() && ensemble_->supportsActions() && !showsStages);
+    skipping_->setVisible(ensemble_ && ensemble_->playback().isSkipping());
+    fork_->setVisible(ensemble_ && ensemble_->offersForks());
+    endings_->setVisible(ensemble_ && ensemble_->endings().all().size() > 1);
+    if (ensemble_) {
+        endings_->setText(tr("Ending %1").arg(ensemble_->endings().current().number));
+        showPace(ensemble_->playback().slowness(), ensemble_->playback().stepTime());
     }
     refreshTime();
 }
 
 void TimeBar::refreshTime() {
     const Duration since =
-        staged_ ? staged_->playback().moment() - staged_->recording().start() : Duration(0);
-    time_->tell(Words::time(since));
-    replay_->setEnabled(staged_ && staged_->isLive() && !staged_->recording().elections().empty());
+        ensemble_ ? ensemble_->playback().moment() - ensemble_->recording().start() : Duration(0);
+    time_->setTime(ProtocolText::time(since));
+    replay_->setEnabled(ensemble_ && ensemble_->isLive() && !ensemble_->recording().elections().empty());
 }
 
 Playback::Step TimeBar::chosenStep() const {
@@ -484,15 +484,15 @@ Playback::Step TimeBar::chosenStep() const {
 }
 
 void TimeBar::playOrPause() {
-    if (!staged_) return;
-    if (staged_->playback().plays())
-        staged_->playback().pause();
+    if (!ensemble_) return;
+    if (ensemble_->playback().isPlaying())
+        ensemble_->playback().pause();
     else
-        staged_->playback().play();
+        ensemble_->playback().play();
 }
 
 void TimeBar::step(bool forwards) {
-    if (staged_) staged_->playback().step(chosenStep(), forwards);
+    if (ensemble_) ensemble_->playback().step(chosenStep(), forwards);
 }
 
 } // namespace viv

@@ -3,7 +3,7 @@
 // each note. While an election is replayed step by step, a list of its stages replaces the slider.
 #pragma once
 
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/classroom_ensemble.h"
 
 #include <QAbstractSlider>
 #include <QPointer>
@@ -24,7 +24,7 @@ class Scrubber : public QAbstractSlider {
 
   public:
     explicit Scrubber(QWidget* parent = nullptr);
-    void show(StagedEnsemble* staged);
+    void show(ClassroomEnsemble* ensemble);
     QSize sizeHint() const override { return {400, 36}; }
     QSize minimumSizeHint() const override { return {48, 36}; }
 
@@ -44,7 +44,7 @@ class Scrubber : public QAbstractSlider {
     void drawNotes(QPainter& painter) const;
     const Recording::Note* noteAt(double x) const;
 
-    QPointer<StagedEnsemble> staged_;
+    QPointer<ClassroomEnsemble> ensemble_;
 };
 
 class TimeBar : public QWidget {
@@ -53,7 +53,7 @@ class TimeBar : public QWidget {
   public:
     // The shortcuts for notes are active anywhere in the parent.
     explicit TimeBar(QWidget* parent = nullptr);
-    void show(StagedEnsemble* staged);
+    void show(ClassroomEnsemble* ensemble);
     Playback::Step chosenStep() const;
     NoteLine& notes() { return *notes_; }
     // A narrow bar hides the choice of step and the button that goes to the start.
@@ -64,7 +64,7 @@ class TimeBar : public QWidget {
     void step(bool forwards);
 
   Q_SIGNALS:
-    // The user wants to compare the current ending with this one; see Comparison::beginWithEnding().
+    // The user wants to compare the current ending with this one; see TimelineComparison::beginWithEnding().
     void comparisonRequested(int ending);
     // A fork has started a new ending. The sentence confirms it.
     void forked(const QString& sentence);
@@ -88,7 +88,7 @@ class TimeBar : public QWidget {
     void refresh();
     void refreshTime();
 
-    QPointer<StagedEnsemble> staged_;
+    QPointer<ClassroomEnsemble> ensemble_;
     NoteLine* notes_;
     Scrubber* scrubber_;
     StageList* stages_;

@@ -1,10 +1,10 @@
 #include "ui/classroom/views/view_bar.h"
 
-#include "ui/classroom/models/meanings.h"
+#include "ui/classroom/models/classroom_tooltips.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/replay_banner.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
@@ -17,8 +17,8 @@
 namespace viv {
 
 ViewBar::ViewBar(DiagramView& view, QWidget* parent)
-    : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new CutLabel(this)),
-      playback_(new CutLabel(this)), messages_(new QToolButton(this)), chart_(new QToolButton(this)),
+    : QWidget(parent), view_(view), views_(new QButtonGroup(this)), status_(new ElidedLabel(this)),
+      playback_(new ElidedLabel(this)), messages_(new QToolButton(this)), chart_(new QToolButton(this)),
       banner_(new ReplayBanner(this)) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 4, 12, 2);
@@ -66,7 +66,7 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     connect(&view, &DiagramView::statusChanged, this, &ViewBar::refresh);
     connect(banner_, &ReplayBanner::presentRequested, this, [this] {
         view_.setFocus(); // The banner is about to disappear.
-        if (view_.staged() != nullptr) view_.staged()->playback().follow();
+        if (view_.ensemble() != nullptr) view_.ensemble()->playback().follow();
     });
     refresh();
 }
@@ -85,10 +85,10 @@ void ViewBar::refresh() {
         if (text == label.text()) return;
         label.setText(text);
         label.setToolTip(
-            inLines(text + QLatin1Char('\n') + explanation, QToolTip::font(), kTipWidth).trimmed());
+            wrappedText(text + QLatin1Char('\n') + explanation, QToolTip::font(), kTipWidth).trimmed());
     };
-    const StagedEnsemble* const staged = view_.staged();
-    const bool isPolled = staged != nullptr && staged->isOnlyWatched();
+    const ClassroomEnsemble* const ensemble = view_.ensemble();
+    const bool isPolled = ensemble != nullptr && ensemble->isPolled();
     const QString& replay = view_.status().replay;
     banner_->setText(replay);
     banner_->setVisible(!replay.isEmpty());
@@ -96,7 +96,8 @@ void ViewBar::refresh() {
     playback_->setVisible(replay.isEmpty());
     set(*status_, view_.status().ensemble, view_.status().explanation);
     set(*playback_, view_.status().playback,
-        Meanings::of(isPolled ? Meanings::OnStage::Inferred : Meanings::OnStage::Time));
+        ClassroomTooltips::of(isPolled ? ClassroomTooltips::InDiagram::Inferred
+                                       : ClassroomTooltips::InDiagram::Time));
 }
 
 } // namespace viv

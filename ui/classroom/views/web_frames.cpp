@@ -1,6 +1,6 @@
 #include "ui/classroom/views/web_frames.h"
 
-#include "ui/classroom/views/exhibit.h"
+#include "ui/classroom/views/image_export.h"
 
 #include <cmath>
 

@@ -19,7 +19,7 @@ constexpr std::array kPageViewNames{"votes", "logs", "timeline"};
 
 // Returns the size at which to lay out a diagram. The page scales a larger diagram down.
 QSizeF pageDiagramSize(const DiagramInput& input, QSizeF usual) {
-    const QSizeF least = leastDiagramSize(input, usual);
+    const QSizeF least = minimumDiagramSize(input, usual);
     return usual * std::max({1.0, least.width() / usual.width(), least.height() / usual.height()});
 }
 
@@ -51,10 +51,10 @@ void WebPlayer::add(const SlideWalk::Stop& stop) {
     Step& step = steps_.back();
     if (stop.kind == Playing || stop.kind == End) step.samples.append(sample(stop));
     if (stop.kind == End || stop.kind == Answer) step.texts = stepTexts();
-    if (frames_.size() <= kMostMegabytes * 1000 * 1000) return;
+    if (frames_.size() <= kMaxMegabytes * 1000 * 1000) return;
     walk_->cancel();
     Q_EMIT finished(
-        tr("The HTML page would be larger than %1 MB. Use fewer steps or notes.").arg(kMostMegabytes));
+        tr("The HTML page would be larger than %1 MB. Use fewer steps or notes.").arg(kMaxMegabytes));
 }
 
 QJsonObject WebPlayer::sample(const SlideWalk::Stop& stop) {

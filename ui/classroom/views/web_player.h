@@ -23,7 +23,7 @@ class WebPlayer : public ExportJob {
 
   public:
     // The export fails if the frames need more than this.
-    static constexpr qsizetype kMostMegabytes = 30;
+    static constexpr qsizetype kMaxMegabytes = 30;
 
     WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks links = {});
     void render() override;

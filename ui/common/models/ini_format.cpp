@@ -230,9 +230,9 @@ IniFile parseIni(std::string_view text) {
         entry.line = number;
         const zk::Sentence fault =
             line[0] == '[' ? ini::readSection(line, prefix) : ini::readEntry(line, entry);
-        if (fault && !file.fault) {
-            file.fault = fault;
-            file.faultLine = number;
+        if (fault && !file.error) {
+            file.error = fault;
+            file.errorLine = number;
         }
         if (entry.key.isEmpty()) continue;
         entry.key.prepend(prefix);

@@ -23,8 +23,8 @@ struct IniEntry {
 // The entries of a file in their order, and the first syntax error.
 struct IniFile {
     std::vector<IniEntry> entries;
-    int faultLine = 0;
-    zk::Sentence fault;
+    int errorLine = 0;
+    zk::Sentence error;
 };
 
 // Parses UTF-8 text with LF line ends. It continues after a syntax error.

@@ -153,7 +153,7 @@ class Reader {
     void readText(std::string_view text) {
         const IniFile parsed = parseIni(text);
         checkEncoding(text);
-        if (parsed.fault) reportIncomplete(parsed.faultLine, parsed.fault);
+        if (parsed.error) reportIncomplete(parsed.errorLine, parsed.error);
         for (const IniEntry& entry : parsed.entries)
             readEntry(entry);
         for (auto& [number, saved] : connections_)

@@ -34,7 +34,7 @@ void keepLabelsPlain(QApplication& application) {
     application.installEventFilter(filter);
 }
 
-QString inLines(const QString& text, const QFont& font, int width) {
+QString wrappedText(const QString& text, const QFont& font, int width) {
     QStringList lines;
     for (const QString& paragraph : text.split(QLatin1Char('\n'))) {
         QTextLayout layout(paragraph, font);

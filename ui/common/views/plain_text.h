@@ -13,6 +13,6 @@ namespace viv {
 void keepLabelsPlain(QApplication& application);
 
 // Returns the text wrapped to `width` pixels, for tooltips and buttons, which do not wrap text themselves.
-QString inLines(const QString& text, const QFont& font, int width);
+QString wrappedText(const QString& text, const QFont& font, int width);
 
 } // namespace viv

@@ -106,7 +106,7 @@ QProgressBar { background: %line; border: 0; border-radius: 3px; max-height: 6px
 QProgressBar::chunk { background: %accent; border-radius: 3px; }
 #toolbar { background: %raised; border-bottom: 1px solid %line; }
 #panel, #page { background: %ground; }
-viv--RecordMenu { background: %ground; border-color: %line; padding: 4px 8px; }
+viv--RecordingMenu { background: %ground; border-color: %line; padding: 4px 8px; }
 #sidebar, #sidebar QScrollArea, #cards { background: %raised; border: 0; }
 #card { background: %ground; border: 1px solid %line; border-radius: 6px; }
 #labRow { background: %selection; border-radius: 6px; }

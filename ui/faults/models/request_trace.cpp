@@ -52,7 +52,7 @@ QString RequestTrace::statusText() const {
     case State::LabClosed: parts += tr("The lab was closed."); break;
     }
     parts += tr("Requests: %1.").arg(countText(received_));
-    if (received_ > kMostRequests) parts += tr("Only the latest %1 are kept.").arg(countText(kMostRequests));
+    if (received_ > kMaxRequests) parts += tr("Only the latest %1 are kept.").arg(countText(kMaxRequests));
     if (skipped_ > 0) parts += tr("Skipped because they arrived too quickly: %1.").arg(countText(skipped_));
     return oneAfterTheOther(parts);
 }
@@ -61,15 +61,15 @@ void RequestTrace::take(const std::vector<TracedRequest>& requests, std::uint64_
     received_ += requests.size();
     skipped_ += skipped;
     pending_.insert(pending_.end(), requests.begin(), requests.end());
-    if (pending_.size() > kMostRequests)
-        pending_.erase(pending_.begin(), pending_.end() - std::ptrdiff_t(kMostRequests));
+    if (pending_.size() > kMaxRequests)
+        pending_.erase(pending_.begin(), pending_.end() - std::ptrdiff_t(kMaxRequests));
     showPending();
 }
 
 void RequestTrace::showPending() {
     if (!paused_ && !pending_.empty()) {
-        if (const std::size_t total = rows_.size() + pending_.size(); total > kMostRequests) {
-            const int excess = int(total - kMostRequests);
+        if (const std::size_t total = rows_.size() + pending_.size(); total > kMaxRequests) {
+            const int excess = int(total - kMaxRequests);
             beginRemoveRows({}, 0, excess - 1);
             rows_.erase(rows_.begin(), rows_.begin() + excess);
             endRemoveRows();

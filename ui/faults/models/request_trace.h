@@ -17,7 +17,7 @@ class RequestTrace : public QAbstractTableModel {
     enum Column { Time, Operation, Path, Outcome, Took, Server, Columns };
     enum class State { Starting, Tracing, Failed, SessionEnded, LabClosed };
     // The trace keeps this many requests, and discards older ones. While paused, it also buffers this many.
-    static constexpr std::size_t kMostRequests = 10'000;
+    static constexpr std::size_t kMaxRequests = 10'000;
 
     // Precondition: faults.isAvailable().
     RequestTrace(LabFaults& faults, zk::SessionId session, QObject* parent = nullptr);

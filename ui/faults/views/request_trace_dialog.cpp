@@ -1,7 +1,7 @@
 #include "ui/faults/views/request_trace_dialog.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
@@ -21,7 +21,8 @@ namespace viv {
 
 RequestTraceDialog::RequestTraceDialog(LabFaults& faults, zk::SessionId session, QWidget* parent)
     : QDialog(parent), trace_(new RequestTrace(faults, session, this)),
-      matching_(new QSortFilterProxyModel(this)), filter_(new QLineEdit(this)), status_(new CutLabel(this)) {
+      matching_(new QSortFilterProxyModel(this)), filter_(new QLineEdit(this)),
+      status_(new ElidedLabel(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Requests of session %1").arg(fromUtf8(zk::hex(session))));
     resize(900, 460);

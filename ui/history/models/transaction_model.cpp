@@ -1,7 +1,7 @@
 #include "ui/history/models/transaction_model.h"
 
 #include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 #include "ui/common/models/theme.h"
 #include "ui/history/models/history_moments.h"
 #include "ui/history/models/open_directory.h"

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/moving_bar.h"
 
 #include <QHBoxLayout>
@@ -13,7 +13,7 @@
 namespace viv {
 
 CheckProgress::CheckProgress(BackgroundTask& task, QWidget* parent) : QWidget(parent) {
-    auto* stage = new CutLabel(this);
+    auto* stage = new ElidedLabel(this);
     makeQuiet(*stage);
     auto* bar = new MovingBar(this);
     bar->setAccessibleName(tr("Progress"));

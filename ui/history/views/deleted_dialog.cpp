@@ -1,7 +1,7 @@
 #include "ui/history/views/deleted_dialog.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/history/models/history_moments.h"
@@ -37,7 +37,7 @@ DeletedDialog::DeletedDialog(OpenDirectory& directory, const QString& text, QWid
     text_->installEventFilter(this);
     makeList();
     progress_ = new DirectoryProgress(this);
-    count_ = new CutLabel(this);
+    count_ = new ElidedLabel(this);
     count_->setObjectName(QStringLiteral("deletedCount"));
     count_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeQuiet(*count_);

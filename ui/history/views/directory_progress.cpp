@@ -1,7 +1,7 @@
 #include "ui/history/views/directory_progress.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 
@@ -12,7 +12,7 @@
 namespace viv {
 
 DirectoryProgress::DirectoryProgress(QWidget* parent)
-    : QWidget(parent), stage_(new CutLabel(this)), problem_(new QLabel(this)), bar_(new MovingBar(this)) {
+    : QWidget(parent), stage_(new ElidedLabel(this)), problem_(new QLabel(this)), bar_(new MovingBar(this)) {
     makeQuiet(*stage_);
     stage_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     bar_->setTextVisible(false);

@@ -3,7 +3,8 @@
 #include "inspect/moment.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
@@ -17,7 +18,6 @@
 #include "ui/history/views/timeline_chart.h"
 #include "ui/history/views/transaction_panel.h"
 #include "ui/tree/views/search_panel.h"
-#include "ui/changes/models/znode_edits.h"
 #include "ui/znode/views/value_editor.h"
 
 #include <QDialog>
@@ -161,7 +161,7 @@ void HistoryPage::addZoomControls(QWidget& bar) {
 }
 
 void HistoryPage::makeNotices() {
-    damage_ = new CutLabel(this);
+    damage_ = new ElidedLabel(this);
     damage_->setObjectName(QStringLiteral("historyDamage"));
     damageNotice_ = makeHistoryNotice(*damage_, this);
     auto* check = new QPushButton(tr("Check the files"), damageNotice_);

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/models/past_tree_model.h"
@@ -54,7 +54,7 @@ QLayout* PastTreePane::makeHead() {
     title_ = new QLabel(this);
     title_->setObjectName(QStringLiteral("pastTreeTitle"));
     makeCaption(*title_);
-    legend_ = new CutLabel(this);
+    legend_ = new ElidedLabel(this);
     legend_->setObjectName(QStringLiteral("pastTreeLegend"));
     legend_->setFont(scaled(font(), 0.88));
     legend_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);

@@ -1,16 +1,16 @@
 #include "ui/history/views/past_znode_pane.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/history/models/history_moments.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/views/versions_page.h"
-#include "ui/changes/models/znode_edits.h"
-#include "ui/znode/views/value_editor.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/znode/views/acl_table.h"
 #include "ui/znode/views/stat_page.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -42,7 +42,7 @@ PastZnodePane::PastZnodePane(OpenDirectory& directory, QWidget* parent) : QWidge
 
 void PastZnodePane::makeHead() {
     head_ = new QWidget(this);
-    title_ = new CutLabel(head_);
+    title_ = new ElidedLabel(head_);
     title_->setObjectName(QStringLiteral("pastPath"));
     title_->setFont(scaled(fixedFont(), 1.1));
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -59,7 +59,7 @@ void PastZnodePane::makeHead() {
     tabs_->setExpanding(false);
     for (const QString& name : {tr("Value"), tr("Stat"), tr("ACL"), tr("History")})
         tabs_->addTab(name);
-    summary_ = new CutLabel(head_);
+    summary_ = new ElidedLabel(head_);
     summary_->setObjectName(QStringLiteral("pastSummary"));
     summary_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -154,14 +154,14 @@ void PastZnodePane::read() {
     connect(edit_, &ZnodeEdit::aclRead, this, [this](const ZnodeEdit::AclRead& reply) {
         acl_->setAcl(reply.acl ? reply.acl->acl : std::vector<zk::jute::Acl>());
     });
-    connect(edit_, &ZnodeEdit::came, this, [this](const zk::jute::Stat& stat) {
+    connect(edit_, &ZnodeEdit::loaded, this, [this](const zk::jute::Stat& stat) {
         stat_->show(stat);
         editor_->display(*edit_, tr("This is the value at %1. It is read-only.").arg(zxidText(open_.zxid())));
         showMessage({});
         summary_->setText(
             tr("version %1 · %2").arg(QString::number(stat.version), sizeText(stat.dataLength)));
     });
-    connect(edit_, &ZnodeEdit::unreadable, this, [this](const zk::Error& error) {
+    connect(edit_, &ZnodeEdit::readFailed, this, [this](const zk::Error& error) {
         if (zk::client::toErrorCode(error) != zk::jute::ErrorCode::NoNode)
             return showMessage(failureSentence(Deed::Read, path_, error));
         showMessage(tr("This znode does not exist at %1. The History tab shows when it existed.")

@@ -2,11 +2,11 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/style.h"
+#include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/style.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/history/models/directory_text.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 
@@ -37,12 +37,11 @@ static zk::Result<Branch> subtreeToRestore(const zk::inspect::PastTree& tree, co
                          zk::Core::tr("There is nothing to restore at %1. Ephemeral znodes and the znodes "
                                       "below /zookeeper are never restored.",
                                       path)};
-    if (branch->znodes.size() > BranchReader::kZnodesAtMost ||
-        bytes > std::size_t(BranchReader::kBytesAtMost))
+    if (branch->znodes.size() > SubtreeReader::kMaxZnodes || bytes > std::size_t(SubtreeReader::kMaxBytes))
         return zk::Error{code,
                          zk::Core::tr("The subtree has more than %1 znodes or %2 MB of values. Restore its "
                                       "children separately.",
-                                      BranchReader::kZnodesAtMost, BranchReader::kBytesAtMost >> 20)};
+                                      SubtreeReader::kMaxZnodes, SubtreeReader::kMaxBytes >> 20)};
     return branch;
 }
 
@@ -169,12 +168,12 @@ void RestoreDialog::showPlanFor(Branch branch) {
     Browser* const browser = chosenBrowser();
     if (browser == nullptr || browser->session()->readOnly()) return validate();
     const std::string target = target_->text().toStdString();
-    WriteDialog::Plan plan{WriteDialog::Why::Restore, std::move(branch), {target}};
+    WriteDialog::Plan plan{WriteDialog::Kind::Restore, std::move(branch), {target}};
     plan.source =
         tr("%1 at %2: %3")
             .arg(fromUtf8(tree_->directory()->files().name), zxidText(tree_->zxid()), fromUtf8(path_));
     plan.warning = inexactTreeWarning(*tree_);
-    plan.careful = browser->tree().isCareful();
+    plan.requiresTypedName = browser->tree().isCareful();
     accept();
     tabs_.bringToFront(browser->session()); // The window offers to undo only the changes of that connection.
     showPlan(browser->tree(), std::move(plan), nullptr,

@@ -240,7 +240,7 @@ void TimelineChart::paintLabels(QPainter& painter) const {
 // Input.
 
 QString TimelineChart::toolTipAt(QPoint point) const {
-    if (const auto marker = markerAt(point)) return inLines(marker->description, QToolTip::font(), 480);
+    if (const auto marker = markerAt(point)) return wrappedText(marker->description, QToolTip::font(), 480);
     const auto& bars = timeline_.activity().bars;
     if (!timeline_.hasRange() || bars.empty()) return {};
     const auto offset = std::size_t(std::max(point.x() - kTimelineMargin, 0));

@@ -3,8 +3,8 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/moving_bar.h"
-#include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/success_message.h"
 #include "ui/history/models/history_moments.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/views/transaction_table.h"
@@ -59,7 +59,7 @@ TransactionPanel::TransactionPanel(OpenDirectory& directory, QWidget* parent)
     row->addWidget(table_, 1);
     row->addWidget(scrollBar);
     column->addLayout(row, 1);
-    done_ = new QuietMessage(*this);
+    done_ = new SuccessMessage(*this);
 
     typingPause_.setSingleShot(true);
     typingPause_.setInterval(kTransactionFilterPauseMs);
@@ -70,8 +70,9 @@ TransactionPanel::TransactionPanel(OpenDirectory& directory, QWidget* parent)
     });
     connect(model_, &TransactionModel::statusChanged, this, &TransactionPanel::showStatus);
     connect(model_, &TransactionModel::exported, this, [this](const QString& file, std::size_t count) {
-        done_->tell(tr("Exported %Ln operations to %1.", nullptr, int(std::min<std::size_t>(count, INT_MAX)))
-                        .arg(QDir::toNativeSeparators(file)));
+        done_->showMessage(
+            tr("Exported %Ln operations to %1.", nullptr, int(std::min<std::size_t>(count, INT_MAX)))
+                .arg(QDir::toNativeSeparators(file)));
     });
     connect(&open_, &OpenDirectory::zxidChanged, this, &TransactionPanel::refresh);
     connect(&open_, &OpenDirectory::directoryChanged, this, [this] {

@@ -16,7 +16,7 @@ class QPushButton;
 namespace viv {
 
 class OpenDirectory;
-class QuietMessage;
+class SuccessMessage;
 class TransactionModel;
 class TransactionTable;
 
@@ -56,7 +56,7 @@ class TransactionPanel : public QWidget {
     QLabel *count_ = nullptr, *problem_ = nullptr;
     QProgressBar* progress_ = nullptr;
     QPushButton* export_ = nullptr;
-    QuietMessage* done_ = nullptr;
+    SuccessMessage* done_ = nullptr;
     QTimer typingPause_;
     bool outdated_ = true; // True if the filter must be applied when the panel is next visible.
 };

@@ -86,7 +86,7 @@ void TransactionTable::currentChanged(const QModelIndex& current, const QModelIn
 
 // Columns only grow, so that they do not jump during scrolling. The path gets the remaining width.
 void TransactionTable::fitColumns() {
-    constexpr int kLeastPathWidth = 120, kLeastDetailsWidth = 80, kWidestDetails = 240, kPadding = 20;
+    constexpr int kMinPathWidth = 120, kMinDetailsWidth = 80, kWidestDetails = 240, kPadding = 20;
     const QFontMetrics metrics(fixedFont());
     int used = 0;
     for (int column = 0; column < TransactionModel::Details; ++column) {
@@ -100,8 +100,8 @@ void TransactionTable::fitColumns() {
         used += widest;
     }
     const int spare = viewport()->width() - used;
-    const int details = std::clamp(spare / 3, kLeastDetailsWidth, kWidestDetails);
-    const int rest = std::max(spare - details, kLeastPathWidth);
+    const int details = std::clamp(spare / 3, kMinDetailsWidth, kWidestDetails);
+    const int rest = std::max(spare - details, kMinPathWidth);
     if (std::exchange(widths_[TransactionModel::Path], rest) != rest)
         header()->resizeSection(TransactionModel::Path, rest);
 }

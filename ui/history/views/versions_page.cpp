@@ -1,7 +1,7 @@
 #include "ui/history/views/versions_page.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/history/models/versions_model.h"
@@ -23,7 +23,7 @@ VersionsPage::VersionsPage(QWidget* parent)
     : QWidget(parent), model_(new VersionsModel(this)), splitter_(new QSplitter(Qt::Vertical, this)),
       list_(new Table(tr("Versions of the znode"),
                       {VersionsModel::Time, VersionsModel::Author, VersionsModel::Number}, splitter_)),
-      omitted_(new CutLabel(this)) {
+      omitted_(new ElidedLabel(this)) {
     list_->setObjectName(QStringLiteral("versions"));
     list_->setModel(model_);
     list_->header()->setResizeContentsPrecision(100);
@@ -51,7 +51,7 @@ VersionsPage::VersionsPage(QWidget* parent)
 
 QWidget* VersionsPage::makeDifference() {
     auto* place = new QWidget(splitter_);
-    summary_ = new CutLabel(place);
+    summary_ = new ElidedLabel(place);
     summary_->setObjectName(QStringLiteral("versionSummary"));
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeQuiet(*summary_);
@@ -121,8 +121,8 @@ void VersionsPage::showEvent(QShowEvent* event) {
 // A low page has no room for the list above the difference.
 void VersionsPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    constexpr int kLeastStackedHeight = 250;
-    const Qt::Orientation wanted = height() < kLeastStackedHeight ? Qt::Horizontal : Qt::Vertical;
+    constexpr int kMinStackedHeight = 250;
+    const Qt::Orientation wanted = height() < kMinStackedHeight ? Qt::Horizontal : Qt::Vertical;
     if (splitter_->orientation() == wanted && event->oldSize().isValid()) return;
     splitter_->setOrientation(wanted);
     splitter_->setSizes(wanted == Qt::Horizontal ? QList<int>{6000, 4000} : QList<int>{4200, 5800});

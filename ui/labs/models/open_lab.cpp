@@ -39,22 +39,22 @@ bool describeSameFiles(const zk::ensemble::EnsembleView& one, const zk::ensemble
 
 } // namespace
 
-OpenLab::OpenLab(zk::ensemble::Stage& stage, Options asked, QObject* parent)
-    : QObject(parent), stage_(stage), asked_(std::move(asked)), faults_(new LabFaults(this)) {
+OpenLab::OpenLab(zk::ensemble::Stage& stage, Options requested, QObject* parent)
+    : QObject(parent), stage_(stage), options_(std::move(requested)), faults_(new LabFaults(this)) {
     connect(&sampler_, &QTimer::timeout, this, &OpenLab::sample);
     hostPoll_.setSingleShot(true);
     hostPoll_.setInterval(kHostPollInterval);
     connect(&hostPoll_, &QTimer::timeout, this, &OpenLab::lookForHost);
     connect(&load_, &LoadGenerator::changed, this, &OpenLab::changed);
-    connect(&load_, &LoadGenerator::failed, this, &OpenLab::said);
+    connect(&load_, &LoadGenerator::failed, this, &OpenLab::operationFailed);
 }
 
 OpenLab::~OpenLab() = default;
 
 QString OpenLab::name() const {
-    if (asked_.data == Options::Data::Temporary) return tr("temporary");
-    if (asked_.data == Options::Data::Memory) return tr("in memory");
-    return asked_.directory.empty() ? place() : QDir(place()).dirName();
+    if (options_.data == Options::Data::Temporary) return tr("temporary");
+    if (options_.data == Options::Data::Memory) return tr("in memory");
+    return options_.directory.empty() ? place() : QDir(place()).dirName();
 }
 
 OpenLab::Options OpenLab::existingAt(const std::string& place) {
@@ -70,14 +70,14 @@ QString OpenLab::placeOf(const Options& lab) {
 }
 
 void OpenLab::rename(const std::string& name) {
-    asked_.name = name;
-    asked_.directory.clear(); // The directory belonged to the old name.
+    options_.name = name;
+    options_.directory.clear(); // The directory belonged to the old name.
 }
 
 void OpenLab::open(When when) {
     if (busy_) return;
     busy_ = true;
-    Options options = asked_;
+    Options options = options_;
     options.attachOnly = when == When::OnlyIfHosted;
     stage_.openLab(options, guarded(this, [this, when](auto result) { take(std::move(result), when); }));
 }
@@ -91,7 +91,7 @@ void OpenLab::host(const LiveEnsemble::Request& request) {
 // Attaches to the lab's new process, if there is one. Otherwise follows any changes to the lab's files.
 void OpenLab::lookForHost() {
     if (closed_ || !isUnhosted()) return;
-    Options options = asked_;
+    Options options = options_;
     options.attachOnly = true;
     stage_.openLab(options, guarded(this, [this](zk::Result<zk::ensemble::Stage::Opened> found) {
                        hostPoll_.start();
@@ -129,7 +129,7 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
     servers_.setServers({});
     progress_ = {};
     log_.clear();
-    standing_ = {};
+    quorumStatus_ = {};
     if (ensemble_) ensemble_.release()->deleteLater(); // This call may come from the old ensemble.
     ensemble_ = std::make_unique<LiveEnsemble>(opened.ensemble, opened.attached);
     dialer_ = opened.dialer;
@@ -142,11 +142,11 @@ void OpenLab::show(const zk::ensemble::Stage::Opened& opened) {
             [this] { progress_.sample(ensemble_->view().servers, LiveEnsemble::now(), true); });
     sampler_.start(zk::health::ZxidRecorder::kSampleInterval);
     closed_ = false;
-    if (isKept()) { // The lab is now saved, so reopening it must use its saved servers and ports.
-        asked_.mustExist = true;
-        asked_.clientPort.reset();
-        asked_.listenAddress.reset();
-        asked_.settings.clear();
+    if (isSaved()) { // The lab is now saved, so reopening it must use its saved servers and ports.
+        options_.mustExist = true;
+        options_.clientPort.reset();
+        options_.listenAddress.reset();
+        options_.settings.clear();
     }
     const LiveEnsemble::Request request = std::exchange(request_, nullptr);
     starting_ = !opened.attached && !request;
@@ -186,7 +186,7 @@ void OpenLab::setSession(Session* session) {
     connect(session, &QObject::destroyed, [needed = dialer_] {}); // Keeps the dialer alive for the session.
     connect(session, &Session::remedyAsked, this, [this] {
         if (!ensemble_) return;
-        if (standing_.isPartitioned()) {
+        if (quorumStatus_.isPartitioned()) {
             for (const auto [from, to] : zk::ensemble::Links(ensemble_->view().cuts))
                 ensemble_->actOnLink(zk::ensemble::LinkVerb::Heal, from, to);
             return;
@@ -237,12 +237,12 @@ void OpenLab::updateSession() {
     if (!session_ || !ensemble_) return;
     // Renaming a lab moves its certificates, so they can change while the tab is open.
     session_->setCredentials(ensemble_->view().clientTls, ensemble_->view().clientSasl);
-    const QString trouble = standing_.trouble();
-    const bool starts =
-        standing_.state() == Standing::State::Stopped || standing_.state() == Standing::State::Lacking;
+    const QString trouble = quorumStatus_.outageReason();
+    const bool starts = quorumStatus_.state() == QuorumStatus::State::Stopped ||
+                        quorumStatus_.state() == QuorumStatus::State::NoQuorum;
     if (hasPortConflict()) // The sidebar offers other ports; starting again would not help.
         session_->setAbsence({tr("Another program is using a client port of this lab."), {}});
-    else if (standing_.isPartitioned())
+    else if (quorumStatus_.isPartitioned())
         session_->setAbsence({trouble, tr("Restore all links")});
     else
         session_->setAbsence({trouble, starts ? tr("&Start all") : QString()});
@@ -271,7 +271,7 @@ void OpenLab::onView() {
     // A process that exits does not report that its servers have stopped.
     progress_.sample(servers_.servers(), LiveEnsemble::now(), isUnhosted());
     progress_.sampleLinks(ensemble_->view().cuts, LiveEnsemble::now());
-    standing_.setServers(servers_.servers(), starting_, ensemble_->view().cuts);
+    quorumStatus_.setServers(servers_.servers(), starting_, ensemble_->view().cuts);
     if (isUnhosted() && !hostPoll_.isActive()) hostPoll_.start();
     findPortConflicts();
     updateSession();
@@ -288,13 +288,13 @@ void OpenLab::findPortConflicts() {
 
 // A port conflict is shown on the server's card, next to the offer of other ports, so it is not repeated.
 void OpenLab::reportRefusal(const QString& sentence) {
-    if (!portProblems_.contains(sentence)) Q_EMIT said(sentence);
+    if (!portProblems_.contains(sentence)) Q_EMIT operationFailed(sentence);
 }
 
 void OpenLab::onEvents(const std::vector<Event>& events) {
     progress_.take(events);
     log_.append(events);
-    standing_.take(events);
+    quorumStatus_.take(events);
     const auto decides = [](const Event& event) { return event.is<zk::trace::ElectionDecided>(); };
     if (std::ranges::any_of(events, decides)) Q_EMIT changed(); // The reason for the result is now known.
 }

@@ -13,8 +13,8 @@
 #include "ui/bridge/session.h"
 #include "ui/labs/models/load_generator.h"
 #include "ui/labs/models/log_model.h"
+#include "ui/labs/models/quorum_status.h"
 #include "ui/labs/models/servers_model.h"
-#include "ui/labs/models/standing.h"
 
 #include <functional>
 #include <memory>
@@ -30,7 +30,7 @@ class OpenLab : public QObject {
   public:
     using Options = zk::ensemble::LabOptions;
 
-    OpenLab(zk::ensemble::Stage& stage, Options asked, QObject* parent = nullptr);
+    OpenLab(zk::ensemble::Stage& stage, Options requested, QObject* parent = nullptr);
     ~OpenLab() override;
 
     // open() runs the lab's servers in this process, or attaches to the process that already hosts them. It
@@ -44,16 +44,16 @@ class OpenLab : public QObject {
     void close(std::function<void()> next);
 
     // Returns the requested options. Once the lab is open, they describe how to reopen it.
-    const Options& asked() const { return asked_; }
+    const Options& options() const { return options_; }
     void rename(const std::string& name);
     // Returns the key that identifies a saved lab: its directory if one was given, or else its name.
     static QString placeOf(const Options& lab);
     // Returns the options that open the lab at this place, and never create one.
     static Options existingAt(const std::string& place);
-    QString place() const { return placeOf(asked_); }
+    QString place() const { return placeOf(options_); }
     // Returns the name that the whole console uses. For a saved lab, it is also the name on the command line.
     QString name() const;
-    bool isKept() const { return asked_.data == Options::Data::Kept; }
+    bool isSaved() const { return options_.data == Options::Data::Kept; }
 
     // Returns null until the lab has opened. After the lab closes, the object keeps the servers' last status.
     LiveEnsemble* ensemble() const { return ensemble_.get(); }
@@ -71,7 +71,7 @@ class OpenLab : public QObject {
     LabFaults& faults() const { return *faults_; }
     const zk::health::ZxidRecorder& progress() const { return progress_; }
     LoadGenerator& load() { return load_; }
-    const Standing& standing() const { return standing_; }
+    const QuorumStatus& quorumStatus() const { return quorumStatus_; }
     // Returns the leader with the latest epoch, the standalone server, or null. Do not store the pointer.
     const zk::ensemble::ServerView* leader() const;
     // Returns true if a server has failed to start and its client port is in use.
@@ -97,7 +97,7 @@ class OpenLab : public QObject {
     // Emitted each time progress() has sampled the zxids.
     void sampled();
     // Emitted with the error message when an operation on a server fails.
-    void said(const QString& sentence);
+    void operationFailed(const QString& sentence);
 
   private:
     void take(zk::Result<zk::ensemble::Stage::Opened> result, When when);
@@ -113,14 +113,14 @@ class OpenLab : public QObject {
     void reportRefusal(const QString& sentence);
 
     zk::ensemble::Stage& stage_;
-    Options asked_;
+    Options options_;
     LabFaults* faults_;
     QTimer sampler_, hostPoll_;
     ServersModel servers_;
     LogModel log_;
     zk::health::ZxidRecorder progress_;
     LoadGenerator load_{*this};
-    Standing standing_;
+    QuorumStatus quorumStatus_;
     std::unique_ptr<LiveEnsemble> ensemble_;
     std::shared_ptr<zk::ensemble::Dialer> dialer_;
     QPointer<Session> session_;

@@ -94,7 +94,7 @@ QWidget* ClientSettingsDialog::addHosts(QFormLayout& form, const QString& label,
 }
 
 QLayout* ClientSettingsDialog::makeForm() {
-    constexpr std::size_t kMostRemoteRows = 3; // A machine with containers can have dozens of addresses.
+    constexpr std::size_t kMaxRemoteRows = 3; // A machine with containers can have dozens of addresses.
     const QString user = fromUtf8(zk::ensemble::kLabUser), superUser = fromUtf8(zk::ensemble::kLabSuperUser);
     user_->setObjectName(QStringLiteral("labUser"));
     user_->setAccessibleName(tr("User"));
@@ -106,7 +106,7 @@ QLayout* ClientSettingsDialog::makeForm() {
     form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
     QWidget* last = addHosts(*form, tr("Connect string"), lab_.connectString, user_);
     std::vector<std::string> remote = zk::ensemble::remoteConnectStrings(lab_);
-    remote.resize(std::min(remote.size(), kMostRemoteRows));
+    remote.resize(std::min(remote.size(), kMaxRemoteRows));
     for (const std::string& hosts : remote)
         last = addHosts(*form, tr("From other machines"), hosts, last);
     form->addRow(tr("&User"), user_);

@@ -3,7 +3,7 @@
 #include "ensemble/lab_settings.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
@@ -59,7 +59,7 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
     whole->addWidget(question_);
     whole->addWidget(empty_, 1);
     whole->addWidget(scroll_, 1);
-    connect(menu_, &LabMenu::addAsked, this, &EnsemblePanel::askToAdd);
+    connect(menu_, &LabMenu::addRequested, this, &EnsemblePanel::askToAdd);
     connect(menu_, &LabMenu::clientSettingsRequested, this, [this] {
         if (lab() != nullptr) (new ClientSettingsDialog(lab_->ensemble()->view(), window()))->open();
     });
@@ -68,7 +68,7 @@ EnsemblePanel::EnsemblePanel(QWidget* parent)
     });
     connect(list_, &LabList::showRequested, this, &EnsemblePanel::browseAsked);
     question_->installEventFilter(this);
-    connect(menu_, &LabMenu::browseAsked, this, [this] {
+    connect(menu_, &LabMenu::browseRequested, this, [this] {
         if (lab_) Q_EMIT browseAsked(lab_);
     });
     refresh();
@@ -79,7 +79,7 @@ QWidget* EnsemblePanel::makeHead() {
     auto* title = new QLabel(tr("LABS"), head);
     makeCaption(*title);
     auto* add = makeIconButton(QStringLiteral("add"), tr("New lab"), head);
-    connect(add, &QToolButton::clicked, menu_, &LabMenu::newLabAsked);
+    connect(add, &QToolButton::clicked, menu_, &LabMenu::newLabRequested);
     nameRow_ = makeNameRow();
     addressRow_ = makeAddressRow();
     security_ = new QPushButton(icon(QStringLiteral("padlock")), QString(), head);
@@ -120,10 +120,10 @@ QWidget* EnsemblePanel::makeNameRow() {
     auto* frame = new QFrame(this);
     frame->setObjectName(QStringLiteral("labRow"));
     dot_ = new QLabel(QStringLiteral("\u25cf"), frame);
-    name_ = new CutLabel(frame);
+    name_ = new ElidedLabel(frame);
     name_->setObjectName(QStringLiteral("labTitle"));
     name_->setFont(inBold(font()));
-    standing_ = new CutLabel(frame);
+    standing_ = new ElidedLabel(frame);
     standing_->setObjectName(QStringLiteral("standing"));
     standing_->setFont(scaled(font(), 0.88));
     auto* row = makeInnerRow(frame, 6);
@@ -137,7 +137,7 @@ QWidget* EnsemblePanel::makeNameRow() {
 QWidget* EnsemblePanel::makeAddressRow() {
     auto* frame = new QFrame(this);
     frame->setObjectName(QStringLiteral("card"));
-    address_ = new CutLabel(frame);
+    address_ = new ElidedLabel(frame);
     address_->setObjectName(QStringLiteral("labConnectString"));
     address_->setFont(scaled(fixedFont(), 0.88));
     auto* row = makeInnerRow(frame, 0);
@@ -278,7 +278,7 @@ void EnsemblePanel::refreshHead() {
     const bool shown = lab_ && lab_->ensemble() != nullptr;
     nameRow_->setVisible(shown);
     addressRow_->setVisible(shown);
-    crashLeader_->setEnabled(shown && lab_->leader() != nullptr && !lab_->standing().isStandalone());
+    crashLeader_->setEnabled(shown && lab_->leader() != nullptr && !lab_->quorumStatus().isStandalone());
     load_->setEnabled(shown);
     load_->setText(shown && lab_->load().isRunning() ? tr("Stop the load") : tr("Generate load"));
     const QString protection = shown ? protectionText(lab_->ensemble()->view().clientTls.has_value(),
@@ -290,10 +290,10 @@ void EnsemblePanel::refreshHead() {
         shown ? zk::ensemble::exposureWarning(lab_->ensemble()->view().setup) : zk::Sentence();
     exposure_->setToolTip(fromCore(exposure));
     exposure_->setVisible(!exposure.empty());
-    const Standing::State state = shown ? lab_->standing().state() : Standing::State::Serving;
-    startAll_->setVisible(state == Standing::State::Stopped);
+    const QuorumStatus::State state = shown ? lab_->quorumStatus().state() : QuorumStatus::State::Serving;
+    startAll_->setVisible(state == QuorumStatus::State::Stopped);
     if (!shown) return;
-    leader_->setText(lab_->standing().leader());
+    leader_->setText(lab_->quorumStatus().leader());
     name_->setText(lab_->name());
     QString address = fromUtf8(lab_->ensemble()->view().connectString);
     address_->setToolTip(address);
@@ -301,16 +301,16 @@ void EnsemblePanel::refreshHead() {
         address = address.section(u',', 0, 0) + QStringLiteral(" \u2026 :") + address.section(u':', -1);
     const QString repeatedHost = QStringLiteral(",%1:").arg(address.section(u':', 0, 0));
     address_->setText(address.replace(repeatedHost, QStringLiteral(",\u2026:")));
-    standing_->setText(lab_->standing().summary());
-    standing_->setToolTip(quorumText(lab_->standing().voters()) +
+    standing_->setText(lab_->quorumStatus().summary());
+    standing_->setToolTip(quorumText(lab_->quorumStatus().voters()) +
                           (lab_->runsElsewhere() ? tr("\nThis lab runs in another process.") : QString()));
     const Theme& theme = themeOf(*this);
-    const bool healthy =
-        state == Standing::State::Serving && lab_->standing().running() == lab_->standing().voters();
-    const QColor colour = healthy                             ? theme.leading
-                          : state == Standing::State::Lacking ? theme.crashed
-                          : state == Standing::State::Stopped ? theme.quiet
-                                                              : theme.looking;
+    const bool healthy = state == QuorumStatus::State::Serving &&
+                         lab_->quorumStatus().running() == lab_->quorumStatus().voters();
+    const QColor colour = healthy                                  ? theme.leading
+                          : state == QuorumStatus::State::NoQuorum ? theme.crashed
+                          : state == QuorumStatus::State::Stopped  ? theme.quiet
+                                                                   : theme.looking;
     setTextColour(*dot_, colour);
     setTextColour(*standing_, healthy ? theme.quiet : colour);
 }
@@ -339,12 +339,12 @@ void EnsemblePanel::offerPorts(OpenLab* lab, std::uint16_t first) {
 
 void EnsemblePanel::askToAdd(bool observer) {
     if (!lab_) return;
-    const QString joins = lab_->standing().isStandalone()
+    const QString joins = lab_->quorumStatus().isStandalone()
                               ? tr("The standalone server will restart to form an ensemble.")
                               : tr("No other server has to restart.");
     question_->ask(
         observer ? tr("An observer serves clients but does not vote. %1").arg(joins)
-                 : tr("%1 %2").arg(quorumText(lab_->standing().voters() + 1), joins),
+                 : tr("%1 %2").arg(quorumText(lab_->quorumStatus().voters() + 1), joins),
         observer ? tr("Add observer") : tr("Add server"),
         [this, observer] {
             if (lab_) lab_->ensemble()->act(Verb::AddServer, observer);
@@ -357,7 +357,7 @@ void EnsemblePanel::askToRemove(zk::Sid sid) {
     const auto& servers = lab_->servers().servers();
     const auto at = std::ranges::find_if(servers, [sid](const auto& each) { return each.sid == sid; });
     if (at == servers.end()) return;
-    const QString rest = at->observer ? QString() : quorumText(lab_->standing().voters() - 1);
+    const QString rest = at->observer ? QString() : quorumText(lab_->quorumStatus().voters() - 1);
     question_->ask(
         tr("Server %1 and its directory will be deleted. The other servers keep their copies of the data. %2")
             .arg(sid)

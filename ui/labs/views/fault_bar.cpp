@@ -1,7 +1,7 @@
 #include "ui/labs/views/fault_bar.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/faults/views/fault_menu.h"
 #include "ui/labs/models/open_lab.h"
@@ -11,7 +11,7 @@
 
 namespace viv {
 
-FaultBar::FaultBar(QWidget* parent) : QFrame(parent), count_(new QLabel(this)), list_(new CutLabel(this)) {
+FaultBar::FaultBar(QWidget* parent) : QFrame(parent), count_(new QLabel(this)), list_(new ElidedLabel(this)) {
     setObjectName(QStringLiteral("notice")); // For the style sheet.
     setAccessibleName(tr("Active faults"));
     count_->setObjectName(QStringLiteral("faultCount"));
@@ -68,7 +68,7 @@ std::vector<FaultBar::Entry> FaultBar::entries() const {
 
 void FaultBar::fillMenu(QMenu& menu) {
     for (const Entry& entry : entries()) {
-        if (menu.actions().size() == kMostListed) break;
+        if (menu.actions().size() == kMaxListed) break;
         menu.addAction(icon(QStringLiteral("close")), withoutKeys(entry.text), this, entry.end);
     }
 }
@@ -77,8 +77,8 @@ void FaultBar::refresh() {
     const std::vector<Entry> all = entries();
     QStringList texts;
     for (const Entry& entry : all)
-        if (texts.size() < kMostListed) texts += entry.text;
-    if (std::ssize(all) > kMostListed) texts += tr("and %1 more").arg(countText(all.size() - kMostListed));
+        if (texts.size() < kMaxListed) texts += entry.text;
+    if (std::ssize(all) > kMaxListed) texts += tr("and %1 more").arg(countText(all.size() - kMaxListed));
     count_->setText(tr("%Ln active faults", nullptr, int(all.size())));
     list_->setText(texts.join(QStringLiteral("   \u00b7   ")));
     list_->setToolTip(texts.join(QLatin1Char('\n')));

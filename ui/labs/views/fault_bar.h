@@ -20,7 +20,7 @@ class FaultBar : public QFrame {
 
   public:
     // The bar and its menu list at most this many faults. The count includes all of them.
-    static constexpr int kMostListed = 20;
+    static constexpr int kMaxListed = 20;
 
     explicit FaultBar(QWidget* parent = nullptr);
 

@@ -1,7 +1,7 @@
 #include "ui/labs/views/lab_list.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
@@ -45,10 +45,10 @@ std::vector<LabList::Entry> LabList::collect() const {
     std::set<std::string> directories;
     for (const QPointer<OpenLab>& lab : open_) {
         if (!lab) continue;
-        directories.insert(lab->asked().directory);
+        directories.insert(lab->options().directory);
         directories.insert(lab->ensemble()->view().directory);
         if (lab != shown_)
-            entries.push_back({lab->name(), lab->standing().summary(), tr("Show this lab"), lab, {}});
+            entries.push_back({lab->name(), lab->quorumStatus().summary(), tr("Show this lab"), lab, {}});
     }
     for (const bool runs : {true, false})
         for (const zk::ensemble::SavedLab& lab : known_) {
@@ -72,7 +72,7 @@ void LabList::addRow() {
     link->setObjectName(QStringLiteral("listedLab"));
     makeLink(*link);
     link->installEventFilter(this);
-    auto* state = new CutLabel(row);
+    auto* state = new ElidedLabel(row);
     state->setFont(scaled(font(), 0.88));
     makeQuiet(*state);
     layout->addWidget(link);
@@ -94,7 +94,7 @@ bool LabList::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void LabList::refresh() {
-    constexpr double kMostRows = 3.5; // Half a row shows that there are more.
+    constexpr double kMaxRows = 3.5; // Half a row shows that there are more.
     constexpr int kNameWidth = 110;
     entries_ = collect();
     while (rows_.size() < entries_.size())
@@ -115,7 +115,7 @@ void LabList::refresh() {
     setVisible(!entries_.empty());
     if (!entries_.empty())
         setFixedHeight(
-            int(std::min(double(entries_.size()), kMostRows) * rows_.front().link->sizeHint().height()));
+            int(std::min(double(entries_.size()), kMaxRows) * rows_.front().link->sizeHint().height()));
 }
 
 } // namespace viv

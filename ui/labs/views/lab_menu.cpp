@@ -42,13 +42,13 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
         this);
     addMenu(faults_);
     addSeparator();
-    set.add("lab.addServer", tr("Add a server…"), "add", {}, [this] { Q_EMIT addAsked(false); });
-    set.add("lab.addObserver", tr("Add an observer…"), "observer", {}, [this] { Q_EMIT addAsked(true); });
+    set.add("lab.addServer", tr("Add a server…"), "add", {}, [this] { Q_EMIT addRequested(false); });
+    set.add("lab.addObserver", tr("Add an observer…"), "observer", {}, [this] { Q_EMIT addRequested(true); });
     addSeparator();
     set.group.clear();
     set.section = MenuSection::LabTools;
-    set.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseAsked(); });
-    set.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesAsked(); });
+    set.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseRequested(); });
+    set.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesRequested(); });
     set.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {},
             [this] { QGuiApplication::clipboard()->setText(lab_->connectString()); });
     set.add("lab.settings", tr("Lab settings and ports…"), nullptr, {},
@@ -63,15 +63,15 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
         hasFiles);
     addSeparator();
     const CommandSet open{*this, MenuSection::LabOpen};
-    open.add("lab.new", tr("New lab…"), "add", "Ctrl+Shift+N", [this] { Q_EMIT newLabAsked(); });
-    open.add("lab.saved", tr("Saved labs…"), "lab", "Ctrl+Shift+O", [this] { Q_EMIT labsAsked(); });
+    open.add("lab.new", tr("New lab…"), "add", "Ctrl+Shift+N", [this] { Q_EMIT newLabRequested(); });
+    open.add("lab.saved", tr("Saved labs…"), "lab", "Ctrl+Shift+O", [this] { Q_EMIT labsRequested(); });
     set.section = MenuSection::LabClose;
     set.add(
-        "lab.wipe", tr("Wipe data…"), "trash", {}, [this] { Q_EMIT wipeAsked(); },
+        "lab.wipe", tr("Wipe data…"), "trash", {}, [this] { Q_EMIT wipeRequested(); },
         [this, hasFiles] { return hasFiles() && !lab_->runsElsewhere(); });
-    takeBack_ = set.add("lab.takeBack", tr("Run lab in this window"), nullptr, {},
-                        [this] { Q_EMIT takeBackAsked(); });
-    close_ = set.add("lab.close", {}, "close", {}, [this] { Q_EMIT closeAsked(); });
+    hostHere_ = set.add("lab.takeBack", tr("Run lab in this window"), nullptr, {},
+                        [this] { Q_EMIT hostHereRequested(); });
+    close_ = set.add("lab.close", {}, "close", {}, [this] { Q_EMIT closeRequested(); });
     refresh();
 }
 
@@ -85,7 +85,7 @@ void LabMenu::refresh() {
         command->refresh();
     faults_->menuAction()->setVisible(lab_ && lab_->faults().isAvailable());
     const bool attached = lab_ && lab_->runsElsewhere();
-    takeBack_->setVisible(attached);
+    hostHere_->setVisible(attached);
     close_->setText(attached ? tr("Close lab (servers keep running)") : tr("Close this lab"));
 }
 

@@ -19,22 +19,22 @@ class LabMenu : public QMenu {
     void refresh();
 
   Q_SIGNALS:
-    void addAsked(bool observer);
-    void samplesAsked();
-    void browseAsked();
+    void addRequested(bool observer);
+    void samplesRequested();
+    void browseRequested();
     void settingsRequested();
     void clientSettingsRequested();
     void historyRequested(); // Requests that the lab's files be opened as a data directory.
-    void newLabAsked();
-    void labsAsked(); // Requests the list of saved labs.
-    void wipeAsked();
-    void takeBackAsked(); // Requests that the lab move from another process into this one.
-    void closeAsked();
+    void newLabRequested();
+    void labsRequested(); // Requests the list of saved labs.
+    void wipeRequested();
+    void hostHereRequested(); // Requests that the lab move from another process into this one.
+    void closeRequested();
 
   private:
     QPointer<OpenLab> lab_;
     QMenu* faults_;
-    QAction *takeBack_, *close_;
+    QAction *hostHere_, *close_;
 };
 
 // Opens a local directory in the system's file manager.

@@ -1,7 +1,7 @@
 #include "ui/labs/views/lab_removal_dialog.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 
@@ -54,7 +54,7 @@ LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, 
                                     : tr("Delete lab %1?").arg(name));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(540);
-    auto* heading = new CutLabel(windowTitle(), this);
+    auto* heading = new ElidedLabel(windowTitle(), this);
     heading->setObjectName(QStringLiteral("heading"));
     heading->setFont(scaled(heading->font(), 1.2));
     goes_->setObjectName(QStringLiteral("detail"));

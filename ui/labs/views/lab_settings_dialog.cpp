@@ -170,7 +170,7 @@ void LabSettingsDialog::apply() {
     refresh();
     // If the dialog has been closed by then, the lab reports a failure as it does for other commands.
     lab_->ensemble()->configure(change(), [self = QPointer(this), lab = lab_](const QString& problem) {
-        if (!self && lab && !problem.isEmpty()) Q_EMIT lab->said(problem);
+        if (!self && lab && !problem.isEmpty()) Q_EMIT lab->operationFailed(problem);
         if (!self) return;
         if (problem.isEmpty()) return self->accept();
         self->isApplying_ = false;

@@ -4,7 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/views/server_menu.h"
 
@@ -51,8 +51,8 @@ void StateSign::paintEvent(QPaintEvent*) {
 
 ServerCard::ServerCard(OpenLab& lab, zk::Sid sid, QWidget* parent)
     : QFrame(parent), sign_(new StateSign(this)), menu_(new ServerMenu(lab, sid, *this)),
-      word_(new QLabel(this)), brief_(new CutLabel(this)), problem_(new QLabel(this)),
-      faults_(new CutLabel(this)), button_(new QPushButton(this)) {
+      word_(new QLabel(this)), brief_(new ElidedLabel(this)), problem_(new QLabel(this)),
+      faults_(new ElidedLabel(this)), button_(new QPushButton(this)) {
     setObjectName(QStringLiteral("card"));
     setFocusPolicy(Qt::StrongFocus);
     auto* number = new QLabel(QString::number(sid), this);

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/link_strip.h"
@@ -27,7 +27,7 @@ using zk::ensemble::ServerView;
 
 namespace {
 
-constexpr int kAskEveryMs = 1000;
+constexpr int kServerPagePollMs = 1000;
 
 Table* makeRows(QStandardItemModel* rows, const QString& title, const QStringList& columns,
                 std::vector<int> monospaced, QWidget* parent) {
@@ -73,7 +73,7 @@ QList<QStringList> connectionRows(const std::vector<zk::admin::ConnectionStatus>
 } // namespace
 
 ServerPage::ServerPage(OpenLab& lab, zk::Sid sid, QWidget* parent)
-    : QDialog(parent), lab_(&lab), sid_(sid), state_(new CutLabel(this)), tabs_(new QTabWidget(this)),
+    : QDialog(parent), lab_(&lab), sid_(sid), state_(new ElidedLabel(this)), tabs_(new QTabWidget(this)),
       facts_(new QStandardItemModel(0, 2, this)), connections_(new QStandardItemModel(0, 7, this)),
       configuration_(new QPlainTextEdit(this)) {
     setWindowTitle(tr("Server %1 in lab %2").arg(sid).arg(lab.name()));
@@ -111,8 +111,8 @@ ServerPage::ServerPage(OpenLab& lab, zk::Sid sid, QWidget* parent)
     column->addWidget(tabs_, 1);
     connect(&lab, &OpenLab::changed, this, &ServerPage::refresh);
     connect(&lab, &QObject::destroyed, this, &QDialog::close);
-    connect(&often_, &QTimer::timeout, this, &ServerPage::refresh);
-    often_.start(kAskEveryMs);
+    connect(&pollTimer_, &QTimer::timeout, this, &ServerPage::refresh);
+    pollTimer_.start(kServerPagePollMs);
     refresh();
 }
 

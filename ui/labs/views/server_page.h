@@ -42,7 +42,7 @@ class ServerPage : public QDialog {
     Table* connectionsTable_ = nullptr;
     std::vector<zk::SessionId> sessions_; // The session in each row of connections_, or 0.
     LogModel log_;
-    QTimer often_;
+    QTimer pollTimer_;
 };
 
 } // namespace viv

@@ -2,7 +2,7 @@
 
 #include "storage/disk.h"
 #include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -37,7 +37,7 @@ MonitorSettings decodeMonitorSettings(const QJsonObject& json) {
     if (auto added = zk::client::parseConnectString(json[u"addedMembers"].toString().toStdString())) {
         settings.addedMembers = std::move(added->servers);
         settings.addedMembers.resize(
-            std::min(settings.addedMembers.size(), MonitorSettings::kMostAddedMembers));
+            std::min(settings.addedMembers.size(), MonitorSettings::kMaxAddedMembers));
     }
     if (const int port = json[u"adminPort"].toInt(); port > 0 && port <= 0xffff)
         settings.adminPort = std::uint16_t(port);

@@ -10,7 +10,7 @@ namespace viv {
 struct MonitorSettings {
     static constexpr int kLongestIntervalSeconds = 300;
     static constexpr int kSmallestPacketLimit = 1024;
-    static constexpr std::size_t kMostAddedMembers = 32;
+    static constexpr std::size_t kMaxAddedMembers = 32;
 
     std::vector<zk::client::Address> addedMembers;
     std::optional<std::uint16_t> adminPort;

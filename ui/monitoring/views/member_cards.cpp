@@ -1,7 +1,7 @@
 #include "ui/monitoring/views/member_cards.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/monitoring/models/health_summary.h"
@@ -17,8 +17,8 @@
 namespace viv {
 
 MemberCard::MemberCard(QWidget* parent)
-    : QFrame(parent), sign_(new StateSign(this)), id_(new QLabel(this)), state_(new CutLabel(this)),
-      address_(new CutLabel(this)), zxid_(new CutLabel(this)) {
+    : QFrame(parent), sign_(new StateSign(this)), id_(new QLabel(this)), state_(new ElidedLabel(this)),
+      address_(new ElidedLabel(this)), zxid_(new ElidedLabel(this)) {
     setObjectName(QStringLiteral("card"));
     const QFont bold = inBold(font());
     id_->setFont(bold);
@@ -60,8 +60,8 @@ void MemberCard::setMember(const zk::health::Member& member) {
 }
 
 MemberCards::MemberCards(QWidget* parent)
-    : QFrame(parent), title_(new CutLabel(this)), responding_(new QLabel(this)), problem_(new QLabel(this)),
-      operate_(new QPushButton(this)) {
+    : QFrame(parent), title_(new ElidedLabel(this)), responding_(new QLabel(this)),
+      problem_(new QLabel(this)), operate_(new QPushButton(this)) {
     setObjectName(QStringLiteral("sidebar"));
     setAccessibleName(tr("Servers"));
     makeCaption(*title_);

@@ -138,8 +138,8 @@ void MonitorSettingsDialog::accept() {
         if (!parsed->chroot.empty())
             return refuse(
                 tr("Enter the additional servers without the chroot %1.").arg(fromUtf8(parsed->chroot)));
-        if (parsed->servers.size() > MonitorSettings::kMostAddedMembers)
-            return refuse(tr("Enter at most %1 additional servers.").arg(MonitorSettings::kMostAddedMembers));
+        if (parsed->servers.size() > MonitorSettings::kMaxAddedMembers)
+            return refuse(tr("Enter at most %1 additional servers.").arg(MonitorSettings::kMaxAddedMembers));
         settings.addedMembers = parsed->servers;
     }
     if (adminPort_->value() != 0) settings.adminPort = std::uint16_t(adminPort_->value());

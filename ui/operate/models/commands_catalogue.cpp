@@ -90,7 +90,7 @@ QString serverCommandDescription(const zk::health::Command& command) {
     return {};
 }
 
-QString serverCommandFault(const zk::health::Command& command) {
+QString serverCommandError(const zk::health::Command& command) {
     const std::string& name = command.name;
     if (name.empty()) return QCoreApplication::translate("ServerCommands", "Choose or type a command.");
     if (command.kind == zk::health::Command::Kind::Word) {

@@ -13,7 +13,7 @@ QStringList serverCommandNames(zk::health::Command::Kind kind, bool keeper);
 // Returns a sentence that describes the command, or an empty string if the command is unknown.
 QString serverCommandDescription(const zk::health::Command& command);
 // Returns the reason why the command cannot be sent as it is written, or an empty string.
-QString serverCommandFault(const zk::health::Command& command);
+QString serverCommandError(const zk::health::Command& command);
 
 // Holds the lines of a response that match a filter.
 struct ResponseLines {

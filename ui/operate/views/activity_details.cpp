@@ -2,10 +2,10 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/models/name_display.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/compare_details.h"
-#include "ui/common/models/name_display.h"
 #include "ui/value/views/code_editor.h"
 
 #include <QEvent>
@@ -18,8 +18,8 @@
 namespace viv {
 
 ActivityDetails::ActivityDetails(const ViewChoices* choices, QWidget* parent)
-    : QWidget(parent), choices_(choices), title_(new CutLabel(this)), oldCaption_(new CutLabel(this)),
-      newCaption_(new CutLabel(this)), explanation_(new QLabel(this)),
+    : QWidget(parent), choices_(choices), title_(new ElidedLabel(this)), oldCaption_(new ElidedLabel(this)),
+      newCaption_(new ElidedLabel(this)), explanation_(new QLabel(this)),
       session_(new QPushButton(tr("Show session"), this)), open_(new QPushButton(tr("Open in Browse"), this)),
       old_(new CodeEditor(tr("Old value"), this)), new_(new CodeEditor(tr("New value"), this)) {
     title_->setFont(fixedFont());

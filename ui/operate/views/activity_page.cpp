@@ -4,7 +4,7 @@
 #include "ui/bridge/activity.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/znode_edits.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
@@ -65,7 +65,7 @@ ActivityPage::ActivityPage(EnsembleHealth& health, QWidget* parent)
     : QWidget(parent), health_(health), state_(State::of(health)),
       path_(new QLineEdit(QStringLiteral("/"), this)), filter_(new QLineEdit(this)),
       start_(new QPushButton(this)), pause_(new QPushButton(this)),
-      clear_(new QPushButton(tr("Clear"), this)), status_(new CutLabel(this)),
+      clear_(new QPushButton(tr("Clear"), this)), status_(new ElidedLabel(this)),
       notice_(new SessionNotice(this)),
       changesView_(new Table(tr("Changes"),
                              {ActivityTable::Time, ActivityTable::Path, ActivityTable::OldValue,
@@ -182,9 +182,9 @@ void ActivityPage::arrange() {
     column->addWidget(status_);
     column->addWidget(notice_);
     column->addWidget(splitter, 1);
-    auto* authors = new CutLabel(tr("ZooKeeper does not report who made a change. Sessions shows likely "
-                                    "writers, and History shows the session of each write."),
-                                 this);
+    auto* authors = new ElidedLabel(tr("ZooKeeper does not report who made a change. Sessions shows likely "
+                                       "writers, and History shows the session of each write."),
+                                    this);
     makeQuiet(*authors);
     column->addWidget(authors);
     chainTabOrder({path_, start_, pause_, clear_, filter_});

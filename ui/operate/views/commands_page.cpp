@@ -2,7 +2,7 @@
 
 #include "health/command_risk.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/question.h"
@@ -45,7 +45,7 @@ CommandsPage::CommandsPage(EnsembleHealth& health, QWidget* parent)
       member_(new QComboBox(this)), send_(new QPushButton(tr("Send"), this)),
       settings_(new QPushButton(tr("Set the AdminServer port\u2026"), this)),
       copy_(new QPushButton(icon(QStringLiteral("copy")), tr("Copy"), this)), filter_(new QLineEdit(this)),
-      description_(new CutLabel(this)),
+      description_(new ElidedLabel(this)),
       empty_(new QLabel(tr("Send a command to see the responses of the members side by side."), this)),
       question_(new Question(this)), notice_(new SessionNotice(this)), columns_(new QHBoxLayout) {
     setUpControls();
@@ -193,7 +193,7 @@ std::optional<zk::client::Address> CommandsPage::target() const {
 
 // Returns true if the command may be sent now. Otherwise shows the reason.
 bool CommandsPage::isAllowed(const zk::health::Command& wanted) {
-    QString fault = serverCommandFault(wanted);
+    QString fault = serverCommandError(wanted);
     if (fault.isEmpty() && wanted.kind == zk::health::Command::Kind::AdminServer &&
         !health_.options().adminPort)
         fault = tr("The port of the AdminServer is not set. It is usually 8080.");

@@ -2,7 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 
 #include <QFontMetricsF>
@@ -19,8 +19,8 @@ QString commandTargetText(const zk::health::MemberInfo& member) {
 }
 
 ResponsePane::ResponsePane(const zk::health::MemberInfo& member, QWidget* parent)
-    : QWidget(parent), address_(member.address), title_(new CutLabel(commandTargetText(member), this)),
-      status_(new CutLabel(tr("Waiting for the response\u2026"), this)), text_(new QPlainTextEdit(this)) {
+    : QWidget(parent), address_(member.address), title_(new ElidedLabel(commandTargetText(member), this)),
+      status_(new ElidedLabel(tr("Waiting for the response\u2026"), this)), text_(new QPlainTextEdit(this)) {
     QFont bold = title_->font();
     bold.setWeight(QFont::DemiBold);
     title_->setFont(bold);

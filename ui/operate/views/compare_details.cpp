@@ -2,7 +2,7 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/value/views/code_editor.h"
 
@@ -60,7 +60,7 @@ CompareDetails::CompareDetails(const ViewChoices* choices, QWidget* parent)
 void CompareDetails::makePane(WhichSide side, QGridLayout& grid) {
     const bool left = side == WhichSide::Left;
     Pane& pane = panes_[side];
-    pane.title = new CutLabel(this);
+    pane.title = new ElidedLabel(this);
     pane.title->setFont(fixedFont());
     pane.open = new QToolButton(this);
     pane.open->setObjectName(left ? QStringLiteral("openLeft") : QStringLiteral("openRight"));
@@ -71,7 +71,7 @@ void CompareDetails::makePane(WhichSide side, QGridLayout& grid) {
         if (comparison_ && comparison_->session(side) != nullptr)
             Q_EMIT znodeRequested(comparison_->session(side), paths_[side]);
     });
-    pane.summary = new CutLabel(this);
+    pane.summary = new ElidedLabel(this);
     pane.summary->setObjectName(left ? QStringLiteral("leftSummary") : QStringLiteral("rightSummary"));
     makeQuiet(*pane.summary);
     pane.value = new CodeEditor(left ? tr("Value on the left") : tr("Value on the right"), this);

@@ -4,7 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
@@ -21,7 +21,7 @@
 namespace viv {
 
 CompareForm::CompareForm(Session& left, ConnectionTabs& tabs, QWidget* parent)
-    : QWidget(parent), left_(&left), tabs_(tabs), leftName_(new CutLabel(this)),
+    : QWidget(parent), left_(&left), tabs_(tabs), leftName_(new ElidedLabel(this)),
       paths_{new QLineEdit(this), new QLineEdit(this)}, source_(new QComboBox(this)),
       file_(new FileField(tr("Export file"), tr("Export file"), tr("Exported subtrees (*.txt *.json *.gz)"),
                           this)),
@@ -114,10 +114,10 @@ void CompareForm::showSource() {
     file_->setVisible(comparesWithFile());
     Session* const right =
         comparesWithFile() ? nullptr : listed_[std::size_t(source_->currentIndex())].data();
-    const bool isLeft = right == left_;
+    const bool isSuspended = right == left_;
     lock_->setSession(right);
     paths_.right->setPlaceholderText(comparesWithFile() ? tr("Path in the file (optional)")
-                                     : isLeft           ? tr("Another path")
+                                     : isSuspended      ? tr("Another path")
                                                         : tr("Same path"));
 }
 

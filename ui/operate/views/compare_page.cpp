@@ -310,7 +310,7 @@ void ComparePage::copyTo(WhichSide target) {
             if (const auto changed = changedSinceComparison(selection, branch.znodes); !changed.empty())
                 return reviewAgain(otherSide(target), changed);
         if (problem.isEmpty() && !branch.znodes.empty()) return previewCopy(target, branch, selection);
-        showMessage(oneAfterTheOther({tr("Nothing was copied."), problem, leftOutText(branch)}));
+        showMessage(oneAfterTheOther({tr("Nothing was copied."), problem, skippedZnodesText(branch)}));
     });
 }
 
@@ -341,11 +341,11 @@ void ComparePage::previewCopy(WhichSide target, const Branch& branch, const Copy
     const WhichSide source = otherSide(target);
     const PerSide<std::string>& roots = comparison_->scope().roots;
     const bool fromFile = comparison_->session(source) == nullptr;
-    WriteDialog::Plan plan{fromFile ? WriteDialog::Why::Import : WriteDialog::Why::Copy, branch,
+    WriteDialog::Plan plan{fromFile ? WriteDialog::Kind::Import : WriteDialog::Kind::Copy, branch,
                            movedFrom(roots[source], branch.roots, roots[target])};
     plan.source = comparison_->describe(source, "");
     plan.overwrites = selection.overwrites;
-    plan.careful = selection.overwrites && tree->isCareful();
+    plan.requiresTypedName = selection.overwrites && tree->isCareful();
     plan.reviewed = std::make_shared<const Revisions>(selection.atTarget);
     QStringList notes{pastWarning_.value_or(QString())};
     if (selection.parents > 0)

@@ -4,7 +4,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
 #include "ui/history/models/directory_text.h"
@@ -46,11 +46,11 @@ DirectoryPages::DirectoryPages(OpenDirectory& directory, ConnectionTabs& connect
 }
 
 QLayout* DirectoryPages::makeHeader() {
-    name_ = new CutLabel(this);
+    name_ = new ElidedLabel(this);
     name_->setObjectName(QStringLiteral("directoryName"));
     name_->setFont(inBold(scaled(font(), 1.35)));
     name_->setMaximumWidth(kWidestDirectoryName);
-    summary_ = new CutLabel(this);
+    summary_ = new ElidedLabel(this);
     summary_->setObjectName(QStringLiteral("directorySummary"));
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // The name has priority.
     makeQuiet(*summary_);
@@ -98,7 +98,7 @@ QLayout* DirectoryPages::makeTabs() {
                     tabs_->setFocus(Qt::ShortcutFocusReason);
                 });
     }
-    moment_ = new CutLabel(this);
+    moment_ = new ElidedLabel(this);
     moment_->setObjectName(QStringLiteral("directoryMoment"));
     moment_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     moment_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);

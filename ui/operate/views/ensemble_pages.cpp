@@ -1,19 +1,19 @@
 #include "ui/operate/views/ensemble_pages.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/style.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/monitoring/models/health_summary.h"
+#include "ui/monitoring/views/monitor_settings_dialog.h"
 #include "ui/operate/views/activity_page.h"
 #include "ui/operate/views/commands_page.h"
 #include "ui/operate/views/compare_page.h"
 #include "ui/operate/views/health_page.h"
 #include "ui/operate/views/history_charts.h"
-#include "ui/monitoring/views/monitor_settings_dialog.h"
 #include "ui/operate/views/sessions_page.h"
 #include "ui/operate/views/space_page.h"
 
@@ -72,13 +72,13 @@ EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections
 }
 
 QLayout* EnsemblePages::makeHeader() {
-    name_ = new CutLabel(this);
+    name_ = new ElidedLabel(this);
     name_->setObjectName(QStringLiteral("ensembleName"));
     name_->setFont(inBold(scaled(font(), 1.35)));
     name_->setMaximumWidth(kWidestEnsembleName);
     production_ = new QLabel(tr("Production"), this);
     production_->setObjectName(QStringLiteral("badge"));
-    summary_ = new CutLabel(this);
+    summary_ = new ElidedLabel(this);
     summary_->setObjectName(QStringLiteral("quorum"));
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // The name has priority.
     makeQuiet(*summary_);

@@ -78,7 +78,7 @@ void EventsTable::setEvents(std::vector<zk::health::Event> events) {
                                           ? HealthLevel::Healthy
                                           : healthLevelOf(each.severity);
             text->setData(int(level), kEventLevelRole);
-            text->setToolTip(inLines(text->text(), font(), kEventToolTipWidth));
+            text->setToolTip(wrappedText(text->text(), font(), kEventToolTipWidth));
             model_->insertRow(row, QList<QStandardItem*>{new QStandardItem, text});
         }
         model_->item(row, 0)->setText(momentText(each.time)); // It gains a date at midnight.

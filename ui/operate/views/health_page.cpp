@@ -2,10 +2,10 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
-#include "ui/operate/views/events_table.h"
 #include "ui/monitoring/views/finding_cards.h"
+#include "ui/operate/views/events_table.h"
 #include "ui/operate/views/gaps_dialog.h"
 #include "ui/operate/views/history_charts.h"
 #include "ui/operate/views/member_dialog.h"
@@ -46,7 +46,7 @@ QWidget* HealthPage::makeContent() {
     content->setObjectName(QStringLiteral("page"));
     findings_ = new FindingCards(content);
     connect(findings_, &FindingCards::pageRequested, this, &HealthPage::pageRequested);
-    sources_ = new CutLabel(content);
+    sources_ = new ElidedLabel(content);
     sources_->setObjectName(QStringLiteral("sources"));
     sources_->setFont(scaled(font(), 0.88));
     makeQuiet(*sources_);
@@ -118,7 +118,7 @@ QWidget* HealthPage::makeHistory(QWidget* parent) {
 QWidget* HealthPage::makeFooter() {
     footer_ = new QFrame(this);
     footer_->setObjectName(QStringLiteral("panelBar"));
-    gaps_ = new CutLabel(footer_);
+    gaps_ = new ElidedLabel(footer_);
     gaps_->setObjectName(QStringLiteral("gaps"));
     makeQuiet(*gaps_);
     auto* explain = new QPushButton(tr("How to allow it"), footer_);

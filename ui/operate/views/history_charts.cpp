@@ -5,7 +5,7 @@
 #include "health/html.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 #include "ui/chart/views/history_image.h"
 #include "ui/chart/views/history_plot.h"
 

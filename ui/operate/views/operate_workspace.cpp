@@ -5,9 +5,9 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/common/views/quiet_message.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/success_message.h"
 #include "ui/connections/views/connector.h"
 #include "ui/history/models/open_directories.h"
 #include "ui/history/views/download_dialog.h"
@@ -52,13 +52,13 @@ static void markFailedLogin(EnsembleList::Row& row, const Session* session) {
 }
 
 // Each directory holds a whole tree in memory, so a drop of more paths than this is refused.
-static constexpr int kMostDroppedDirectories = 8;
+static constexpr int kMaxDroppedDirectories = 8;
 
 static QStringList droppedDataPaths(const QMimeData& data) {
     QStringList paths;
     for (const QUrl& url : data.urls())
         if (url.isLocalFile()) paths += url.toLocalFile();
-    return paths.size() <= kMostDroppedDirectories ? paths : QStringList();
+    return paths.size() <= kMaxDroppedDirectories ? paths : QStringList();
 }
 
 OperateWorkspace::OperateWorkspace(MainWindow& window, BrowseWorkspace& browse, MonitoredEnsembles& monitored,
@@ -206,12 +206,12 @@ EnsembleList::Row OperateWorkspace::rowOf(OpenLab& lab) {
     EnsembleList::Row row{lab.session() != nullptr ? EnsembleList::Row::Kind::Open
                                                    : EnsembleList::Row::Kind::Closed,
                           lab.name(), tr("%1 of %2").arg(serving).arg(servers.size())};
-    row.level = serving == servers.size()                            ? HealthLevel::Healthy
-                : lab.standing().state() == Standing::State::Lacking ? HealthLevel::Critical
-                                                                     : HealthLevel::Warning;
+    row.level = serving == servers.size()                                     ? HealthLevel::Healthy
+                : lab.quorumStatus().state() == QuorumStatus::State::NoQuorum ? HealthLevel::Critical
+                                                                              : HealthLevel::Warning;
     const EnsembleHealth* health = monitored_.of(lab.session());
     const HealthSummary summary = health != nullptr ? summarizeHealth(*health->report()) : HealthSummary();
-    if (lab.standing().state() == Standing::State::Stopped) {
+    if (lab.quorumStatus().state() == QuorumStatus::State::Stopped) {
         row.status = tr("stopped");
         row.level = HealthLevel::Unknown;
     } else if (summary.problems > 0) {
@@ -365,7 +365,7 @@ void OperateWorkspace::joinWindow() {
     connect(&monitored_, &MonitoredEnsembles::failed, this, report);
     connect(this, &OperateWorkspace::failed, this, report);
     connect(this, &OperateWorkspace::saved, this,
-            [this](const QString& message) { browse_.done().tell(message); });
+            [this](const QString& message) { browse_.done().showMessage(message); });
     connect(&browse_.welcome(), &Welcome::directoryRequested, this, &OperateWorkspace::askForDirectory);
     connect(&browse_.ensemblePanel().menu(), &LabMenu::historyRequested, this, [this] {
         if (const OpenLab* lab = browse_.ensemblePanel().lab())

@@ -1,7 +1,7 @@
 #include "ui/operate/views/session_details.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/operate/models/session_table.h"
@@ -42,7 +42,7 @@ SessionDetails::SessionDetails(EnsembleHealth& health, const SessionOwnership& o
     for (const auto kind : {SessionOwnership::Ephemerals, SessionOwnership::Watches}) {
         const bool isWatches = kind == SessionOwnership::Watches;
         PathList& list = lists_[kind];
-        list.caption = new CutLabel(this);
+        list.caption = new ElidedLabel(this);
         makeCaption(*list.caption);
         list.model = new QStringListModel(this);
         list.table = new Table(isWatches ? tr("Data watches") : tr("Ephemeral znodes"), {0}, this);

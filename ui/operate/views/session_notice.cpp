@@ -1,6 +1,6 @@
 #include "ui/operate/views/session_notice.h"
 
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 
 #include <QClipboard>
@@ -12,7 +12,7 @@
 namespace viv {
 
 SessionNotice::SessionNotice(QWidget* parent)
-    : QFrame(parent), text_(new QLabel(this)), setting_(new CutLabel(this)),
+    : QFrame(parent), text_(new QLabel(this)), setting_(new ElidedLabel(this)),
       copy_(new QPushButton(tr("Copy setting"), this)) {
     setObjectName(QStringLiteral("notice")); // For the style sheet.
     text_->setObjectName(QStringLiteral("pageNotice"));

@@ -1,7 +1,7 @@
 #include "ui/operate/views/sessions_page.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/question.h"
 #include "ui/common/views/style.h"
@@ -37,7 +37,7 @@ constexpr double kManyWatchesToList = 100'000; // On one member. Listing this ma
 SessionsPage::SessionsPage(EnsembleHealth& health, QWidget* parent)
     : QWidget(parent), health_(health), ownership_(new SessionOwnership(health, this)),
       model_(new SessionTable(*ownership_, this)), filter_(new QLineEdit(this)),
-      withEnded_(new QCheckBox(tr("Show ended"), this)), summary_(new CutLabel(this)),
+      withEnded_(new QCheckBox(tr("Show ended"), this)), summary_(new ElidedLabel(this)),
       loadEphemerals_(new QPushButton(tr("Load ephemerals (dump)"), this)),
       loadWatches_(new QPushButton(tr("Load watches (wchc)"), this)),
       copy_(new QPushButton(icon(QStringLiteral("copy")), tr("Copy"), this)), question_(new Question(this)),

@@ -2,7 +2,7 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/views/space_table.h"
@@ -110,7 +110,7 @@ QWidget* SpaceResults::makeTablePane() {
     connect(down_, &QToolButton::clicked, this, [this] {
         if (const auto row = currentRow()) drillDown(*row);
     });
-    location_ = new CutLabel(this);
+    location_ = new ElidedLabel(this);
     location_->setObjectName(QStringLiteral("spaceLocation"));
 
     table_->setObjectName(QStringLiteral("spaceTable"));

@@ -329,12 +329,12 @@ void Shell::runOnQuota(const zk::shell::Command& command) {
 void Shell::writeOverWhatWasSeen(zk::shell::Command command) {
     const std::string path = command.arguments[0];
     const bool ofAcl = command.spec->verb == Verb::SetAcl;
-    const Seen::Part part = ofAcl ? Seen::Part::Acl : Seen::Part::Value;
+    const SeenVersions::Part part = ofAcl ? SeenVersions::Part::Acl : SeenVersions::Part::Value;
     auto judge = [this, path, part, ofAcl, command](const auto& read, const auto& textOf) mutable {
         if (!read && zk::client::toErrorCode(read.error()) == ErrorCode::NoAuth) return run(command);
         if (!read) return refuse(zk::shell::errorText(read.error(), path));
         const bool empty = !ofAcl && read->stat.dataLength == 0;
-        if (!empty && !Seen::of(*spoken_).has(part, path, read->stat))
+        if (!empty && !SeenVersions::of(*spoken_).isLatest(part, path, read->stat))
             return showFirst(path, part, read->stat, textOf(*read));
         command.options["v"] = std::to_string(ofAcl ? read->stat.aversion : read->stat.version);
         run(command);
@@ -348,17 +348,17 @@ void Shell::writeOverWhatWasSeen(zk::shell::Command command) {
                   }));
 }
 
-void Shell::showFirst(const std::string& path, Seen::Part part, const zk::jute::Stat& stat,
+void Shell::showFirst(const std::string& path, SeenVersions::Part part, const zk::jute::Stat& stat,
                       const QString& held) {
-    Seen::of(*spoken_).saw(part, path, stat);
+    SeenVersions::of(*spoken_).record(part, path, stat);
     Q_EMIT printed(Kind::Answer, held);
-    Q_EMIT printed(Kind::Note,
-                   (part == Seen::Part::Acl ? tr("The current ACL of %1 (version %2) is shown above. Review "
-                                                 "it, then enter the command again to overwrite it.")
-                                            : tr("The current value of %1 (version %2) is shown above. "
-                                                 "Review it, then enter the command again to overwrite it."))
-                       .arg(fromUtf8(path))
-                       .arg(part == Seen::Part::Acl ? stat.aversion : stat.version));
+    Q_EMIT printed(Kind::Note, (part == SeenVersions::Part::Acl
+                                    ? tr("The current ACL of %1 (version %2) is shown above. Review "
+                                         "it, then enter the command again to overwrite it.")
+                                    : tr("The current value of %1 (version %2) is shown above. "
+                                         "Review it, then enter the command again to overwrite it."))
+                                   .arg(fromUtf8(path))
+                                   .arg(part == SeenVersions::Part::Acl ? stat.aversion : stat.version));
     setBusy(false);
 }
 

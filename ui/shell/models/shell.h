@@ -18,7 +18,7 @@
 #include "ensemble/mailbox.h"
 #include "shell/interpreter.h"
 #include "ui/bridge/session.h"
-#include "ui/changes/models/seen.h"
+#include "ui/changes/models/seen_versions.h"
 
 #include <atomic>
 
@@ -88,7 +88,8 @@ class Shell : public QObject {
     void askServers(const zk::shell::Command& command, bool confirmed);
     void runOnQuota(const zk::shell::Command& command);
     void writeOverWhatWasSeen(zk::shell::Command command);
-    void showFirst(const std::string& path, Seen::Part part, const zk::jute::Stat& stat, const QString& held);
+    void showFirst(const std::string& path, SeenVersions::Part part, const zk::jute::Stat& stat,
+                   const QString& held);
     void deleteWhatCanReturn(zk::shell::Command command);
     void refuse(const std::string& why);
     void checkDelete(const zk::shell::Command& command);

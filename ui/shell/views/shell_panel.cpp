@@ -1,14 +1,14 @@
 #include "ui/shell/views/shell_panel.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/changes/views/write_dialog.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/shell/views/transcript.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 
 #include <QCheckBox>
@@ -56,7 +56,7 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
 
 QWidget* ShellPanel::makeEntry() {
     auto* entry = new QWidget(this);
-    prompt_ = new CutLabel(entry);
+    prompt_ = new ElidedLabel(entry);
     prompt_->setObjectName(QStringLiteral("prompt"));
     line_ = new QLineEdit(entry);
     line_->setObjectName(QStringLiteral("line"));
@@ -215,9 +215,9 @@ void ShellPanel::askToSetAcl(const std::string& path, const std::vector<zk::jute
 
 void ShellPanel::previewWrite(zk::shell::WritePlan& given) {
     Session& session = *browser_->session();
-    WriteDialog::Plan plan{given.imports ? WriteDialog::Why::Import : WriteDialog::Why::Copy,
+    WriteDialog::Plan plan{given.imports ? WriteDialog::Kind::Import : WriteDialog::Kind::Copy,
                            std::move(given.source), given.targets};
-    plan.careful = browser_->tree().isCareful();
+    plan.requiresTypedName = browser_->tree().isCareful();
     plan.exists = [](const std::string&) { return false; }; // The preview finds the ancestors that exist.
     plan.warning = fromCore(given.warning);
     plan.sameConnection = !given.imports;
@@ -230,7 +230,7 @@ void ShellPanel::previewWrite(zk::shell::WritePlan& given) {
         shell_.decided(dialog->performed() == 0
                            ? tr("Nothing was written.")
                            : tr("Znodes that now match the source: %1 of %2.")
-                                 .arg(countText(dialog->whole().size()), countText(total)));
+                                 .arg(countText(dialog->copiedZnodes().size()), countText(total)));
     });
     dialog->open();
 }

@@ -1,11 +1,11 @@
 #include "ui/summary/views/summary_view.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
+#include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/summary/models/summary_table_model.h"
-#include "ui/common/views/page_layout.h"
 
 #include <QDateTime>
 #include <QHeaderView>
@@ -67,7 +67,7 @@ std::vector<int> summaryColumnWidths(const QAbstractItemView& view, const Summar
 } // namespace
 
 SummaryView::SummaryView(QWidget* parent)
-    : QWidget(parent), titleRow_(new QHBoxLayout), title_(new CutLabel(this)), facts_(new QLabel(this)),
+    : QWidget(parent), titleRow_(new QHBoxLayout), title_(new ElidedLabel(this)), facts_(new QLabel(this)),
       warnings_(new QLabel(this)), gaps_(new QLabel(this)), tableNames_(new QTabBar(this)),
       tables_(new QStackedWidget(this)) {
     title_->setFont(inBold(title_->font()));

@@ -9,7 +9,7 @@ namespace viv {
 
 namespace {
 
-constexpr std::size_t kRankedAtMost = 20'000; // A znode with more children has them sorted by name.
+constexpr std::size_t kMaxRanked = 20'000; // A znode with more children has them sorted by name.
 
 std::int64_t rankOf(TreeOrder order, const zk::jute::Stat& stat) {
     return order == TreeOrder::Modified ? std::int64_t(stat.mzxid.value)
@@ -22,11 +22,11 @@ std::int64_t rankOf(TreeOrder order, const zk::jute::Stat& stat) {
 void TreeModel::askRanks(TreeNode* node) {
     TreeLevel& level = *node->level;
     const std::string path = node->path();
-    if (level.all->size() > kRankedAtMost) {
+    if (level.all->size() > kMaxRanked) {
         if (ranking_.insert(path).second)
             Q_EMIT unordered(tr("The children of %1 are sorted by name, because the selected sort order "
                                 "supports at most %2 children.")
-                                 .arg(fromUtf8(path), countText(kRankedAtMost)));
+                                 .arg(fromUtf8(path), countText(kMaxRanked)));
         return;
     }
     if (ranking_.contains(path)) return;

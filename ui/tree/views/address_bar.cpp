@@ -4,7 +4,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/models/bookmarks.h"
 #include "ui/tree/views/node_tree.h"
@@ -22,7 +22,7 @@
 namespace viv {
 
 AddressBar::AddressBar(QWidget* parent)
-    : QWidget(parent), chroot_(new CutLabel(this)), line_(new QLineEdit(this)), marks_(new QMenu(this)),
+    : QWidget(parent), chroot_(new ElidedLabel(this)), line_(new QLineEdit(this)), marks_(new QMenu(this)),
       offered_(new QStringListModel(this)) {
     auto* row = makeInnerRow(this, 2);
     back_ = makeIconButton(QStringLiteral("back"), tr("Back (Alt+Left)"), this);

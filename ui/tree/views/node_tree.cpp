@@ -3,7 +3,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
@@ -105,7 +105,7 @@ void NodeTree::connectModel() {
 
 QWidget* NodeTree::makeHead() {
     auto* head = new QWidget(this);
-    title_ = new CutLabel(tr("ZNODES"), head);
+    title_ = new ElidedLabel(tr("ZNODES"), head);
     title_->setObjectName(QStringLiteral("treeTitle"));
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeCaption(*title_);

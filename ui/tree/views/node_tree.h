@@ -20,7 +20,7 @@ namespace viv {
 
 class TreeBar;
 class TreeView;
-struct CarriedZnodes;
+struct ZnodeMimeData;
 
 class NodeTree : public QWidget {
     Q_OBJECT
@@ -132,8 +132,8 @@ class NodeTree : public QWidget {
     // Copies and moves.
     void connectMoves();
     QMimeData* carried(bool moves) const;
-    NodeTree* treeOf(const CarriedZnodes& znodes) const;
-    void bring(const CarriedZnodes& znodes, const std::string& parent);
+    NodeTree* treeOf(const ZnodeMimeData& znodes) const;
+    void bring(const ZnodeMimeData& znodes, const std::string& parent);
     void bringTo(NodeTree& from, const std::vector<std::string>& roots,
                  const std::vector<std::string>& targets, bool moves);
     void write(WriteDialog::Plan plan, NodeTree* from);

@@ -3,11 +3,11 @@
 #include "formats/folder.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
-#include "ui/bridge/branch_disk.h"
+#include "ui/bridge/subtree_file.h"
 #include "ui/bridge/text.h"
+#include "ui/tree/views/destination_dialog.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/path_list_dialog.h"
-#include "ui/tree/views/place_dialog.h"
 #include "ui/tree/views/source_reading.h"
 #include "ui/tree/views/transfer.h"
 #include "ui/tree/views/tree_bar.h"
@@ -66,7 +66,7 @@ void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const
         const QString warning = exportWarning(branch->znodes);
         const QString report =
             NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
-                .arg(file, oneAfterTheOther({leftOutText(*branch), warning}));
+                .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));
         const FileProgress progress(tree, NodeTree::tr("Writing %1…").arg(file));
         const auto saved = [&tree, progress, report,
                             warns = branch->leftOut > 0 || !warning.isEmpty()](const QString& problem) {
@@ -76,7 +76,7 @@ void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const
             if (warns) return Q_EMIT tree.said(report);
             Q_EMIT tree.done(report.trimmed());
         };
-        saveBranch(file, branch, &tree, saved, progress.stopped());
+        saveSubtree(file, branch, &tree, saved, progress.stopped());
     });
 }
 
@@ -158,14 +158,14 @@ QByteArray exportFileDigest(const QString& name) {
 
 void previewImport(NodeTree& tree, const QString& name, ImportSource source,
                    std::vector<std::string> targets) {
-    WriteDialog::Plan plan{WriteDialog::Why::Import, std::move(source.file.branch), std::move(targets)};
+    WriteDialog::Plan plan{WriteDialog::Kind::Import, std::move(source.file.branch), std::move(targets)};
     // Parsing an unchanged file again would hold its values in memory twice.
     if (!source.digest.isEmpty())
         plan.isSourceUnchanged = [name, digest = source.digest] { return exportFileDigest(name) == digest; };
     plan.branch.leftOut = 0; // The user has seen the list of skipped files.
     plan.warning = fromCore(source.file.warning);
     plan.reread = [name, roots = plan.branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {
-        openBranch(name, receiver, [roots, done](const BranchFile& now) {
+        openSubtree(name, receiver, [roots, done](const BranchFile& now) {
             if (now.problem || now.branch.roots == roots) return done(now.branch, fromCore(now.problem));
             done({},
                  NodeTree::tr(
@@ -185,13 +185,13 @@ void askWhereToImport(NodeTree& tree, const QString& name, const std::shared_ptr
         return fromCore(
             zk::Core::tr("%1 is reserved for ZooKeeper. Choose another path.", std::string("/zookeeper")));
     };
-    auto* dialog =
-        new PlaceDialog({NodeTree::tr("Import %Ln znodes", nullptr, int(source->file.branch.znodes.size())),
-                         NodeTree::tr("&Show preview"),
-                         parent.empty() ? place : zk::tree::join(parent, zk::tree::nameOf(place)), fault},
-                        &tree);
+    auto* dialog = new DestinationDialog(
+        {NodeTree::tr("Import %Ln znodes", nullptr, int(source->file.branch.znodes.size())),
+         NodeTree::tr("&Show preview"),
+         parent.empty() ? place : zk::tree::join(parent, zk::tree::nameOf(place)), fault},
+        &tree);
     QObject::connect(
-        dialog, &PlaceDialog::placed, &tree,
+        dialog, &DestinationDialog::chosen, &tree,
         [&tree, name, source, place](const std::string& to) {
             std::vector<std::string> targets = movedFrom(place, source->file.branch.roots, to);
             previewImport(tree, name, std::move(*source), std::move(targets));

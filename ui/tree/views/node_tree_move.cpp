@@ -3,12 +3,12 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
-#include "ui/tree/views/carried_znodes.h"
+#include "ui/tree/views/destination_dialog.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/tree/views/place_dialog.h"
 #include "ui/tree/views/source_reading.h"
 #include "ui/tree/views/transfer.h"
 #include "ui/tree/views/tree_view.h"
+#include "ui/tree/views/znode_mime_data.h"
 
 #include <QClipboard>
 #include <QDrag>
@@ -80,13 +80,13 @@ void NodeTree::paste() {
     bring(*znodes, currentPath());
 }
 
-NodeTree* NodeTree::treeOf(const CarriedZnodes& znodes) const {
+NodeTree* NodeTree::treeOf(const ZnodeMimeData& znodes) const {
     for (NodeTree* each : window()->findChildren<NodeTree*>())
         if (each->session_ && each->key_ == znodes.tree) return each;
     return nullptr;
 }
 
-void NodeTree::bring(const CarriedZnodes& znodes, const std::string& parent) {
+void NodeTree::bring(const ZnodeMimeData& znodes, const std::string& parent) {
     NodeTree* from = treeOf(znodes);
     if (from == nullptr)
         return Q_EMIT missing(tr(
@@ -108,14 +108,15 @@ void NodeTree::duplicate() {
     if (!mayWrite() || !mayGo(path)) return;
     const std::string parent(zk::tree::parentOf(path));
     const auto exists = [this](const std::string& other) { return model_->indexOf(other).isValid(); };
-    auto* dialog = new PlaceDialog({tr("Copy %1").arg(fromUtf8(path)), tr("&Show preview"),
-                                    targetsBelow(parent, {path}, true, exists).front(),
-                                    [path](const std::string& to) {
-                                        return to == path ? tr("The destination must differ from the source.")
-                                                          : QString();
-                                    }},
-                                   this);
-    connect(dialog, &PlaceDialog::placed, this,
+    auto* dialog = new DestinationDialog({tr("Copy %1").arg(fromUtf8(path)), tr("&Show preview"),
+                                          targetsBelow(parent, {path}, true, exists).front(),
+                                          [path](const std::string& to) {
+                                              return to == path
+                                                         ? tr("The destination must differ from the source.")
+                                                         : QString();
+                                          }},
+                                         this);
+    connect(dialog, &DestinationDialog::chosen, this,
             [this, path](const std::string& to) { bringTo(*this, {path}, {to}, false); });
     dialog->open();
 }
@@ -124,16 +125,16 @@ void NodeTree::rename() {
     const std::string path = currentPath();
     if (!mayWrite() || !mayGo(path)) return;
     auto* dialog =
-        new PlaceDialog({tr("Rename or move %1").arg(fromUtf8(path)), tr("&Show preview"), path,
-                         [path](const std::string& to) {
-                             if (to == path)
-                                 return tr("This is the current path. Enter a different name or path.");
-                             return zk::tree::isAtOrBelow(to, path)
-                                        ? tr("A znode cannot be moved into its own subtree.")
-                                        : QString();
-                         }},
-                        this);
-    connect(dialog, &PlaceDialog::placed, this,
+        new DestinationDialog({tr("Rename or move %1").arg(fromUtf8(path)), tr("&Show preview"), path,
+                               [path](const std::string& to) {
+                                   if (to == path)
+                                       return tr("This is the current path. Enter a different name or path.");
+                                   return zk::tree::isAtOrBelow(to, path)
+                                              ? tr("A znode cannot be moved into its own subtree.")
+                                              : QString();
+                               }},
+                              this);
+    connect(dialog, &DestinationDialog::chosen, this,
             [this, path](const std::string& to) { bringTo(*this, {path}, {to}, true); });
     dialog->open();
 }

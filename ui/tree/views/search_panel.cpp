@@ -2,16 +2,16 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/znode_edits.h"
+#include "ui/common/models/name_display.h"
 #include "ui/common/models/table_model.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/common/models/name_display.h"
 #include "ui/value/models/value_display.h"
-#include "ui/changes/models/znode_edits.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -33,7 +33,7 @@ constexpr int kPathRole = Qt::UserRole; // as bytes
 
 SearchPanel::SearchPanel(QWidget* parent)
     : QWidget(parent), moving_(new MovingBar(this)), state_(new QLabel(this)),
-      connection_(new CutLabel(this)), list_(new Table(tr("Search results"), {0, 1}, this)) {
+      connection_(new ElidedLabel(this)), list_(new Table(tr("Search results"), {0, 1}, this)) {
     setObjectName(QStringLiteral("search"));
     moving_->setRange(0, 0);
     moving_->setTextVisible(false);

@@ -39,17 +39,17 @@ void readSource(NodeTree& front, const SourceRequest& request, const SourceRecei
     if (!request.session) return Q_EMIT front.said(NodeTree::tr("The connection has been closed."));
     const std::string about = request.roots.front();
     auto* bar = front.findChild<TreeBar*>();
-    auto* reader = new BranchReader(*request.session, request.roots, request.session,
-                                    request.acls == SourceRequest::Acls::Ignored);
-    QObject::connect(reader, &BranchReader::progressed, bar, [bar, reader, about] {
-        bar->tell(about, reader->progressText(), [running = QPointer<BranchReader>(reader)] {
+    auto* reader = new SubtreeReader(*request.session, request.roots, request.session,
+                                     request.acls == SourceRequest::Acls::Ignored);
+    QObject::connect(reader, &SubtreeReader::progressed, bar, [bar, reader, about] {
+        bar->tell(about, reader->progressText(), [running = QPointer<SubtreeReader>(reader)] {
             if (running) running->cancel();
         });
     });
     // The reader is destroyed early if the source's connection is closed.
     QObject::connect(reader, &QObject::destroyed, bar, [bar, about] { bar->end(about); });
-    QObject::connect(reader, &BranchReader::finished, reader, &QObject::deleteLater);
-    QObject::connect(reader, &BranchReader::finished, &front,
+    QObject::connect(reader, &SubtreeReader::finished, reader, &QObject::deleteLater);
+    QObject::connect(reader, &SubtreeReader::finished, &front,
                      [=, &front](const Branch&, const QString& problem) {
                          bar->end(about);
                          const auto branch = std::make_shared<const Branch>(reader->take());

@@ -2,7 +2,7 @@
 // in which the user started the operation, because the tab of the source may be hidden. GUI thread only.
 #pragma once
 
-#include "ui/bridge/branch.h"
+#include "ui/bridge/subtree_reader.h"
 
 #include <QPointer>
 

@@ -25,9 +25,9 @@ void refreshParents(NodeTree& tree, const std::vector<std::string>& roots) {
 
 void readSubtrees(Session& session, const std::vector<std::string>& roots, QObject* receiver,
                   const WriteDialog::Plan::Read& done, bool valuesOnly = false) {
-    auto* reader = new BranchReader(session, roots, receiver, valuesOnly);
-    QObject::connect(reader, &BranchReader::finished, receiver, done);
-    QObject::connect(reader, &BranchReader::finished, reader, &QObject::deleteLater);
+    auto* reader = new SubtreeReader(session, roots, receiver, valuesOnly);
+    QObject::connect(reader, &SubtreeReader::finished, receiver, done);
+    QObject::connect(reader, &SubtreeReader::finished, reader, &QObject::deleteLater);
 }
 
 // Returns the first failure that the list of remaining znodes does not explain.
@@ -88,8 +88,8 @@ void repeatMove(NodeTree& tree, const Operation& operation, const std::function<
 void writeLoggedPlan(NodeTree& tree, const Journal::Interruption& found,
                      const std::function<void()>& worked) {
     const Operation& operation = found.operation;
-    WriteDialog::Plan plan{operation.kind == Operation::Kind::Import ? WriteDialog::Why::Import
-                                                                     : WriteDialog::Why::Copy,
+    WriteDialog::Plan plan{operation.kind == Operation::Kind::Import ? WriteDialog::Kind::Import
+                                                                     : WriteDialog::Kind::Copy,
                            {operation.roots, {}, 0, {}, 0},
                            operation.roots};
     // Takes only the znodes at or below the roots. The others are ancestors, which WriteDialog adds again.
@@ -135,10 +135,10 @@ void confirmSourceDeletion(NodeTree& tree, const Journal::Interruption& found,
 
 WriteDialog::Plan planTransfer(NodeTree& source, const Branch& branch,
                                const std::map<std::string, std::string>& targets, bool moves) {
-    WriteDialog::Plan plan{moves ? WriteDialog::Why::Move : WriteDialog::Why::Copy, branch, {}};
+    WriteDialog::Plan plan{moves ? WriteDialog::Kind::Move : WriteDialog::Kind::Copy, branch, {}};
     for (const std::string& root : branch.roots)
         plan.targets.push_back(targets.at(root));
-    plan.careful = moves && source.isCareful();
+    plan.requiresTypedName = moves && source.isCareful();
     if (moves) plan.movesFrom = source.session();
     plan.source = source.session()->describe(rootsText(branch.roots));
     if (branch.valuesOnly) plan.warning = fromCore(valuesOnlyWarning());
@@ -171,9 +171,9 @@ void showPlan(NodeTree& target, WriteDialog::Plan plan, NodeTree* source,
         });
     QObject::connect(dialog, &PreviewDialog::worked, &target, [&target, dialog, plan, from, worked] {
         refreshParents(target, plan.targets);
-        Images whole = dialog->whole();
+        Images whole = dialog->copiedZnodes();
         if (whole.empty()) return;
-        if (plan.why == WriteDialog::Why::Move && from && from->session() != nullptr)
+        if (plan.kind == WriteDialog::Kind::Move && from && from->session() != nullptr)
             deleteSource(
                 *from, target,
                 {Operation::Kind::DeleteSource, plan.branch.roots, plan.targets, plan.sameConnection},

@@ -17,13 +17,13 @@
 namespace viv {
 
 FindBar::FindBar(CodeEditor& editor, QWidget* parent)
-    : QWidget(parent), editor_(editor), words_(new QLineEdit(this)),
-      exact_(new QCheckBox(tr("Match cas&e"), this)), count_(new QLabel(this)) {
-    words_->setObjectName(QStringLiteral("findWords"));
-    words_->setPlaceholderText(tr("Find in this value"));
-    words_->setAccessibleName(words_->placeholderText());
-    words_->setClearButtonEnabled(true);
-    words_->installEventFilter(this);
+    : QWidget(parent), editor_(editor), searchText_(new QLineEdit(this)),
+      matchCase_(new QCheckBox(tr("Match cas&e"), this)), count_(new QLabel(this)) {
+    searchText_->setObjectName(QStringLiteral("findWords"));
+    searchText_->setPlaceholderText(tr("Find in this value"));
+    searchText_->setAccessibleName(searchText_->placeholderText());
+    searchText_->setClearButtonEnabled(true);
+    searchText_->installEventFilter(this);
     count_->setObjectName(QStringLiteral("foundCount"));
     makeQuiet(*count_);
     const auto button = [this](const QString& text, const QString& tip) {
@@ -43,14 +43,15 @@ FindBar::FindBar(CodeEditor& editor, QWidget* parent)
     connect(before, &QToolButton::clicked, this, [this] { step(false); });
     connect(next, &QToolButton::clicked, this, [this] { step(true); });
     connect(close, &QToolButton::clicked, this, &FindBar::close);
-    connect(words_, &QLineEdit::textChanged, this, &FindBar::look);
-    connect(exact_, &QCheckBox::toggled, this, &FindBar::look);
-    connect(&editor_, &CodeEditor::foundMore, this, &FindBar::tell);
-    connect(&editor_, &CodeEditor::textChanged, this, [this] { way_.reset(); }); // Do not jump while editing.
+    connect(searchText_, &QLineEdit::textChanged, this, &FindBar::search);
+    connect(matchCase_, &QCheckBox::toggled, this, &FindBar::search);
+    connect(&editor_, &CodeEditor::foundMore, this, &FindBar::updateCount);
+    connect(&editor_, &CodeEditor::textChanged, this,
+            [this] { direction_.reset(); }); // Do not jump while editing.
     auto* row = makeInnerRow(this, 4);
-    row->addWidget(words_, 1);
+    row->addWidget(searchText_, 1);
     row->addWidget(count_);
-    for (QWidget* each : std::initializer_list<QWidget*>{before, next, exact_, close})
+    for (QWidget* each : std::initializer_list<QWidget*>{before, next, matchCase_, close})
         row->addWidget(each);
     hide();
 }
@@ -59,10 +60,10 @@ void FindBar::open() {
     show();
     if (const QString marked = editor_.selectedText();
         !marked.isEmpty() && !marked.contains(QLatin1Char('\n')))
-        words_->setText(marked);
-    words_->setFocus(Qt::ShortcutFocusReason);
-    words_->selectAll();
-    look();
+        searchText_->setText(marked);
+    searchText_->setFocus(Qt::ShortcutFocusReason);
+    searchText_->selectAll();
+    search();
 }
 
 void FindBar::close() {
@@ -72,26 +73,26 @@ void FindBar::close() {
 }
 
 // Searches from the current position, so that typing more characters keeps the current match.
-void FindBar::look() {
-    go(CodeEditor::Way::Here);
+void FindBar::search() {
+    goToMatch(CodeEditor::Way::Here);
 }
 
 void FindBar::step(bool forward) {
-    go(forward ? CodeEditor::Way::Forward : CodeEditor::Way::Back);
+    goToMatch(forward ? CodeEditor::Way::Forward : CodeEditor::Way::Back);
 }
 
-void FindBar::go(CodeEditor::Way way) {
-    way_ = way;
-    place_ = 0;
-    editor_.lookFor(words_->text(), exact_->isChecked());
-    tell();
+void FindBar::goToMatch(CodeEditor::Way way) {
+    direction_ = way;
+    matchNumber_ = 0;
+    editor_.lookFor(searchText_->text(), matchCase_->isChecked());
+    updateCount();
 }
 
-void FindBar::tell() {
-    if (way_) place_ = editor_.goToFound(*way_);
-    if (place_ > 0) way_.reset();
-    const QString place = countText(std::size_t(place_)), all = countText(std::size_t(editor_.found()));
-    count_->setText(words_->text().isEmpty()                      ? QString()
+void FindBar::updateCount() {
+    if (direction_) matchNumber_ = editor_.goToFound(*direction_);
+    if (matchNumber_ > 0) direction_.reset();
+    const QString place = countText(std::size_t(matchNumber_)), all = countText(std::size_t(editor_.found()));
+    count_->setText(searchText_->text().isEmpty()                 ? QString()
                     : editor_.isLooking()                         ? tr("%1 so far\u2026").arg(all)
                     : editor_.found() == 0                        ? tr("not found")
                     : editor_.found() == CodeEditor::kFoundAtMost ? tr("%1 of at least %2").arg(place, all)

@@ -27,15 +27,16 @@ class FindBar : public QWidget {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    void look();
-    void go(CodeEditor::Way way);
-    void tell();
+    void search();
+    void goToMatch(CodeEditor::Way way);
+    void updateCount();
 
     CodeEditor& editor_;
-    std::optional<CodeEditor::Way> way_; // If set, the cursor moves this way as soon as there is a match.
-    int place_ = 0;
-    QLineEdit* words_;
-    QCheckBox* exact_;
+    std::optional<CodeEditor::Way>
+        direction_; // If set, the cursor moves this way as soon as there is a match.
+    int matchNumber_ = 0;
+    QLineEdit* searchText_;
+    QCheckBox* matchCase_;
     QLabel* count_;
 };
 

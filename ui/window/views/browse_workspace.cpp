@@ -12,8 +12,8 @@
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/overflow_area.h"
 #include "ui/common/views/question.h"
-#include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/success_message.h"
 #include "ui/connections/views/connections_panel.h"
 #include "ui/connections/views/connector.h"
 #include "ui/connections/views/lock_button.h"
@@ -85,7 +85,7 @@ BrowseWorkspace::BrowseWorkspace(MainWindow& window, Settings& settings, Connect
     connectLabs();
     connectConnections();
     followSettings();
-    showPlace();
+    showWelcomeOrWork();
 }
 
 // The column shows either the servers of a lab, or those of a connection above the list of open labs.
@@ -122,20 +122,20 @@ void BrowseWorkspace::makeWork() {
 void BrowseWorkspace::connectLabs() {
     LabMenu* const menu = &ensemble_->menu();
     connect(welcome_, &Welcome::startLabAsked, this, &BrowseWorkspace::startLabRequested);
-    connect(welcome_, &Welcome::newLabAsked, menu, &LabMenu::newLabAsked);
-    connect(welcome_, &Welcome::labsAsked, menu, &LabMenu::labsAsked);
+    connect(welcome_, &Welcome::newLabAsked, menu, &LabMenu::newLabRequested);
+    connect(welcome_, &Welcome::labsAsked, menu, &LabMenu::labsRequested);
     // A command from another workspace may ask for confirmation in the sidebar.
     connect(ensemble_->findChild<Question*>(), &Question::focusRequested, this, [this] {
         // The classroom can show another lab than the current tab does.
         if (!isVisible() && ensemble_->lab() != nullptr) Q_EMIT labRequested(ensemble_->lab());
         window_.showWorkspace(this);
     });
-    connect(emptyLab_, &EmptyLabBar::samplesRequested, menu, &LabMenu::samplesAsked);
+    connect(emptyLab_, &EmptyLabBar::samplesRequested, menu, &LabMenu::samplesRequested);
     connect(emptyLab_, &EmptyLabBar::clientSettingsRequested, menu, &LabMenu::clientSettingsRequested);
     connect(work_, &DockArea::focusLost, this, [this] { tree().view().setFocus(); });
     connect(ensemble_, &EnsemblePanel::startLabAsked, this, &BrowseWorkspace::startLabRequested);
     connect(ensemble_, &EnsemblePanel::browseAsked, this, &BrowseWorkspace::labRequested);
-    connect(ensemble_, &EnsemblePanel::labsAsked, menu, &LabMenu::labsAsked);
+    connect(ensemble_, &EnsemblePanel::labsAsked, menu, &LabMenu::labsRequested);
     connect(ensemble_, &EnsemblePanel::serverAsked, this,
             [this](OpenLab* lab, zk::Sid sid) { (new ServerPage(*lab, sid, &window_))->show(); });
 }
@@ -173,7 +173,7 @@ void BrowseWorkspace::connectConnections() {
                     [this, connection] { return saved_->rowOf(connection.name) >= 0; });
     });
     connect(connections_, &ConnectionTabs::done, this, [this](const QString& sentence, bool undoable) {
-        done().tell(sentence, undoable ? [this] { undoChange(); } : std::function<void()>());
+        done().showMessage(sentence, undoable ? [this] { undoChange(); } : std::function<void()>());
     });
     connect(connections_, &ConnectionTabs::opened, this,
             [this](const std::string& path) { addressBar_->showPath(path); });
@@ -209,7 +209,7 @@ void BrowseWorkspace::followSettings() {
 
 bool BrowseWorkspace::perform(Request request) {
     switch (request) {
-    case Request::Find: findHere(); break;
+    case Request::Find: findInFocusedView(); break;
     case Request::Search: showSearch(); break;
     case Request::Close: askToClose(session()); break;
     case Request::ShowConnection: window_.showWorkspace(this); break;
@@ -218,12 +218,12 @@ bool BrowseWorkspace::perform(Request request) {
     return true;
 }
 
-void BrowseWorkspace::showPlace() {
+void BrowseWorkspace::showWelcomeOrWork() {
     setCurrentIndex(anyLab_ || session() != nullptr ? 1 : 0);
     addressBar_->setVisible(!showsWelcome());
 }
 
-QuietMessage& BrowseWorkspace::done() {
+SuccessMessage& BrowseWorkspace::done() {
     return status_->message();
 }
 
@@ -241,7 +241,7 @@ void BrowseWorkspace::showLab(OpenLab* lab, const std::vector<OpenLab*>& all, En
     work_->suspend(lab != nullptr ? QList<QWidget*>()
                    : showsMembers ? labPanels_
                                   : labPanels_ + serverPanels_);
-    showPlace();
+    showWelcomeOrWork();
 }
 
 void BrowseWorkspace::addSession(Session* session, const Connection& connection) {
@@ -249,7 +249,7 @@ void BrowseWorkspace::addSession(Session* session, const Connection& connection)
     connections_->add(session, connection);
     tree().setLook(settings_->file().value(QStringLiteral("tree")).toMap());
     connect(&connections_->current(), &Browser::draftsRequested, this, &BrowseWorkspace::draftsRequested);
-    connect(&tree(), &NodeTree::lookChanged, this, &BrowseWorkspace::keepLook);
+    connect(&tree(), &NodeTree::lookChanged, this, &BrowseWorkspace::saveTreeAppearance);
     connect(&tree(), &NodeTree::sought, this, [this] { window_.showWorkspace(nullptr); });
     connect(&page(), &NodePage::sessionRequested, this, &BrowseWorkspace::sessionRequested);
 }
@@ -280,7 +280,7 @@ void BrowseWorkspace::showConnection() {
     addressBar_->setTree(&tree(), connections_->current().name());
     status_->setSession(session());
     status_->setProduction(connections_->current().isProduction());
-    showPlace();
+    showWelcomeOrWork();
 }
 
 void BrowseWorkspace::askToClose(Session* session) {
@@ -367,7 +367,7 @@ void BrowseWorkspace::showSearch() {
     search_->prepare(session(), tree().openPath());
 }
 
-void BrowseWorkspace::findHere() {
+void BrowseWorkspace::findInFocusedView() {
     for (const QWidget* each = QApplication::focusWidget(); each != nullptr; each = each->parentWidget()) {
         if (qobject_cast<const Dock*>(each) != nullptr)
             if (QAction* command = findCommand(*this, each->objectName() + QStringLiteral(".find")))
@@ -380,7 +380,7 @@ void BrowseWorkspace::findHere() {
         page().find();
 }
 
-void BrowseWorkspace::keepLook() {
+void BrowseWorkspace::saveTreeAppearance() {
     settings_->file().setValue(QStringLiteral("tree"), tree().look());
     const QSignalBlocker quiet(settings_); // The other trees keep their settings.
     settings_->set(Choice::Live, Settings::ruleOf(Choice::Live).words[int(tree().model().live())]);
@@ -465,7 +465,7 @@ void BrowseWorkspace::addViewCommands() {
 
 // Appends the tabs, the saved connections, the bookmarks and the znodes that the tree has loaded.
 void BrowseWorkspace::addSearchEntries(std::vector<Command>& all) {
-    constexpr std::size_t kZnodesAtMost = 10000;
+    constexpr std::size_t kMaxZnodes = 10000;
     const QStringList titles = connections_->titles();
     for (int tab = 0; titles.size() > 1 && tab < titles.size(); ++tab)
         all.push_back({icon(QStringLiteral("connect")), titles[tab], tr("switch to this tab"), [this, tab] {
@@ -481,7 +481,7 @@ void BrowseWorkspace::addSearchEntries(std::vector<Command>& all) {
     for (const std::string& path : addressBar_->bookmarks())
         all.push_back({icon(QStringLiteral("bookmark")), fromUtf8(path), tr("bookmark"),
                        [this, path] { tree().goExactly(path); }});
-    for (const std::string& path : tree().model().loadedPaths(kZnodesAtMost))
+    for (const std::string& path : tree().model().loadedPaths(kMaxZnodes))
         all.push_back({{}, fromUtf8(path), {}, [this, path] { tree().goExactly(path); }});
 }
 

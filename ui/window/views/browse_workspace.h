@@ -22,7 +22,7 @@ class EnsemblePanel;
 class MemberCards;
 class NodePage;
 class NodeTree;
-class QuietMessage;
+class SuccessMessage;
 class SearchPanel;
 class StatusLine;
 class Welcome;
@@ -74,7 +74,7 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     EnsemblePanel& ensemblePanel() { return *ensemble_; }
     Welcome& welcome() { return *welcome_; }
     // Returns the status line's area for reports of success.
-    QuietMessage& done();
+    SuccessMessage& done();
 
   Q_SIGNALS:
     void startLabRequested();
@@ -94,14 +94,14 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     void addConnectionCommands();
     void addViewCommands();
     void addSearchEntries(std::vector<Command>& all);
-    void showPlace();
+    void showWelcomeOrWork();
     void showConnection();
     void showSearch();
-    void findHere();
+    void findInFocusedView();
     void askToClose(Session* session);
     void diagnose(Session* session);
     void change(Session* session);
-    void keepLook();
+    void saveTreeAppearance();
 
     MainWindow& window_;
     Settings* settings_;

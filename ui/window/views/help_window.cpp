@@ -25,7 +25,7 @@
 namespace viv {
 namespace {
 
-constexpr qsizetype kMarksAtMost = 1000;
+constexpr qsizetype kMaxMarks = 1000;
 
 QRegularExpression anyOf(QStringList words) {
     for (QString& word : words)
@@ -33,7 +33,7 @@ QRegularExpression anyOf(QStringList words) {
     return QRegularExpression(words.join(QLatin1Char('|')), QRegularExpression::CaseInsensitiveOption);
 }
 
-void dressTable(QTextTable& table, const Theme& theme) {
+void styleTable(QTextTable& table, const Theme& theme) {
     bool headed = false;
     for (int column = 0; column < table.columns(); ++column)
         headed = headed || !table.cellAt(0, column).firstCursorPosition().block().text().isEmpty();
@@ -100,7 +100,7 @@ void ManualView::finishLoading(const QUrl& address) {
 void ManualView::applyTheme() {
     const Theme& theme = themeOf(*this);
     for (QTextFrame* frame : document()->rootFrame()->childFrames())
-        if (auto* table = qobject_cast<QTextTable*>(frame)) dressTable(*table, theme);
+        if (auto* table = qobject_cast<QTextTable*>(frame)) styleTable(*table, theme);
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
         QTextBlockFormat format = block.blockFormat();
         if (format.hasProperty(QTextFormat::BlockCodeFence)) {
@@ -155,7 +155,7 @@ void ManualView::mark(const QString& words) {
     words_ = words.split(QLatin1Char(' '), Qt::SkipEmptyParts);
     QList<QTextEdit::ExtraSelection> marks;
     const QRegularExpression wanted = anyOf(words_);
-    for (QTextCursor at(document()); !words_.isEmpty() && marks.size() < kMarksAtMost;) {
+    for (QTextCursor at(document()); !words_.isEmpty() && marks.size() < kMaxMarks;) {
         at = document()->find(wanted, at);
         if (at.isNull()) break;
         QTextEdit::ExtraSelection one;

@@ -4,10 +4,10 @@
 #include "health/chart.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/drafts.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
-#include "ui/common/views/quiet_message.h"
 #include "ui/common/views/style.h"
+#include "ui/common/views/success_message.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/connections/views/lock_button.h"
@@ -36,7 +36,7 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     production_ = new QLabel(this);
     dot_ = new QLabel(this);
     dot_->setObjectName(QStringLiteral("statusDot"));
-    state_ = new CutLabel(this);
+    state_ = new ElidedLabel(this);
     problems_ = new QPushButton(this);
     problems_->setObjectName(QStringLiteral("problems"));
     makeLink(*problems_);
@@ -46,7 +46,7 @@ StatusLine::StatusLine(QWidget* parent) : QWidget(parent) {
     makeLink(*drafts_);
     drafts_->hide();
     connect(drafts_, &QPushButton::clicked, this, &StatusLine::draftsRequested);
-    message_ = new QuietMessage(*this, QuietMessage::Placement::InLayout);
+    message_ = new SuccessMessage(*this, SuccessMessage::Placement::InLayout);
     message_->installEventFilter(this);
     metrics_ = new QWidget(this);
     auto* metricsRow = makeInnerRow(metrics_, 16);

@@ -13,7 +13,7 @@ class QPushButton;
 namespace viv {
 
 class LockButton;
-class QuietMessage;
+class SuccessMessage;
 
 class StatusLine : public QWidget {
     Q_OBJECT
@@ -25,7 +25,7 @@ class StatusLine : public QWidget {
     // Sets the health of the session's ensemble, or null. Its problems colour the dot and add a link.
     void setHealth(EnsembleHealth* health);
     // Returns the message that reports completed actions. In the status line it covers no controls.
-    QuietMessage& message() { return *message_; }
+    SuccessMessage& message() { return *message_; }
 
   Q_SIGNALS:
     void draftsRequested();
@@ -44,7 +44,7 @@ class StatusLine : public QWidget {
     QPointer<EnsembleHealth> health_;
     QPushButton* problems_;
     QLabel *production_, *dot_, *state_, *timeout_, *roundTrip_, *zxid_, *watches_, *pending_;
-    QuietMessage* message_;
+    SuccessMessage* message_;
     QWidget* metrics_;
     LockButton* lock_;
 };

@@ -4,17 +4,17 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
-#include "ui/changes/models/seen.h"
+#include "ui/changes/models/seen_versions.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/changes/views/acl_below_dialog.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
+#include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
-#include "ui/changes/models/znode_edits.h"
 #include "ui/znode/views/acl_confirmation.h"
 #include "ui/znode/views/acl_table.h"
-#include "ui/common/views/page_layout.h"
-#include "ui/changes/views/write_confirmation.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -175,7 +175,7 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
                        ? tr("Another client has changed this ACL. Click “Apply” to compare both versions.")
                        : QString();
     readBack_->setVisible(std::exchange(written_, false) && isExpected);
-    if (read && !outdated) Seen::of(*session_).saw(Seen::Part::Acl, path, now.stat);
+    if (read && !outdated) SeenVersions::of(*session_).record(SeenVersions::Part::Acl, path, now.stat);
     enable();
 }
 

@@ -1,9 +1,9 @@
 #include "ui/znode/views/child_editor.h"
 
 #include "ui/bridge/text.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/value_display.h"
-#include "ui/changes/models/znode_edits.h"
 #include "ui/znode/models/children_model.h"
 
 #include <QApplication>
@@ -46,15 +46,16 @@ void ChildEditor::connectEdit() {
         writing_ = edit_->isWriting();
     });
     writing_ = edit_->isWriting();
-    connect(edit_, &ZnodeEdit::unreadable, this, [this](const zk::Error& error) {
+    connect(edit_, &ZnodeEdit::readFailed, this, [this](const zk::Error& error) {
         if (edit_->isDeleted()) return continueInEditor();
-        if (field_ && !edit_->lost()) Q_EMIT failed(failureSentence(Deed::Read, edit_->path(), error));
+        if (field_ && !edit_->isResponseLost())
+            Q_EMIT failed(failureSentence(Deed::Read, edit_->path(), error));
     });
-    connect(edit_, &ZnodeEdit::faulty, this, [this](const Fault& fault) {
+    connect(edit_, &ZnodeEdit::validationFailed, this, [this](const Fault& fault) {
         Q_EMIT failed(tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
                           .arg(nameOf(edit_->reading().syntax), sentenceOf(fault)));
     });
-    connect(edit_, &ZnodeEdit::overtaken, this, [this] {
+    connect(edit_, &ZnodeEdit::versionMismatch, this, [this] {
         if (!field_ && QApplication::focusWidget() == &table_) createField(); // The edit may continue.
         edit_->compare();
         showText();
@@ -82,7 +83,7 @@ void ChildEditor::showText() {
     placeField();
     if (!field_) return;
     field_->setPlaceholderText(edit_->isRead() ? QString() : tr("Loading…"));
-    if (edit_->underWay()) return;
+    if (edit_->isBusy()) return;
     const ValueDocument& document = edit_->document();
     std::string text = *edit_->shown();
     if (text.size() <= kLongestField && !edit_->isTyped()) text = document.storedText(text);
@@ -116,7 +117,7 @@ void ChildEditor::continueInEditor() {
 
 void ChildEditor::submit() {
     if (!edit_->modified()) return close();
-    if (!edit_->isRead() || edit_->underWay())
+    if (!edit_->isRead() || edit_->isBusy())
         submitsWhenRead_ = true;
     else
         Q_EMIT saveRequested(edit_);

@@ -1,7 +1,7 @@
 #include "ui/znode/views/children_bar.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/znode/models/children_model.h"
@@ -15,7 +15,7 @@ namespace viv {
 
 ChildrenBar::ChildrenBar(ChildrenModel& model, Table& table, QWidget* parent)
     : QWidget(parent), model_(model), table_(table), filter_(new QLineEdit(this)),
-      status_(new CutLabel(this)), stop_(new QPushButton(tr("Stop sorting"), this)),
+      status_(new ElidedLabel(this)), stop_(new QPushButton(tr("Stop sorting"), this)),
       list_(new QPushButton(this)) {
     filter_->setObjectName(QStringLiteral("childrenFilter"));
     filter_->setPlaceholderText(tr("Filter by name"));

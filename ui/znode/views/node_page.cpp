@@ -5,15 +5,15 @@
 #include "ui/common/models/settings.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/login_text.h"
 #include "ui/connections/views/lock_button.h"
-#include "ui/znode/views/summary_tab.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/znode/views/children_page.h"
 #include "ui/znode/views/loading_cover.h"
+#include "ui/znode/views/summary_tab.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -137,13 +137,13 @@ QString NodePage::lock() const {
 
 QWidget* NodePage::makeHead() {
     auto* head = new QWidget(this);
-    title_ = new CutLabel(head);
+    title_ = new ElidedLabel(head);
     title_->setFont(scaled(fixedFont(), 1.1));
     title_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     title_->setMinimumWidth(160);
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     title_->setAccessibleName(tr("Path"));
-    summary_ = new CutLabel(head);
+    summary_ = new ElidedLabel(head);
     summary_->setObjectName(QStringLiteral("valueSummary"));
     makeQuiet(*summary_);
     auto* row = new QHBoxLayout(head);
@@ -292,14 +292,14 @@ void NodePage::connectEdit() {
         acl_->show(path(), read.acl);
         if (read.acl && !shownPath_.empty()) showStat(read.acl->stat);
     });
-    connect(edit_, &ZnodeEdit::came, this, &NodePage::display);
-    connect(edit_, &ZnodeEdit::unreadable, this, &NodePage::showWhyNot);
+    connect(edit_, &ZnodeEdit::loaded, this, &NodePage::display);
+    connect(edit_, &ZnodeEdit::readFailed, this, &NodePage::showWhyNot);
     connect(edit_, &ZnodeEdit::changed, this, &NodePage::refreshHead);
     connect(edit_, &ZnodeEdit::saved, this, [this] {
         editor_->setLock(lock());
         showStat(edit_->base().stat);
     });
-    connect(edit_, &ZnodeEdit::overtaken, this, [this] { edit_->compare(); });
+    connect(edit_, &ZnodeEdit::versionMismatch, this, [this] { edit_->compare(); });
     connect(edit_, &ZnodeEdit::conflicted, this,
             [this](const ZnodeEdit::Conflict& conflict) { compare(*edit_, conflict); });
 }

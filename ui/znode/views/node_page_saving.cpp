@@ -4,14 +4,14 @@
 
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/undo_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/settings.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 #include "ui/znode/views/children_page.h"
-#include "ui/changes/views/write_confirmation.h"
 
 #include <QDir>
 #include <QFile>
@@ -33,7 +33,8 @@ void NodePage::saveToFile() {
     };
     if (!edit_->modified()) return choose(edit_->base().bytes);
     edit_->prepare(
-        this, [choose](const ZnodeEdit::Ready& ready) { choose(ready->bytes); }, ZnodeEdit::Faults::Accept);
+        this, [choose](const ZnodeEdit::Ready& ready) { choose(ready->bytes); },
+        ZnodeEdit::SyntaxErrors::Accept);
 }
 
 void NodePage::writeFile(const QString& file, const std::string& bytes) {
@@ -117,9 +118,9 @@ void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk
                            const zk::Buffer& after, const QString& act, std::function<void()> accepted) {
     BackgroundTask::run(
         (before ? before->size() : 0) + (after ? after->size() : 0), this,
-        [before, after, wording = edit.wording(), reading = edit.reading()] {
-            return std::pair(displayText({before, reading}, wording(before)),
-                             displayText({after, reading}, wording(after)));
+        [before, after, decodeText = edit.textDecoder(), reading = edit.reading()] {
+            return std::pair(displayText({before, reading}, decodeText(before)),
+                             displayText({after, reading}, decodeText(after)));
         },
         [this, title, act, path = edit.path(), accepted = std::move(accepted)](const auto& texts) {
             auto* dialog = new DiffDialog(title, texts.first, texts.second, act, this);
@@ -179,8 +180,8 @@ void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     connect(dialog, &ConflictDialog::chosen, &edit,
             [&edit, dialog, theirs = conflict.theirs](ConflictDialog::Choice choice) {
                 switch (choice) {
-                case ConflictDialog::Choice::Discard: return edit.giveWayTo(theirs);
-                case ConflictDialog::Choice::TakeMerged: return edit.takeMerged(theirs, dialog->merged());
+                case ConflictDialog::Choice::Discard: return edit.acceptTheirs(theirs);
+                case ConflictDialog::Choice::TakeMerged: return edit.acceptMerged(theirs, dialog->merged());
                 case ConflictDialog::Choice::SaveMerged: return edit.mergeAndSave(theirs, dialog->merged());
                 case ConflictDialog::Choice::Overwrite: edit.rebase(theirs); return edit.save();
                 }

@@ -154,12 +154,12 @@ void ValueEditor::display(ZnodeEdit& edit, const QString& lock) {
         if (reading().codecs.format == nullptr && !large()) text_->setSyntax(reading().syntax);
         forgetFault();
     });
-    connect(&edit, &ZnodeEdit::notReadSo, this, [this](const QString& why) {
+    connect(&edit, &ZnodeEdit::decodingFailed, this, [this](const QString& why) {
         said_ = why;
         saidIsProblem_ = true;
         refresh();
     });
-    connect(&edit, &ZnodeEdit::faulty, this, [this](const Fault& fault) {
+    connect(&edit, &ZnodeEdit::validationFailed, this, [this](const Fault& fault) {
         pause_.stop(); // The pending check would replace this message.
         showFault(fault, tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")
                              .arg(nameOf(reading().syntax), sentenceOf(fault)));
@@ -287,7 +287,7 @@ void ValueEditor::edited() {
 
 void ValueEditor::lookForFaults() {
     if (reading().face != Face::Text || !modified()) return;
-    edit_->study(
+    edit_->analyse(
         this, [as = reading()](const std::string& text) { return faultOf(text, as); },
         [this](const std::optional<Fault>& fault) {
             text_->markFault(fault);

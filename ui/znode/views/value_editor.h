@@ -49,7 +49,7 @@ class ValueEditor : public QWidget {
     // As it is read now, in UTF-8.
     QString text() const;
     bool modified() const { return edit_ && edit_->modified(); }
-    bool underWay() const { return edit_ && edit_->underWay(); }
+    bool underWay() const { return edit_ && edit_->isBusy(); }
     // Takes this text as an edit, in the text face.
     void takeText(std::string_view text);
     const Reading& reading() const { return document().reading(); }

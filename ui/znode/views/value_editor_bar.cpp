@@ -231,7 +231,7 @@ void ValueEditor::showFace(int face) {
 
 void ValueEditor::layOut(Layout layout) {
     if (!edit_) return;
-    edit_->study(
+    edit_->analyse(
         this,
         [syntax = reading().syntax, layout](const std::string& text) {
             auto laid = laidOut(text, syntax, layout);
@@ -252,7 +252,7 @@ void ValueEditor::layOut(Layout layout) {
 
 void ValueEditor::check() {
     if (!edit_) return;
-    edit_->study(
+    edit_->analyse(
         this, [as = reading()](const std::string& text) { return faultOf(text, as); },
         [this](const std::optional<Fault>& fault) {
             const zk::codecs::Codec* format = reading().codecs.format;

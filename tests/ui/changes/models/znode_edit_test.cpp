@@ -6,7 +6,7 @@
 #include "tests/ui/support/patience.h"
 #include "ui/bridge/background_task.h"
 #include "ui/changes/models/journal.h"
-#include "ui/changes/models/seen.h"
+#include "ui/changes/models/seen_versions.h"
 
 #include <gtest/gtest.h>
 
@@ -49,8 +49,8 @@ class Edits : public testing::Test {
     // Returns once the value has been read and decoded.
     ZnodeEdit& open(const std::string& path) {
         ZnodeEdit& edit = edits.open(path);
-        const QSignalSpy came(&edit, &ZnodeEdit::came);
-        EXPECT_TRUE(wait([&] { return !came.isEmpty() && !edit.underWay(); })) << path;
+        const QSignalSpy loaded(&edit, &ZnodeEdit::loaded);
+        EXPECT_TRUE(wait([&] { return !loaded.isEmpty() && !edit.isBusy(); })) << path;
         return edit;
     }
     // Waits until all requests so far have been answered and their responses processed.
@@ -76,7 +76,8 @@ class Edits : public testing::Test {
 TEST_F(Edits, TheFirstTextOfAnEmptyZnodeDeterminesItsSyntax) {
     make("/empty", "");
     ZnodeEdit& edit = open("/empty");
-    const QSignalSpy redrawn(&edit, &ZnodeEdit::documentChanged), faulty(&edit, &ZnodeEdit::faulty);
+    const QSignalSpy redrawn(&edit, &ZnodeEdit::documentChanged),
+        validationFailed(&edit, &ZnodeEdit::validationFailed);
     edit.type(R"({"pool":10})");
     ASSERT_TRUE(save(edit));
     EXPECT_EQ(edit.reading().syntax, Syntax::Json);
@@ -85,7 +86,7 @@ TEST_F(Edits, TheFirstTextOfAnEmptyZnodeDeterminesItsSyntax) {
     edit.type(R"({"pool":)");
     edit.save();
     settle();
-    EXPECT_EQ(faulty.size(), 1);
+    EXPECT_EQ(validationFailed.size(), 1);
     EXPECT_EQ(bytesOf("/empty"), R"({"pool":10})");
 }
 
@@ -103,7 +104,7 @@ class MergeRetries : public Edits {
         edit->type(config(25, 0));
         QObject::connect(edit, &ZnodeEdit::documentChanged, edit,
                          [this, interfere = std::move(interfere)] { interfere(++attempts); });
-        QObject::connect(edit, &ZnodeEdit::overtaken, edit, [this] { overtaken = true; });
+        QObject::connect(edit, &ZnodeEdit::versionMismatch, edit, [this] { versionMismatch = true; });
         edit->mergeAndSave(zk::client::Data(edit->base()), config(25, 0));
     }
     bool finished() {
@@ -112,7 +113,7 @@ class MergeRetries : public Edits {
 
     ZnodeEdit* edit = nullptr;
     int attempts = 0;
-    bool overtaken = false;
+    bool versionMismatch = false;
 };
 
 TEST_F(MergeRetries, SaveOnceTheyWinAndRecordTheOverwrittenVersion) {
@@ -121,7 +122,7 @@ TEST_F(MergeRetries, SaveOnceTheyWinAndRecordTheOverwrittenVersion) {
     });
     ASSERT_TRUE(finished());
     EXPECT_EQ(bytesOf("/config"), config(25, 3));
-    EXPECT_FALSE(overtaken);
+    EXPECT_FALSE(versionMismatch);
     EXPECT_FALSE(edit->modified());
     ASSERT_EQ(Journal::of(session).rowCount(), 1);
     EXPECT_EQ(Journal::of(session).imageOf(0)->bytes, config(10, 3));
@@ -130,7 +131,7 @@ TEST_F(MergeRetries, SaveOnceTheyWinAndRecordTheOverwrittenVersion) {
 TEST_F(MergeRetries, StopAtACollision) {
     start([this](int attempt) { setByOther("/config", config(attempt < 2 ? 10 : 11, attempt)); });
     ASSERT_TRUE(finished());
-    EXPECT_TRUE(overtaken);
+    EXPECT_TRUE(versionMismatch);
     EXPECT_EQ(bytesOf("/config"), config(11, 2));
     EXPECT_EQ(*edit->shown(), config(25, 1));
 }
@@ -141,7 +142,7 @@ TEST_F(MergeRetries, StopIfTheZnodeWasRecreated) {
         make("/config", config(10, 1));
     });
     ASSERT_TRUE(finished());
-    EXPECT_TRUE(overtaken);
+    EXPECT_TRUE(versionMismatch);
     EXPECT_EQ(bytesOf("/config"), config(10, 1));
 }
 
@@ -151,7 +152,7 @@ TEST_F(MergeRetries, AreBounded) {
     ASSERT_TRUE(finished());
     EXPECT_EQ(attempts, ZnodeEdit::kMergeAttempts);
     EXPECT_EQ(refused.size(), 1);
-    EXPECT_TRUE(overtaken);
+    EXPECT_TRUE(versionMismatch);
     EXPECT_TRUE(edit->modified());
 }
 
@@ -185,21 +186,21 @@ TEST_F(MergeRetries, DoNotSaveAMergeThatIsInvalid) {
     make("/config", config(10, 0));
     edit = &open("/config");
     edit->type(config(25, 0));
-    const QSignalSpy faulty(edit, &ZnodeEdit::faulty);
+    const QSignalSpy validationFailed(edit, &ZnodeEdit::validationFailed);
     edit->mergeAndSave(zk::client::Data(edit->base()), "{\"pool\":25,}");
     ASSERT_TRUE(finished());
-    EXPECT_EQ(faulty.size(), 1);
+    EXPECT_EQ(validationFailed.size(), 1);
     EXPECT_EQ(bytesOf("/config"), config(10, 0));
 }
 
-TEST_F(Edits, WriteOverWhatWasReadAndNothingElse) {
+TEST_F(Edits, OverwriteOnlyTheVersionThatWasRead) {
     ZnodeEdit& edit = open("/a");
     EXPECT_EQ(*edit.shown(), "one");
     edit.type("mine");
     setByOther("/a", "theirs");
-    const QSignalSpy overtaken(&edit, &ZnodeEdit::overtaken);
+    const QSignalSpy versionMismatch(&edit, &ZnodeEdit::versionMismatch);
     edit.save();
-    ASSERT_TRUE(wait([&] { return !overtaken.isEmpty(); }));
+    ASSERT_TRUE(wait([&] { return !versionMismatch.isEmpty(); }));
     EXPECT_EQ(bytesOf("/a"), "theirs");
 
     ZnodeEdit::Conflict conflict;
@@ -210,7 +211,7 @@ TEST_F(Edits, WriteOverWhatWasReadAndNothingElse) {
     EXPECT_EQ(conflict.mineText, "mine");
     EXPECT_TRUE(edit.outdated());
     edit.save(); // The conflict is unresolved, so the result is the same.
-    ASSERT_TRUE(wait([&] { return overtaken.size() == 2; }));
+    ASSERT_TRUE(wait([&] { return versionMismatch.size() == 2; }));
     EXPECT_EQ(bytesOf("/a"), "theirs");
 
     edit.rebase(conflict.theirs);
@@ -220,13 +221,13 @@ TEST_F(Edits, WriteOverWhatWasReadAndNothingElse) {
     EXPECT_EQ(Journal::of(session).imageOf(0)->bytes, "theirs") << "what was replaced";
 }
 
-TEST_F(Edits, GiveWayToTheirsWhereSomebodyWantsThem) {
+TEST_F(Edits, AcceptTheOtherVersionOnRequest) {
     ZnodeEdit& edit = open("/a");
     edit.type("mine");
     setByOther("/a", "theirs");
     const QSignalSpy conflicted(&edit, &ZnodeEdit::conflicted);
     QObject::connect(&edit, &ZnodeEdit::conflicted, &edit,
-                     [&](const auto& both) { edit.giveWayTo(both.theirs); });
+                     [&](const auto& both) { edit.acceptTheirs(both.theirs); });
     edit.compare();
     ASSERT_TRUE(wait([&] { return !conflicted.isEmpty(); }));
     EXPECT_FALSE(edit.modified());
@@ -243,12 +244,13 @@ TEST_F(Edits, AreLeftUnsavedAndFoundAgain) {
     EXPECT_EQ(edit.base().bytes, "one");
     EXPECT_TRUE(edit.outdated());
     dialer.inZooKeeper([this](FakeZooKeeper& keeper) {
-        EXPECT_FALSE(Seen::of(session).has(Seen::Part::Value, "/a", keeper.find("/a")->stat))
+        EXPECT_FALSE(
+            SeenVersions::of(session).isLatest(SeenVersions::Part::Value, "/a", keeper.find("/a")->stat))
             << "theirs has not been before anybody's eyes";
     });
-    const QSignalSpy came(&edit, &ZnodeEdit::came);
+    const QSignalSpy loaded(&edit, &ZnodeEdit::loaded);
     edit.discard();
-    ASSERT_TRUE(wait([&] { return !came.isEmpty(); }));
+    ASSERT_TRUE(wait([&] { return !loaded.isEmpty(); }));
     EXPECT_EQ(*edit.shown(), "theirs");
     EXPECT_EQ(edits.unsaved(), 0);
 }
@@ -269,7 +271,7 @@ TEST_F(Edits, ReadNothingAgainAfterTheirOwnWrite) {
 
 TEST_F(Edits, WhatIsTypedWhileSavingIsSavedByTheNextSave) {
     ZnodeEdit& edit = open("/a");
-    const QSignalSpy overtaken(&edit, &ZnodeEdit::overtaken);
+    const QSignalSpy versionMismatch(&edit, &ZnodeEdit::versionMismatch);
     edit.type("two");
     edit.save();
     edit.type("three");
@@ -281,7 +283,7 @@ TEST_F(Edits, WhatIsTypedWhileSavingIsSavedByTheNextSave) {
     edit.type("three");
     EXPECT_FALSE(edit.modified());
     EXPECT_EQ(Journal::of(session).rowCount(), 2);
-    EXPECT_TRUE(overtaken.isEmpty());
+    EXPECT_TRUE(versionMismatch.isEmpty());
 }
 
 TEST_F(Edits, DiscardedWhileBeingSavedShowWhatTheServerHas) {
@@ -312,10 +314,10 @@ TEST_F(Edits, AreSavedWhileAnotherZnodeIsOpen) {
 }
 
 // Large values are processed in the background.
-TEST_F(Edits, OfLargeValuesAreWorkedOnBesideTheGuiThread) {
+TEST_F(Edits, OfLargeValuesAreProcessedInTheBackground) {
     const auto worksOn = [](ZnodeEdit& edit) {
         QThread* worked = nullptr;
-        edit.study(
+        edit.analyse(
             &edit, [](const std::string&) { return QThread::currentThread(); },
             [&worked](QThread* thread) { worked = thread; });
         EXPECT_TRUE(QTest::qWaitFor([&worked] { return worked != nullptr; }, kPatienceMs));
@@ -325,7 +327,7 @@ TEST_F(Edits, OfLargeValuesAreWorkedOnBesideTheGuiThread) {
     make("/large", large('x'));
     ZnodeEdit& edit = edits.open("/large");
     bool decodedLater = false;
-    QObject::connect(&edit, &ZnodeEdit::came, &edit, [&] { decodedLater = edit.underWay(); });
+    QObject::connect(&edit, &ZnodeEdit::loaded, &edit, [&] { decodedLater = edit.isBusy(); });
     ASSERT_TRUE(wait([&] { return *edit.shown() == large('x'); }));
     EXPECT_TRUE(decodedLater);
     EXPECT_NE(worksOn(edit), QThread::currentThread());
@@ -351,17 +353,17 @@ TEST_F(Edits, ASaveDuringDecodingIsRefusedWithAReason) {
     EXPECT_EQ(bytesOf("/a"), large('x'));
 }
 
-TEST_F(Edits, OutcomesForWhatIsNotThereAnyMoreDoNotCount) {
+TEST_F(Edits, OutdatedResultsAreIgnored) {
     make("/large", large('x'));
     ZnodeEdit& edit = open("/large");
     edit.type(large('y'));
     bool told = false;
     const auto size = [](const std::string& text) { return text.size(); };
-    edit.study(&edit, size, [&told](std::size_t) { told = true; });
+    edit.analyse(&edit, size, [&told](std::size_t) { told = true; });
     edit.type(large('z'));
     settle();
     EXPECT_FALSE(told) << "it was of a text that has been typed over";
-    edit.study(&edit, size, [&told](std::size_t) { told = true; });
+    edit.analyse(&edit, size, [&told](std::size_t) { told = true; });
     settle();
     EXPECT_TRUE(told);
 
@@ -387,7 +389,7 @@ TEST_F(Edits, OutcomesForWhatIsNotThereAnyMoreDoNotCount) {
 }
 
 // The edit is saved and discarded, and another client changes the value before the encoding has finished.
-TEST_F(Edits, WhatWasMadeForAnotherValueIsNotWritten) {
+TEST_F(Edits, AnEditOfAnOutdatedBaseIsNotWritten) {
     make("/large", large('x'));
     ZnodeEdit& edit = open("/large");
     const QSignalSpy refused(&edits, &ZnodeEdits::refused);
@@ -403,17 +405,17 @@ TEST_F(Edits, WhatWasMadeForAnotherValueIsNotWritten) {
     EXPECT_EQ(bytesOf("/large"), "theirs");
 }
 
-TEST_F(Edits, ABrokenValueIsSavedAtTheSecondWordOnly) {
+TEST_F(Edits, AnInvalidValueIsSavedOnlyAtTheSecondAttempt) {
     make("/json", R"({"host": "db"})");
     ZnodeEdit& edit = open("/json");
-    const QSignalSpy faulty(&edit, &ZnodeEdit::faulty);
+    const QSignalSpy validationFailed(&edit, &ZnodeEdit::validationFailed);
     edit.type(R"({"host": "db")");
     edit.save();
-    EXPECT_EQ(faulty.size(), 1);
+    EXPECT_EQ(validationFailed.size(), 1);
     EXPECT_FALSE(edit.isWriting());
     edit.type(R"({"host": "d")");
     edit.save();
-    EXPECT_EQ(faulty.size(), 2) << "this is another text";
+    EXPECT_EQ(validationFailed.size(), 2) << "this is another text";
     EXPECT_TRUE(save(edit));
     EXPECT_EQ(bytesOf("/json"), R"({"host": "d")");
 }

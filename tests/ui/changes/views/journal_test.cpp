@@ -6,11 +6,11 @@
 #include "formats/packing.h"
 #include "tree/acl.h"
 #include "ui/bridge/shell_script.h"
-#include "ui/changes/models/pending_changes.h"
 #include "ui/browser/views/changes_panel.h"
+#include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/delete_dialog.h"
 #include "ui/changes/views/undo_dialog.h"
-#include "ui/common/views/quiet_message.h"
+#include "ui/common/views/success_message.h"
 #include "ui/common/views/table.h"
 
 #include <QAbstractItemModelTester>

@@ -93,7 +93,7 @@ TEST_F(LabChart, APartitionIsReportedAsAMissingQuorum) {
         for (const zk::Sid to : {1, 2, 3})
             if (from != to) console->ensemble()->actOnLink(zk::ensemble::LinkVerb::Cut, from, to);
     EXPECT_TRUE(states("Network partition · no writes for .* so far"));
-    EXPECT_EQ(console->lab()->standing().summary().toStdString(), "3 of 3 running, no quorum");
+    EXPECT_EQ(console->lab()->quorumStatus().summary().toStdString(), "3 of 3 running, no quorum");
     // Restarting disconnects the tab at once, instead of after the leader's timeout.
     console->ensemble()->actOnAll(zk::ensemble::Verb::Restart);
     const auto* banner = console->window().connections().findChild<LinkStrip*>();
@@ -102,7 +102,8 @@ TEST_F(LabChart, APartitionIsReportedAsAMissingQuorum) {
         return banner->isVisible() && banner->sentence().endsWith(QLatin1String("can reach each other."));
     }));
     Q_EMIT console->session()->remedyAsked();
-    EXPECT_TRUE(wait([this] { return console->lab()->standing().state() == Standing::State::Serving; }));
+    EXPECT_TRUE(
+        wait([this] { return console->lab()->quorumStatus().state() == QuorumStatus::State::Serving; }));
 }
 
 // Without its followers, the leader logs a write but cannot apply it.

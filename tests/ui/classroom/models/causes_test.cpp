@@ -32,7 +32,7 @@ std::optional<std::size_t> packet(const Recording& recording, PacketType type, z
     });
 }
 
-TEST(Causes, AVoteIsAnsweredInTheSameTurn) {
+TEST(Causes, AVoteCausesAnImmediateResponse) {
     Simulated two(2);
     two.play("start 1");
     two.run(50);
@@ -50,7 +50,7 @@ TEST(Causes, AVoteIsAnsweredInTheSameTurn) {
     EXPECT_EQ(answer.from, 1);
     EXPECT_EQ(two.recording.events()[answer.sending].as<VoteSent>()->vote.leader, 2);
     EXPECT_EQ(causeOf(two.recording, effects.front()), cause);
-    const auto former = formerOf(two.recording, effects.front());
+    const auto former = previousMessageOf(two.recording, effects.front());
     if (former) {
         EXPECT_LT(*former, effects.front());
         EXPECT_EQ(two.recording.messages()[*former].to, answer.to);
@@ -58,7 +58,7 @@ TEST(Causes, AVoteIsAnsweredInTheSameTurn) {
     EXPECT_EQ(causeOf(two.recording, 0), std::nullopt) << "the first vote comes of the start";
 }
 
-TEST(Causes, AnAcknowledgementComesOfItsProposalThoughADiskIsBetween) {
+TEST(Causes, AProposalCausesItsAcknowledgementAfterTheDiskWrite) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
@@ -80,7 +80,7 @@ TEST(Causes, AnAcknowledgementComesOfItsProposalThoughADiskIsBetween) {
 }
 
 // A client's request has no zxid, like many other packets, so it must not be matched by zxid.
-TEST(Causes, AWriteOfAClientHasNone) {
+TEST(Causes, AClientWriteHasNoCause) {
     Simulated three(3);
     const auto at = Simulated::at;
     three.recording.take({{at(1), {}, 3, PacketSent{1, PacketType::Revalidate, zk::Zxid{-1}}},

@@ -16,7 +16,7 @@ namespace {
 class ClassroomModelTest : public testing::Test {
   protected:
     bool waitForEnsemble() {
-        return QTest::qWaitFor([this] { return model.staged() != nullptr; }, kPatienceMs);
+        return QTest::qWaitFor([this] { return model.ensemble() != nullptr; }, kPatienceMs);
     }
 
     SimulatedStage stage;
@@ -26,13 +26,13 @@ class ClassroomModelTest : public testing::Test {
 TEST_F(ClassroomModelTest, PlaysUntilTheLastViewerIsGone) {
     model.addViewer();
     ASSERT_TRUE(waitForEnsemble());
-    const StagedEnsemble* const first = model.staged();
+    const ClassroomEnsemble* const first = model.ensemble();
     model.addViewer(); // A new window appears before the old one is destroyed.
     model.removeViewer();
-    EXPECT_EQ(model.staged(), first);
-    EXPECT_TRUE(model.staged()->playback().plays());
+    EXPECT_EQ(model.ensemble(), first);
+    EXPECT_TRUE(model.ensemble()->playback().isPlaying());
     model.removeViewer();
-    EXPECT_FALSE(model.staged()->playback().plays());
+    EXPECT_FALSE(model.ensemble()->playback().isPlaying());
 }
 
 TEST_F(ClassroomModelTest, TheLatestChoiceWins) {
@@ -40,7 +40,7 @@ TEST_F(ClassroomModelTest, TheLatestChoiceWins) {
     model.teach(zk::lesson::read(zk::lesson::shipped().front().text).lesson, QStringLiteral("first"));
     ASSERT_TRUE(waitForEnsemble());
     ASSERT_NE(model.lesson(), nullptr);
-    EXPECT_EQ(model.lessonPlace(), QStringLiteral("first"));
+    EXPECT_EQ(model.lessonLabel(), QStringLiteral("first"));
     model.setSize(3, 0);
     EXPECT_TRUE(QTest::qWaitFor([this] { return model.lesson() == nullptr; }, kPatienceMs));
 }
@@ -48,10 +48,10 @@ TEST_F(ClassroomModelTest, TheLatestChoiceWins) {
 TEST_F(ClassroomModelTest, ViewsCanDetachFromThePreviousEnsemble) {
     model.choose(0);
     ASSERT_TRUE(waitForEnsemble());
-    const QPointer<StagedEnsemble> previous = model.staged();
+    const QPointer<ClassroomEnsemble> previous = model.ensemble();
     bool existed = false;
     QObject::connect(&model, &ClassroomModel::ensembleChanged, [&] { existed = !previous.isNull(); });
-    model.replay(previous->kept(), QStringLiteral("election"));
+    model.replay(previous->toRecorded(), QStringLiteral("election"));
     EXPECT_TRUE(existed);
     EXPECT_TRUE(previous.isNull());
 }
@@ -59,14 +59,14 @@ TEST_F(ClassroomModelTest, ViewsCanDetachFromThePreviousEnsemble) {
 TEST_F(ClassroomModelTest, KeepsARecordingWhileAnotherSourceIsShown) {
     model.choose(0);
     ASSERT_TRUE(waitForEnsemble());
-    model.replay(model.staged()->kept(), QStringLiteral("election"));
-    const StagedEnsemble* const recording = model.staged();
+    model.replay(model.ensemble()->toRecorded(), QStringLiteral("election"));
+    const ClassroomEnsemble* const recording = model.ensemble();
     model.choose(0);
     ASSERT_TRUE(QTest::qWaitFor([&] { return model.hiddenRecording() == recording; }, kPatienceMs));
     model.setLabs({});
     ASSERT_EQ(model.sources().size(), 2U);
     model.choose(1);
-    EXPECT_EQ(model.staged(), recording);
+    EXPECT_EQ(model.ensemble(), recording);
 }
 
 } // namespace

@@ -8,9 +8,9 @@
 #include "sim/sim_ensemble.h"
 #include "tests/ui/support/random_faults.h"
 #include "ui/bridge/text.h"
+#include "ui/classroom/models/classroom_ensemble.h"
 #include "ui/classroom/models/diagram.h"
 #include "ui/classroom/models/election_text.h"
-#include "ui/classroom/models/staged_ensemble.h"
 
 #include <gtest/gtest.h>
 
@@ -130,9 +130,9 @@ struct TruthCounts {
 class WatchedEnsemble {
   public:
     WatchedEnsemble(const zk::ensemble::Stage::Opened& opened, TruthCounts& counts)
-        : opened_(opened), live_(opened.ensemble, false), staged_(live_, nullptr),
+        : opened_(opened), live_(opened.ensemble, false), ensemble_(live_, nullptr),
           driver_(*opened.ensemble, [] { QCoreApplication::processEvents(); }), counts_(counts) {
-        staged_.playback().pause();
+        ensemble_.playback().pause();
     }
 
     void run(const FaultScenario& scenario) {
@@ -153,7 +153,7 @@ class WatchedEnsemble {
             if (step.kind < FaultStep::Kind::AddVoter) periods_.push_back({from, checked, votersBefore});
         }
         // All elections are checked at the end, so later changes of the members must not have altered them.
-        for (const Election& election : staged_.recording().elections()) {
+        for (const Election& election : ensemble_.recording().elections()) {
             ++counts_.elections;
             for (const ElectionStep& step : election.steps)
                 checkStep(election, step);
@@ -177,7 +177,7 @@ class WatchedEnsemble {
         return int(
             std::ranges::count(opened_.ensemble->view().servers, false, &zk::ensemble::ServerView::observer));
     }
-    Recording& recording() { return const_cast<Recording&>(staged_.recording()); }
+    Recording& recording() { return const_cast<Recording&>(ensemble_.recording()); }
 
     // The classroom records a simulation's links when it changes them. Here the driver changes them instead.
     void apply(const FaultStep& step) {
@@ -199,7 +199,7 @@ class WatchedEnsemble {
     // Returns how the table and the status line differ from the servers' status, or an empty string.
     std::string checkPresent(const FaultDriver::Statuses& statuses) {
         live_.look();
-        staged_.sample();
+        ensemble_.sample();
         const Instant moment = recording().end();
         const Frame frame = frameAt(moment);
         const ElectionScene scene = recording().sceneAt(moment);
@@ -258,7 +258,7 @@ class WatchedEnsemble {
         ++counts_.steps;
         const Frame frame = frameAt(step.until, &election, &step);
         const ElectionScene scene = recording().sceneAt(step.until);
-        const Words::Told caption = ElectionText::captionOf(step, scene);
+        const ProtocolText::Caption caption = ElectionText::captionOf(step, scene);
         SCOPED_TRACE((caption.title + QLatin1String(". ") + caption.reason).toStdString());
         const QString drawn = drawnTexts(frame, QStringLiteral("caption")).join(u' ');
         EXPECT_TRUE(drawn.startsWith((caption.title + u' ' + caption.reason).trimmed()))
@@ -376,7 +376,7 @@ class WatchedEnsemble {
 
     zk::ensemble::Stage::Opened opened_;
     LiveEnsemble live_;
-    StagedEnsemble staged_;
+    ClassroomEnsemble ensemble_;
     FaultDriver driver_;
     TruthCounts& counts_;
     std::vector<Period> periods_;
@@ -422,8 +422,8 @@ TEST(ClassroomTruth, ALabRemembersTheElectionsBeforeTheConsoleAttached) {
     const auto attached = zk::control::attach((*port)->port(), "token", kPatience);
     ASSERT_TRUE(attached) << attached.error().message();
     LiveEnsemble live(*attached, true);
-    StagedEnsemble staged(live, nullptr);
-    const Recording& recording = staged.recording();
+    ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
     ASSERT_TRUE(QTest::qWaitFor([&] { return !recording.elections().empty(); }, kPatienceMs));
     const Election& first = recording.elections().front();
     EXPECT_TRUE(ElectionText::bannerOf(first).startsWith(QLatin1String("Replaying the start of server")));

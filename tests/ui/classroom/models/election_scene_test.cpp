@@ -1,6 +1,6 @@
 // Checks ElectionScene against servers that run in virtual time, with a message latency of 1 ms.
 #include "tests/ui/classroom/models/simulated.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 
 #include <algorithm>
 
@@ -11,7 +11,7 @@ using zk::trace::ServerState;
 using Kind = Prediction::Kind;
 
 // The standard example from ZooKeeper tutorials.
-TEST(ElectionScene, FiveServersOneAfterAnotherAreLedByTheThird) {
+TEST(ElectionScene, TheThirdOfFiveServersStartedInTurnLeads) {
     Simulated five(5);
     five.play("start 1");
     five.run(1000);
@@ -52,7 +52,7 @@ TEST(ElectionScene, FiveServersOneAfterAnotherAreLedByTheThird) {
 }
 
 // Each server's final wait ends exactly when the server decides.
-TEST(ElectionScene, TheLastWaitEndsWithTheDecision) {
+TEST(ElectionScene, TheFinalWaitEndsWithTheDecision) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
@@ -73,7 +73,7 @@ TEST(ElectionScene, TheLastWaitEndsWithTheDecision) {
     EXPECT_EQ(decisions, 3);
 }
 
-TEST(ElectionScene, AVoteIsSentAgainWhenItsWaitIsOver) {
+TEST(ElectionScene, AVoteIsResentAfterItsTimeout) {
     Simulated three(3);
     three.play("start 1");
     three.run(7000);
@@ -104,7 +104,7 @@ TEST(ElectionScene, ALongerHistoryBeatsALargerId) {
     EXPECT_TRUE(three.scene(at + 9999).outcome->cameTrue());
 }
 
-TEST(ElectionScene, WhoComesTooLateIsNotWaitedFor) {
+TEST(ElectionScene, TheElectionDoesNotWaitForALateServer) {
     Simulated three(3);
     three.play("start 1 2");
     three.run(201);
@@ -118,7 +118,7 @@ TEST(ElectionScene, WhoComesTooLateIsNotWaitedFor) {
     EXPECT_FALSE(outcome->heard);
 }
 
-TEST(ElectionScene, ThoseWhoCannotHearOneAnotherElectNobody) {
+TEST(ElectionScene, DisconnectedServersElectNoLeader) {
     Simulated four(4);
     for (const Sid one : {1, 2})
         for (const Sid other : {3, 4}) {
@@ -134,7 +134,7 @@ TEST(ElectionScene, ThoseWhoCannotHearOneAnotherElectNobody) {
 }
 
 // The vote for server 5 reaches the others indirectly. They learn too late that they cannot reach it.
-TEST(ElectionScene, OneThatTooFewCanReachIsVotedForAndDoesNotLead) {
+TEST(ElectionScene, ACandidateThatNoQuorumReachesDoesNotLead) {
     Simulated three(5);
     for (const Sid one : {1, 2, 3}) {
         three.play("cut " + std::to_string(one) + " 5");
@@ -187,7 +187,7 @@ TEST(ElectionScene, VotesInGroupsCountByWeight) {
 
 // The countdown ring ends when the server times out. It can be off by half a tick, because pings are not
 // recorded.
-TEST(ElectionScene, AFollowerBearsTheSilenceOfItsLeaderForSyncLimit) {
+TEST(ElectionScene, AFollowerWaitsForItsLeaderUntilSyncLimit) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
@@ -210,7 +210,7 @@ TEST(ElectionScene, AFollowerBearsTheSilenceOfItsLeaderForSyncLimit) {
     EXPECT_FALSE(three.server(2, 1500).patience.runsAt(three.at(1500))) << "it hears the leader";
 }
 
-TEST(ElectionScene, ASessionWithoutAServerRunsOut) {
+TEST(ElectionScene, ASessionWithoutAServerExpires) {
     ElectionScene scene;
     for (const Sid sid : {1, 2})
         scene.seat(sid, {});
@@ -236,7 +236,7 @@ TEST(ElectionScene, ASessionWithoutAServerRunsOut) {
     EXPECT_FALSE(scene.sessions.contains(7));
 }
 
-TEST(ElectionScene, APausedServerGoesOnWhereItWas) {
+TEST(ElectionScene, APausedServerResumesInTheSameState) {
     ElectionScene scene;
     for (const Sid sid : {1, 2, 3})
         scene.seat(sid, {});
@@ -263,7 +263,7 @@ TEST(ElectionScene, AVoteThatIsReportedAfterTheDecisionDoesNotReplaceIt) {
     tell(zk::trace::VoteSent{2, ServerState::Looking, own});
     tell(zk::trace::StateChanged{ServerState::Following, own.zxid, 1, {}});
     EXPECT_EQ(scene.servers.at(3).vote, leaders);
-    EXPECT_EQ(Words::reasonOf(scene.servers.at(3)).compared.toStdString(), "existing leader");
+    EXPECT_EQ(ProtocolText::reasonOf(scene.servers.at(3)).compared.toStdString(), "existing leader");
 }
 
 TEST(ElectionScene, TheReasonIsTheLastComparisonEvenIfTheVoteBeforeItWasNeverSent) {
@@ -276,7 +276,7 @@ TEST(ElectionScene, TheReasonIsTheLastComparisonEvenIfTheVoteBeforeItWasNeverSen
     tell(zk::trace::VoteReceived{2, ServerState::Looking, {2, zk::Zxid(1, 9), 2, 1}});
     tell(zk::trace::VoteReceived{3, ServerState::Looking, best});
     tell(zk::trace::VoteSent{2, ServerState::Looking, best});
-    EXPECT_EQ(Words::reasonOf(scene.servers.at(1)).compared.toStdString(), "larger ID: 3 > 2");
+    EXPECT_EQ(ProtocolText::reasonOf(scene.servers.at(1)).compared.toStdString(), "larger ID: 3 > 2");
 }
 
 TEST(ElectionScene, AServerThatLosesItsVoteDuringAnElectionShowsNoComparison) {
@@ -295,7 +295,7 @@ TEST(ElectionScene, AServerThatLosesItsVoteDuringAnElectionShowsNoComparison) {
     EXPECT_FALSE(scene.servers.at(1).before);
 }
 
-TEST(ElectionScene, WhoPollsVotesForItselfAndHasNoLastWait) {
+TEST(ElectionScene, AServerThatOnlyQueriesOthersVotesForItselfWithoutAFinalWait) {
     ElectionScene scene;
     for (const Sid sid : {1, 2, 3})
         scene.seat(sid, {});

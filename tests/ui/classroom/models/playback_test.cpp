@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 using zk::trace::ServerState;
 using Step = Playback::Step;
 
-TEST(Playback, RunsSlowerThanItWas) {
+TEST(Playback, RunsSlowerThanRealTime) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
@@ -48,12 +48,12 @@ TEST(Playback, ReportsWhenItSkipsIdleTime) {
     EXPECT_FALSE(playback.isSkipping());
 }
 
-TEST(Playback, OneThatIsOverEndsAndBeginsAnew) {
+TEST(Playback, AFinishedRecordingStopsAtItsEndAndRestarts) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
     Recording over;
-    over.begin(three.recording.kept(three.now));
+    over.begin(three.recording.toRecorded(three.now));
     Playback playback(over);
     playback.seek(over.start());
     EXPECT_EQ(playback.seen(), three.at(1000)) << "all of it is known";
@@ -61,18 +61,18 @@ TEST(Playback, OneThatIsOverEndsAndBeginsAnew) {
     playback.play();
     playback.advance(1s);
     EXPECT_EQ(playback.moment(), over.end());
-    EXPECT_FALSE(playback.plays());
+    EXPECT_FALSE(playback.isPlaying());
     playback.play();
     EXPECT_EQ(playback.moment(), over.start());
     playback.seek(three.at(990));
-    QSignalSpy needs(&playback, &Playback::needed);
+    QSignalSpy needs(&playback, &Playback::eventsNeeded);
     playback.step(Step::Round, true);
     EXPECT_EQ(playback.moment(), over.end()) << "there is no other round";
     EXPECT_EQ(needs.count(), 0);
 }
 
 // The final wait of an election must be visible, but must not take long on screen.
-TEST(Playback, SilenceRunsQuicker) {
+TEST(Playback, IdleTimeIsFastForwarded) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
@@ -88,11 +88,11 @@ TEST(Playback, SilenceRunsQuicker) {
 }
 
 // Otherwise simulated time would grow quickly, and every action would have to replay all of it.
-TEST(Playback, ASilenceWithoutAnEndSoonRunsAtItsOwnSpeed) {
+TEST(Playback, FastForwardingStopsInAnEndlessIdlePeriod) {
     Simulated three(3);
     three.run(1000);
     Playback playback(three.recording);
-    QObject::connect(&playback, &Playback::needed, [&](Instant until) {
+    QObject::connect(&playback, &Playback::eventsNeeded, [&](Instant until) {
         if (until > three.now) three.run(int((until - three.now) / 1ms));
     });
     playback.seek(three.at(0));
@@ -131,11 +131,11 @@ TEST(Playback, StepsFromMessageToMessageAndBack) {
 }
 
 // A simulated ensemble advances only on request.
-TEST(Playback, AsksForMoreTimeUntilTheStepIsDone) {
+TEST(Playback, RequestsMoreEventsUntilTheStepIsDone) {
     Simulated three(3);
     three.play("start all");
     Playback playback(three.recording);
-    QObject::connect(&playback, &Playback::needed, [&](Instant until) {
+    QObject::connect(&playback, &Playback::eventsNeeded, [&](Instant until) {
         if (until > three.now) three.run(int((until - three.now) / 1ms));
     });
     playback.step(Step::Round, true);
@@ -144,7 +144,7 @@ TEST(Playback, AsksForMoreTimeUntilTheStepIsDone) {
     EXPECT_GE(playback.moment(), three.at(60000)) << "there is none: it gives up";
 }
 
-TEST(Playback, ALinkThatIsCutIsSeenAlthoughAllServersAreSilent) {
+TEST(Playback, ACutLinkIsShownAlthoughNoServerSendsMessages) {
     Simulated three(3);
     Playback playback(three.recording);
     playback.follow();
@@ -166,7 +166,7 @@ class LiveReplay : public testing::Test {
     // Plays until the present is shown again, notes each step, and returns the screen time.
     Duration watch() {
         Duration time{};
-        for (; !playback.follows() && time < 10min; time += 20ms) {
+        for (; !playback.isFollowing() && time < 10min; time += 20ms) {
             const ElectionStep* const step = playback.electionStep();
             if (step != nullptr && (seen.empty() || seen.back().from != step->from)) seen.push_back(*step);
             playback.advance(20ms);
@@ -186,7 +186,7 @@ class LiveReplay : public testing::Test {
 
 TEST_F(LiveReplay, AFailoverIsReplayedInStepsAndEndsAtThePresent) {
     using enum Kind;
-    EXPECT_TRUE(playback.follows()) << "The first election began before the ensemble was followed.";
+    EXPECT_TRUE(playback.isFollowing()) << "The first election began before the ensemble was followed.";
     three.crash(3);
     three.run(5000);
     EXPECT_EQ(watch(), 12s);
@@ -212,7 +212,7 @@ TEST_F(LiveReplay, ATimeoutIsOneStepWithItsRealLength) {
         three.recording.setLink({three.now, other, 3, true});
     }
     three.run(500);
-    EXPECT_TRUE(playback.follows()) << "No server has noticed the fault yet.";
+    EXPECT_TRUE(playback.isFollowing()) << "No server has noticed the fault yet.";
     three.run(2500);
     EXPECT_LE(watch(), 20s);
     ASSERT_GE(seen.size(), 8U);
@@ -225,7 +225,7 @@ TEST_F(LiveReplay, ATimeoutIsOneStepWithItsRealLength) {
 TEST_F(LiveReplay, WritesNeverDelayThePresent) {
     for (int write = 0; write < 20; ++write) {
         three.play("create /a" + std::to_string(write));
-        ASSERT_TRUE(playback.follows());
+        ASSERT_TRUE(playback.isFollowing());
         ASSERT_EQ(playback.moment(), three.recording.end());
     }
 }
@@ -233,10 +233,10 @@ TEST_F(LiveReplay, WritesNeverDelayThePresent) {
 TEST_F(LiveReplay, BackToLiveDismissesTheRestOfTheElection) {
     three.crash(3);
     three.run(50); // The servers are in their final wait.
-    ASSERT_FALSE(playback.follows());
+    ASSERT_FALSE(playback.isFollowing());
     playback.follow();
     three.run(5000);
-    EXPECT_TRUE(playback.follows());
+    EXPECT_TRUE(playback.isFollowing());
     EXPECT_EQ(playback.moment(), three.recording.end());
 }
 
@@ -255,16 +255,16 @@ TEST_F(LiveReplay, ASelectedSpeedAppliesToTheElectionOnly) {
     playback.setSlowness(100);
     three.crash(3);
     three.run(60000);
-    ASSERT_FALSE(playback.follows());
+    ASSERT_FALSE(playback.isFollowing());
     EXPECT_LT(watch(), 10s);
     EXPECT_TRUE(seen.empty());
 }
 
-TEST_F(LiveReplay, TheStepsCanBeWalkedByHand) {
+TEST_F(LiveReplay, TheStepsCanBeAdvancedManually) {
     playback.step(Step::Caption, false);
     ASSERT_NE(playback.electionStep(), nullptr);
     EXPECT_EQ(playback.electionStep()->kind, Kind::Serving);
-    EXPECT_FALSE(playback.plays());
+    EXPECT_FALSE(playback.isPlaying());
     playback.step(Step::Caption, false);
     EXPECT_EQ(playback.electionStep()->kind, Kind::Synchronised);
     const Instant before = playback.moment();
@@ -273,7 +273,7 @@ TEST_F(LiveReplay, TheStepsCanBeWalkedByHand) {
     EXPECT_LT(playback.moment(), before);
     for (int step = 0; step < 3; ++step)
         playback.step(Step::Caption, true);
-    EXPECT_TRUE(playback.follows());
+    EXPECT_TRUE(playback.isFollowing());
 }
 
 TEST(Playback, ARecordingCanBePlayedInSteps) {
@@ -281,12 +281,12 @@ TEST(Playback, ARecordingCanBePlayedInSteps) {
     three.play("start all");
     three.run(1000);
     Recording over;
-    over.begin(three.recording.kept(three.now));
+    over.begin(three.recording.toRecorded(three.now));
     Playback playback(over);
     playback.setStepTime(1s);
     playback.play();
     std::set<Instant> steps;
-    for (int frame = 0; frame < 1000 && playback.plays(); ++frame) {
+    for (int frame = 0; frame < 1000 && playback.isPlaying(); ++frame) {
         playback.advance(100ms);
         if (playback.electionStep() != nullptr) steps.insert(playback.electionStep()->from);
     }

@@ -12,7 +12,7 @@ using zk::trace::Event;
 using zk::trace::ServerState;
 
 // Returns the parts of a scene that the tests compare, as text.
-std::string told(const ElectionScene& scene) {
+std::string sceneText(const ElectionScene& scene) {
     std::string text;
     for (const auto& [sid, server] : scene.servers) {
         text += std::to_string(sid) + " " + std::string(name(server.state)) + " " + hex(server.zxid) +
@@ -38,12 +38,12 @@ TEST(Recording, GivesTheSameMomentForwardsAndBackwards) {
     ASSERT_GT(some.recording.events().size(), 1500U); // Enough for several cached scenes.
     std::vector<std::string> forwards;
     for (int ms = 0; ms < 24000; ms += 37)
-        forwards.push_back(told(some.scene(ms)));
+        forwards.push_back(sceneText(some.scene(ms)));
     for (int at = int(forwards.size()) - 1; at >= 0; at -= 7)
-        ASSERT_EQ(told(some.scene(37.0 * at)), forwards[std::size_t(at)]) << 37 * at << " ms";
+        ASSERT_EQ(sceneText(some.scene(37.0 * at)), forwards[std::size_t(at)]) << 37 * at << " ms";
 }
 
-TEST(Recording, PutsWhatIsToldLateWhereItBelongs) {
+TEST(Recording, InsertsLateEventsInOrder) {
     Simulated some(3);
     some.play("start all");
     some.run(1000);
@@ -61,7 +61,7 @@ TEST(Recording, PutsWhatIsToldLateWhereItBelongs) {
         (void)late.sceneAt(some.now); // Caches a scene that must be invalidated.
     }
     EXPECT_EQ(late.events().size(), some.recording.events().size());
-    EXPECT_EQ(told(late.sceneAt(some.now)), told(some.recording.sceneAt(some.now)));
+    EXPECT_EQ(sceneText(late.sceneAt(some.now)), sceneText(some.recording.sceneAt(some.now)));
     const auto received = [](const Recording& recording) {
         return std::ranges::count_if(recording.messages(),
                                      [](const auto& each) { return each.receiving != Recording::kNone; });
@@ -70,7 +70,7 @@ TEST(Recording, PutsWhatIsToldLateWhereItBelongs) {
     EXPECT_GT(received(late), 6);
 }
 
-TEST(Recording, AMessageIsOnItsWayUntilItArrivesOrFalls) {
+TEST(Recording, AMessageIsInFlightUntilItArrivesOrIsLost) {
     Simulated three(3);
     three.play("start 1 2");
     three.run(3000);
@@ -122,7 +122,7 @@ TEST(Recording, AMessageInFlightAtTheEndIsLostOnlyIfItCannotArrive) {
     recording.setLink({three.at(7), 1, 2, false});
     const std::size_t late = send(8, 2, 3);
     EXPECT_FALSE(isLost(late));
-    recording.reach(three.at(9) + Recording::kLostAfter);
+    recording.extendTo(three.at(9) + Recording::kLostAfter);
     EXPECT_TRUE(isLost(late));
 
     recording.cutAfter(three.at(2));
@@ -130,20 +130,20 @@ TEST(Recording, AMessageInFlightAtTheEndIsLostOnlyIfItCannotArrive) {
     EXPECT_EQ(recording.messages()[copy].receiving, Recording::kNone);
 }
 
-TEST(Recording, WhatCameAfterAMomentCanBeUndone) {
+TEST(Recording, EventsAfterAMomentCanBeDiscarded) {
     Simulated three(3);
     three.play("start all");
     three.run(1000);
-    const std::string then = told(three.scene(100));
+    const std::string then = sceneText(three.scene(100));
     three.recording.setLink({three.at(500), 1, 2, true});
     three.recording.cutAfter(three.at(100));
     EXPECT_EQ(three.recording.end(), three.at(100));
-    EXPECT_EQ(told(three.recording.sceneAt(three.now)), then) << "it ends there";
+    EXPECT_EQ(sceneText(three.recording.sceneAt(three.now)), then) << "it ends there";
     for (const auto& message : three.recording.messages())
         EXPECT_TRUE(message.received == zk::kNever || message.received <= three.at(100));
 }
 
-TEST(Recording, ForgetsTheOlderHalfAndKeepsHowThingsStood) {
+TEST(Recording, DiscardsTheOlderHalfAndKeepsItsFinalState) {
     Recording recording;
     std::vector<zk::ensemble::ServerView> views(1);
     views[0].sid = 1;
@@ -166,7 +166,7 @@ TEST(Recording, ForgetsTheOlderHalfAndKeepsHowThingsStood) {
 }
 
 // Saving and loading a recording must not change any scene.
-TEST(Recording, OneThatWasKeptShowsTheSameAtAnyMoment) {
+TEST(Recording, ASavedRecordingShowsTheSameScenes) {
     Simulated some(5);
     some.play("start 1 2 3");
     some.run(1500);
@@ -175,7 +175,8 @@ TEST(Recording, OneThatWasKeptShowsTheSameAtAnyMoment) {
     some.crash(3);
     some.play("start 4 5");
     some.run(3000);
-    const auto read = zk::recording::read(zk::recording::write(some.recording.kept(some.now)), "class.jsonl");
+    const auto read =
+        zk::recording::read(zk::recording::write(some.recording.toRecorded(some.now)), "class.jsonl");
     ASSERT_TRUE(read) << read.error().message();
     Recording later;
     later.begin(*read);
@@ -188,7 +189,7 @@ TEST(Recording, OneThatWasKeptShowsTheSameAtAnyMoment) {
 }
 
 // The recording starts when the lab already has a leader.
-TEST(Recording, OneThatBeginsWithALeaderIsKeptWithItsLeader) {
+TEST(Recording, ARecordingThatBeginsWithALeaderIsSavedWithIt) {
     std::vector<zk::ensemble::ServerView> views(3);
     for (std::size_t each = 0; each < 3; ++each) {
         views[each].sid = Sid(each + 1);
@@ -200,12 +201,12 @@ TEST(Recording, OneThatBeginsWithALeaderIsKeptWithItsLeader) {
     Recording first, later;
     first.begin(views, Simulated::at(5000));
     first.setLink({Simulated::at(5000), 1, 3, true});
-    later.begin(first.kept(Simulated::at(6000)));
+    later.begin(first.toRecorded(Simulated::at(6000)));
     EXPECT_EQ(later.sceneAt(later.start()), first.sceneAt(first.start()));
     EXPECT_EQ(later.sceneAt(later.start()).predict().leader, 2);
 }
 
-TEST(Recording, HasANoteForAMomentUntilThatHasNotHappened) {
+TEST(Recording, NotesAreReplacedDeletedAndDiscardedWithTheirMoment) {
     Simulated one(1);
     one.run(1000);
     one.recording.note(one.at(700), "later");
@@ -219,7 +220,7 @@ TEST(Recording, HasANoteForAMomentUntilThatHasNotHappened) {
     EXPECT_TRUE(one.recording.notes().empty());
 }
 
-TEST(Recording, TwoOnOneScaleStandAtTheSamePlaces) {
+TEST(Recording, TwoRecordingsCanShareAnAxis) {
     Simulated one(3), other(3);
     one.play("start all");
     one.run(1000);
@@ -245,7 +246,7 @@ TEST(Recording, ALabKeepsItsElectionsWhenRoutineEventsFillIt) {
         at += std::chrono::seconds(1);
         three.recording.take(
             std::vector(1000, zk::trace::Event{at, {1}, 1, zk::trace::ClientConnected{7, {}}}));
-        ASSERT_LE(three.recording.events().size(), Recording::kMostLabEvents);
+        ASSERT_LE(three.recording.events().size(), Recording::kMaxLabEvents);
     }
     ASSERT_EQ(three.recording.elections().size(), 2U);
     EXPECT_EQ(three.recording.elections().at(1).steps.size(), steps);
@@ -255,12 +256,12 @@ TEST(Recording, ALabDiscardsItsOldestElectionsAtTheLimit) {
     Simulated three(3);
     three.recording.keepElections();
     Instant at{};
-    for (std::size_t start = 0; start < Recording::kMostLabEvents; ++start) {
+    for (std::size_t start = 0; start < Recording::kMaxLabEvents; ++start) {
         at += std::chrono::seconds(2);
         three.recording.take(
             {{at, {1}, 1, zk::trace::Started{}},
              {at, {1}, 1, zk::trace::StateChanged{zk::trace::ServerState::Looking, {}, 0, {}}}});
-        ASSERT_LE(three.recording.events().size(), Recording::kMostLabEvents);
+        ASSERT_LE(three.recording.events().size(), Recording::kMaxLabEvents);
     }
     EXPECT_LE(three.recording.elections().size(), zk::recording::ElectionIndex::kMostElections + 2);
     EXPECT_EQ(three.recording.elections().back().began, at);
@@ -274,14 +275,14 @@ TEST(Recording, AChangeOfTheMembersDoesNotAlterThePast) {
     servers.emplace_back().sid = 4;
     three.recording.setServers(servers, three.at(1500));
     Recording saved;
-    saved.begin(three.recording.kept(three.at(2000)));
+    saved.begin(three.recording.toRecorded(three.at(2000)));
     for (const Recording* each : {&three.recording, &saved}) {
         EXPECT_EQ(each->sceneAt(three.at(1000)).voters(), 3);
         EXPECT_EQ(each->sceneAt(three.at(1500)).voters(), 4);
     }
 }
 
-TEST(EventAxis, LeadsThereAndBack) {
+TEST(EventAxis, ConvertsInBothDirections) {
     EventAxis axis(Simulated::at(10));
     for (const double event : {10.0, 11.0, 11.5, 211.5, 211.5, 60211.5})
         axis.add(Simulated::at(event));

@@ -35,7 +35,7 @@ class Simulated {
     void run(int ms) {
         play("run " + std::to_string(ms));
         now += std::chrono::milliseconds(ms);
-        recording.reach(now);
+        recording.extendTo(now);
     }
     // Adds the Crashed event that an ensemble would report. The simulated World does not report it.
     void crash(Sid sid) {

@@ -80,7 +80,7 @@ steps:
         window.resize(kProjectorPage);
         window.show();
         window.activateWindow();
-        EXPECT_TRUE(wait([this] { return window.isActiveWindow() && classroom->staged() != nullptr; }));
+        EXPECT_TRUE(wait([this] { return window.isActiveWindow() && classroom->ensemble() != nullptr; }));
     }
 
     // Unlike QTest::qWaitFor(), this wakes up for every event, which matters for hundreds of short waits.
@@ -95,15 +95,15 @@ steps:
         }
         return true;
     }
-    LessonPlay& lesson() const { return *classroom->lesson(); }
+    LessonPlayback& lesson() const { return *classroom->lesson(); }
     bool isReady() const { return classroom->lesson() != nullptr && !lesson().isBusy(); }
     void teach(const std::string& text) {
         const auto read = zk::lesson::read(text);
         ASSERT_TRUE(read.faults.empty()) << read.faults.front().what;
-        const QPointer<LessonPlay> before = classroom->lesson();
+        const QPointer<LessonPlayback> before = classroom->lesson();
         model.teach(read.lesson, QStringLiteral("mine.yaml"));
         ASSERT_TRUE(wait([&] { return before.isNull() && isReady(); }));
-        classroom->staged()->playback().pause(); // The lesson now advances only when the test advances it.
+        classroom->ensemble()->playback().pause(); // The lesson now advances only when the test advances it.
     }
     // Sends each of these keys, such as "1 7 Tab", to the widget that has the focus.
     void press(const char* keys) {

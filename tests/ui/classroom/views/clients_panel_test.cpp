@@ -10,7 +10,7 @@ constexpr QSizeF kWideClients(1216, 490), kPhoneClients(508, 744);
 DiagramInput panelHerd(const PanelRecording& made, int clients, int children) {
     DiagramInput input = made.input();
     input.clean = true;
-    input.moment = Staging::at(10);
+    input.moment = SimulatedClassroom::at(10);
     zk::lesson::ClientScene& scene = input.clients;
     scene.znodes.push_back({"/lock", "", true, false, "", {}});
     for (int index = 0; index < children; ++index) {
@@ -27,8 +27,8 @@ DiagramInput panelHerd(const PanelRecording& made, int clients, int children) {
         client.command = "create -e -s /lock/n- " + client.name;
         client.response = "Created /lock/n-000000000" + std::to_string(index);
         if (index > 0)
-            scene.notifications.push_back(
-                {client.name, "/lock/n-0000000000", "NodeDeleted", Staging::at(1), Staging::at(2)});
+            scene.notifications.push_back({client.name, "/lock/n-0000000000", "NodeDeleted",
+                                           SimulatedClassroom::at(1), SimulatedClassroom::at(2)});
         scene.clients.push_back(client);
     }
     scene.clients.front().label = {"released the lock", ""};
@@ -71,7 +71,8 @@ TEST(ClientsPanel, DropsWhatTheCaptionNamesLast) {
     const PanelRecording made(3);
     DiagramInput input = panelHerd(made, 12, 30);
     input.caption = QStringLiteral("Client L waits for n-0000000029.");
-    for (const QSizeF size : {kWideClients, kPhoneClients, leastClientsSize(false), leastClientsSize(true)}) {
+    for (const QSizeF size :
+         {kWideClients, kPhoneClients, minimumClientsSize(false), minimumClientsSize(true)}) {
         const DrawnPanel panel(drawClients, input, size);
         EXPECT_NE(panel.find("client:L"), nullptr);
         EXPECT_NE(panel.find("znode:/lock/n-0000000029"), nullptr);
@@ -86,7 +87,7 @@ TEST(ClientsPanel, ANotificationTravelsForTheShortestVisibleTime) {
     input.shortest = std::chrono::milliseconds(10);
     const std::string key = "notification:NodeDeleted:B:/lock/n-0000000000";
     const auto at = [&input](double ms) {
-        input.moment = Staging::at(ms);
+        input.moment = SimulatedClassroom::at(ms);
         return DrawnPanel(drawClients, input, kWideClients);
     };
     EXPECT_EQ(at(0.5).find(key), nullptr);

@@ -1,12 +1,12 @@
 // Tests the servers, the messages and the votes of the classroom's diagram. If VIV_PICTURES names a
 // directory, the frames that the tests examine are saved there.
-#include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/classroom/views/simulated_classroom.h"
 
 #include "election/election.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/diagram.h"
 #include "ui/classroom/models/frame_painter.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 
 #include <QImage>
 #include <QPainter>
@@ -92,37 +92,37 @@ struct VotesDiagram {
     std::string status;
 };
 
-DiagramInput votesInputAt(const Staging& staging, double ms) {
-    return {.recording = staging.staged.recording(),
-            .moment = Staging::at(ms),
+DiagramInput votesInputAt(const SimulatedClassroom& simulation, double ms) {
+    return {.recording = simulation.ensemble.recording(),
+            .moment = SimulatedClassroom::at(ms),
             .shortest = std::chrono::milliseconds(5)};
 }
 
-DiagramInput cleanVotesInput(const Staging& staging, double since, double ms,
+DiagramInput cleanVotesInput(const SimulatedClassroom& simulation, double since, double ms,
                              std::vector<std::string> messages) {
-    DiagramInput input = votesInputAt(staging, ms);
-    input.since = Staging::at(since);
+    DiagramInput input = votesInputAt(simulation, ms);
+    input.since = SimulatedClassroom::at(since);
     input.clean = true;
     input.messages = std::move(messages);
     return input;
 }
 
-void startEveryServer(Staging& staging) {
-    staging.staged.actOnAll(StagedEnsemble::Verb::Start);
-    staging.settle();
+void startEveryServer(SimulatedClassroom& simulation) {
+    simulation.ensemble.actOnAll(ClassroomEnsemble::Verb::Start);
+    simulation.settle();
 }
 
 TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
     for (const auto& [voters, observers] :
          {std::pair(1, 0), {2, 0}, {3, 0}, {4, 0}, {5, 0}, {3, 3}, {7, 0}, {9, 0}, {9, 3}}) {
-        Staging staging(voters, observers);
-        startEveryServer(staging);
-        staging.go(260);
+        SimulatedClassroom simulation(voters, observers);
+        startEveryServer(simulation);
+        simulation.go(260);
         for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow})
             for (const int ms : {1, 3, 5, 100, 208, 212, 216, 220, 228, 260}) {
-                const DiagramInput input = votesInputAt(staging, ms);
+                const DiagramInput input = votesInputAt(simulation, ms);
                 // Only a small window with many servers scales the diagram down.
-                const QSizeF units = leastDiagramSize(input, size).expandedTo(size);
+                const QSizeF units = minimumDiagramSize(input, size).expandedTo(size);
                 EXPECT_TRUE(units == size || (size == kVotesWindow && voters + observers > 5));
                 const VotesDiagram diagram(input, units);
                 const std::string name =
@@ -136,7 +136,8 @@ TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
                     const std::string numbers =
                         std::to_string(server.epoch) + "|" + zxidText(server.zxid).toStdString();
                     EXPECT_TRUE(diagram.shows(numbers, row.c_str())) << name;
-                    EXPECT_TRUE(diagram.shows(Words::reasonOf(server).brief.toStdString(), row.c_str()))
+                    EXPECT_TRUE(
+                        diagram.shows(ProtocolText::reasonOf(server).brief.toStdString(), row.c_str()))
                         << name;
                 }
             }
@@ -144,7 +145,7 @@ TEST(ServersDiagram, NothingOverlapsAndEveryMessageIsLabelledAtAnySize) {
 }
 
 TEST(ServersDiagram, MessagesHaveTheProtocolsNamesAndAreCombinedUnderHeavyTraffic) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     startEveryServer(three);
     three.go(400);
     EXPECT_EQ(VotesDiagram(cleanVotesInput(three, 0, 400, {})).texts("message:"), "|");
@@ -158,7 +159,7 @@ TEST(ServersDiagram, MessagesHaveTheProtocolsNamesAndAreCombinedUnderHeavyTraffi
     EXPECT_EQ(all.fault(), "");
     EXPECT_EQ(VotesDiagram(cleanVotesInput(three, 390, 400, {"UPTODATE"})).texts("message:"), "|");
 
-    Staging nine(9);
+    SimulatedClassroom nine(9);
     startEveryServer(nine);
     nine.go(100);
     EXPECT_EQ(VotesDiagram(cleanVotesInput(nine, 0, 0, {"VOTE"})).texts("message:"), "|VOTE ×72|");
@@ -166,7 +167,7 @@ TEST(ServersDiagram, MessagesHaveTheProtocolsNamesAndAreCombinedUnderHeavyTraffi
 }
 
 TEST(ServersDiagram, ALabelTouchesOnlyItsOwnArrowOnALinkThatIsUsedInBothDirections) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     three.start({2, 3});
     three.go(1000);
     three.start({1});
@@ -187,7 +188,7 @@ TEST(ServersDiagram, ALabelTouchesOnlyItsOwnArrowOnALinkThatIsUsedInBothDirectio
 }
 
 TEST(ServersDiagram, TheLegendListsOnlyTheMarksInUseAndDoesNotMoveTheServers) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     three.start({1});
     three.go(100);
     three.start({2});
@@ -203,7 +204,7 @@ TEST(ServersDiagram, TheLegendListsOnlyTheMarksInUseAndDoesNotMoveTheServers) {
 }
 
 TEST(ServersDiagram, NoMessageIsDrawnAsLostInAHealthyEnsemble) {
-    Staging five(5);
+    SimulatedClassroom five(5);
     startEveryServer(five);
     for (const int end : {3, 212, 2000}) { // The first two recordings end while messages are in flight.
         five.go(end);
@@ -213,7 +214,7 @@ TEST(ServersDiagram, NoMessageIsDrawnAsLostInAHealthyEnsemble) {
 }
 
 TEST(ServersDiagram, ReducedMotionKeepsMessagesStill) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     startEveryServer(three);
     three.go(30);
     const auto dotAt = [&three](double ms, bool reduced) {
@@ -226,10 +227,10 @@ TEST(ServersDiagram, ReducedMotionKeepsMessagesStill) {
 }
 
 TEST(ServersDiagram, APartitionHasSeparateRegionsEvenIfItsServersAlternate) {
-    Staging five(5);
+    SimulatedClassroom five(5);
     startEveryServer(five);
     five.go(1000);
-    five.staged.setLinks({{1, 2}, {1, 4}, {1, 5}, {3, 2}, {3, 4}, {3, 5}}, true);
+    five.ensemble.setLinks({{1, 2}, {1, 4}, {1, 5}, {3, 2}, {3, 4}, {3, 5}}, true);
     five.settle();
     five.go(1100);
     for (const QSizeF size : {kVotesProjector, kVotesPhone}) {
@@ -248,9 +249,9 @@ TEST(ServersDiagram, APartitionHasSeparateRegionsEvenIfItsServersAlternate) {
 }
 
 TEST(ServersDiagram, PartialAndOneWayCutsAreMarkedOnTheirLinks) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     Recording recording;
-    recording.begin(three.staged.kept());
+    recording.begin(three.ensemble.toRecorded());
     const auto middleOf = [](const VotesDiagram& diagram) {
         return diagram.item("link:1:2").bounds.center();
     };
@@ -268,21 +269,23 @@ TEST(ServersDiagram, PartialAndOneWayCutsAreMarkedOnTheirLinks) {
 }
 
 TEST(ServersDiagram, AnIsolatedLeaderLosesItsProposalsAndTheFrameIsConsistent) {
-    Staging five(5);
+    SimulatedClassroom five(5);
     startEveryServer(five);
     five.go(1000);
-    five.staged.isolate(5, true);
+    five.ensemble.isolate(5, true);
     five.settle();
     five.go(2000);
     Recording recording;
-    recording.begin(five.staged.kept());
+    recording.begin(five.ensemble.toRecorded());
     for (const Sid follower : {1, 2, 3, 4})
-        recording.take({{Staging::at(1200),
+        recording.take({{SimulatedClassroom::at(1200),
                          {},
                          5,
                          zk::trace::PacketSent{follower, zk::jute::PacketType::Proposal, zk::Zxid(1, 3)}}});
-    const DiagramInput input{
-        .recording = recording, .moment = Staging::at(1300), .clean = true, .messages = {"PROPOSAL"}};
+    const DiagramInput input{.recording = recording,
+                             .moment = SimulatedClassroom::at(1300),
+                             .clean = true,
+                             .messages = {"PROPOSAL"}};
     for (const QSizeF size : {kVotesProjector, kVotesPhone, kVotesWindow}) {
         const VotesDiagram diagram(input, size);
         EXPECT_EQ(diagram.save("isolated").fault(), "");
@@ -295,37 +298,41 @@ TEST(ServersDiagram, AnIsolatedLeaderLosesItsProposalsAndTheFrameIsConsistent) {
 }
 
 TEST(ServersDiagram, AClientThatLostItsServerHasACountdownWhileThereIsALeader) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     startEveryServer(three);
     three.go(1000);
     Recording recording;
-    recording.begin(three.staged.kept());
-    for (const Instant at : {Instant(), Staging::at(1000)})
+    recording.begin(three.ensemble.toRecorded());
+    for (const Instant at : {Instant(), SimulatedClassroom::at(1000)})
         recording.take({{at, {}, 2, zk::trace::SessionOpened{7, 4000}},
                         {at, {}, 2, zk::trace::ClientConnected{7, {}}},
                         {at, {}, 2, zk::trace::ClientDisconnected{7, {}}}});
-    const VotesDiagram diagram({.recording = recording, .moment = Staging::at(2000)});
+    const VotesDiagram diagram({.recording = recording, .moment = SimulatedClassroom::at(2000)});
     EXPECT_TRUE(diagram.save("client").shows("|session timeout|"));
     EXPECT_DOUBLE_EQ(diagram.item("session:2").shapes.back().amount, 0.75);
     for (const int ms : {100, 5000}) // The election is in progress, or the session has expired.
-        EXPECT_EQ(VotesDiagram({.recording = recording, .moment = Staging::at(ms)}).count("session:"), 0);
+        EXPECT_EQ(
+            VotesDiagram({.recording = recording, .moment = SimulatedClassroom::at(ms)}).count("session:"),
+            0);
 }
 
 TEST(VoteTable, RowsShowEachServersOwnNumbersAndTheReasonKeepsThoseOfTheVote) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     startEveryServer(three);
     three.go(1000);
-    three.staged.actOnAll(StagedEnsemble::Verb::Stop);
+    three.ensemble.actOnAll(ClassroomEnsemble::Verb::Stop);
     three.settle();
     three.go(1100);
-    three.staged.act(StagedEnsemble::Verb::Advance, 1);
+    three.ensemble.act(ClassroomEnsemble::Verb::Advance, 1);
     three.settle();
     startEveryServer(three);
     three.go(2000);
     const std::string ahead =
-        zxidText(three.staged.recording().sceneAt(Staging::at(1150)).servers.at(1).zxid).toStdString();
+        zxidText(three.ensemble.recording().sceneAt(SimulatedClassroom::at(1150)).servers.at(1).zxid)
+            .toStdString();
     const std::string behind =
-        zxidText(three.staged.recording().sceneAt(Staging::at(1150)).servers.at(3).zxid).toStdString();
+        zxidText(three.ensemble.recording().sceneAt(SimulatedClassroom::at(1150)).servers.at(3).zxid)
+            .toStdString();
     ASSERT_NE(ahead, behind);
     const VotesDiagram voting(votesInputAt(three, 1150)), after(votesInputAt(three, 2000));
     const std::string reason = "|larger zxid: " + ahead + " > " + behind + "|same epoch|";
@@ -338,7 +345,7 @@ TEST(VoteTable, RowsShowEachServersOwnNumbersAndTheReasonKeepsThoseOfTheVote) {
 }
 
 TEST(VoteTable, AServerThatStartsLateFollowsTheExistingLeader) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     three.start({2, 3});
     three.go(1000);
     three.start({1});
@@ -348,7 +355,7 @@ TEST(VoteTable, AServerThatStartsLateFollowsTheExistingLeader) {
 }
 
 TEST(VoteTable, ExplainsItsColumnsAndHidesThePredictionOnRequest) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     three.start({1, 2, 3});
     three.go(50);
     EXPECT_TRUE(VotesDiagram(votesInputAt(three, 0)).shows("|1 vote each|"));
@@ -366,13 +373,13 @@ TEST(VoteTable, ExplainsItsColumnsAndHidesThePredictionOnRequest) {
 }
 
 TEST(VoteTable, AServerThatRejoinsALeaderHasComparedNoVotes) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     three.start({1, 2, 3});
     three.go(1500);
-    three.staged.act(StagedEnsemble::Verb::Crash, 3);
+    three.ensemble.act(ClassroomEnsemble::Verb::Crash, 3);
     three.settle();
     three.go(4000);
-    EXPECT_EQ(Words::whyChanged(three.staged.scene().servers.at(1)).toStdString(),
+    EXPECT_EQ(ProtocolText::whyChanged(three.ensemble.scene().servers.at(1)).toStdString(),
               "Server 2 beats server 1: same epoch and zxid, larger ID.");
     EXPECT_EQ(VotesDiagram(votesInputAt(three, 4000)).save("crashed").status,
               "Broadcast, epoch 2 · 2 of 3 running, quorum 2");

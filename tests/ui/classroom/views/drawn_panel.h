@@ -2,12 +2,12 @@
 // saved there.
 #pragma once
 
-#include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/classroom/views/simulated_classroom.h"
 
 #include "lesson/reader.h"
 #include "ui/classroom/models/diagram_panels.h"
 #include "ui/classroom/models/frame_painter.h"
-#include "ui/classroom/models/lesson_play.h"
+#include "ui/classroom/models/lesson_playback.h"
 #include "ui/classroom/models/slide.h"
 
 #include <QDir>
@@ -121,17 +121,17 @@ class DrawnPanel {
 class PanelLesson {
   public:
     PanelLesson(int servers, int observers, const std::string& steps)
-        : staging_(servers, observers, StagedEnsemble::Time::Led),
-          play_(lessonOf(servers, observers, steps), staging_.staged, staging_.opened) {}
+        : simulation_(servers, observers, ClassroomEnsemble::TimeSource::External),
+          play_(lessonOf(servers, observers, steps), simulation_.ensemble, simulation_.opened) {}
 
     DiagramInput endOf(std::size_t step) {
         const auto wait = [this] { return QTest::qWaitFor([this] { return !play_.isBusy(); }, kPatienceMs); };
         for (int press = 0; press < 20 && wait() && !(play_.step() == step && play_.isOver()); ++press)
-            play_.goOn();
+            play_.goForward();
         EXPECT_TRUE(play_.step() == step && play_.isOver());
-        staging_.settle();
+        simulation_.settle();
         EXPECT_TRUE(play_.problem().empty());
-        return diagramInputOf(staging_.staged, &play_);
+        return diagramInputOf(simulation_.ensemble, &play_);
     }
 
   private:
@@ -142,8 +142,8 @@ class PanelLesson {
         return read.lesson;
     }
 
-    Staging staging_;
-    LessonPlay play_;
+    SimulatedClassroom simulation_;
+    LessonPlayback play_;
 };
 
 // A recording whose events the test writes, one millisecond apart. The last server leads in epoch 1.

@@ -1,9 +1,9 @@
 // Tests forks of a simulation, and the time bar and timeline that show them.
-#include "tests/ui/classroom/views/staging.h"
-#include "ui/classroom/models/meanings.h"
-#include "ui/classroom/views/comparison.h"
-#include "ui/classroom/views/letter_dialog.h"
+#include "tests/ui/classroom/views/simulated_classroom.h"
+#include "ui/classroom/models/classroom_tooltips.h"
+#include "ui/classroom/views/message_dialog.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/timeline_comparison.h"
 
 #include <QComboBox>
 #include <QHelpEvent>
@@ -22,87 +22,87 @@ namespace {
 // Three simulated servers. Server 3 has been elected, and playback is paused at one second.
 class Forks : public testing::Test {
   protected:
-    using Verb = StagedEnsemble::Verb;
+    using Verb = ClassroomEnsemble::Verb;
 
     Forks() {
-        staged.enableForks(three.opened.ensemble);
+        ensemble.enableForks(three.opened.ensemble);
         three.start({1, 2, 3});
         three.go(1000);
     }
     void actAt(double ms, Verb verb, Sid sid) {
         three.go(ms);
-        staged.act(verb, sid);
+        ensemble.act(verb, sid);
         three.settle();
     }
     void fork() {
-        staged.fork();
+        ensemble.fork();
         three.settle();
     }
     void switchTo(int ending) {
-        staged.switchToEnding(ending);
+        ensemble.switchToEnding(ending);
         three.settle();
-        ASSERT_EQ(staged.endings().current().number, ending);
+        ASSERT_EQ(ensemble.endings().current().number, ending);
     }
     Sid leader() const {
-        for (const auto& [sid, server] : staged.scene().servers)
+        for (const auto& [sid, server] : ensemble.scene().servers)
             if (server.state == zk::trace::ServerState::Leading) return sid;
         return 0;
     }
     // Lists the changes of state, for failure messages.
     std::string history() const {
         std::string text;
-        for (const zk::trace::Event& event : staged.recording().events())
+        for (const zk::trace::Event& event : ensemble.recording().events())
             if (const auto* const changed = event.as<zk::trace::StateChanged>())
                 text += std::to_string(event.at.time_since_epoch().count() / 1'000'000) + " ms: server " +
                         std::to_string(event.server) + ' ' + std::string(name(changed->state)) + '\n';
         return text;
     }
 
-    Staging three{3};
-    StagedEnsemble& staged = three.staged;
+    SimulatedClassroom three{3};
+    ClassroomEnsemble& ensemble = three.ensemble;
 };
 
 TEST_F(Forks, AnActionForksOnlyIfItWouldDiscardSomethingThatWasShown) {
     actAt(1000, Verb::Crash, 1);
     three.go(1500);
     actAt(1400, Verb::Start, 1); // Nothing happens between 1400 and 1500 ms.
-    EXPECT_EQ(staged.endings().all().size(), 1U);
+    EXPECT_EQ(ensemble.endings().all().size(), 1U);
     actAt(50, Verb::Crash, 3);
-    EXPECT_EQ(staged.endings().all().size(), 2U);
-    EXPECT_EQ(staged.endings().current().forkedAt, three.at(50));
+    EXPECT_EQ(ensemble.endings().all().size(), 2U);
+    EXPECT_EQ(ensemble.endings().current().forkedAt, three.at(50));
 }
 
 TEST_F(Forks, BothEndingsCanBeContinued) {
-    staged.createZnode();
+    ensemble.createZnode();
     three.settle();
     three.go(1500);
-    const ElectionScene original = staged.scene();
+    const ElectionScene original = ensemble.scene();
     actAt(50, Verb::Crash, 3);
     three.go(3000);
     ASSERT_EQ(leader(), 2);
-    const ElectionScene forked = staged.scene();
+    const ElectionScene forked = ensemble.scene();
     ASSERT_EQ(forked.servers.at(2).epoch, 1) << history();
 
     switchTo(1);
-    EXPECT_EQ(staged.playback().moment(), three.at(1500));
-    EXPECT_TRUE(staged.scene().servers == original.servers);
+    EXPECT_EQ(ensemble.playback().moment(), three.at(1500));
+    EXPECT_TRUE(ensemble.scene().servers == original.servers);
     actAt(1500, Verb::Crash, 3);
     three.go(5000);
     EXPECT_EQ(leader(), 2);
-    EXPECT_EQ(staged.scene().servers.at(2).epoch, 2) << "the servers remember server 3's epoch";
-    EXPECT_GT(staged.scene().servers.at(2).zxid, zk::Zxid(1, 1)) << "and the znode";
+    EXPECT_EQ(ensemble.scene().servers.at(2).epoch, 2) << "the servers remember server 3's epoch";
+    EXPECT_GT(ensemble.scene().servers.at(2).zxid, zk::Zxid(1, 1)) << "and the znode";
 
     switchTo(2);
-    EXPECT_TRUE(staged.scene() == forked);
+    EXPECT_TRUE(ensemble.scene() == forked);
     actAt(3000, Verb::Start, 3);
     three.go(4000);
-    EXPECT_EQ(staged.scene().servers.at(3).state, zk::trace::ServerState::Following);
-    EXPECT_EQ(staged.scene().servers.at(3).epoch, 1) << history();
-    EXPECT_EQ(staged.endings().all().size(), 2U);
+    EXPECT_EQ(ensemble.scene().servers.at(3).state, zk::trace::ServerState::Following);
+    EXPECT_EQ(ensemble.scene().servers.at(3).epoch, 1) << history();
+    EXPECT_EQ(ensemble.endings().all().size(), 2U);
 }
 
 TEST_F(Forks, CutLinksBelongToTheirEnding) {
-    staged.isolate(3, true);
+    ensemble.isolate(3, true);
     three.settle();
     three.go(1100);
     three.go(500);
@@ -115,36 +115,37 @@ TEST_F(Forks, CutLinksBelongToTheirEnding) {
 }
 
 TEST_F(Forks, TheOldestEndingWithoutUnsavedNotesMakesRoom) {
-    const QSignalSpy forked(&staged, &StagedEnsemble::forked), refused(&staged, &StagedEnsemble::said);
+    const QSignalSpy forked(&ensemble, &ClassroomEnsemble::forked),
+        refused(&ensemble, &ClassroomEnsemble::actionFailed);
     const auto forkBeforeNote = [this] {
         three.go(1000);
-        staged.note(three.at(1000), "ending " + std::to_string(staged.endings().current().number));
+        ensemble.note(three.at(1000), "ending " + std::to_string(ensemble.endings().current().number));
         three.go(500);
         fork();
     };
     forkBeforeNote();
-    EXPECT_FALSE(staged.recording().hasNewNotes());
-    EXPECT_TRUE(staged.hasNewNotes());
+    EXPECT_FALSE(ensemble.recording().hasNewNotes());
+    EXPECT_TRUE(ensemble.hasNewNotes());
     fork(); // Ending 2 has no note.
-    while (forked.size() < qsizetype(Endings::kMost) && refused.isEmpty() && !HasFailure()) {
+    while (forked.size() < qsizetype(Endings::kMaxEndings) && refused.isEmpty() && !HasFailure()) {
         const qsizetype before = forked.size();
         forkBeforeNote();
         ASSERT_EQ(forked.size(), before + 1);
     }
     EXPECT_EQ(forked.back().at(1).toInt(), 2);
-    EXPECT_EQ(staged.endings().all().size(), Endings::kMost);
+    EXPECT_EQ(ensemble.endings().all().size(), Endings::kMaxEndings);
 
     forkBeforeNote();
     EXPECT_EQ(refused.size(), 1);
-    EXPECT_EQ(staged.recording().notes().size(), 1U) << "the refused fork discards nothing";
+    EXPECT_EQ(ensemble.recording().notes().size(), 1U) << "the refused fork discards nothing";
     switchTo(1);
-    ASSERT_EQ(staged.recording().notes().size(), 1U);
-    EXPECT_EQ(staged.recording().notes().front().text, "ending 1");
+    ASSERT_EQ(ensemble.recording().notes().size(), 1U);
+    EXPECT_EQ(ensemble.recording().notes().front().text, "ending 1");
 }
 
 TEST_F(Forks, TheTimeBarForksSwitchesAndRequestsAComparison) {
     TimeBar bar;
-    bar.show(&staged);
+    bar.show(&ensemble);
     const QSignalSpy announced(&bar, &TimeBar::forked), compared(&bar, &TimeBar::comparisonRequested);
     auto* const endings = bar.findChild<QPushButton*>(QStringLiteral("endings"));
     EXPECT_TRUE(endings->isHidden());
@@ -172,17 +173,17 @@ TEST_F(Forks, TheTimeBarForksSwitchesAndRequestsAComparison) {
 
 TEST_F(Forks, TheSimulationContinuesDuringAComparison) {
     actAt(50, Verb::Crash, 3);
-    HappenedView above;
-    above.show(&staged);
-    Comparison comparison(above);
-    comparison.beginWithEnding(staged, 1);
+    TimelineView above;
+    above.show(&ensemble);
+    TimelineComparison comparison(above);
+    comparison.beginWithEnding(ensemble, 1);
     ASSERT_NE(comparison.other(), nullptr);
     EXPECT_EQ(comparison.other()->playback().moment(), three.at(50));
     three.go(5000);
     EXPECT_EQ(leader(), 2);
     EXPECT_EQ(comparison.other()->playback().moment(), three.at(1000)) << "the end of ending 1";
     for (const double ms : {300, 4000})
-        EXPECT_EQ(staged.recording().axis().at(three.at(ms)),
+        EXPECT_EQ(ensemble.recording().axis().at(three.at(ms)),
                   comparison.other()->recording().axis().at(three.at(ms)));
     switchTo(1);
     EXPECT_EQ(comparison.other(), nullptr);
@@ -190,7 +191,7 @@ TEST_F(Forks, TheSimulationContinuesDuringAComparison) {
 
 TEST_F(Forks, TheTimeBarShowsAnySpeedAndSkippedTime) {
     TimeBar bar;
-    bar.show(&staged);
+    bar.show(&ensemble);
     const auto shows = [&bar](const char* text) {
         return std::ranges::any_of(bar.findChildren<QComboBox*>(), [text](const QComboBox* box) {
             return box->currentText() == QLatin1String(text);
@@ -198,29 +199,29 @@ TEST_F(Forks, TheTimeBarShowsAnySpeedAndSkippedTime) {
     };
     for (const auto& [slowness, text] :
          {std::pair(500, "1:500"), std::pair(7, "1:7"), std::pair(100, "1:100")}) {
-        staged.playback().setSlowness(slowness);
+        ensemble.playback().setSlowness(slowness);
         EXPECT_TRUE(shows(text)) << text;
     }
     const auto* const skipping = bar.findChild<QLabel*>(QStringLiteral("skipping"));
     EXPECT_TRUE(skipping->isHidden());
-    staged.playback().play();
-    staged.playback().advance(std::chrono::milliseconds(16));
+    ensemble.playback().play();
+    ensemble.playback().advance(std::chrono::milliseconds(16));
     EXPECT_FALSE(skipping->isHidden());
     if (const QString into = qEnvironmentVariable("VIV_PICTURES"); !into.isEmpty())
         bar.grab().save(into + QStringLiteral("/time-bar-skipping.png"));
-    staged.playback().pause();
+    ensemble.playback().pause();
     EXPECT_TRUE(skipping->isHidden());
 }
 
 TEST_F(Forks, AMessageInFlightAtTheEndIsNotDescribedAsLost) {
-    const auto& messages = staged.recording().messages();
+    const auto& messages = ensemble.recording().messages();
     const auto last = std::ranges::find_if(messages, [this](const Recording::Message& each) {
-        const auto* const packet = staged.recording().events()[each.sending].as<zk::trace::PacketSent>();
+        const auto* const packet = ensemble.recording().events()[each.sending].as<zk::trace::PacketSent>();
         return packet != nullptr && packet->type == zk::jute::PacketType::UpToDate;
     });
     ASSERT_NE(last, messages.end());
-    StagedEnsemble replayed(staged.recording().kept(last->sent));
-    const LetterDialog dialog(replayed, std::size_t(last - messages.begin()), nullptr);
+    ClassroomEnsemble replayed(ensemble.recording().toRecorded(last->sent));
+    const MessageDialog dialog(replayed, std::size_t(last - messages.begin()), nullptr);
     QString texts;
     for (const QLabel* each : dialog.findChildren<QLabel*>())
         texts += each->text() + QLatin1Char('\n');
@@ -229,15 +230,15 @@ TEST_F(Forks, AMessageInFlightAtTheEndIsNotDescribedAsLost) {
 }
 
 TEST_F(Forks, TheTimelineExplainsLogEntriesAndShowsOneTooltipAtATime) {
-    staged.createZnode();
+    ensemble.createZnode();
     three.settle();
     three.go(1100);
-    HappenedView view;
+    TimelineView view;
     view.resize(900, 140);
-    view.show(&staged);
-    const EventAxis& axis = staged.recording().axis();
+    view.show(&ensemble);
+    const EventAxis& axis = ensemble.recording().axis();
     const double from = axis.at(three.at(1000));
-    view.look(from, axis.at(three.at(1100)) - from);
+    view.setVisibleRange(from, axis.at(three.at(1100)) - from);
     QStringList tips;
     for (int x = 60; x < view.width(); x += 4)
         for (const int y : {23, 42}) { // On the line of server 1, and between servers 1 and 2.
@@ -253,7 +254,7 @@ TEST_F(Forks, TheTimelineExplainsLogEntriesAndShowsOneTooltipAtATime) {
         view.grab().save(into + QStringLiteral("/timeline-write.png"));
     EXPECT_FALSE(
         tips.filter(QStringLiteral("Server 1 appended transaction 1·2 to its log: create")).isEmpty());
-    EXPECT_FALSE(tips.contains(Meanings::of(Matter::Transactions).simplified()));
+    EXPECT_FALSE(tips.contains(ClassroomTooltips::of(MessageCategory::Transactions).simplified()));
 }
 
 } // namespace

@@ -1,10 +1,10 @@
 // Tests the classroom's tooltips and message details.
 #include "tests/ui/classroom/views/classroom_fixture.h"
-#include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/classroom/views/simulated_classroom.h"
 
 #include "ui/classroom/views/diagram_view.h"
-#include "ui/classroom/views/happened_view.h"
-#include "ui/classroom/views/letter_dialog.h"
+#include "ui/classroom/views/message_dialog.h"
+#include "ui/classroom/views/timeline_view.h"
 
 #include <QApplication>
 #include <QHelpEvent>
@@ -17,7 +17,7 @@ namespace viv::test {
 namespace {
 
 // Returns the tooltip at this point.
-std::string said(QWidget& view, const QPoint& at) {
+std::string explanationAt(QWidget& view, const QPoint& at) {
     QToolTip::hideText();
     QHelpEvent asks(QEvent::ToolTip, at, view.mapToGlobal(at));
     QApplication::sendEvent(&view, &asks);
@@ -29,15 +29,15 @@ bool has(const std::string& text, const char* part) {
 }
 
 TEST(Explanations, TheViewShowsTheExplanationOfTheItemUnderThePointer) {
-    Staging two(2);
+    SimulatedClassroom two(2);
     DiagramView view;
     view.resize(900, 500);
-    view.show(&two.staged);
+    view.show(&two.ensemble);
     view.setVisible(true);
     const QPoint server = view.toWidget(itemWithKey(view, "server:1").bounds.center());
-    EXPECT_TRUE(has(said(view, server), "Server 1, STOPPED"));
-    EXPECT_TRUE(has(said(view, server), "shut down cleanly"));
-    EXPECT_TRUE(has(said(view, firstLinkOf(view).center()), "network link between two servers"));
+    EXPECT_TRUE(has(explanationAt(view, server), "Server 1, STOPPED"));
+    EXPECT_TRUE(has(explanationAt(view, server), "shut down cleanly"));
+    EXPECT_TRUE(has(explanationAt(view, firstLinkOf(view).center()), "network link between two servers"));
     EXPECT_FALSE(view.accessibleDescription().isEmpty());
 }
 
@@ -48,15 +48,15 @@ QStringList labelsIn(const QWidget& widget) {
     return all;
 }
 
-TEST(Explanations, AMessageOpensWithItsFieldsItsBytesAndWhatWasBefore) {
-    Staging three(3);
+TEST(Explanations, AMessageOpensWithItsFieldsItsBytesAndThePreviousValues) {
+    SimulatedClassroom three(3);
     three.start({1, 2, 3});
     three.go(30); // Every server now votes for server 3.
-    HappenedView view;
+    TimelineView view;
     view.resize(900, 240);
-    view.show(&three.staged);
+    view.show(&three.ensemble);
     QTest::keyClick(&view, Qt::Key_Return);
-    auto* const letter = view.findChild<LetterDialog*>();
+    auto* const letter = view.findChild<MessageDialog*>();
     ASSERT_NE(letter, nullptr);
     const QStringList told = labelsIn(*letter);
     EXPECT_TRUE(told.contains(QStringLiteral("LOOKING")));
@@ -64,29 +64,29 @@ TEST(Explanations, AMessageOpensWithItsFieldsItsBytesAndWhatWasBefore) {
         << told.join(QLatin1Char('|')).toStdString();
     for (auto* const button : letter->findChildren<QPushButton*>()) // Follows the link to the cause.
         if (button->isVisibleTo(letter) && button->text().contains(QLatin1String("Caused"))) {
-            const Instant before = three.staged.playback().moment();
+            const Instant before = three.ensemble.playback().moment();
             button->click();
-            EXPECT_LT(three.staged.playback().moment(), before);
+            EXPECT_LT(three.ensemble.playback().moment(), before);
             EXPECT_NE(labelsIn(*letter), told);
             return;
         }
     FAIL() << "the last votes are answers";
 }
 
-TEST(Explanations, ServersCanBeLeftOutOfWhatHappened) {
-    Staging three(3);
+TEST(Explanations, ServersCanBeHiddenInTheTimeline) {
+    SimulatedClassroom three(3);
     three.start({1, 2, 3});
     three.go(30);
-    HappenedView view;
+    TimelineView view;
     view.resize(900, 240);
-    view.show(&three.staged);
+    view.show(&three.ensemble);
     QMenu menu;
     view.listServers(menu);
     ASSERT_EQ(menu.actions().size(), 3);
     menu.actions().at(2)->trigger();
     EXPECT_FALSE(view.isShown(3));
     QTest::keyClick(&view, Qt::Key_Return);
-    auto* const letter = view.findChild<LetterDialog*>();
+    auto* const letter = view.findChild<MessageDialog*>();
     ASSERT_NE(letter, nullptr);
     const QString title = labelsIn(*letter).front();
     EXPECT_TRUE(title.startsWith(QLatin1String("Server 1 to 2")) ||

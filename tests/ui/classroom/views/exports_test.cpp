@@ -1,11 +1,11 @@
 // Tests the export of recordings, lessons and the course. tests/player plays the exported pages in a browser.
 #include "tests/ui/classroom/simulated_stage.h"
-#include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/classroom/views/simulated_classroom.h"
 
 #include "lesson/reader.h"
 #include "ui/classroom/views/course_export.h"
-#include "ui/classroom/views/film.h"
-#include "ui/classroom/views/record_menu.h"
+#include "ui/classroom/views/gif_export.h"
+#include "ui/classroom/views/recording_menu.h"
 #include "ui/classroom/views/web_player.h"
 #include "ui/common/views/style.h"
 
@@ -42,10 +42,10 @@ steps:
 )";
 
 zk::recording::Recorded electionToExport(double ms) {
-    Staging three(3);
+    SimulatedClassroom three(3);
     three.start({1, 2, 3});
     three.go(ms);
-    return three.staged.kept();
+    return three.ensemble.toRecorded();
 }
 
 QByteArray exportedBytes(const QString& path) {
@@ -84,20 +84,20 @@ class Exports : public testing::Test {
   protected:
     Exports() {
         menu.setModel(&model);
-        QObject::connect(&menu, &RecordMenu::written, &menu, [this] { outcome = QString(); });
-        QObject::connect(&menu, &RecordMenu::failed, &menu, [this](const QString& why) { outcome = why; });
+        QObject::connect(&menu, &RecordingMenu::written, &menu, [this] { outcome = QString(); });
+        QObject::connect(&menu, &RecordingMenu::failed, &menu, [this](const QString& why) { outcome = why; });
     }
     void teach(const std::string& text) {
         const zk::lesson::Read read = zk::lesson::read(text);
         ASSERT_TRUE(read.faults.empty());
         model.teach(read.lesson, {});
         awaitStep();
-        menu.show(model.staged());
+        menu.show(model.ensemble());
     }
     void awaitStep() {
         ASSERT_TRUE(QTest::qWaitFor([this] { return model.lesson() != nullptr && !model.lesson()->isBusy(); },
                                     kPatienceMs));
-        model.staged()->playback().pause();
+        model.ensemble()->playback().pause();
     }
     // Returns the error message of the export, or an empty string.
     QString tryExport(const QString& file) {
@@ -122,19 +122,19 @@ class Exports : public testing::Test {
 
     SimulatedStage stage;
     ClassroomModel model{stage};
-    RecordMenu menu;
+    RecordingMenu menu;
     QTemporaryDir folder;
     std::optional<QString> outcome;
 };
 
 TEST_F(Exports, AnImageShowsTheSlideAtThePlaybackPosition) {
-    StagedEnsemble staged(electionToExport(1000));
-    menu.show(&staged);
-    staged.note(Staging::at(50), "The <final> wait\x01");
-    staged.playback().seek(Staging::at(100));
+    ClassroomEnsemble ensemble(electionToExport(1000));
+    menu.show(&ensemble);
+    ensemble.note(SimulatedClassroom::at(50), "The <final> wait\x01");
+    ensemble.playback().seek(SimulatedClassroom::at(100));
     const QImage picture(exported("moment.png"));
     EXPECT_EQ(picture.size(), QSize(2560, 1440));
-    staged.playback().seek(Staging::at(900));
+    ensemble.playback().seek(SimulatedClassroom::at(900));
     EXPECT_NE(QImage(exported("later.png")), picture);
 
     QXmlStreamReader svg(exportedBytes(exported("moment.svg")));
@@ -178,13 +178,13 @@ std::vector<std::pair<QImage, int>> exportedCaptions(const QString& file) {
 }
 
 TEST_F(Exports, AGifShowsEachCaptionLongEnoughToRead) {
-    if (!GifWriter::isBuilt()) GTEST_SKIP() << "Vivarium was built without giflib.";
+    if (!GifWriter::isSupported()) GTEST_SKIP() << "Vivarium was built without giflib.";
     if (!QImageReader::supportedImageFormats().contains("gif")) GTEST_SKIP() << "This Qt cannot read a GIF.";
-    StagedEnsemble staged(electionToExport(300));
-    staged.playback().setSlowness(1);
-    staged.note(Staging::at(0), std::string(100, 'a'));
-    staged.note(Staging::at(200), "Elected");
-    menu.show(&staged);
+    ClassroomEnsemble ensemble(electionToExport(300));
+    ensemble.playback().setSlowness(1);
+    ensemble.note(SimulatedClassroom::at(0), std::string(100, 'a'));
+    ensemble.note(SimulatedClassroom::at(200), "Elected");
+    menu.show(&ensemble);
     const auto notes = exportedCaptions(exported("recording.gif"));
     ASSERT_EQ(notes.size(), 2U);
     EXPECT_GE(notes[0].second, 5000);
@@ -200,7 +200,7 @@ TEST_F(Exports, AGifShowsEachCaptionLongEnoughToRead) {
 
 TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
     teach(kExportedLesson);
-    LessonPlay& lesson = *model.lesson();
+    LessonPlayback& lesson = *model.lesson();
     const QString file = exported("lesson.html");
     EXPECT_EQ(lesson.step(), 0U) << "The export must not move the window's lesson.";
     EXPECT_EQ(exportedBytes(file).count("</script>"), 2) << "A teacher's text must not end a script.";
@@ -211,7 +211,7 @@ TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
         const auto texts = exportedTexts(data[u"pool"], encoded);
         std::size_t count = 0;
         const QSizeF size(encoded[0].toInt() / 10.0, encoded[1].toInt() / 10.0);
-        for (const FrameItem& item : layOutDiagram(diagramInputOf(*model.staged(), &lesson), size).items)
+        for (const FrameItem& item : layOutDiagram(diagramInputOf(*model.ensemble(), &lesson), size).items)
             for (const Shape& shape : item.shapes) {
                 if (shape.kind != Shape::Kind::Text) continue;
                 ASSERT_LT(count, texts.size());
@@ -220,14 +220,14 @@ TEST_F(Exports, APageHasTheFramesThatTheWindowShows) {
             }
         EXPECT_EQ(count, texts.size());
     };
-    lesson.goOn();
+    lesson.goForward();
     expectFrame(steps[0][u"samples"].toArray().last());
-    EXPECT_EQ(steps[0][u"texts"][0][u"caption"].toString(), slideOf(*model.staged(), &lesson).caption);
+    EXPECT_EQ(steps[0][u"texts"][0][u"caption"].toString(), slideOf(*model.ensemble(), &lesson).caption);
     EXPECT_EQ(steps[0][u"texts"][0][u"question"][u"right"].toInt(), 1);
     lesson.reveal();
-    lesson.goOn();
+    lesson.goForward();
     awaitStep();
-    if (!lesson.isOver()) lesson.goOn();
+    if (!lesson.isOver()) lesson.goForward();
     expectFrame(steps[1][u"samples"].toArray().last());
 }
 
@@ -240,14 +240,14 @@ TEST_F(Exports, ALongRecordingHasABoundedNumberOfSamples) {
     walk.start({SlideWalk::ScreenTime(100), 0, 20});
     ASSERT_TRUE(finished.wait(kPatienceMs));
     ASSERT_EQ(stops.size(), 21U);
-    EXPECT_EQ(stops.front().moment, Staging::at(0));
-    EXPECT_EQ(stops.back().moment, Staging::at(1000));
+    EXPECT_EQ(stops.front().moment, SimulatedClassroom::at(0));
+    EXPECT_EQ(stops.back().moment, SimulatedClassroom::at(1000));
 }
 
-TEST_F(Exports, APageIsCalledAfterItsOwnRecording) {
-    StagedEnsemble one(electionToExport(1)), other(electionToExport(1));
-    const auto title = [this](StagedEnsemble& staged) {
-        menu.show(&staged);
+TEST_F(Exports, APageIsNamedAfterItsOwnRecording) {
+    ClassroomEnsemble one(electionToExport(1)), other(electionToExport(1));
+    const auto title = [this](ClassroomEnsemble& ensemble) {
+        menu.show(&ensemble);
         return exportedPageData(exported("page.html"))[u"languages"][0][u"title"].toString().toStdString();
     };
     menu.show(&one);

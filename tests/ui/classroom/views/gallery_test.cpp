@@ -81,7 +81,7 @@ TEST_F(Gallery, TheArrowKeysReachEveryCard) {
     press(Qt::Key_Down);
     press(Qt::Key_Left);
     press(Qt::Key_Return);
-    EXPECT_EQ(chosenPlace(), builtInLessonPlace(2)) << "the last of three columns";
+    EXPECT_EQ(chosenPlace(), builtInLessonLabel(2)) << "the last of three columns";
     EXPECT_FALSE(gallery->isVisible());
 }
 
@@ -100,7 +100,7 @@ TEST_F(Gallery, TypingFiltersAndEnterOpensTheFirstMatch) {
     EXPECT_TRUE(gallery->isVisible());
     filter->setText(QStringLiteral("3"));
     press(Qt::Key_Return);
-    EXPECT_EQ(chosenPlace(), builtInLessonPlace(2));
+    EXPECT_EQ(chosenPlace(), builtInLessonLabel(2));
 }
 
 TEST_F(Gallery, MarksTheCurrentLessonAndScrollsToIt) {
@@ -146,7 +146,7 @@ TEST(FirstLesson, IsFollowedByTheSecond) {
     ClassroomModel model(stage);
     const ClassroomPage classroom(model);
     const auto reaches = [&model](std::size_t index) {
-        return QTest::qWaitFor([&] { return model.lessonPlace() == builtInLessonPlace(index); }, kPatienceMs);
+        return QTest::qWaitFor([&] { return model.lessonLabel() == builtInLessonLabel(index); }, kPatienceMs);
     };
     model.teachFirst();
     ASSERT_TRUE(reaches(0));

@@ -6,7 +6,7 @@
 
 #include "lesson/shipped.h"
 #include "ui/classroom/models/frame_painter.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 
 #include <QLabel>
 #include <QRegularExpression>
@@ -85,13 +85,13 @@ QStringList resultCardConflicts(const Frame& frame, const ElectionScene& scene) 
     if (card == frame.items.end()) return {};
     if (!layoutTextOf(frame, QStringLiteral("ask")).isEmpty())
         return {QStringLiteral("the card accompanies a question about a later moment")};
-    const Words::Tally tally = Words::tallyOf(scene);
+    const ProtocolText::Tally tally = ProtocolText::tallyOf(scene);
     const bool led = tally.elected && scene.isMajority(tally.votes);
-    if (led != layoutTextOf(*card).startsWith(Words::tr("Leader: server %1").arg(tally.candidate)))
+    if (led != layoutTextOf(*card).startsWith(ProtocolText::tr("Leader: server %1").arg(tally.candidate)))
         return {QStringLiteral("the card and the tally disagree about the leader")};
     const bool deposed = std::ranges::any_of(
-        scene.servers, [&](const auto& each) { return Words::lacksQuorum(scene, each.first); });
-    if (led && !deposed && !card->explanation.contains(Words::list(tally.votes)))
+        scene.servers, [&](const auto& each) { return ProtocolText::lacksQuorum(scene, each.first); });
+    if (led && !deposed && !card->explanation.contains(ProtocolText::list(tally.votes)))
         return {QStringLiteral("the card does not list the current voters")};
     return {};
 }
@@ -143,7 +143,7 @@ QStringList missingServerFacts(const Frame& frame, const ElectionScene& scene, V
         if (!words.contains(QString::number(server.epoch)))
             faults += QStringLiteral("no epoch of server %1").arg(sid);
         if (view == View::Votes && server.state == zk::trace::ServerState::Looking &&
-            !row.contains(Words::reasonOf(server).brief))
+            !row.contains(ProtocolText::reasonOf(server).brief))
             faults += QStringLiteral("no reason for the vote of server %1").arg(sid);
     }
     return faults;
@@ -162,16 +162,16 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
             QCoreApplication::installTranslator(&chinese);
         }
         present({GetParam().width, GetParam().height});
-        classroom->staged()->playback().pause();
+        classroom->ensemble()->playback().pause();
     }
 
     void checkFrame(const QString& name, const QString& caption = {}) {
         view.refresh();
         const Frame frame = view.frame();
         const QStringList faults = unreadableTexts(*classroom) + layoutCollisions(frame) + faintTexts(frame) +
-                                   resultCardConflicts(frame, classroom->staged()->scene()) +
+                                   resultCardConflicts(frame, classroom->ensemble()->scene()) +
                                    invisibleReferences(frame, caption) +
-                                   missingServerFacts(frame, classroom->staged()->scene(), view.view());
+                                   missingServerFacts(frame, classroom->ensemble()->scene(), view.view());
         if (!faults.empty()) ADD_FAILURE() << name.toStdString() << ": " << faults.join(u"; ").toStdString();
         const QString folder = qEnvironmentVariable("VIV_PICTURES");
         if (folder.isEmpty() || GetParam().height != 720) return;
@@ -181,7 +181,7 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
 
     // Checks the frame at each event of the step's animation, without painting it.
     void checkAnimation(const QString& name, const Slide& slide) {
-        DiagramInput input = diagramInputOf(*classroom->staged(), &lesson());
+        DiagramInput input = diagramInputOf(*classroom->ensemble(), &lesson());
         input.clean = false;
         std::set<Instant> moments{input.since};
         for (const zk::trace::Event& event : input.recording.events())
@@ -199,11 +199,11 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
 
     void checkLesson(const QString& name) {
         for (bool first = true, finished = false; !finished; first = false) {
-            if (!first) lesson().goOn();
+            if (!first) lesson().goForward();
             ASSERT_TRUE(wait([this] { return isReady(); }));
             if (!lesson().isOver()) continue;
             ASSERT_EQ(lesson().problem().english(), "") << name.toStdString();
-            const Slide slide = slideOf(*classroom->staged(), &lesson());
+            const Slide slide = slideOf(*classroom->ensemble(), &lesson());
             const char* const stop = !slide.question ? "" : slide.question->revealed ? "r" : "q";
             checkFrame(QStringLiteral("%1-%2%3").arg(name).arg(lesson().step() + 1).arg(QLatin1String(stop)),
                        slide.question ? QString() : slide.caption);
@@ -214,7 +214,7 @@ class SlideLayout : public ClassroomFixture, public testing::WithParamInterface<
 
     // Pauses at doubling intervals, from the first votes until the ensemble is idle.
     void checkFreePlay(const QString& name) {
-        Playback& playback = classroom->staged()->playback();
+        Playback& playback = classroom->ensemble()->playback();
         const Instant start = playback.moment();
         for (const int micros :
              {300, 600, 1200, 2400, 5000, 100'000, 202'000, 204'000, 208'000, 1'000'000, 15'000'000}) {
@@ -247,20 +247,20 @@ TEST_P(SlideLayout, OfEveryStopOfEveryLesson) {
 
 TEST_P(SlideLayout, OfFreePlay) {
     for (const int servers : {3, 5, 7, 9}) {
-        const QPointer<StagedEnsemble> before = classroom->staged();
+        const QPointer<ClassroomEnsemble> before = classroom->ensemble();
         model.setSize(servers, 0);
         ASSERT_TRUE(wait([&] {
-            return before != classroom->staged() && classroom->staged() != nullptr &&
-                   classroom->staged()->scene().voters() == servers;
+            return before != classroom->ensemble() && classroom->ensemble() != nullptr &&
+                   classroom->ensemble()->scene().voters() == servers;
         }));
         checkFreePlay(QStringLiteral("free%1").arg(servers));
-        StagedEnsemble::Links between;
+        ClassroomEnsemble::Links between;
         for (Sid low = 1; low <= servers / 2 + 1; ++low)
             for (Sid high = servers / 2 + 2; high <= servers; ++high)
                 between.emplace_back(low, high);
-        classroom->staged()->setLinks(between, true);
+        classroom->ensemble()->setLinks(between, true);
         ASSERT_TRUE(
-            wait([&] { return classroom->staged()->recording().links().size() == 2 * between.size(); }));
+            wait([&] { return classroom->ensemble()->recording().links().size() == 2 * between.size(); }));
         checkFreePlay(QStringLiteral("free%1-split").arg(servers));
     }
 }

@@ -1,7 +1,7 @@
 // Tests writing a lesson: the template, reloading after a save, the list of errors, and the recent files.
 #include "tests/ui/classroom/simulated_stage.h"
 #include "tests/ui/support/patience.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_menu.h"
@@ -30,7 +30,7 @@ class LessonAuthor : public testing::Test {
     bool plays(const char* title, std::size_t step = 0) const {
         return QTest::qWaitFor(
             [&] {
-                const LessonPlay* const play = model.lesson();
+                const LessonPlayback* const play = model.lesson();
                 return play != nullptr && !play->isBusy() && play->lesson().title.en == title &&
                        play->step() == step;
             },
@@ -75,7 +75,7 @@ TEST_F(LessonAuthor, ASavedFileIsReloadedAtTheSameStep) {
     saveAs(QStringLiteral("Second"));
     ASSERT_TRUE(plays("Second"));
     while (model.lesson()->step() == 0)
-        model.lesson()->goOn();
+        model.lesson()->goForward();
     ASSERT_TRUE(plays("Second", 1));
     saveAs(QStringLiteral("Third"));
     EXPECT_TRUE(plays("Third", 1));
@@ -85,7 +85,7 @@ TEST_F(LessonAuthor, ASaveDoesNotInterruptAnotherLesson) {
     menu.createFile(path);
     ASSERT_TRUE(plays("My lesson"));
     menu.open(0);
-    ASSERT_TRUE(QTest::qWaitFor([this] { return model.lessonPlace().startsWith(u"Lesson 1"); }, kPatienceMs));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return model.lessonLabel().startsWith(u"Lesson 1"); }, kPatienceMs));
     QSignalSpy changed(&menu.files(), &LessonFiles::changed);
     const QSignalSpy chosen(&menu, &LessonMenu::chosen), reloaded(&menu, &LessonMenu::reloaded);
     saveAs(QStringLiteral("Second"));
@@ -108,13 +108,13 @@ TEST_F(LessonAuthor, AllErrorsAreListedUntilTheyAreCorrected) {
 TEST_F(LessonAuthor, RecentFilesAreListedUnderLessonsAfterARestart) {
     QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
     menu.files().storeIn(settings);
-    for (int each = 0; each < LessonFiles::kMostFiles; ++each)
+    for (int each = 0; each < LessonFiles::kMaxFiles; ++each)
         menu.files().add(path + QString::number(each));
     menu.createFile(path);
 
     LessonMenu next(&classroom);
     next.files().storeIn(settings);
-    EXPECT_EQ(next.files().recent().size(), LessonFiles::kMostFiles);
+    EXPECT_EQ(next.files().recent().size(), LessonFiles::kMaxFiles);
     const QSignalSpy chosen(&next, &LessonMenu::chosen), refused(&next, &LessonMenu::refused);
     next.click();
     const auto cards =
@@ -124,7 +124,7 @@ TEST_F(LessonAuthor, RecentFilesAreListedUnderLessonsAfterARestart) {
     EXPECT_EQ(chosen.size(), 1);
     cards[1]->click();
     EXPECT_EQ(refused.size(), 1);
-    EXPECT_EQ(next.files().recent().size(), LessonFiles::kMostFiles - 1) << "a missing file is removed";
+    EXPECT_EQ(next.files().recent().size(), LessonFiles::kMaxFiles - 1) << "a missing file is removed";
 }
 
 } // namespace

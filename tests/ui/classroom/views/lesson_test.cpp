@@ -1,8 +1,8 @@
 // Tests lessons in the normal window.
 #include "tests/ui/classroom/views/classroom_fixture.h"
 
-#include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/lesson_panel.h"
+#include "ui/classroom/views/timeline_view.h"
 
 #include <QLabel>
 #include <QListWidget>
@@ -115,7 +115,7 @@ TEST_F(LessonWindow, EachStepSelectsItsView) {
 }
 
 TEST_F(LessonWindow, TheTimelineOfMessagesIsCollapsibleAndResizable) {
-    const auto& messages = *classroom->findChild<HappenedView*>();
+    const auto& messages = *classroom->findChild<TimelineView*>();
     EXPECT_FALSE(messages.isVisible());
     saveScreenshot("free");
     window.resize(1900, 950);

@@ -88,7 +88,7 @@ TEST(LogsPanel, KeepsTheNewestEntryAndThoseThatTheCaptionNames) {
         made.add(servers, zk::trace::Committed{{1, 19}});
         DiagramInput input = made.input();
         input.caption = QStringLiteral("Look at /n2.");
-        for (const QSizeF size : {kProjectorPanel, leastLogsSize(input)}) {
+        for (const QSizeF size : {kProjectorPanel, minimumLogsSize(input)}) {
             const DrawnPanel panel(drawLogs, input, size);
             EXPECT_EQ(panel.textOf(panelEntryKey(servers, 1, 2)), "1·2|/n2");
             EXPECT_EQ(panel.textOf(panelEntryKey(1, 1, 20)), "1·20|/n20");

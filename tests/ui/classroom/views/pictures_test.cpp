@@ -1,11 +1,11 @@
 // Renders the classroom at the key points of an election, in every theme. If VIV_PICTURES names a directory,
 // the screenshots are saved there for review.
-#include "tests/ui/classroom/views/staging.h"
+#include "tests/ui/classroom/views/simulated_classroom.h"
 #include "tests/ui/support/many_votes.h"
 
 #include "ui/classroom/views/diagram_view.h"
-#include "ui/classroom/views/happened_view.h"
 #include "ui/classroom/views/time_bar.h"
+#include "ui/classroom/views/timeline_view.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/style.h"
 
@@ -32,25 +32,25 @@ bool containsColour(const QImage& image, const QColor& colour) {
 // The three main widgets, arranged as in the classroom.
 class Page : public QWidget {
   public:
-    Page() : stage(this), happened(this), time(this) {
+    Page() : diagram(this), timeline(this), time(this) {
         auto* grid = new QGridLayout(this);
         grid->setContentsMargins(0, 0, 0, 0);
         grid->setSpacing(1);
-        grid->addWidget(&stage, 0, 0);
-        grid->addWidget(&happened, 1, 0);
+        grid->addWidget(&diagram, 0, 0);
+        grid->addWidget(&timeline, 1, 0);
         grid->addWidget(&time, 2, 0);
         grid->setRowStretch(0, 3);
         grid->setRowStretch(1, 1);
         resize(1200, 850);
     }
-    void show(StagedEnsemble* staged) {
-        stage.show(staged);
-        happened.show(staged);
-        time.show(staged);
+    void show(ClassroomEnsemble* ensemble) {
+        diagram.show(ensemble);
+        timeline.show(ensemble);
+        time.show(ensemble);
     }
 
-    DiagramView stage;
-    HappenedView happened;
+    DiagramView diagram;
+    TimelineView timeline;
     TimeBar time;
 };
 
@@ -60,22 +60,23 @@ class ClassroomPictures : public testing::TestWithParam<std::string> {
 
     // Checks that the diagram names each server's state, and that the screenshot has it in the state's
     // colour. `states` starts with server 1.
-    void take(Staging& staging, const char* name, const std::vector<ServerState>& states) {
+    void checkScreenshot(SimulatedClassroom& simulation, const char* name,
+                         const std::vector<ServerState>& states) {
         SCOPED_TRACE(name);
-        page.show(&staging.staged);
+        page.show(&simulation.ensemble);
         page.ensurePolished();
         const QImage screenshot = page.grab().toImage();
         std::size_t servers = 0;
-        for (const FrameItem& item : page.stage.frame().items) {
+        for (const FrameItem& item : page.diagram.frame().items) {
             if (item.role != FrameItem::Role::Server) continue;
             ++servers;
             SCOPED_TRACE(qPrintable(item.key));
             const ServerState state = states.at(std::size_t(item.server.value() - 1));
             EXPECT_EQ(std::ranges::count(item.shapes, stateWord(state), &Shape::text), 1)
-                << qPrintable(page.stage.frame().description);
-            const QRect area(page.stage.toWidget(item.bounds.topLeft()),
-                             page.stage.toWidget(item.bounds.bottomRight()));
-            EXPECT_TRUE(containsColour(screenshot.copy(area.translated(page.stage.pos())),
+                << qPrintable(page.diagram.frame().description);
+            const QRect area(page.diagram.toWidget(item.bounds.topLeft()),
+                             page.diagram.toWidget(item.bounds.bottomRight()));
+            EXPECT_TRUE(containsColour(screenshot.copy(area.translated(page.diagram.pos())),
                                        themeOf(page).state(state)));
         }
         EXPECT_EQ(servers, states.size());
@@ -91,84 +92,84 @@ class ClassroomPictures : public testing::TestWithParam<std::string> {
     Page page;
 };
 
-TEST_P(ClassroomPictures, OfFiveServersOneAfterAnother) {
+TEST_P(ClassroomPictures, OfFiveServersStartedInTurn) {
     using enum ServerState;
-    Staging five(5);
+    SimulatedClassroom five(5);
     five.start({1});
     five.go(300);
     five.start({2});
     five.go(602);
-    take(five, "second", {Looking, Looking, Stopped, Stopped, Stopped});
+    checkScreenshot(five, "second", {Looking, Looking, Stopped, Stopped, Stopped});
     five.start({3});
     five.go(602.6);
-    take(five, "third-votes", {Looking, Looking, Looking, Stopped, Stopped});
+    checkScreenshot(five, "third-votes", {Looking, Looking, Looking, Stopped, Stopped});
     five.go(604.5);
-    take(five, "third", {Looking, Looking, Looking, Stopped, Stopped});
+    checkScreenshot(five, "third", {Looking, Looking, Looking, Stopped, Stopped});
     five.go(700);
-    take(five, "last-wait", {Looking, Looking, Looking, Stopped, Stopped});
+    checkScreenshot(five, "last-wait", {Looking, Looking, Looking, Stopped, Stopped});
     five.go(811);
-    take(five, "epoch", {Following, Following, Leading, Stopped, Stopped});
+    checkScreenshot(five, "epoch", {Following, Following, Leading, Stopped, Stopped});
     five.go(1500);
     five.start({4, 5});
     five.go(2500);
-    take(five, "led", {Following, Following, Leading, Following, Following});
+    checkScreenshot(five, "led", {Following, Following, Leading, Following, Following});
 }
 
-TEST_P(ClassroomPictures, OfASplitRoom) {
+TEST_P(ClassroomPictures, OfAPartition) {
     using enum ServerState;
-    Staging some(7, 2);
+    SimulatedClassroom some(7, 2);
     some.start({1, 2, 3, 4, 5, 6, 7, 8, 9});
     some.go(1500);
-    some.staged.setLinks(
+    some.ensemble.setLinks(
         {{1, 4}, {1, 5}, {1, 6}, {1, 7}, {2, 4}, {2, 5}, {2, 6}, {2, 7}, {3, 4}, {3, 5}, {3, 6}, {3, 7}},
         true);
     some.settle();
-    some.staged.act(StagedEnsemble::Verb::Crash, 7);
+    some.ensemble.act(ClassroomEnsemble::Verb::Crash, 7);
     some.settle();
     some.go(1504);
-    take(some, "split",
-         {Following, Following, Following, Looking, Looking, Looking, Crashed, Looking, Looking});
+    checkScreenshot(some, "split",
+                    {Following, Following, Following, Looking, Looking, Looking, Crashed, Looking, Looking});
     some.go(9000);
-    take(some, "split-later",
-         {Looking, Looking, Looking, Looking, Looking, Looking, Crashed, Looking, Looking});
+    checkScreenshot(some, "split-later",
+                    {Looking, Looking, Looking, Looking, Looking, Looking, Crashed, Looking, Looking});
 }
 
 INSTANTIATE_TEST_SUITE_P(All, ClassroomPictures, testing::Values("light", "dark", "contrast"),
                          [](const auto& test) { return test.param; });
 
 // Counts translated texts. A full redraw of the timeline formats its time labels again.
-class Worded : public QTranslator {
+class CountingTranslator : public QTranslator {
   public:
     bool isEmpty() const override { return false; }
     QString translate(const char* context, const char*, const char*, int) const override {
-        if (qstrcmp(context, "Words") == 0) ++count;
+        if (qstrcmp(context, "ProtocolText") == 0) ++count;
         return {};
     }
     mutable int count = 0;
 };
 
 // Ten thousand visible messages between seven servers are too many to redraw on every frame.
-TEST(HappenedView, MessagesAreDrawnOnceWhileOneDragsTheTime) {
-    Staging seven(7);
+TEST(TimelineView, MessagesAreNotRedrawnWhileSeeking) {
+    SimulatedClassroom seven(7);
     const std::size_t count = 10'000;
     Q_EMIT seven.live.told(manyVotes(count));
-    ASSERT_GE(seven.staged.recording().messages().size(), count);
-    Worded worded;
-    QCoreApplication::installTranslator(&worded);
-    HappenedView view;
+    ASSERT_GE(seven.ensemble.recording().messages().size(), count);
+    CountingTranslator translator;
+    QCoreApplication::installTranslator(&translator);
+    TimelineView view;
     view.resize(1400, 260);
-    view.show(&seven.staged);
+    view.show(&seven.ensemble);
     for (int each = 0; each < 5; ++each)
         QTest::keyClick(&view, Qt::Key_Minus); // Each press doubles the visible range.
     QPixmap picture(view.size());
     view.render(&picture);
-    const int once = worded.count;
+    const int once = translator.count;
     EXPECT_GT(once, 0);
     for (int frame = 0; frame < 30; ++frame) {
         seven.go(frame * 25 + 1);
         view.render(&picture);
     }
-    EXPECT_EQ(worded.count, once);
+    EXPECT_EQ(translator.count, once);
 }
 
 } // namespace

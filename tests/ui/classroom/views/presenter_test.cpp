@@ -2,9 +2,9 @@
 #include "tests/ui/classroom/views/classroom_fixture.h"
 
 #include "lesson/shipped.h"
-#include "ui/classroom/views/stage_acts.h"
+#include "ui/classroom/views/ensemble_actions.h"
 #include "ui/common/views/question.h"
-#include "ui/common/views/quiet_message.h"
+#include "ui/common/views/success_message.h"
 
 #include <QAction>
 #include <QSignalSpy>
@@ -27,7 +27,7 @@ class Presentation : public ClassroomFixture {
     void pageThroughEveryLesson(bool countsHands) {
         for (const auto& shipped : zk::lesson::shipped()) {
             SCOPED_TRACE(std::string(shipped.name));
-            const QPointer<LessonPlay> current = classroom->lesson();
+            const QPointer<LessonPlayback> current = classroom->lesson();
             ASSERT_EQ(lesson().countsHands(), countsHands);
             ASSERT_EQ(lesson().lesson().title, zk::lesson::read(shipped.text).lesson.title);
             for (std::size_t left = 4 * lesson().lesson().steps.size(); !lesson().isFinished(); --left) {
@@ -121,11 +121,11 @@ TEST_F(Presentation, ReturnsToASuspendedLesson) {
     present();
     press("PgDown PgDown PgDown PgDown PgDown");
     press("Tab Alt+X");
-    ASSERT_TRUE(lesson().isLeft());
+    ASSERT_TRUE(lesson().isSuspended());
     EXPECT_TRUE(says("caption", "suspended") && says("notice", "Page down"));
     saveScreenshot("slide-suspended");
     press("PgDown");
-    EXPECT_TRUE(wait([&] { return isReady() && !lesson().isLeft(); }));
+    EXPECT_TRUE(wait([&] { return isReady() && !lesson().isSuspended(); }));
     EXPECT_EQ(lesson().step(), 1U);
     EXPECT_TRUE(view.hasFocus() && view.size() == classroom->size());
 }
@@ -145,14 +145,14 @@ TEST_F(Presentation, ShowsAFailedStepAndAllOfALongText) {
 
 TEST_F(Presentation, WorksWithoutALesson) {
     present();
-    Playback& playback = classroom->staged()->playback();
+    Playback& playback = classroom->ensemble()->playback();
     press("Space V");
-    EXPECT_FALSE(playback.plays());
+    EXPECT_FALSE(playback.isPlaying());
     EXPECT_EQ(view.view(), View::Logs);
     EXPECT_EQ(textWithKey(view, "playback"), "Paused");
     press("V V PgDown");
     EXPECT_EQ(view.view(), View::Votes);
-    EXPECT_TRUE(wait([&] { return playback.moment() > classroom->staged()->recording().start(); }));
+    EXPECT_TRUE(wait([&] { return playback.moment() > classroom->ensemble()->recording().start(); }));
     EXPECT_FALSE(controls().isVisible());
     QTest::mouseMove(classroom->windowHandle(), {300, 300});
     EXPECT_TRUE(controls().isVisible());
@@ -162,20 +162,20 @@ TEST_F(Presentation, WorksWithoutALesson) {
         playback.advance(std::chrono::milliseconds(200));
         return says("playback", "Skipping idle time");
     }));
-    model.replay(classroom->staged()->kept(), QStringLiteral("file"));
+    model.replay(classroom->ensemble()->toRecorded(), QStringLiteral("file"));
     EXPECT_EQ(textWithKey(view, "title"), "Replay");
 }
 
 TEST_F(Presentation, ShowsConfirmationsAndErrors) {
     present();
-    Question& question = classroom->findChild<StageActs*>()->question();
+    Question& question = classroom->findChild<EnsembleActions*>()->question();
     bool confirmed = false;
     question.ask(
         QStringLiteral("Wipe the disk?"), QStringLiteral("Wipe"), [&] { confirmed = true; },
         Question::Focus::Takes);
-    Q_EMIT classroom->said(QStringLiteral("It failed."));
+    Q_EMIT classroom->noticeRequested(QStringLiteral("It failed."));
     EXPECT_TRUE(question.isVisible());
-    EXPECT_TRUE(classroom->findChild<QuietMessage*>()->isVisible());
+    EXPECT_TRUE(classroom->findChild<SuccessMessage*>()->isVisible());
     saveScreenshot("slide-confirmation");
     press("Space");
     EXPECT_TRUE(confirmed);

@@ -45,7 +45,7 @@ TEST(TimelinePanel, CombinesTheMessagesOfAWholeElection) {
         PanelLesson lesson(voters, observers, "- {title: S, do: start all, until: all serve}\n");
         DiagramInput input = lesson.endOf(0);
         input.caption = QStringLiteral("FOLLOWERINFO comes after the last VOTE.");
-        for (const QSizeF size : {kProjectorPanel, kNarrowPanel, leastTimelineSize(input)}) {
+        for (const QSizeF size : {kProjectorPanel, kNarrowPanel, minimumTimelineSize(input)}) {
             const DrawnPanel panel(drawTimeline, input, size);
             EXPECT_TRUE(panel.shows("VOTE") && panel.shows("FOLLOWERINFO")) << panel.messages();
             if (voters > 5 || size != kProjectorPanel) continue;
@@ -66,7 +66,7 @@ TEST(TimelinePanel, DistinguishesMessagesInFlightFromLostOnes) {
     };
     EXPECT_EQ(dash(), Stroke::Dash::Dotted);
     made.now += std::chrono::seconds(2);
-    made.recording.reach(made.now);
+    made.recording.extendTo(made.now);
     EXPECT_EQ(dash(), Stroke::Dash::Dashed);
     EXPECT_TRUE(DrawnPanel(drawTimeline, made.input(), kProjectorPanel).shows("2.000 s later"));
 }

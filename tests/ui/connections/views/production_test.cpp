@@ -4,13 +4,13 @@
 #include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
-#include "ui/bridge/branch_disk.h"
+#include "ui/bridge/subtree_file.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/shell/views/shell_panel.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 
 #include <gtest/gtest.h>
@@ -330,7 +330,7 @@ TEST_F(Production, AnOversizedSettingsFileIsReportedAndLocksConnections) {
     at->reject();
 
     std::string problem;
-    openBranch(file, console.get(), [&](const auto& read) { problem = read.problem.english(); });
+    openSubtree(file, console.get(), [&](const auto& read) { problem = read.problem.english(); });
     ASSERT_TRUE(wait([&] { return !problem.empty(); }));
     EXPECT_NE(problem.find("is larger than the limit of 1024 MiB"), std::string::npos) << problem;
     close();

@@ -2,7 +2,7 @@
 #include "tests/ui/faults/fake_injector.h"
 #include "tests/ui/support/patience.h"
 #include "ui/bridge/request_feed.h"
-#include "ui/classroom/models/staged_ensemble.h"
+#include "ui/classroom/models/classroom_ensemble.h"
 #include "ui/faults/models/lab_session_list.h"
 #include "ui/faults/models/request_trace.h"
 
@@ -112,9 +112,9 @@ TEST_F(LabFaultsTest, CutLinksAreClearedWithoutAnInjector) {
 }
 
 TEST_F(LabFaultsTest, TheClassroomRecordsEachChangeToALinkOnce) {
-    StagedEnsemble staged(live, nullptr);
-    const Recording& recording = staged.recording();
-    staged.isolate(3, true);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
+    ensemble.isolate(3, true);
     ASSERT_TRUE(lists({"Server 3: isolated"}));
     EXPECT_EQ(recording.sceneAt(recording.end()).cuts.size(), 4U);
     faults.end(listFaults(faults.view()).front());
@@ -158,7 +158,7 @@ TEST_F(LabFaultsTest, APausedTraceCollectsRequestsUntilItResumes) {
 }
 
 TEST_F(LabFaultsTest, ATraceIsBounded) {
-    constexpr std::size_t kBatch = RequestFeed::kLargestBatch, kKept = RequestTrace::kMostRequests;
+    constexpr std::size_t kBatch = RequestFeed::kLargestBatch, kKept = RequestTrace::kMaxRequests;
     RequestTrace trace(faults, 0xb);
     std::size_t sent = 0;
     for (const bool paused : {false, true}) {

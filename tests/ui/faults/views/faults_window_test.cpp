@@ -5,13 +5,13 @@
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/common/views/table.h"
 #include "ui/faults/models/lab_session_list.h"
-#include "ui/labs/views/fault_bar.h"
 #include "ui/faults/views/link_fault_dialog.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/faults/views/request_trace_dialog.h"
 #include "ui/faults/views/server_fault_dialog.h"
 #include "ui/faults/views/session_fault_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
+#include "ui/labs/views/fault_bar.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/labs/views/server_page.h"
 #include "ui/operate/models/session_table.h"
@@ -291,7 +291,7 @@ TEST_F(FaultsWindow, ASlowDiskDelaysWritesAndMarksItsServer) {
 
 TEST_F(FaultsWindow, TheBarCountsMoreFaultsThanItLists) {
     std::vector<std::unique_ptr<Session>> others;
-    for (int count = 0; count <= FaultBar::kMostListed; count += 3) {
+    for (int count = 0; count <= FaultBar::kMaxListed; count += 3) {
         const Session& other = *others.emplace_back(std::make_unique<Session>(*dialer, options()));
         ASSERT_TRUE(wait([&] { return other.connected(); }));
         LabFaults& faults = console->lab()->faults();
@@ -303,7 +303,7 @@ TEST_F(FaultsWindow, TheBarCountsMoreFaultsThanItLists) {
     EXPECT_EQ(shownChild<QLabel>(window(), "faultCount")->text().toStdString(), "21 active faults");
     QMenu& menu = *shownChild<QPushButton>(window(), "endFault")->menu();
     Q_EMIT menu.aboutToShow();
-    EXPECT_EQ(menu.actions().size(), FaultBar::kMostListed);
+    EXPECT_EQ(menu.actions().size(), FaultBar::kMaxListed);
     press("clearFaults");
     EXPECT_TRUE(barShows(""));
 }

@@ -7,8 +7,7 @@
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/file_field.h"
-#include "ui/common/views/quiet_message.h"
-#include "ui/operate/views/directory_pages.h"
+#include "ui/common/views/success_message.h"
 #include "ui/history/views/download_dialog.h"
 #include "ui/history/views/history_page.h"
 #include "ui/history/views/lab_from_dialog.h"
@@ -18,6 +17,7 @@
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/operate/models/monitored_ensembles.h"
+#include "ui/operate/views/directory_pages.h"
 #include "ui/operate/views/operate_workspace.h"
 
 #include "undo/history.h"

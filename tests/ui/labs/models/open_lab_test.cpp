@@ -13,7 +13,7 @@ namespace viv::test {
 namespace {
 
 using zk::ensemble::Verb;
-using State = Standing::State;
+using State = QuorumStatus::State;
 
 class OpenLabs : public testing::Test {
   protected:
@@ -26,19 +26,19 @@ class OpenLabs : public testing::Test {
         lab.servers = servers;
         return lab;
     }
-    static bool serves(const OpenLab& lab) { return lab.standing().state() == State::Serving; }
+    static bool serves(const OpenLab& lab) { return lab.quorumStatus().state() == State::Serving; }
 
     FakeDialer dialer;
     FakeStage stage{dialer};
 };
 
-TEST_F(OpenLabs, StandSideBySideAndAreClosedOneByOne) {
+TEST_F(OpenLabs, AreIndependentAndCloseSeparately) {
     OpenLab one(stage, named("one")), other(stage, named("other", 5));
     one.open();
     other.open();
     ASSERT_TRUE(wait([&] { return serves(one) && serves(other); }));
     EXPECT_EQ(one.servers().rowCount(), 3);
-    EXPECT_EQ(other.standing().summary(), QStringLiteral("5 of 5 running, quorum 3"));
+    EXPECT_EQ(other.quorumStatus().summary(), QStringLiteral("5 of 5 running, quorum 3"));
     bool closed = false;
     one.close([&closed] { closed = true; });
     ASSERT_TRUE(wait([&closed] { return closed; }));
@@ -48,7 +48,7 @@ TEST_F(OpenLabs, StandSideBySideAndAreClosedOneByOne) {
     EXPECT_TRUE(wait([&] { return other.isClosed(); }));
 }
 
-TEST_F(OpenLabs, ASessionIsLedToTheServersAndKnowsWhyNoneAnswers) {
+TEST_F(OpenLabs, ASessionGetsTheAddressesAndReportsWhyNoServerResponds) {
     OpenLab lab(stage, named("one"));
     Session session(dialer, {}, Session::Begins::WhenLed);
     lab.open();
@@ -69,7 +69,7 @@ TEST_F(OpenLabs, ASessionIsLedToTheServersAndKnowsWhyNoneAnswers) {
     EXPECT_TRUE(wait([&] { return lab.isClosed(); }));
 }
 
-TEST_F(OpenLabs, ASessionFindsServersThatNobodyHasTold) {
+TEST_F(OpenLabs, ASessionFindsServersThatStartedWithoutAnEvent) {
     stage.attached = true; // so it is not started here
     OpenLab lab(stage, named("one"));
     Session session(dialer, {}, Session::Begins::WhenLed);
@@ -83,7 +83,7 @@ TEST_F(OpenLabs, ASessionFindsServersThatNobodyHasTold) {
     EXPECT_TRUE(wait([&] { return lab.isClosed(); }));
 }
 
-TEST_F(OpenLabs, OneThatNobodyHostsIsNotStartedWhereItIsOnlyLookedFor) {
+TEST_F(OpenLabs, OnlyIfHostedDoesNotStartAnUnhostedLab) {
     OpenLab lab(stage, named("one"));
     QSignalSpy refused(&lab, &OpenLab::refused);
     lab.open(OpenLab::When::OnlyIfHosted);

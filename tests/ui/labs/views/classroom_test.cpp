@@ -4,10 +4,10 @@
 #include "ensemble/partition.h"
 #include "local/ask_and_wait.h"
 #include "ui/chart/views/zxid_chart.h"
-#include "ui/classroom/models/words.h"
+#include "ui/classroom/models/protocol_text.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/classroom/views/diagram_view.h"
-#include "ui/classroom/views/record_menu.h"
+#include "ui/classroom/views/recording_menu.h"
 #include "ui/common/views/question.h"
 #include "ui/faults/views/partition_dialog.h"
 #include "ui/labs/views/ensemble_panel.h"
@@ -36,7 +36,7 @@ class Classroom : public LabWindow {
         LabWindow::SetUp();
         ASSERT_TRUE(wait([this] {
             return console->lab() != nullptr &&
-                   console->lab()->standing().state() == Standing::State::Serving;
+                   console->lab()->quorumStatus().state() == QuorumStatus::State::Serving;
         }));
         classroom = console->window().findChild<ClassroomPage*>();
         console->window().showWorkspace(classroom);
@@ -52,16 +52,16 @@ class Classroom : public LabWindow {
     }
     // Returns the leader that the classroom shows, or 0.
     Sid leader() const {
-        const Prediction now = classroom->staged()->scene().predict();
+        const Prediction now = classroom->ensemble()->scene().predict();
         return now.kind == Prediction::Kind::Leads ? now.leader : 0;
     }
 
-    Playback& playback() const { return classroom->staged()->playback(); }
-    const std::vector<Election>& elections() const { return classroom->staged()->recording().elections(); }
+    Playback& playback() const { return classroom->ensemble()->playback(); }
+    const std::vector<Election>& elections() const { return classroom->ensemble()->recording().elections(); }
     // Returns true if the lab has at least this many elections, and all of its running servers serve.
     bool hasElections(std::size_t count) const {
         return elections().size() >= count && !elections().back().inProgress &&
-               std::ranges::all_of(classroom->staged()->servers(), [](const auto& server) {
+               std::ranges::all_of(classroom->ensemble()->servers(), [](const auto& server) {
                    return server.serving || !zk::ensemble::isRunning(server.state);
                });
     }
@@ -79,24 +79,24 @@ class Classroom : public LabWindow {
     ClassroomPage* classroom = nullptr;
 };
 
-TEST_F(Classroom, ShowsWhomTheServersOfALabElectAndWhy) {
-    StagedEnsemble& staged = *classroom->staged();
-    staged.playback().setSlowness(1);
+TEST_F(Classroom, ShowsTheElectedLeaderOfALabAndTheReason) {
+    ClassroomEnsemble& ensemble = *classroom->ensemble();
+    ensemble.playback().setSlowness(1);
     ASSERT_TRUE(wait([this] { return leader() != 0; }));
     const Sid first = leader();
-    staged.act(StagedEnsemble::Verb::Crash, first);
+    ensemble.act(ClassroomEnsemble::Verb::Crash, first);
     ASSERT_TRUE(wait([&] { return leader() != 0 && leader() != first; }));
-    EXPECT_EQ(staged.scene().servers.at(first).state, ServerState::Crashed);
-    ASSERT_TRUE(staged.scene().outcome);
-    EXPECT_TRUE(staged.scene().outcome->cameTrue());
-    EXPECT_FALSE(staged.recording().messages().empty());
+    EXPECT_EQ(ensemble.scene().servers.at(first).state, ServerState::Crashed);
+    ASSERT_TRUE(ensemble.scene().outcome);
+    EXPECT_TRUE(ensemble.scene().outcome->cameTrue());
+    EXPECT_FALSE(ensemble.recording().messages().empty());
 }
 
 TEST_F(Classroom, ReplaysAFailoverUnderLoadAndThenTheRejoiningServer) {
     using Kind = ElectionStep::Kind;
     console->lab()->load().setRunning(true);
-    ASSERT_TRUE(wait([this] { return classroom->staged()->scene().servers.at(1).zxid.counter() > 30; }));
-    EXPECT_TRUE(playback().follows());
+    ASSERT_TRUE(wait([this] { return classroom->ensemble()->scene().servers.at(1).zxid.counter() > 30; }));
+    EXPECT_TRUE(playback().isFollowing());
     const std::size_t before = elections().size();
     const Sid crashed = leader();
     playback().setStepTime(std::chrono::hours(1)); // The test moves the replay by hand.
@@ -110,7 +110,7 @@ TEST_F(Classroom, ReplaysAFailoverUnderLoadAndThenTheRejoiningServer) {
     EXPECT_TRUE(child<QPushButton>("classroom.startAll", classroom)->isEnabled());
     std::set<Kind> kinds;
     int steps = 0;
-    for (; !playback().follows() && steps < 100; ++steps) {
+    for (; !playback().isFollowing() && steps < 100; ++steps) {
         kinds.insert(playback().electionStep()->kind);
         playback().advance(std::chrono::hours(1));
     }
@@ -122,22 +122,23 @@ TEST_F(Classroom, ReplaysAFailoverUnderLoadAndThenTheRejoiningServer) {
     const auto zxidOnCard = [&] {
         return console->lab()->servers().servers().at(std::size_t(crashed - 1)).zxid;
     };
-    EXPECT_TRUE(wait([&] { return classroom->staged()->scene().servers.at(crashed).zxid == zxidOnCard(); }));
+    EXPECT_TRUE(
+        wait([&] { return classroom->ensemble()->scene().servers.at(crashed).zxid == zxidOnCard(); }));
 
     const Sid elected = leader();
     click("classroom.startAll");
     ASSERT_TRUE(wait([&] { return hasElections(before + 2); }));
-    EXPECT_FALSE(playback().follows());
+    EXPECT_FALSE(playback().isFollowing());
     click("backToLive");
-    EXPECT_TRUE(playback().follows());
+    EXPECT_TRUE(playback().isFollowing());
     EXPECT_FALSE(child<QLabel>("replayText", classroom)->isVisible());
-    const ElectionScene& scene = classroom->staged()->scene();
-    EXPECT_EQ(Words::reasonOf(scene.servers.at(crashed)).compared.toStdString(), "existing leader");
-    EXPECT_EQ(Words::front(scene), QStringLiteral("Leader %1 has 3 of 3 voters").arg(elected));
+    const ElectionScene& scene = classroom->ensemble()->scene();
+    EXPECT_EQ(ProtocolText::reasonOf(scene.servers.at(crashed)).compared.toStdString(), "existing leader");
+    EXPECT_EQ(ProtocolText::tallyText(scene), QStringLiteral("Leader %1 has 3 of 3 voters").arg(elected));
 }
 
 TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
-    const QPointer<StagedEnsemble> lab = classroom->staged();
+    const QPointer<ClassroomEnsemble> lab = classroom->ensemble();
     const std::size_t before = elections().size();
     const Sid crashed = leader();
     classroom->model().teachFirst();
@@ -146,7 +147,7 @@ TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
     ASSERT_TRUE(wait([&] { return lab->recording().elections().size() > before; }));
     ASSERT_TRUE(run("lab.replayElection"));
     EXPECT_TRUE(classroom->isVisible());
-    ASSERT_EQ(classroom->staged(), lab);
+    ASSERT_EQ(classroom->ensemble(), lab);
     ASSERT_NE(playback().electionStep(), nullptr);
     EXPECT_TRUE(playback().electionStep()->servers.contains(crashed));
 
@@ -159,7 +160,7 @@ TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
 
 TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
     OpenLab* const first = console->lab();
-    classroom->model().replay(classroom->staged()->kept(), QStringLiteral("earlier"));
+    classroom->model().replay(classroom->ensemble()->toRecorded(), QStringLiteral("earlier"));
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     for (const CommandAction* command : console->window().registry().commands())
         if (command->section == MenuSection::LabServers || command->id.startsWith(QLatin1String("fault."))) {
@@ -197,42 +198,43 @@ TEST_F(Classroom, PartitionsTheLabInOneStep) {
     click("classroom.partition");
     shown<PartitionDialog>()->accept();
     const auto partition = [this] {
-        return zk::ensemble::findPartition(classroom->staged()->servers(), classroom->staged()->cuts());
+        return zk::ensemble::findPartition(classroom->ensemble()->servers(), classroom->ensemble()->cuts());
     };
     ASSERT_TRUE(wait([&] { return partition().cuts.size() == 4; }));
     EXPECT_EQ(std::ranges::count(partition().sides, std::set{isolated}), 1);
     click("classroom.heal");
-    EXPECT_TRUE(wait([this] { return classroom->staged()->cuts().empty(); }));
+    EXPECT_TRUE(wait([this] { return classroom->ensemble()->cuts().empty(); }));
 }
 
 // Real servers run on their own threads, in real time.
 TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
     QTemporaryDir kept;
     const QString file = kept.filePath(QStringLiteral("class.jsonl"));
-    StagedEnsemble& lab = *classroom->staged();
+    ClassroomEnsemble& lab = *classroom->ensemble();
     lab.playback().setSlowness(1);
     ASSERT_TRUE(wait([this] { return leader() != 0; }));
     const Sid first = leader();
-    lab.act(StagedEnsemble::Verb::Crash, first);
+    lab.act(ClassroomEnsemble::Verb::Crash, first);
     ASSERT_TRUE(wait([&] { return leader() != 0 && leader() != first; }));
-    lab.actOnAll(StagedEnsemble::Verb::Stop);
+    lab.actOnAll(ClassroomEnsemble::Verb::Stop);
     ASSERT_TRUE(wait([&] { // No more events follow.
         const auto& servers = lab.recording().sceneAt(lab.recording().end()).servers;
         return std::ranges::none_of(servers, [](const auto& each) { return each.second.isUp(); });
     }));
     bool written = false;
-    QObject::connect(&classroom->records(), &RecordMenu::written, classroom, [&] { written = true; });
-    classroom->records().save(file);
+    QObject::connect(&classroom->recordingMenu(), &RecordingMenu::written, classroom,
+                     [&] { written = true; });
+    classroom->recordingMenu().save(file);
     ASSERT_TRUE(wait([&] { return written; }));
-    const zk::recording::Recorded before = lab.kept();
+    const zk::recording::Recorded before = lab.toRecorded();
     std::vector<ElectionScene> shown;
     for (const zk::trace::Event& event : before.events)
         shown.push_back(lab.recording().sceneAt(event.at));
-    classroom->records().open(file);
-    ASSERT_TRUE(wait([this] { return !classroom->staged()->isLive(); }));
-    EXPECT_FALSE(classroom->staged()->takesActs());
+    classroom->recordingMenu().open(file);
+    ASSERT_TRUE(wait([this] { return !classroom->ensemble()->isLive(); }));
+    EXPECT_FALSE(classroom->ensemble()->supportsActions());
 
-    zk::recording::Recorded after = classroom->staged()->kept();
+    zk::recording::Recorded after = classroom->ensemble()->toRecorded();
     zk::recording::shift(after, before.start - after.start); // in a file it begins at 0
     Recording later;
     later.begin(after);
@@ -244,7 +246,7 @@ TEST_F(Classroom, ARecordingOfALabShowsWhatTheLabShowed) {
 }
 
 // Qt ignores a shortcut that two actions share.
-TEST_F(Classroom, EachKeyIsForOneThing) {
+TEST_F(Classroom, NoShortcutIsAssignedTwice) {
     QList<QKeySequence> keys;
     for (const QAction* each : classroom->actions()) {
         if (each->shortcut().isEmpty()) continue;
@@ -255,7 +257,7 @@ TEST_F(Classroom, EachKeyIsForOneThing) {
 }
 
 // The main window also uses F5, to reload the tree.
-TEST_F(Classroom, GoesOnAsItWasWhenItsAudienceHasGone) {
+TEST_F(Classroom, KeepsItsStateAfterAPresentation) {
     DiagramView& picture = classroom->view();
     picture.choose(2);
     QTest::keyClick(&picture, Qt::Key_F5);
@@ -271,18 +273,18 @@ TEST_F(Classroom, GoesOnAsItWasWhenItsAudienceHasGone) {
     QTest::keyClick(&picture, Qt::Key_Escape);
     EXPECT_FALSE(classroom->isWindow());
     EXPECT_EQ(picture.chosen(), 2);
-    EXPECT_TRUE(classroom->staged()->playback().plays());
+    EXPECT_TRUE(classroom->ensemble()->playback().isPlaying());
 }
 
-TEST_F(Classroom, PlaysNothingWhileNobodySeesIt) {
-    EXPECT_TRUE(classroom->staged()->playback().plays());
+TEST_F(Classroom, PausesWhileItIsHidden) {
+    EXPECT_TRUE(classroom->ensemble()->playback().isPlaying());
     console->window().showWorkspace(nullptr);
-    EXPECT_FALSE(classroom->staged()->playback().plays());
+    EXPECT_FALSE(classroom->ensemble()->playback().isPlaying());
     console->window().showWorkspace(classroom);
-    EXPECT_TRUE(classroom->staged()->playback().follows());
+    EXPECT_TRUE(classroom->ensemble()->playback().isFollowing());
 }
 
-TEST_F(Classroom, ShowsOfSomebodyElsesEnsembleWhatItsServersAnswer) {
+TEST_F(Classroom, ShowsThePolledStatesOfARemoteEnsemble) {
     zk::ensemble::LabOptions theirs;
     theirs.data = zk::ensemble::LabOptions::Data::Memory;
     theirs.servers = 3;
@@ -291,7 +293,7 @@ TEST_F(Classroom, ShowsOfSomebodyElsesEnsembleWhatItsServersAnswer) {
     const auto others = zk::local::openLab(theirs);
     ASSERT_TRUE(others) << others.error().message();
     zk::local::askAndWait(
-        [&](const auto& done) { others->ensemble->actOnAll(StagedEnsemble::Verb::Start, done); });
+        [&](const auto& done) { others->ensemble->actOnAll(ClassroomEnsemble::Verb::Start, done); });
     zk::client::Options options;
     options.connect = *zk::client::parseConnectString(others->ensemble->view().connectString);
     Connection connection;
@@ -300,17 +302,17 @@ TEST_F(Classroom, ShowsOfSomebodyElsesEnsembleWhatItsServersAnswer) {
     console->window().showWorkspace(classroom);
     ASSERT_EQ(which()->count(), 3);
     QTest::keyClick(which(), Qt::Key_End);
-    ASSERT_TRUE(wait([this] { return classroom->staged()->isOnlyWatched() && leader() != 0; }));
+    ASSERT_TRUE(wait([this] { return classroom->ensemble()->isPolled() && leader() != 0; }));
     const auto servers = others->ensemble->view().servers;
     EXPECT_EQ(servers[std::size_t(leader() - 1)].state, ServerState::Leading);
-    EXPECT_TRUE(classroom->staged()->scene().servers.at(1).inferred);
-    const StagedEnsemble* const staged = classroom->staged();
+    EXPECT_TRUE(classroom->ensemble()->scene().servers.at(1).inferred);
+    const ClassroomEnsemble* const ensemble = classroom->ensemble();
     console->settings().set(Choice::Language, QStringLiteral("zh_CN")); // Recreates the window.
     ASSERT_TRUE(wait([this] { return console->window().findChild<ClassroomPage*>() != classroom; }));
     classroom = console->window().findChild<ClassroomPage*>();
-    EXPECT_EQ(classroom->staged(), staged);
+    EXPECT_EQ(classroom->ensemble(), ensemble);
     console->closeSession(console->session());
-    EXPECT_EQ(classroom->staged(), nullptr) << "what is closed is not on the stage";
+    EXPECT_EQ(classroom->ensemble(), nullptr) << "what is closed is not on the stage";
 }
 
 } // namespace

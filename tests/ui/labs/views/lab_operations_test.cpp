@@ -92,7 +92,7 @@ class RandomLabUser {
   private:
     using Words = std::vector<std::string>;
     using Verb = zk::ensemble::Verb;
-    static constexpr std::size_t kMostLabs = 4, kMostServers = 4;
+    static constexpr std::size_t kMaxLabs = 4, kMostServers = 4;
 
     static bool eventually(const std::function<bool()>& condition) {
         return QTest::qWaitFor(condition, kPatienceMs);
@@ -241,7 +241,7 @@ class RandomLabUser {
             return onStage(lab, "wipe", [&](auto done) { stage_->wipeLab(lab.name, done); });
         case 4:
         case 5:
-            if (labs_.size() < kMostLabs) return copy(lab, byConsole);
+            if (labs_.size() < kMaxLabs) return copy(lab, byConsole);
             return rename(lab, byConsole);
         default:
             if (!byConsole) return startProcess(lab);
@@ -291,15 +291,15 @@ class RandomLabUser {
         if (!lab.inConsole) return;
         OpenLab& shown = *lab.inConsole;
         EXPECT_TRUE(eventually([&] {
-            return shown.standing().state() ==
-                       (lab.runs() ? Standing::State::Serving : Standing::State::Stopped) &&
+            return shown.quorumStatus().state() ==
+                       (lab.runs() ? QuorumStatus::State::Serving : QuorumStatus::State::Stopped) &&
                    shown.isUnhosted() != lab.runs() &&
                    shown.ensemble()->view().setup.settings == lab.settings &&
                    shown.connectString() == client[u"connectString"].toString() &&
                    std::ranges::equal(shown.servers().servers(), lab.servers, {},
                                       &zk::ensemble::ServerView::sid);
         })) << "The console shows: "
-            << shown.standing().summary().toStdString();
+            << shown.quorumStatus().summary().toStdString();
     }
     void verifyStopped(const ExpectedLab& lab) const {
         const auto contents = zk::lab::SavedLabs(zk::net::portIsFree, home_).read(lab.name);

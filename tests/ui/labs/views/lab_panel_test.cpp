@@ -5,10 +5,10 @@
 
 #include "lab/saved_labs.h"
 #include "net/sockets.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/models/state_look.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/common/views/question.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
@@ -56,7 +56,7 @@ class LabPanel : public FakeWindow {
     }
 };
 
-TEST_F(LabPanel, SaysHowManyRunAndHowManyAreNeeded) {
+TEST_F(LabPanel, ShowsTheRunningServersAndTheQuorum) {
     EXPECT_EQ(text("standing"), QStringLiteral("3 of 3 running, quorum 2"));
     EXPECT_TRUE(text("leader").chopped(1) == QStringLiteral("Leader: server "))
         << text("leader").toStdString();
@@ -107,15 +107,15 @@ TEST_F(LabPanel, BookmarksUnderItsFormerTitleAreKept) {
     EXPECT_TRUE(Bookmarks(console->settings().file()).has(QStringLiteral("lab"), "/app"));
 }
 
-TEST_F(LabPanel, WhatAServerMoreMeansIsSaidBefore) {
-    Q_EMIT panel().menu().addAsked(false);
+TEST_F(LabPanel, ExplainsTheNewQuorumBeforeAddingAServer) {
+    Q_EMIT panel().menu().addRequested(false);
     EXPECT_TRUE(
         text("questionText")
             .startsWith(QStringLiteral("The quorum is 3 of 4, so the lab tolerates 1 server failure.")))
         << text("questionText").toStdString();
     press("questionNo");
     EXPECT_EQ(console->servers().rowCount(), 3);
-    Q_EMIT panel().menu().addAsked(false);
+    Q_EMIT panel().menu().addRequested(false);
     press("questionYes");
     ASSERT_TRUE(wait([this] { return cards().size() == 4; }));
     panel().findChild<QAction*>(QStringLiteral("lab.server2.remove"))->trigger();
@@ -134,15 +134,15 @@ TEST_F(LabPanel, AfterAQuestionTheFocusIsOnACard) {
         ASSERT_TRUE(wait([&] { return cards().size() == servers; }));
         EXPECT_NE(qobject_cast<ServerCard*>(QApplication::focusWidget()), nullptr);
     };
-    Q_EMIT panel().menu().addAsked(false);
+    Q_EMIT panel().menu().addRequested(false);
     answer(Qt::Key_Escape, 3);
-    Q_EMIT panel().menu().addAsked(false);
+    Q_EMIT panel().menu().addRequested(false);
     answer(Qt::Key_Space, 4);
     panel().findChild<QAction*>(QStringLiteral("lab.server1.remove"))->trigger();
     answer(Qt::Key_Space, 3);
 }
 
-TEST_F(LabPanel, AConnectionToElsewhereHasNoPanelsOfALab) {
+TEST_F(LabPanel, ARemoteConnectionHasNoLabPanels) {
     const auto shown = [this](const char* name) {
         return child<Dock>(&console->window(), name)->isVisible();
     };
@@ -162,10 +162,10 @@ TEST_F(LabPanel, AConnectionToElsewhereHasNoPanelsOfALab) {
     EXPECT_TRUE(wait([&] { return !child<Dock>(&console->window(), "zxids")->visibleRegion().isEmpty(); }));
 }
 
-TEST_F(LabPanel, ALabWhoseTabIsClosedRunsOnAndIsFoundAgain) {
+TEST_F(LabPanel, ALabKeepsRunningWithoutItsTabAndCanBeReopened) {
     console->closeSession(console->session());
     EXPECT_EQ(console->lab(), nullptr);
-    EXPECT_EQ(console->openLabs().all()[0]->standing().running(), 3);
+    EXPECT_EQ(console->openLabs().all()[0]->quorumStatus().running(), 3);
     for (auto* button : panel().findChildren<QPushButton*>())
         if (button->isVisible() && button->text() == QStringLiteral("lab")) button->click();
     ASSERT_TRUE(connected());
@@ -184,7 +184,7 @@ class ManyServers : public LabPanel {
     }
 };
 
-TEST_F(ManyServers, AreAllInSightInASmallWindow) {
+TEST_F(ManyServers, AreAllVisibleInASmallWindow) {
     ASSERT_TRUE(
         wait([this] { return std::ranges::all_of(cards(), [](auto* card) { return isInSight(*card); }); }));
     EXPECT_EQ(cards().size(), 5U);
@@ -199,7 +199,7 @@ class LabServers : public LabWindow {
     }
 };
 
-TEST_F(LabServers, AServersPageTellsOfItsClientsAndConfiguration) {
+TEST_F(LabServers, AServersPageShowsItsClientsAndConfiguration) {
     const std::uint16_t port = console->session()->status().server->port; // this window is its client
     const auto& servers = console->servers().servers();
     const auto server = std::ranges::find(servers, port, &zk::ensemble::ServerView::clientPort);
@@ -220,7 +220,7 @@ TEST_F(LabServers, AServersPageTellsOfItsClientsAndConfiguration) {
     page->close();
 }
 
-TEST_F(LabServers, ATakenPortIsMovedFromWhereItIsTold) {
+TEST_F(LabServers, APortConflictIsResolvedFromItsNotice) {
     const std::uint16_t taken = console->ensemble()->view().servers[0].clientPort;
     const std::string home = folder.filePath(QStringLiteral("home")).toStdString();
     zk::ensemble::LabOptions other;

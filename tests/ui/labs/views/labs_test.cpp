@@ -5,14 +5,14 @@
 
 #include "lab/saved_labs.h"
 #include "net/sockets.h"
-#include "ui/common/views/table.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/table.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/labs/views/lab_settings_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
-#include "ui/labs/views/leave_dialog.h"
+#include "ui/labs/views/quit_dialog.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/tree/views/create_dialog.h"
 #include "ui/window/views/command_palette.h"
@@ -123,7 +123,7 @@ TEST_F(Labs, StandSideBySideAndTheLastOneIsRemembered) {
     EXPECT_EQ(saved(), (std::vector<std::string>{"first steps", "other"}));
     second.reset();
     ASSERT_EQ(console->openLabs().all().size(), 2U);
-    EXPECT_EQ(console->openLabs().all()[0]->standing().running(), 3) << "the first one runs on";
+    EXPECT_EQ(console->openLabs().all()[0]->quorumStatus().running(), 3) << "the first one runs on";
     EXPECT_EQ(console->openLabs().all()[0]->session()->status().state, zk::client::SessionState::Connected);
 
     // Its tab leads back to it, and so does the list.
@@ -189,13 +189,13 @@ TEST_F(Labs, GoOnWithoutTheWindowAndAreFoundByTheNext) {
     make("/a", "one");
     const auto at = console->ensemble()->view();
     console->window().close(); // as its cross does
-    auto* dialog = shown<LeaveDialog>();
+    auto* dialog = shown<QuitDialog>();
     dialog->reject();
     EXPECT_TRUE(console->window().isVisible());
-    ASSERT_TRUE(wait([this] { return console->window().findChild<LeaveDialog*>() == nullptr; }));
+    ASSERT_TRUE(wait([this] { return console->window().findChild<QuitDialog*>() == nullptr; }));
 
     console->window().close();
-    shown<LeaveDialog>();
+    shown<QuitDialog>();
     press("runOn");
     ASSERT_TRUE(wait([this] { return !console->window().isVisible(); }));
     EXPECT_TRUE(zk::local::attachLab(at.directory));
@@ -207,7 +207,7 @@ TEST_F(Labs, GoOnWithoutTheWindowAndAreFoundByTheNext) {
     EXPECT_EQ(bytesOf("/a"), "one");
     EXPECT_TRUE(notice().contains(QStringLiteral("runs in another process")));
     // Taken back, it is this window's again.
-    Q_EMIT console->window().ensemblePanel().menu().takeBackAsked();
+    Q_EMIT console->window().ensemblePanel().menu().hostHereRequested();
     ASSERT_TRUE(wait([this] { return console->lab() != nullptr && console->lab()->isHostedHere(); }));
     ASSERT_TRUE(isOpen("a"));
     EXPECT_EQ(bytesOf("/a"), "one");
@@ -309,9 +309,10 @@ TEST_F(Labs, OnlyRunningLabsThatAreSelectedAreLeftRunning) {
         ASSERT_TRUE(wait([this] { return console->window().findChild<LabDialog*>() == nullptr; }));
     }
     console->ensemble()->actOnAll(zk::ensemble::Verb::Stop);
-    ASSERT_TRUE(wait([this] { return console->lab()->standing().state() == Standing::State::Stopped; }));
+    ASSERT_TRUE(
+        wait([this] { return console->lab()->quorumStatus().state() == QuorumStatus::State::Stopped; }));
     console->window().close();
-    const auto boxes = shown<LeaveDialog>()->findChildren<QCheckBox*>();
+    const auto boxes = shown<QuitDialog>()->findChildren<QCheckBox*>();
     ASSERT_EQ(boxes.size(), 2);
     boxes[0]->click();
     press("runOn");
@@ -346,7 +347,7 @@ TEST_F(Labs, OneThatCannotGoOnStaysAndSaysWhy) {
     makeLab(QStringLiteral("a"));
     ASSERT_TRUE(isOpen("a"));
     console->window().close();
-    shown<LeaveDialog>();
+    shown<QuitDialog>();
     press("runOn");
     ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("Could not keep lab")); }));
     EXPECT_TRUE(isOpen("a"));
@@ -363,7 +364,7 @@ TEST_F(Labs, ANewOneHasSampleZnodesWhereTheyAreAskedFor) {
     ASSERT_TRUE(wait([this] { return tree().model().indexOf("/shop").isValid(); }));
     EXPECT_TRUE(bytesOf("/shop/config/database").find("db.shop.example") != std::string::npos);
     EXPECT_EQ(bytesOf("/shop/locks/nightly-report/lock-0000000000"), "10.0.0.11");
-    Q_EMIT console->window().ensemblePanel().menu().samplesAsked();
+    Q_EMIT console->window().ensemblePanel().menu().samplesRequested();
     EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("already")); }))
         << "nothing is overwritten";
 }

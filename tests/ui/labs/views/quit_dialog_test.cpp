@@ -1,6 +1,6 @@
 // Tests the headings and the default buttons of the dialogs that stop, wipe or delete labs.
 #include "ui/labs/views/lab_removal_dialog.h"
-#include "ui/labs/views/leave_dialog.h"
+#include "ui/labs/views/quit_dialog.h"
 
 #include <gtest/gtest.h>
 
@@ -27,8 +27,8 @@ std::string highlightedButtons(const QDialog& dialog) {
 
 TEST(LabQuestions, TheHeadingsAreQuestions) {
     const QString one = QStringLiteral("a"), other = QStringLiteral("b");
-    EXPECT_EQ(dialogHeading(LeaveDialog({one}, {}, true)), "Stop lab “a” and quit?");
-    EXPECT_EQ(dialogHeading(LeaveDialog({one}, {other}, true)), "Stop labs a, b and quit?");
+    EXPECT_EQ(dialogHeading(QuitDialog({one}, {}, true)), "Stop lab “a” and quit?");
+    EXPECT_EQ(dialogHeading(QuitDialog({one}, {other}, true)), "Stop labs a, b and quit?");
     zk::ensemble::SavedLab lab;
     lab.name = "a";
     EXPECT_EQ(dialogHeading(LabRemovalDialog(LabRemovalDialog::Act::Wipe, lab, false)),
@@ -38,8 +38,8 @@ TEST(LabQuestions, TheHeadingsAreQuestions) {
 
 TEST(LabQuestions, TheDefaultButtonAgreesWithTheCheckboxes) {
     QWidget window;
-    auto* dialog = new LeaveDialog({QStringLiteral("a"), QStringLiteral("b")}, {}, true, &window);
-    const QSignalSpy chosen(dialog, &LeaveDialog::chosen);
+    auto* dialog = new QuitDialog({QStringLiteral("a"), QStringLiteral("b")}, {}, true, &window);
+    const QSignalSpy chosen(dialog, &QuitDialog::chosen);
     const auto boxes = dialog->findChildren<QCheckBox*>();
     EXPECT_TRUE(std::ranges::none_of(boxes, &QCheckBox::isChecked));
     EXPECT_EQ(highlightedButtons(*dialog), "&Stop all labs");
@@ -54,7 +54,7 @@ TEST(LabQuestions, TheDefaultButtonAgreesWithTheCheckboxes) {
 }
 
 TEST(LabQuestions, EnterStopsALabOnlyIfItsDataIsKept) {
-    const LeaveDialog kept({QStringLiteral("a")}, {}, true), lost({}, {QStringLiteral("a")}, true);
+    const QuitDialog kept({QStringLiteral("a")}, {}, true), lost({}, {QStringLiteral("a")}, true);
     EXPECT_EQ(kept.focusWidget(), kept.findChild<QPushButton*>(QStringLiteral("stopLabs")));
     EXPECT_NE(lost.focusWidget(), lost.findChild<QPushButton*>(QStringLiteral("stopLabs")));
 }

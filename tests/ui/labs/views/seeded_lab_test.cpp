@@ -70,11 +70,11 @@ class SeededLab {
     void takeView() {
         recorder_.sample(live_.view().servers, now());
         recorder_.sampleLinks(live_.view().cuts, now());
-        standing_.setServers(live_.view().servers, false, live_.view().cuts);
+        quorumStatus_.setServers(live_.view().servers, false, live_.view().cuts);
     }
     void takeEvents(const std::vector<zk::trace::Event>& events) {
         recorder_.take(events);
-        standing_.take(events);
+        quorumStatus_.take(events);
         for (const zk::trace::Event& event : events) {
             const auto* const sent = event.as<zk::trace::VoteSent>();
             if (sent != nullptr && sent->state == ServerState::Looking && sent->vote.leader == event.server)
@@ -93,7 +93,8 @@ class SeededLab {
     // On a real lab, the next fault interrupts these writes.
     void startWrites(int count) {
         const auto leader = std::ranges::find_if(live_.view().servers, &ServerView::serving);
-        if (standing_.state() != Standing::State::Serving || !zk::ensemble::isAwake(leader->state)) return;
+        if (quorumStatus_.state() != QuorumStatus::State::Serving || !zk::ensemble::isAwake(leader->state))
+            return;
         zk::client::Options options;
         options.connect.servers = {{leader->host, leader->clientPort}};
         const auto written = std::make_shared<std::atomic<int>>(0);
@@ -173,8 +174,8 @@ class SeededLab {
     }
 
     void checkHeader(const Statuses& statuses, Sid leader, Findings& findings) {
-        const std::string summary = standing_.summary().toStdString(),
-                          trouble = standing_.trouble().toStdString();
+        const std::string summary = quorumStatus_.summary().toStdString(),
+                          trouble = quorumStatus_.outageReason().toStdString();
         std::array<int, 2> all{}, awake{}; // The voters are first, and the observers second.
         for (const ServerView& server : live_.view().servers) {
             ++all[server.observer];
@@ -183,7 +184,8 @@ class SeededLab {
         const auto count = [&](int of) {
             return std::to_string(awake[of]) + " of " + std::to_string(all[of]);
         };
-        if (standing_.state() == Standing::State::Stopped) return findings.require(statuses.empty(), summary);
+        if (quorumStatus_.state() == QuorumStatus::State::Stopped)
+            return findings.require(statuses.empty(), summary);
         if (all[0] + all[1] > 1) {
             findings.require(summary.starts_with(count(0)), count(0) + " voters run, not: " + summary);
             findings.require(all[1] == 0 || summary.find(count(1) + " observer") != std::string::npos,
@@ -194,7 +196,7 @@ class SeededLab {
         findings.require(trouble.empty() == (leader != 0),
                          "the leader is " + std::to_string(leader) + ": " + trouble);
         if (leader == 0 || all[0] == 1) return;
-        const QString text = standing_.leader();
+        const QString text = quorumStatus_.leader();
         findings.require(text.section(u' ', 2, 2).toInt() == leader, text.toStdString());
         // The servers whose IDs are compared must have voted for themselves with the winner's epoch and zxid.
         auto& votes = votesAtElection_[leader];
@@ -217,7 +219,7 @@ class SeededLab {
         const zk::health::HistoryNote note = notes.empty() ? zk::health::HistoryNote() : notes.back();
         const std::string text = "\"" + note.text.english() + "\"";
         const bool isOpen = !notes.empty() && note.ended == zk::kNever;
-        findings.require(isOpen == (leader == 0 && standing_.state() != Standing::State::Stopped),
+        findings.require(isOpen == (leader == 0 && quorumStatus_.state() != QuorumStatus::State::Stopped),
                          "the leader is " + std::to_string(leader) + ", but the chart shows " + text);
         if (leader == 0 || statuses.at(leader).state != ServerState::Leading) return;
         findings.require(text.find("server " + std::to_string(leader)) != std::string::npos &&
@@ -266,7 +268,7 @@ class SeededLab {
                         }};
     std::shared_ptr<zk::ensemble::Dialer::Connection> writer_;
     zk::health::ZxidRecorder recorder_;
-    Standing standing_;
+    QuorumStatus quorumStatus_;
     FakeDialer fakeDialer_; // The card needs a lab for its menu only.
     FakeStage fakeStage_{fakeDialer_};
     OpenLab unopened_{fakeStage_, {}};

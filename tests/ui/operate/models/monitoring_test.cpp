@@ -133,7 +133,7 @@ TEST_F(Monitoring, SettingsOutOfRangeAreLimited) {
     EXPECT_EQ(settings.intervalSeconds, 1);
     EXPECT_FALSE(settings.adminPort);
     EXPECT_EQ(settings.packetLimit, MonitorSettings::kSmallestPacketLimit);
-    EXPECT_LE(settings.addedMembers.size(), MonitorSettings::kMostAddedMembers);
+    EXPECT_LE(settings.addedMembers.size(), MonitorSettings::kMaxAddedMembers);
 }
 
 TEST_F(Monitoring, OnlyOneOfTwoTabsRecordsTheHistory) {
@@ -211,14 +211,14 @@ TEST(HealthSummaries, NeverCallAnEnsembleHealthyWithoutEvidence) {
     EXPECT_EQ(productsText(report), QStringLiteral("Apache ZooKeeper 3.9.3, 3.8.4"));
 }
 
-TEST(MembersModelTest, ShowsEveryFigureAndHighlightsThoseOfFindings) {
+TEST(MembersModelTest, ShowsEveryMetricAndHighlightsThoseOfFindings) {
     MembersModel model;
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
     zk::health::Report report = healthyThreeMembers();
     model.setReport(std::make_shared<const zk::health::Report>(report));
-    setFigure(report.members[1], zk::health::Metric::Fsync, 840);
-    setFigure(report.members[1], zk::health::Metric::Znodes, 99);
-    setFigure(report.members[1], zk::health::Metric::Watches, std::nullopt);
+    setMetric(report.members[1], zk::health::Metric::Fsync, 840);
+    setMetric(report.members[1], zk::health::Metric::Znodes, 99);
+    setMetric(report.members[1], zk::health::Metric::Watches, std::nullopt);
     zk::health::Finding& slow = report.findings.emplace_back();
     slow.member = report.members[1].address;
     slow.metric = zk::health::Metric::Fsync;

@@ -182,7 +182,7 @@ TEST_F(SessionsPageTest, ExplainsAMissingAddressAndOffersTheSearch) {
 }
 
 TEST_F(SessionsPageTest, LoadsEphemeralsFromAFollowerAndOpensThemWithinTheChroot) {
-    setFigure(report.members[0], zk::health::Metric::Lag, 500);
+    setMetric(report.members[0], zk::health::Metric::Lag, 500);
     publish();
     click("loadEphemerals");
     ASSERT_EQ(sent().size(), 1u);
@@ -204,7 +204,7 @@ TEST_F(SessionsPageTest, LoadsEphemeralsFromAFollowerAndOpensThemWithinTheChroot
 }
 
 TEST_F(SessionsPageTest, WarnsBeforeListingManyWatchesAndLeavesUnaskedMembersUnknown) {
-    setFigure(report.members[1], zk::health::Metric::Watches, 2'000'000);
+    setMetric(report.members[1], zk::health::Metric::Watches, 2'000'000);
     report.members[2].state = zk::health::State::NotResponding;
     publish();
     click("loadWatches");

@@ -5,8 +5,8 @@
 #include "ui/changes/models/journal.h"
 #include "ui/changes/views/undo_dialog.h"
 #include "ui/changes/views/write_dialog.h"
+#include "ui/tree/views/destination_dialog.h"
 #include "ui/tree/views/path_list_dialog.h"
-#include "ui/tree/views/place_dialog.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -56,7 +56,7 @@ class Moves : public TreeWindow {
         return wait([&] { return !open || !open->isVisible(); });
     }
     bool place(const std::string& path) {
-        auto* dialog = shown<PlaceDialog>();
+        auto* dialog = shown<DestinationDialog>();
         dialog->findChild<QLineEdit*>(QStringLiteral("place"))->setText(QString::fromStdString(path));
         auto* button = dialog->findChild<QPushButton*>(QStringLiteral("putThere"));
         return button->isEnabled() && (button->click(), true);
@@ -82,7 +82,7 @@ class Moves : public TreeWindow {
     }
 };
 
-TEST_F(Moves, ABranchIsCopiedByKeysAndTheCopyUndone) {
+TEST_F(Moves, ASubtreeIsCopiedWithShortcutsAndTheCopyIsUndone) {
     key(QKeySequence::Copy);
     EXPECT_EQ(QApplication::clipboard()->text(), QStringLiteral("/app"));
     ASSERT_TRUE(go("/other"));
@@ -97,7 +97,7 @@ TEST_F(Moves, ABranchIsCopiedByKeysAndTheCopyUndone) {
     expectCopyAt("/app");
 }
 
-TEST_F(Moves, ACopyBesideItselfGetsAnotherName) {
+TEST_F(Moves, ACopyUnderTheSameParentGetsAnotherName) {
     key(QKeySequence::Copy);
     ASSERT_TRUE(go("/"));
     key(QKeySequence::Paste);
@@ -105,7 +105,7 @@ TEST_F(Moves, ACopyBesideItselfGetsAnotherName) {
     expectCopyAt("/app-copy");
 }
 
-TEST_F(Moves, F2RenamesABranchAndItComesBack) {
+TEST_F(Moves, F2RenamesASubtreeAndUndoRestoresIt) {
     key(Qt::Key_F2);
     ASSERT_FALSE(place("/app/below")) << "not below itself";
     ASSERT_TRUE(place("/new/place"));
@@ -120,7 +120,7 @@ TEST_F(Moves, F2RenamesABranchAndItComesBack) {
     EXPECT_FALSE(exists("/new"));
 }
 
-TEST_F(Moves, WhatIsThereAndDiffersIsShownAndStaysUnlessItIsWantedOtherwise) {
+TEST_F(Moves, DifferingZnodesAreListedAndOverwrittenOnlyOnRequest) {
     make("/other/app", "theirs");
     key(QKeySequence::Copy);
     ASSERT_TRUE(go("/other"));
@@ -142,7 +142,7 @@ TEST_F(Moves, WhatIsThereAndDiffersIsShownAndStaysUnlessItIsWantedOtherwise) {
     EXPECT_EQ(bytesOf("/other/app"), "theirs");
 }
 
-TEST_F(Moves, WhatIsCutGoesToAnotherConnection) {
+TEST_F(Moves, ACutSubtreeMovesToAnotherConnection) {
     key(QKeySequence::Cut);
     EXPECT_TRUE(exists("/app"));
     connectAgain(false);
@@ -154,7 +154,7 @@ TEST_F(Moves, WhatIsCutGoesToAnotherConnection) {
 }
 
 // The second connection leads to the same servers, so that source and target are one.
-TEST_F(Moves, ABranchIsNeverMovedOntoItself) {
+TEST_F(Moves, ASubtreeIsNeverMovedOntoItself) {
     key(QKeySequence::Cut);
     connectAgain(false);
     ASSERT_TRUE(go("/"));
@@ -181,7 +181,7 @@ TEST_F(Moves, AReadOnlyConnectionIsCopiedFromAndNotTo) {
     EXPECT_TRUE(notice().contains(QStringLiteral("closed"))) << notice().toStdString();
 }
 
-TEST_F(Moves, InProductionAMoveWantsTheNameTyped) {
+TEST_F(Moves, InProductionAMoveRequiresTypingTheName) {
     connectToProduction();
     ASSERT_TRUE(go("/app"));
     tree().rename();
@@ -196,7 +196,7 @@ TEST_F(Moves, InProductionAMoveWantsTheNameTyped) {
     EXPECT_TRUE(wait([this] { return !exists("/app"); }));
 }
 
-TEST_F(Moves, ABranchGoesToAFileAndFromItAnywhere) {
+TEST_F(Moves, ASubtreeIsExportedAndImportedAtAnyPath) {
     for (const char* name : {"branch.txt", "branch.json"}) {
         const QString file = folder.filePath(QString::fromLatin1(name));
         ASSERT_TRUE(go("/app"));
@@ -204,7 +204,7 @@ TEST_F(Moves, ABranchGoesToAFileAndFromItAnywhere) {
         ASSERT_TRUE(wait([&] { return QFile::exists(file); }));
         tree().importFrom(file);
         const std::string there = std::string("/imported/") + name;
-        EXPECT_EQ(shown<PlaceDialog>()->findChild<QLineEdit*>(QStringLiteral("place"))->text(),
+        EXPECT_EQ(shown<DestinationDialog>()->findChild<QLineEdit*>(QStringLiteral("place"))->text(),
                   QStringLiteral("/app"))
             << "where it was";
         ASSERT_TRUE(place(there));
@@ -258,7 +258,7 @@ TEST_F(Moves, AFolderIsDownloadedAndDroppedOnTheTreeAndUndone) {
     for (QEvent* event : std::initializer_list<QEvent*>{&enter, &move, &drop})
         QApplication::sendEvent(tree().view().viewport(), event);
     EXPECT_EQ(drop.dropAction(), Qt::CopyAction) << "the file manager must keep the folder";
-    ASSERT_TRUE(press(shown<PlaceDialog>()->findChild<QPushButton*>(QStringLiteral("putThere"))));
+    ASSERT_TRUE(press(shown<DestinationDialog>()->findChild<QPushButton*>(QStringLiteral("putThere"))));
     ASSERT_TRUE(agree());
     EXPECT_EQ(bytesOf("/other/conf/config"), "two");
     EXPECT_EQ(bytesOf("/other/conf/config/db"), bytesOf("/app/config/db"));
@@ -324,7 +324,7 @@ TEST_F(Moves, AZkuiImportKeepsExistingAclsAndCanBeUndone) {
     EXPECT_FALSE(exists("/app/dev"));
 }
 
-TEST_F(Moves, WhatIsDroppedOnAZnodeMovesBelowIt) {
+TEST_F(Moves, ADroppedZnodeMovesBelowItsTarget) {
     tree().copy();
     const QMimeData* carried = QApplication::clipboard()->mimeData();
     QMimeData mime;

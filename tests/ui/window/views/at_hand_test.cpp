@@ -1,15 +1,15 @@
 // Tests that new users find features where they expect them.
 #include "tests/ui/support/fake_window.h"
 
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/common/views/quiet_message.h"
+#include "ui/common/views/success_message.h"
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/labs/views/lab_dialog.h"
 #include "ui/labs/views/server_card.h"
 #include "ui/labs/views/server_page.h"
-#include "ui/browser/views/browser.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/dock.h"
 

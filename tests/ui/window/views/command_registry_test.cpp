@@ -363,9 +363,8 @@ TEST(EditedShortcuts, AreAppliedOrReported) {
 }
 
 // A window without a lab, whose settings assign F8 to the command "custom".
-class RegisteredCommands : public testing::Test {
-  protected:
-    RegisteredCommands() {
+struct WindowWithShortcut {
+    WindowWithShortcut() {
         settings.file().setValue(QStringLiteral("shortcuts/custom"), QStringLiteral("F8"));
     }
 
@@ -381,34 +380,36 @@ class RegisteredCommands : public testing::Test {
     CommandRegistry registry{window, settings};
 };
 
-TEST_F(RegisteredCommands, AKeyPressRefreshesOnlyThoseWithAShortcut) {
+TEST(EditedShortcuts, AKeyPressRefreshesOnlyTheCommandsWithAShortcut) {
+    WindowWithShortcut test;
     std::map<std::string, int> refreshed;
     for (const char* id : {"custom", "plain"})
-        addCommand(window, {.id = id, .enabled = [&refreshed, id] { return ++refreshed[id] > 1; }});
-    startKeyPress();
-    EXPECT_FALSE(findCommand(window, "custom")->isEnabled());
-    startKeyPress();
-    EXPECT_TRUE(findCommand(window, "custom")->isEnabled());
+        addCommand(test.window, {.id = id, .enabled = [&refreshed, id] { return ++refreshed[id] > 1; }});
+    test.startKeyPress();
+    EXPECT_FALSE(findCommand(test.window, "custom")->isEnabled());
+    test.startKeyPress();
+    EXPECT_TRUE(findCommand(test.window, "custom")->isEnabled());
     EXPECT_EQ(refreshed["plain"], 0);
 }
 
-TEST_F(RegisteredCommands, ShortcutsFollowAnOwnerThatJoinsTheWindowAndIsDeleted) {
-    const CommandAction* builtIn = addCommand(window, {.id = "builtIn", .keys = "F8"});
+TEST(EditedShortcuts, FollowAnOwnerThatJoinsTheWindowAndIsDeleted) {
+    WindowWithShortcut test;
+    const CommandAction* builtIn = addCommand(test.window, {.id = "builtIn", .keys = "F8"});
     auto panel = std::make_unique<QWidget>();
     const CommandAction* custom = addCommand(*panel, {.id = "custom"});
-    startKeyPress();
+    test.startKeyPress();
     EXPECT_EQ(builtIn->shortcut(), QKeySequence(Qt::Key_F8));
     EXPECT_TRUE(custom->shortcut().isEmpty());
 
-    panel->setParent(&window);
-    startKeyPress();
+    panel->setParent(&test.window);
+    test.startKeyPress();
     EXPECT_TRUE(builtIn->shortcut().isEmpty());
     EXPECT_EQ(custom->shortcut(), QKeySequence(Qt::Key_F8));
 
     panel.reset();
-    startKeyPress();
+    test.startKeyPress();
     EXPECT_EQ(builtIn->shortcut(), QKeySequence(Qt::Key_F8));
-    EXPECT_EQ(registry.commands().size(), 1);
+    EXPECT_EQ(test.registry.commands().size(), 1);
 }
 
 TEST_F(Registry, AStoredShortcutOverridesADefaultOne) {

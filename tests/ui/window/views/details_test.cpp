@@ -1,13 +1,13 @@
 // Details of the window that a new user meets: the command palette, hints, counts and messages.
 #include "tests/ui/support/fake_window.h"
 
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/browser/views/empty_lab_bar.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/common/views/quiet_message.h"
+#include "ui/common/views/success_message.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/link_strip.h"
-#include "ui/browser/views/empty_lab_bar.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/tree/views/search_panel.h"
 #include "ui/window/views/command_palette.h"
@@ -156,7 +156,7 @@ TEST_F(WindowDetails, AMessageCoversNothingAndMovesNothing) {
     ConsoleWindow& window = console->window();
     QTest::qWait(0);
     const int height = window.statusBar()->height();
-    window.done().tell(QStringLiteral("Saved"), [] {});
+    window.done().showMessage(QStringLiteral("Saved"), [] {});
     QTest::qWait(0);
     EXPECT_TRUE(window.statusBar()->isAncestorOf(&window.done()));
     EXPECT_EQ(window.statusBar()->height(), height);

@@ -26,7 +26,7 @@ struct Panels {
     DockArea area{new QLabel};
 };
 
-TEST(DockTest, PanelsAreAsHighAsTheyWereLeft) {
+TEST(DockTest, PanelsKeepTheirHeight) {
     Panels left;
     left.show();
     left.area.resizeDocks({left.dock()}, {500}, Qt::Vertical);

@@ -77,7 +77,7 @@ TEST_F(Help, ALinkLeadsToItsHeading) {
     EXPECT_EQ(help.view().textCursor().block().text(), QStringLiteral("Space scans"));
 }
 
-TEST_F(Help, SearchFindsThePageAndThePlace) {
+TEST_F(Help, SearchFindsThePageAndThePosition) {
     HelpWindow& help = open();
     QTest::keyClick(&help, Qt::Key_F, Qt::ControlModifier);
     ASSERT_TRUE(help.line().hasFocus());
@@ -146,7 +146,7 @@ TEST_F(Help, ALongPageIsLaidOutAsAWhole) {
     EXPECT_LT(layouts, 10);
 }
 
-TEST_F(Help, BackAndANewThemeKeepThePlace) {
+TEST_F(Help, BackAndANewThemeKeepTheScrollPosition) {
     HelpWindow& help = open();
     QScrollBar& bar = *help.view().verticalScrollBar();
     const auto end = [&] {

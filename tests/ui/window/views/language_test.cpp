@@ -1,9 +1,9 @@
 // Tests that changing the language keeps everything that is open in the window.
 #include "tests/ui/support/fake_window.h"
 
-#include "ui/classroom/views/classroom_page.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/window/views/settings_dialog.h"
 #include "ui/znode/views/acl_page.h"
 
@@ -24,7 +24,7 @@ class LanguageTest : public FakeWindow {
     QString save() { return child<QPushButton>(&page(), "save")->text(); }
 };
 
-TEST_F(LanguageTest, ChangesAtOnceAndLeavesWhatIsOpen) {
+TEST_F(LanguageTest, ChangesImmediatelyAndKeepsTheOpenTabs) {
     make("/app");
     make("/app/config", "one");
     startLab();
@@ -82,13 +82,13 @@ TEST_F(LanguageTest, LeavesTheClassroomAsItIs) {
     startLab();
     auto* classroom = console->window().findChild<ClassroomPage*>();
     console->window().showWorkspace(classroom);
-    ASSERT_TRUE(wait([&] { return classroom->staged() != nullptr; }));
-    const StagedEnsemble* const staged = classroom->staged();
+    ASSERT_TRUE(wait([&] { return classroom->ensemble() != nullptr; }));
+    const ClassroomEnsemble* const ensemble = classroom->ensemble();
     choose(QStringLiteral("zh_CN"));
     classroom = console->window().findChild<ClassroomPage*>();
     EXPECT_TRUE(classroom->isVisible());
-    ASSERT_EQ(classroom->staged(), staged);
-    EXPECT_TRUE(staged->playback().follows());
+    ASSERT_EQ(classroom->ensemble(), ensemble);
+    EXPECT_TRUE(ensemble->playback().isFollowing());
 }
 
 // The language changes only after the user has answered an open prompt.
@@ -106,7 +106,7 @@ TEST_F(LanguageTest, WaitsForAnOpenQuestion) {
 
 TEST(Languages, TheFirstSupportedPreferenceIsChosen) {
     const auto first = [](const char* read) {
-        return Language::firstOf(QString::fromLatin1(read).split(QLatin1Char(' '))).toStdString();
+        return Language::firstSupported(QString::fromLatin1(read).split(QLatin1Char(' '))).toStdString();
     };
     EXPECT_EQ(first("zh-Hans-CN zh-CN zh"), "zh_CN");
     EXPECT_EQ(first("zh-CN"), "zh_CN");

@@ -1,6 +1,6 @@
 // Text that does not fit is elided, and shown in full in a tooltip.
 #include "tests/ui/support/patience.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/table.h"
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@ namespace {
 const QString kLong = QStringLiteral("/providers/com.example.shop.OrderService/configurators/of-this-one");
 
 // Returns the tooltip that appears at this position.
-QString toldAt(QWidget& widget, const QPoint& place) {
+QString toolTipAt(QWidget& widget, const QPoint& place) {
     QToolTip::hideText();
     EXPECT_TRUE(QTest::qWaitFor([] { return !QToolTip::isVisible(); }, kPatienceMs));
     QHelpEvent rests(QEvent::ToolTip, place, widget.mapToGlobal(place));
@@ -27,13 +27,13 @@ QString toldAt(QWidget& widget, const QPoint& place) {
 }
 
 TEST(Texts, AnElidedLabelHasAFullTooltip) {
-    CutLabel label(kLong);
+    ElidedLabel label(kLong);
     EXPECT_LT(label.minimumSizeHint().width(), 60) << "it widens no window";
     label.resize(120, label.sizeHint().height());
     label.show();
-    EXPECT_EQ(toldAt(label, {5, 5}), kLong);
+    EXPECT_EQ(toolTipAt(label, {5, 5}), kLong);
     label.resize(label.sizeHint());
-    EXPECT_EQ(toldAt(label, {5, 5}), QString());
+    EXPECT_EQ(toolTipAt(label, {5, 5}), QString());
 }
 
 TEST(Texts, AnElidedCellHasAFullTooltip) {
@@ -45,7 +45,7 @@ TEST(Texts, AnElidedCellHasAFullTooltip) {
     table.header()->resizeSection(0, 150);
     table.show();
     const auto told = [&](int column) {
-        return toldAt(*table.viewport(), table.visualRect(rows.index(0, column)).center());
+        return toolTipAt(*table.viewport(), table.visualRect(rows.index(0, column)).center());
     };
     EXPECT_EQ(told(0), kLong);
     EXPECT_EQ(told(1), QString());

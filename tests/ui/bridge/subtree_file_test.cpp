@@ -1,0 +1,43 @@
+#include "ui/bridge/subtree_file.h"
+
+#include "tests/core/znodes/formats/sample_znodes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/bridge/text.h"
+
+#include <gtest/gtest.h>
+
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace viv::test {
+namespace {
+
+using zk::formats::BranchFile;
+
+TEST(SubtreeFile, IsSavedAndOpenedInEitherForm) {
+    const QTemporaryDir folder;
+    const Images all = zk::formats::everyKind();
+    QObject receiver;
+    for (const char* name : {"branch.txt", "branch.json"}) {
+        const QString file = folder.filePath(QString::fromLatin1(name));
+        bool over = false;
+        saveSubtree(file, std::make_shared<Branch>(Branch{{}, all, 0, {}, 0}), &receiver,
+                    [&](const QString& problem) {
+                        EXPECT_EQ(problem, QString());
+                        openSubtree(file, &receiver, [&](const BranchFile& read) {
+                            EXPECT_EQ(read.problem, zk::Sentence());
+                            EXPECT_EQ(zk::formats::shown(read.branch.znodes), zk::formats::shown(all));
+                            over = true;
+                        });
+                    });
+        ASSERT_TRUE(QTest::qWaitFor([&] { return over; }, kPatienceMs));
+    }
+    QString problem;
+    openSubtree(folder.filePath(QStringLiteral("none.txt")), &receiver,
+                [&](const BranchFile& read) { problem = fromCore(read.problem); });
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !problem.isEmpty(); }, kPatienceMs));
+    EXPECT_TRUE(problem.contains(QStringLiteral("none.txt"))) << problem.toStdString();
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,168 @@
+// Tests how ClassroomEnsemble follows a live lab.
+#include "health/chart.h"
+#include "recording/file.h"
+#include "tests/ui/support/fake_monitor.h"
+#include "tests/ui/support/fakes.h"
+#include "tests/ui/support/patience.h"
+#include "ui/classroom/models/classroom_ensemble.h"
+#include "ui/classroom/models/polled_servers.h"
+#include "ui/classroom/models/protocol_text.h"
+
+#include <algorithm>
+#include <gtest/gtest.h>
+
+#include <QTest>
+
+namespace viv::test {
+namespace {
+
+using zk::trace::Committed;
+using zk::trace::ServerState;
+using zk::trace::StateChanged;
+
+TEST(ClassroomEnsemble, RecordsTransactionsOnlyWhileItIsOnScreen) {
+    const auto lab = std::make_shared<FakeEnsemble>(3);
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const auto& events = ensemble.recording().events();
+    // Commits a transaction and changes the state of server 1. Returns the number of recorded commits.
+    const auto told = [&](ServerState next) {
+        lab->tell(1, Committed{zk::Zxid(0, 1)});
+        lab->setState(1, next);
+        EXPECT_TRUE(QTest::qWaitFor(
+            [&] {
+                const auto* const last = events.empty() ? nullptr : events.back().as<StateChanged>();
+                return last != nullptr && last->state == next;
+            },
+            kPatienceMs));
+        return std::ranges::count_if(events,
+                                     [](const zk::trace::Event& event) { return event.is<Committed>(); });
+    };
+    EXPECT_EQ(told(ServerState::Looking), 1);
+    ensemble.setOnScreen(false);
+    EXPECT_EQ(told(ServerState::Leading), 1);
+    lab->commit(7);
+    ensemble.setOnScreen(true);
+    EXPECT_EQ(ensemble.recording().sceneAt(ensemble.recording().end()).servers.at(1).zxid, zk::Zxid(0, 7));
+}
+
+TEST(ClassroomEnsemble, ABusyLabIsOnlySampled) {
+    const auto lab = std::make_shared<FakeEnsemble>(1);
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    lab->setState(1, ServerState::Leading);
+    for (int tick = 1; tick <= 500; ++tick) {
+        lab->commit(50);
+        live.look();
+        ensemble.sample();
+        if (tick > 1) lab->tell(1, zk::trace::Proposed{zk::Zxid(0, 1)});
+    }
+    lab->setState(1, ServerState::Stopped);
+    const auto& events = ensemble.recording().events();
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return !events.empty() && events.back().is<StateChanged>(); }, kPatienceMs));
+    EXPECT_EQ(events.size(), 4U) << "These are the two changes of state and the last two samples.";
+    EXPECT_EQ(ensemble.recording().sceneAt(events.back().at - Duration(1)).servers.at(1).zxid,
+              lab->view().servers[0].zxid);
+}
+
+TEST(ClassroomEnsemble, PollsARemoteEnsembleOnlyWhileItIsOnScreen) {
+    FakeMonitorService monitors;
+    zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    remote.connect.servers = {report.members[2].address, report.members[0].address};
+    ClassroomEnsemble ensemble(monitors, remote);
+    EXPECT_TRUE(monitors.last().options.statusOnly);
+    const auto server = [&](Sid sid) {
+        return ensemble.recording().sceneAt(ensemble.recording().end()).servers.at(sid);
+    };
+    monitors.publish(report);
+    EXPECT_EQ(server(1).state, ServerState::Leading);
+    EXPECT_EQ(server(2).state, ServerState::Following);
+    ensemble.setOnScreen(false);
+    EXPECT_FALSE(monitors.last().onReport);
+    ensemble.setOnScreen(true);
+    report.members[2].state = zk::health::State::Down;
+    report.members[2].reachable = false;
+    monitors.publish(report);
+    EXPECT_EQ(server(1).state, ServerState::Stopped);
+}
+
+TEST(ClassroomEnsemble, TheZxidChartHasAGapWhileNothingWasPolled) {
+    using std::chrono::seconds;
+    FakeMonitorService monitors;
+    const zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    remote.connect.servers = {report.members[0].address};
+    ClassroomEnsemble ensemble(monitors, remote);
+    monitors.publish(report);
+    ensemble.setOnScreen(false);
+    ensemble.setOnScreen(true);
+    monitors.publish(report);
+
+    // The gap survives in a file. The first poll, the pause and the next poll are moved to 0, 10 and 20 s.
+    auto saved = zk::recording::read(zk::recording::write(ensemble.toRecorded()), "polled.jsonl");
+    ASSERT_TRUE(saved) << saved.error().message();
+    ASSERT_EQ(saved->events.size(), 3U);
+    for (std::size_t each = 0; each < 3; ++each)
+        saved->events[each].at = saved->end = Instant(seconds(10 * each));
+    Recording recording;
+    recording.begin(*saved);
+    zk::health::ZxidRecorder recorder;
+    recorder.sample(saved->servers, saved->start);
+    recorder.take(saved->events);
+    PolledServers::markGaps(recording, recorder);
+
+    const auto history = recorder.history(Instant(seconds(30)), seconds(40), {});
+    EXPECT_EQ(zk::health::chartOf(history, zk::health::Metric::Zxid).runs.size(), 2U);
+    for (const auto& point : history.members.at(0).points)
+        EXPECT_EQ(point.zxid.has_value(), point.time.ms < 10'000 || point.time.ms >= 20'000) << point.time.ms;
+    for (const auto& phase : history.members.at(0).phases)
+        EXPECT_TRUE(phase.to.ms <= 10'000 || phase.from.ms >= 20'000);
+}
+
+TEST(ClassroomEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
+    FakeMonitorService monitors;
+    zk::health::Report report = healthyThreeMembers();
+    zk::client::Options remote;
+    for (zk::health::Member& member : report.members) {
+        remote.connect.servers.push_back(member.address);
+        member.state = zk::health::State::Down;
+        member.reachable = false;
+    }
+    ClassroomEnsemble ensemble(monitors, remote);
+    monitors.publish(report);
+    const ElectionScene& scene = ensemble.recording().sceneAt(ensemble.recording().end());
+    const ProtocolText::Caption told = ProtocolText::of(scene.predict(), scene);
+    EXPECT_EQ(told.title.toStdString(), "No prediction");
+    EXPECT_EQ(told.reason.toStdString(),
+              "Servers without a response: 1, 2 and 3. They may be down or only unreachable.");
+    EXPECT_EQ(ProtocolText::of(scene.servers.at(1).state, true).toStdString(), "NO RESPONSE");
+    EXPECT_EQ(ProtocolText::of(ServerState::Stopped, false).toStdString(), "STOPPED");
+}
+
+// Otherwise the countdown rings would not move.
+TEST(ClassroomEnsemble, TimePassesWhileAServerWaitsForATimeout) {
+    const auto lab = std::make_shared<FakeEnsemble>(1);
+    LiveEnsemble live(lab, false);
+    ClassroomEnsemble ensemble(live, nullptr);
+    const Recording& recording = ensemble.recording();
+    const auto rests = [&] {
+        return ensemble.playback().moment() >= recording.end() && !ensemble.isPassingTime();
+    };
+    lab->setState(1, ServerState::Leading);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return !recording.events().empty(); }, kPatienceMs));
+    EXPECT_TRUE(QTest::qWaitFor(rests, kPatienceMs)) << "nobody waits";
+    lab->tell(1, zk::trace::SessionOpened{7, 60000});
+    lab->tell(1, zk::trace::ClientConnected{7, {}});
+    lab->tell(1, zk::trace::ClientDisconnected{7, {}});
+    EXPECT_TRUE(QTest::qWaitFor(
+        [&] { return recording.end() > recording.events().back().at + std::chrono::milliseconds(200); },
+        kPatienceMs));
+    EXPECT_FALSE(rests());
+    lab->tell(1, zk::trace::SessionClosed{7, false});
+    EXPECT_TRUE(QTest::qWaitFor(rests, kPatienceMs));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,25 @@
+#include "ui/bridge/subtree_file.h"
+
+#include "formats/folder.h"
+#include "ui/bridge/background_task.h"
+#include "ui/bridge/write_file.h"
+
+namespace viv {
+
+using namespace zk::formats;
+
+void saveSubtree(const QString& file, std::shared_ptr<const Branch> branch, QObject* receiver,
+                 std::function<void(const QString& problem)> done, const Stopped& stopped) {
+    const auto save = [source = std::move(branch), stopped](const std::string& path) -> zk::Result<void> {
+        if (const auto size = saveBranchFile(path, *source, exportFormOf(path), stopped); !size)
+            return size.error();
+        return {};
+    };
+    BackgroundTask::run(receiver, [file, save] { return writeFileWith(file, save); }, std::move(done));
+}
+
+void openSubtree(const QString& file, QObject* receiver, std::function<void(BranchFile file)> done) {
+    BackgroundTask::run(receiver, [file] { return openFileOrFolder(file.toStdString()); }, std::move(done));
+}
+
+} // namespace viv

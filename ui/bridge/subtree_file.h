@@ -1,0 +1,22 @@
+// Saves and opens exported subtrees (formats/branch_file.h) in the background. Call these functions on the
+// GUI thread. They call `done` on that thread, unless the receiver has been destroyed.
+#pragma once
+
+#include "formats/branch_file.h"
+#include "ui/bridge/subtree_reader.h"
+
+#include <QString>
+
+#include <functional>
+
+namespace viv {
+
+// Writes JSON if the file name ends in .json, and the text form otherwise. Only the user can read
+// the file. `problem` is empty on success.
+void saveSubtree(const QString& file, std::shared_ptr<const Branch> branch, QObject* receiver,
+                 std::function<void(const QString& problem)> done, const Stopped& stopped = {});
+// Reads an export file or a folder. If that fails, the result's problem names the file and the cause.
+void openSubtree(const QString& file, QObject* receiver,
+                 std::function<void(zk::formats::BranchFile file)> done);
+
+} // namespace viv

@@ -1,0 +1,360 @@
+#include "ui/classroom/models/protocol_text.h"
+
+#include "ui/bridge/text.h"
+#include "ui/common/models/state_look.h"
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+namespace viv {
+
+using zk::jute::PacketType;
+using zk::trace::PacketSent;
+using zk::trace::ServerState;
+using zk::trace::VoteSent;
+
+QString ProtocolText::of(Phase phase) {
+    switch (phase) {
+    case Phase::Down: return {};
+    case Phase::Election: return tr("election");
+    case Phase::Discovery: return tr("discovery");
+    case Phase::Synchronisation: return tr("synchronisation");
+    case Phase::Broadcast: return tr("broadcast");
+    }
+    return {};
+}
+
+QString ProtocolText::list(const std::set<Sid>& servers) {
+    QStringList all;
+    for (const Sid sid : servers)
+        all += QString::number(sid);
+    if (all.size() < 2) return listed(all);
+    const QString last = all.takeLast();
+    return tr("%1 and %2").arg(listed(all), last);
+}
+
+QString ProtocolText::of(const zk::trace::Vote& vote) {
+    if (vote.round <= 0) // Votes in the older election have no epoch or round.
+        return tr("Candidate: server %1, with zxid %2.").arg(vote.leader).arg(zxidText(vote.zxid));
+    return tr("Candidate: server %1, with epoch %2 and zxid %3. Round: %4.")
+        .arg(QString::number(vote.leader), QString::number(vote.peerEpoch), zxidText(vote.zxid),
+             QString::number(vote.round));
+}
+
+ProtocolText::Reason ProtocolText::reasonOf(const SceneServer& server) {
+    if (!server.vote || !server.before || server.vote->leader == server.before->leader) return {};
+    const zk::trace::Vote &now = *server.vote, &before = *server.before;
+    const QString winner = QString::number(now.leader), loser = QString::number(before.leader);
+    const auto plain = [](const QString& brief, const QString& sentence) {
+        return Reason{brief, brief, {}, sentence};
+    };
+    const auto larger = [](const QString& brief, const QString& high, const QString& low,
+                           const QString& detail, const QString& sentence) {
+        return Reason{brief, tr("%1: %2 > %3").arg(brief, high, low), detail, sentence};
+    };
+    if (server.joined && server.polls)
+        return plain(tr("majority vote"), tr("A majority votes for server %1.").arg(winner));
+    if (server.joined)
+        return plain(tr("existing leader"), tr("Server %1 is already the leader.").arg(winner));
+    if (now.round > before.round)
+        return larger(tr("newer round"), QString::number(now.round), QString::number(before.round), {},
+                      tr("Round %1 started, so all servers vote again.").arg(now.round));
+    // The older election ignores epochs, and it abandons a better candidate that does not respond.
+    if (server.polls && std::pair(now.zxid, now.leader) < std::pair(before.zxid, before.leader))
+        return plain(tr("no response"), tr("Server %1 did not respond.").arg(loser));
+    // A voter without weight loses whatever its numbers are, and a recording may lack events.
+    if (!server.polls && std::tie(now.peerEpoch, now.zxid, now.leader) <
+                             std::tie(before.peerEpoch, before.zxid, before.leader))
+        return {};
+    if (!server.polls && now.peerEpoch != before.peerEpoch)
+        return larger(tr("larger epoch"), QString::number(now.peerEpoch), QString::number(before.peerEpoch),
+                      tr("zxids do not matter"),
+                      tr("Server %1 beats server %2: larger epoch.").arg(winner, loser));
+    if (now.zxid != before.zxid)
+        return larger(tr("larger zxid"), zxidText(now.zxid), zxidText(before.zxid),
+                      server.polls ? QString() : tr("same epoch"),
+                      (server.polls ? tr("Server %1 beats server %2: larger zxid.")
+                                    : tr("Server %1 beats server %2: same epoch, larger zxid."))
+                          .arg(winner, loser));
+    return larger(tr("larger ID"), winner, loser, server.polls ? tr("same zxid") : tr("same epoch and zxid"),
+                  (server.polls ? tr("Server %1 beats server %2: same zxid, larger ID.")
+                                : tr("Server %1 beats server %2: same epoch and zxid, larger ID."))
+                      .arg(winner, loser));
+}
+
+namespace {
+
+QString absent(const Prediction& prediction, const ElectionScene& scene) {
+    std::set<Sid> down, far;
+    for (const Sid sid : prediction.out)
+        (scene.servers.at(sid).isUp() ? far : down).insert(sid);
+    QStringList all;
+    if (!down.empty())
+        all += (down.size() == 1 ? ProtocolText::tr("Server %1 is down.")
+                                 : ProtocolText::tr("Servers %1 are down."))
+                   .arg(ProtocolText::list(down));
+    if (!far.empty())
+        all += (far.size() == 1 ? ProtocolText::tr("Server %1 is unreachable.")
+                                : ProtocolText::tr("Servers %1 are unreachable."))
+                   .arg(ProtocolText::list(far));
+    return oneAfterTheOther(all);
+}
+
+QString whyPredicted(const Prediction& prediction) {
+    switch (prediction.edge) {
+    case Edge::Epoch: return ProtocolText::tr("Server %1 has the largest epoch.").arg(prediction.leader);
+    case Edge::Zxid:
+        return ProtocolText::tr("Of the candidates with the largest epoch, server %1 has the largest zxid.")
+            .arg(prediction.leader);
+    case Edge::Id:
+        return ProtocolText::tr("Of the candidates with the newest data, server %1 has the largest ID.")
+            .arg(prediction.leader);
+    case Edge::None: break;
+    }
+    return ProtocolText::tr("There is no other candidate.");
+}
+
+// Returns the running voters that support a candidate.
+std::set<Sid> votersFor(const ElectionScene& scene, Sid candidate) {
+    const auto found = scene.servers.find(candidate);
+    const bool running = found != scene.servers.end() && found->second.isUp();
+    std::set<Sid> voters;
+    for (const auto& [sid, server] : scene.servers) {
+        if (server.observer || !server.isUp()) continue;
+        const bool votes = server.vote ? server.vote->leader == candidate
+                                       : sid == candidate && server.state == ServerState::Leading;
+        const bool stillElecting =
+            server.state == ServerState::Looking && !(running && found->second.state == ServerState::Leading);
+        if (votes && (stillElecting || (running && scene.joined(sid, candidate)))) voters.insert(sid);
+    }
+    return voters;
+}
+
+// Lists the voters that support the leader now, or explains why the predicted server lost the election.
+QString explainLeader(const ElectionScene& scene, Sid leader) {
+    if (scene.servers.at(leader).state == ServerState::Standalone)
+        return ProtocolText::tr("There is no other candidate.");
+    const auto& outcome = scene.outcome;
+    if (!outcome || outcome->leader != leader || outcome->cameTrue())
+        return ProtocolText::tr("A quorum supports this leader. Its voters: %1.")
+            .arg(ProtocolText::list(votersFor(scene, leader)));
+    const Sid expected = outcome->expected.leader;
+    return outcome->heard
+               ? ProtocolText::tr(
+                     "Server %1 was predicted to win, but a majority had already chosen another server.")
+                     .arg(expected)
+               : ProtocolText::tr(
+                     "Server %1 was predicted to win, but its vote did not reach server %2 before the "
+                     "final wait ended.")
+                     .arg(expected)
+                     .arg(leader);
+}
+
+} // namespace
+
+QString ProtocolText::of(zk::trace::ServerState state, bool polled) {
+    return polled && !zk::ensemble::isRunning(state) ? tr("NO RESPONSE") : stateWord(state);
+}
+
+std::set<Sid> ProtocolText::unresponsive(const ElectionScene& scene) {
+    std::set<Sid> servers;
+    for (const auto& [sid, server] : scene.servers)
+        if (server.inferred && !zk::ensemble::isRunning(server.state)) servers.insert(sid);
+    return servers;
+}
+
+ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const ElectionScene& scene) {
+    if (const std::set<Sid> unknown = unresponsive(scene); !unknown.empty())
+        return {
+            prediction.kind == Prediction::Kind::Leads ? tr("Leader: server %1").arg(prediction.leader)
+                                                       : tr("No prediction"),
+            tr("Servers without a response: %1. They may be down or only unreachable.").arg(list(unknown))};
+    QString oldLeader;
+    for (const auto& [sid, server] : scene.servers)
+        if (lacksQuorum(scene, sid) &&
+            (prediction.kind != Prediction::Kind::Will || prediction.leader != sid))
+            oldLeader =
+                tr("Server %1 is still LEADING, but without a quorum it cannot commit writes.").arg(sid);
+    const QString nobody = oldLeader.isEmpty() ? tr("No leader possible") : tr("No new leader possible");
+    const QString away = oldLeader.isEmpty() ? absent(prediction, scene) : QString();
+    const auto with = [&](const QString& sentence) { return oneAfterTheOther({oldLeader, sentence, away}); };
+    switch (prediction.kind) {
+    case Prediction::Kind::TooFew:
+        if (scene.votesInGroups())
+            return {nobody, with(tr("The running servers form a majority in too few groups. More than half "
+                                    "of the groups are required."))};
+        return {nobody, with(tr("%1 of %2 running, quorum %3.")
+                                 .arg(scene.running().size())
+                                 .arg(scene.voters())
+                                 .arg(scene.needed()))};
+    case Prediction::Kind::Apart:
+        if (prediction.leader == 0)
+            return {nobody, with(tr("Enough servers are running, but too few can reach each other."))};
+        return {nobody, with(tr("Server %1 wins the vote, but too few servers can connect to it.")
+                                 .arg(prediction.leader))};
+    case Prediction::Kind::Leads:
+        return {tr("Leader: server %1").arg(prediction.leader),
+                oldLeader.isEmpty() ? explainLeader(scene, prediction.leader) : oldLeader};
+    case Prediction::Kind::Will:
+        if (std::ranges::any_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
+            return {tr("No prediction"), tr("These servers do not report which transactions they have.")};
+        return {(oldLeader.isEmpty() ? tr("Prediction: server %1 will lead") : tr("Next leader: server %1"))
+                    .arg(prediction.leader),
+                with(whyPredicted(prediction))};
+    }
+    return {};
+}
+
+QString ProtocolText::time(Duration since) {
+    const double ms = std::chrono::duration<double, std::milli>(since).count();
+    return ms < 10'000 ? tr("%1 ms").arg(ms, 0, 'f', 1) : tr("%1 s").arg(ms / 1000, 0, 'f', 3);
+}
+
+ProtocolText::Tally ProtocolText::tallyOf(const ElectionScene& scene) {
+    Tally most;
+    int candidates = 0;
+    for (const auto& [sid, server] : scene.servers) {
+        std::set<Sid> votes = votersFor(scene, sid);
+        if (votes.empty()) continue;
+        ++candidates;
+        if (votes.size() >= most.votes.size())
+            most = {sid, std::move(votes), server.state == ServerState::Leading};
+    }
+    most.even = candidates > 1 && most.votes.size() == 1;
+    return most;
+}
+
+QString ProtocolText::tallyText(const ElectionScene& scene) {
+    const Tally tally = tallyOf(scene);
+    if (tally.votes.empty()) return tr("No votes");
+    if (tally.even) return tr("1 vote each");
+    if (scene.votesInGroups()) {
+        const auto shares = scene.shares(tally.votes);
+        return tr("Groups for server %1: %2 of %3")
+            .arg(tally.candidate)
+            .arg(std::ranges::count_if(shares, &zk::ensemble::Share::isEnough))
+            .arg(shares.size());
+    }
+    if (tally.elected)
+        return tr("Leader %1 has %2 of %3 voters")
+            .arg(tally.candidate)
+            .arg(tally.votes.size())
+            .arg(scene.voters());
+    return tally.votes.size() == 1
+               ? tr("1 vote for server %1").arg(tally.candidate)
+               : tr("%1 votes for server %2").arg(tally.votes.size()).arg(tally.candidate);
+}
+
+bool ProtocolText::lacksQuorum(const ElectionScene& scene, Sid sid) {
+    return scene.servers.at(sid).state == ServerState::Leading && !scene.isMajority(votersFor(scene, sid));
+}
+
+QString ProtocolText::speed(double slowness) {
+    return slowness >= 1 ? QStringLiteral("1:%1").arg(slowness) : QStringLiteral("%1:1").arg(1 / slowness);
+}
+
+MessageCategory categoryOf(const zk::trace::Event& sending) {
+    const auto* const packet = sending.as<PacketSent>();
+    if (packet == nullptr) return MessageCategory::Votes;
+    switch (packet->type) {
+    case PacketType::FollowerInfo:
+    case PacketType::ObserverInfo:
+    case PacketType::LeaderInfo:
+    case PacketType::AckEpoch: return MessageCategory::Epoch;
+    case PacketType::Diff:
+    case PacketType::Trunc:
+    case PacketType::Snap:
+    case PacketType::NewLeader:
+    case PacketType::UpToDate: return MessageCategory::Synchronisation;
+    case PacketType::Ack:
+        return packet->zxid.counter() == 0 ? MessageCategory::Synchronisation : MessageCategory::Transactions;
+    default: return MessageCategory::Transactions;
+    }
+}
+
+QColor colourOf(MessageCategory category, const Theme& theme) {
+    switch (category) {
+    case MessageCategory::Votes: return theme.looking;
+    case MessageCategory::Epoch: return theme.leading;
+    case MessageCategory::Synchronisation: return theme.observing;
+    case MessageCategory::Transactions: return theme.following;
+    }
+    return theme.text;
+}
+
+namespace {
+
+MessageDescription describeMessage(const VoteSent& sent) {
+    if (sent.vote.leader < 0)
+        return {ProtocolText::tr("Vote request"),
+                ProtocolText::tr("The sender asks for the receiver's vote.")};
+    return {ProtocolText::tr("Vote: %1").arg(sent.vote.leader), ProtocolText::of(sent.vote)};
+}
+
+// Returns the packet's name, with its zxid if that identifies a transaction.
+QString packetLabel(const PacketSent& sent) {
+    constexpr PacketType kWithZxid[] = {PacketType::Proposal, PacketType::Commit, PacketType::Inform,
+                                        PacketType::Diff,     PacketType::Trunc,  PacketType::Snap};
+    const bool hasZxid = sent.type == PacketType::Ack
+                             ? sent.zxid.counter() != 0
+                             : std::ranges::find(kWithZxid, sent.type) != std::end(kWithZxid);
+    const QString name = fromUtf8(zk::jute::name(sent.type));
+    return hasZxid && sent.zxid.value >= 0 ? name + QLatin1Char(' ') + zxidText(sent.zxid) : name;
+}
+
+QString packetMeaning(const PacketSent& sent) {
+    const QString zxid = zxidText(sent.zxid), epoch = QString::number(sent.zxid.epoch());
+    switch (sent.type) {
+    case PacketType::FollowerInfo:
+    case PacketType::ObserverInfo:
+        return ProtocolText::tr("The sender joins the leader and reports its last accepted epoch, %1.")
+            .arg(epoch);
+    case PacketType::LeaderInfo: return ProtocolText::tr("The leader proposes epoch %1.").arg(epoch);
+    case PacketType::AckEpoch:
+        return ProtocolText::tr("The sender accepts the new epoch. Its last zxid is %1.").arg(zxid);
+    case PacketType::Diff:
+        return ProtocolText::tr("The leader sends the missing transactions, up to zxid %1.").arg(zxid);
+    case PacketType::Trunc:
+        return ProtocolText::tr("The receiver must truncate its log after zxid %1.").arg(zxid);
+    case PacketType::Snap:
+        return ProtocolText::tr("The leader sends a full snapshot as of zxid %1.").arg(zxid);
+    case PacketType::NewLeader:
+        return ProtocolText::tr("The leader of epoch %1 has sent all synchronisation data.").arg(epoch);
+    case PacketType::UpToDate: return ProtocolText::tr("The receiver is up to date and can serve clients.");
+    case PacketType::Ack:
+        if (sent.zxid.counter() == 0)
+            return ProtocolText::tr(
+                       "The sender confirms that it is synchronised with the leader of epoch %1.")
+                .arg(epoch);
+        return ProtocolText::tr("The sender has written zxid %1 to disk.").arg(zxid);
+    case PacketType::Proposal:
+        return ProtocolText::tr("The leader proposes zxid %1. The follower must log and acknowledge it.")
+            .arg(zxid);
+    case PacketType::Commit:
+    case PacketType::CommitAndActivate:
+        return ProtocolText::tr("A majority has logged zxid %1. The follower can apply it.").arg(zxid);
+    case PacketType::Inform:
+    case PacketType::InformAndActivate:
+        return ProtocolText::tr("Zxid %1 is committed. The observer can apply it.").arg(zxid);
+    case PacketType::Request: return ProtocolText::tr("The sender forwards a client's write to the leader.");
+    case PacketType::Revalidate:
+        return ProtocolText::tr("The servers check whether a client session is still valid.");
+    case PacketType::Sync:
+        return ProtocolText::tr("The leader has sent all writes that preceded the sync request.");
+    case PacketType::Ping: return ProtocolText::tr("This heartbeat shows that the sender is alive.");
+    }
+    return {};
+}
+
+} // namespace
+
+MessageDescription describeMessage(const zk::trace::Event& sending) {
+    if (const auto* const vote = sending.as<VoteSent>()) return describeMessage(*vote);
+    if (const auto* const packet = sending.as<PacketSent>())
+        return {packetLabel(*packet), packetMeaning(*packet)};
+    return {};
+}
+
+} // namespace viv

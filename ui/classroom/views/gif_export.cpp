@@ -1,0 +1,72 @@
+#include "ui/classroom/views/gif_export.h"
+
+#include "ui/classroom/views/image_export.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace viv {
+
+namespace {
+
+constexpr SlideWalk::ScreenTime kGifInterval{80}, kShortestFilmPause{2000}, kFilmThinkingTime{2000};
+constexpr SlideWalk::Sampling kGifSampling{kGifInterval, 120, int(GifExport::kLongest / kGifInterval)};
+
+SlideWalk::ScreenTime gifDuration(const SlideWalk::Stop& stop, const Slide& slide) {
+    using enum SlideWalk::Stop::Kind;
+    if (stop.kind == Playing) return stop.duration;
+    if (!slide.question)
+        return std::max(kShortestFilmPause, GifExport::readingTime(slide.caption) - stop.start);
+    const Slide::Question& question = *slide.question;
+    return kFilmThinkingTime +
+           GifExport::readingTime(question.revealed ? question.why
+                                                    : question.ask + question.answers.join(QLatin1Char(' ')));
+}
+
+} // namespace
+
+GifExport::GifExport(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file)
+    : walk_(std::move(walk)), theme_(theme), file_(std::move(file)), writer_(kExportedSlideSize, theme) {}
+
+// The rates are about 200 English words or 350 Chinese characters per minute.
+SlideWalk::ScreenTime GifExport::readingTime(const QString& text) {
+    SlideWalk::ScreenTime time{1000};
+    for (const QChar character : text)
+        time += SlideWalk::ScreenTime(character.script() == QChar::Script_Han ? 170 : 50);
+    return time;
+}
+
+void GifExport::render() {
+    if (!GifWriter::isSupported())
+        return Q_EMIT finished(tr("GIF export is not supported because Vivarium was built without giflib."));
+    connect(walk_.get(), &SlideWalk::reached, this, &GifExport::add);
+    connect(walk_.get(), &SlideWalk::progressed, this, &GifExport::progressed);
+    connect(walk_.get(), &SlideWalk::finished, this, &GifExport::finish);
+    walk_->start(kGifSampling);
+}
+
+void GifExport::add(const SlideWalk::Stop& stop) {
+    played_ += std::max(stop.duration, kGifInterval);
+    if (played_ > kLongest) {
+        walk_->cancel();
+        const QString problem =
+            walk_->isLesson() ? tr("The animated GIF would be longer than %1 minutes. Export the lesson as "
+                                   "an HTML page instead.")
+                              : tr("The animated GIF would be longer than %1 minutes. Choose a higher "
+                                   "playback speed or make a shorter recording.");
+        return Q_EMIT finished(problem.arg(kLongest.count()));
+    }
+    const Slide slide = walk_->slide();
+    const Frame frame = layOutExportedSlide(slide, walk_->diagramInput());
+    writer_.add(imageOfFrame(frame, theme_, kExportedSlideSize), int(gifDuration(stop, slide).count() / 10));
+}
+
+void GifExport::finish(const QString& problem) {
+    if (!problem.isEmpty()) return Q_EMIT finished(problem);
+    const QByteArray bytes = writer_.finish();
+    if (bytes.isEmpty())
+        return Q_EMIT finished(tr("Cannot create the animated GIF because encoding failed."));
+    Q_EMIT rendered({{file_, bytes}});
+}
+
+} // namespace viv

@@ -1,0 +1,38 @@
+// GifExport exports a whole lesson or recording as an animated GIF of its slides. It pauses at the end of
+// each step until there has been time to read the caption, the question and the answer.
+#pragma once
+
+#include "ui/classroom/models/slide_walk.h"
+#include "ui/classroom/views/export_job.h"
+#include "ui/classroom/views/gif_writer.h"
+
+#include <chrono>
+#include <memory>
+
+namespace viv {
+
+class GifExport : public ExportJob {
+    Q_OBJECT
+
+  public:
+    // The maximum duration of the animation, without the pauses for reading.
+    static constexpr std::chrono::minutes kLongest{3};
+
+    GifExport(std::unique_ptr<SlideWalk> walk, const Theme& theme, QString file);
+    void render() override;
+
+    // Returns how long a reader needs for a text in English or Chinese.
+    static SlideWalk::ScreenTime readingTime(const QString& text);
+
+  private:
+    void add(const SlideWalk::Stop& stop);
+    void finish(const QString& problem);
+
+    const std::unique_ptr<SlideWalk> walk_;
+    const Theme& theme_;
+    const QString file_;
+    GifWriter writer_;
+    SlideWalk::ScreenTime played_{};
+};
+
+} // namespace viv

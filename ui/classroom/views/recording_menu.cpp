@@ -1,0 +1,237 @@
+#include "ui/classroom/views/recording_menu.h"
+
+#include "recording/file.h"
+#include "ui/bridge/background_task.h"
+#include "ui/bridge/text.h"
+#include "ui/bridge/write_file.h"
+#include "ui/classroom/views/gif_export.h"
+#include "ui/classroom/views/image_export.h"
+#include "ui/classroom/views/web_player.h"
+#include "ui/common/views/command.h"
+#include "ui/common/views/icons.h"
+#include "ui/common/views/keyboard.h"
+#include "ui/common/views/style.h"
+
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMenu>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <utility>
+
+namespace viv {
+
+namespace {
+
+// Returns the file name without its directory and extensions: "class 1.5.jsonl.gz" becomes "class 1.5".
+QString plainName(const QString& file) {
+    static const QRegularExpression kKind(QStringLiteral("(\\.(jsonl?|gz|html|gif|png|svg))+$"),
+                                          QRegularExpression::CaseInsensitiveOption);
+    return QFileInfo(file).fileName().remove(kKind);
+}
+
+} // namespace
+
+RecordingMenu::RecordingMenu(QWidget* parent) : QToolButton(parent) {
+    setText(tr("&Recording"));
+    setToolTip(tr("Save, open, compare or export a recording"));
+    setToolButtonStyle(Qt::ToolButtonTextOnly);
+    setPopupMode(QToolButton::InstantPopup);
+    setFocusPolicy(Qt::TabFocus);
+    auto* menu = new QMenu(this);
+    setMenu(menu);
+    CommandSet{*menu, MenuSection::FileOpen}.add("recording.open", tr("Open a recording…"), "folder", {},
+                                                 [this] { askToOpen(); });
+    const CommandSet set{*menu, MenuSection::FileOpen, CommandContext::Visible, tr("Classroom")};
+    ensembleActions_ +=
+        set.add("recording.save", tr("&Save as a recording…"), "save", {}, [this] { askWhereToSave(); });
+    ensembleActions_ +=
+        set.add("recording.compare", tr("&Compare with another recording…"), nullptr, {}, [this] {
+            askForRecording(tr("Compare with another recording"), &RecordingMenu::openToCompare);
+        });
+    menu->addSeparator();
+    QAction* const exports = set.add("recording.export", tr("&Export as image, GIF or HTML…"), nullptr, {},
+                                     [this] { askWhereToExport(); });
+    ensembleActions_ += exports;
+    connect(menu, &QMenu::aboutToShow, this, [this, exports] {
+        exports->setText(lesson() != nullptr ? tr("&Export the lesson as HTML, GIF or image…")
+                                             : tr("&Export as image, GIF or HTML…"));
+    });
+    show(nullptr);
+}
+
+void RecordingMenu::show(ClassroomEnsemble* ensemble) {
+    ensemble_ = ensemble;
+    std::erase_if(known_, [ensemble](const auto& each) { return each.isNull() || each.data() == ensemble; });
+    if (ensemble != nullptr) known_.emplace_back(ensemble);
+    if (ensemble != nullptr && !nextName_.isEmpty()) ensemble->setObjectName(std::exchange(nextName_, {}));
+    for (QAction* each : ensembleActions_)
+        each->setEnabled(ensemble != nullptr);
+}
+
+QString RecordingMenu::nameOr(const QString& usual) const {
+    const QString name = ensemble_ ? ensemble_->objectName() : QString();
+    return name.isEmpty() ? usual : name;
+}
+
+void RecordingMenu::confirmDiscard(std::function<void()> next) {
+    const bool loses =
+        std::ranges::any_of(known_, [](const auto& each) { return !each.isNull() && each->hasNewNotes(); });
+    if (!loses) return next();
+    auto* question = new QMessageBox(QMessageBox::NoIcon, tr("Unsaved notes"),
+                                     tr("The classroom has unsaved notes, which will be lost if you "
+                                        "continue. To keep them, cancel and save the recording."),
+                                     QMessageBox::NoButton, this);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    connect(question->addButton(tr("&Discard notes"), QMessageBox::DestructiveRole), &QPushButton::clicked,
+            this, std::move(next));
+    question->addButton(tr("Cancel"), QMessageBox::RejectRole);
+    ignoreEnter(*question);
+    question->open();
+}
+
+// --- Recordings ---
+
+void RecordingMenu::askForRecording(const QString& title, void (RecordingMenu::*use)(const QString&)) {
+    auto* dialog = new QFileDialog(this, title, {}, tr("Recordings (*.jsonl *.jsonl.gz);;All files (*)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, use);
+    dialog->open();
+}
+
+void RecordingMenu::askToOpen() {
+    askForRecording(tr("Open a recording"), &RecordingMenu::open);
+}
+
+template <class Use>
+void RecordingMenu::read(const QString& file, Use use) {
+    BackgroundTask::run(
+        this, [path = file.toStdString()] { return zk::recording::open(path); },
+        [this, use](zk::Result<Recorded> read) {
+            if (!read) return Q_EMIT failed(fromCore(read.error().sentence()));
+            use(std::make_shared<const Recorded>(std::move(*read)));
+        });
+}
+
+void RecordingMenu::open(const QString& file) {
+    read(file, [this, file](const auto& recorded) {
+        confirmDiscard([this, recorded, name = plainName(file)] {
+            nextName_ = name;
+            Q_EMIT opened(recorded, name);
+        });
+    });
+}
+
+void RecordingMenu::openToCompare(const QString& file) {
+    read(file, [this, file](const auto& recorded) {
+        nextName_ = nameOr({}); // Comparing reloads the current recording, which must keep its name.
+        Q_EMIT compared(recorded, plainName(file));
+        nextName_.clear();
+    });
+}
+
+void RecordingMenu::askWhereToSave() {
+    auto* dialog = new QFileDialog(this, tr("Save as a recording"), {},
+                                   tr("Recordings (*.jsonl);;Compressed recordings (*.jsonl.gz)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(QStringLiteral("jsonl"));
+    dialog->selectFile(nameOr(tr("election")) + QStringLiteral(".jsonl"));
+    connect(dialog, &QFileDialog::fileSelected, this, &RecordingMenu::save);
+    dialog->open();
+}
+
+void RecordingMenu::save(const QString& file) {
+    if (!ensemble_) return;
+    Recorded recorded = ensemble_->toRecorded();
+    const auto saved = [this, file, ensemble = ensemble_,
+                        notes = recorded.notes](const zk::Result<void>& result) {
+        if (result && ensemble) {
+            ensemble->setObjectName(plainName(file));
+            ensemble->recording().markNotesSaved(notes);
+        }
+        reportResult(file, result ? QString() : fromCore(result.error().sentence()));
+    };
+    BackgroundTask::run(
+        this,
+        [path = file.toStdString(), kept = std::move(recorded)] { return zk::recording::save(kept, path); },
+        saved);
+}
+
+void RecordingMenu::reportResult(const QString& file, const QString& problem) {
+    if (problem.isEmpty())
+        Q_EMIT written(file);
+    else
+        Q_EMIT failed(problem);
+}
+
+// --- Export ---
+
+void RecordingMenu::askWhereToExport() {
+    QStringList kinds = {tr("Interactive HTML page (*.html)"), tr("PNG image of the current view (*.png)"),
+                         tr("SVG image of the current view (*.svg)")};
+    if (GifWriter::isSupported()) kinds.insert(1, tr("Animated GIF (*.gif)"));
+    auto* dialog = new QFileDialog(this, tr("Export"), {}, kinds.join(QStringLiteral(";;")));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    const auto choose = [dialog](const QString& kind) {
+        const qsizetype at = kind.lastIndexOf(QLatin1String("*."));
+        const QString end = kind.sliced(at + 2, kind.lastIndexOf(QLatin1Char(')')) - at - 2);
+        dialog->setDefaultSuffix(end);
+        dialog->selectFile(plainName(dialog->selectedFiles().value(0)) + QLatin1Char('.') + end);
+    };
+    static const QRegularExpression kNotInNames(QStringLiteral("[^\\p{L}\\p{N}]+"));
+    const QString title = lesson() != nullptr ? plainTextOf(lesson()->lesson().title).left(60) : QString();
+    const QString name = title.toLower().split(kNotInNames, Qt::SkipEmptyParts).join(QLatin1Char('-'));
+    dialog->selectFile(name.isEmpty() ? nameOr(tr("election")) : name);
+    choose(kinds.front());
+    connect(dialog, &QFileDialog::filterSelected, dialog, choose);
+    connect(dialog, &QFileDialog::fileSelected, this, &RecordingMenu::exportTo);
+    dialog->open();
+}
+
+const LessonPlayback* RecordingMenu::lesson() const {
+    const LessonPlayback* const play = model_ != nullptr ? model_->lesson() : nullptr;
+    return play != nullptr && !play->isSuspended() ? play : nullptr;
+}
+
+std::unique_ptr<SlideWalk> RecordingMenu::makeWalk() const {
+    if (lesson() != nullptr) return std::make_unique<SlideWalk>(model_->stage(), lesson()->lesson());
+    return std::make_unique<SlideWalk>(ensemble_->toRecorded(), nameOr({}), ensemble_->playback().slowness(),
+                                       view_);
+}
+
+void RecordingMenu::exportTo(const QString& file) {
+    if (!ensemble_) return;
+    const QString end = QFileInfo(file).suffix().toLower();
+    const auto done = [this, file](const QString& problem) { reportResult(file, problem); };
+    if (end == QLatin1String("gif"))
+        runWithProgress(std::make_unique<GifExport>(makeWalk(), themeOf(*this), file),
+                        tr("Creating the animated GIF…"), *this, done);
+    else if (end == QLatin1String("html"))
+        runWithProgress(std::make_unique<WebPlayer>(makeWalk(), file), tr("Creating the HTML page…"), *this,
+                        done);
+    else if (end == QLatin1String("png") || end == QLatin1String("svg"))
+        exportImage(file, end == QLatin1String("svg"));
+    else
+        Q_EMIT failed(
+            tr("Cannot export to %1: unknown file extension. Use .html, .gif, .png or .svg.").arg(file));
+}
+
+void RecordingMenu::exportImage(const QString& file, bool asSvg) {
+    Slide slide = slideOf(*ensemble_, lesson());
+    DiagramInput input = diagramInputOf(*ensemble_, lesson());
+    input.view = view_;
+    slide.status = statusOf(input);
+    if (lesson() == nullptr) slide.title = nameOr(slide.title);
+    const Frame frame = layOutExportedSlide(slide, input);
+    const Theme& theme = themeOf(*this);
+    reportResult(file,
+                 writeFile(file, asSvg ? svgOfFrame(frame, theme, slide.title) : pngOfFrame(frame, theme)));
+}
+
+} // namespace viv

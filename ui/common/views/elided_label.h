@@ -1,0 +1,24 @@
+// ElidedLabel: a single-line label for text that may not fit, such as a path. It elides the middle of the
+// text and shows the full text in a tooltip. text() always returns the full text.
+#pragma once
+
+#include <QLabel>
+
+namespace viv {
+
+class ElidedLabel : public QLabel {
+    Q_OBJECT
+
+  public:
+    using QLabel::QLabel;
+    QSize minimumSizeHint() const override;
+
+  protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+  private:
+    QString shown() const;
+};
+
+} // namespace viv

@@ -1,0 +1,59 @@
+#include "ui/tree/views/destination_dialog.h"
+
+#include "tree/path.h"
+#include "ui/bridge/text.h"
+#include "ui/common/views/buttons.h"
+#include "ui/common/views/style.h"
+
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace viv {
+
+DestinationDialog::DestinationDialog(Question question, QWidget* parent)
+    : QDialog(parent), question_(std::move(question)), line_(new QLineEdit(fromUtf8(question_.path), this)),
+      problem_(new QLabel(this)) {
+    setObjectName(QStringLiteral("placeDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(question_.title);
+    resize(520, 0);
+    line_->setObjectName(QStringLiteral("place"));
+    line_->setFont(fixedFont());
+    line_->setAccessibleName(tr("Path"));
+    auto* label = new QLabel(tr("Destination &path:"), this);
+    label->setBuddy(line_);
+    problem_->setObjectName(QStringLiteral("placeProblem"));
+    makeProblemText(*problem_);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    accept_ = addAcceptButton(*buttons, question_.button, "putThere");
+    connect(buttons, &QDialogButtonBox::accepted, this, [this] {
+        accept();
+        Q_EMIT chosen(line_->text().toStdString());
+    });
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(line_, &QLineEdit::textChanged, this, &DestinationDialog::validate);
+    auto* column = makeDialogColumn(*this);
+    column->addWidget(label);
+    column->addWidget(line_);
+    column->addWidget(problem_);
+    column->addWidget(buttons);
+    validate();
+    const auto name = line_->text().lastIndexOf(QLatin1Char('/')) + 1;
+    line_->setSelection(int(name), int(line_->text().size() - name));
+    line_->setFocus();
+}
+
+void DestinationDialog::validate() {
+    const std::string path = line_->text().toStdString();
+    QString fault = fromCore(zk::tree::pathFault(path));
+    if (fault.isEmpty() && zk::tree::isReserved(path)) fault = tr("This path is reserved for ZooKeeper.");
+    if (fault.isEmpty() && question_.fault) fault = question_.fault(path);
+    problem_->setText(fault);
+    problem_->setVisible(!fault.isEmpty() && line_->isModified()); // No error for the initial text.
+    accept_->setEnabled(fault.isEmpty());
+}
+
+} // namespace viv
