@@ -1,11 +1,11 @@
 #include "vivarium/shutdown.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/connections/views/connection_tabs.h"
-#include "ui/tree/views/browser.h"
 #include "vivarium/console.h"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ static QString historyLossWarning(const QString& connections, int changes) {
         .arg(connections);
 }
 
-void Shutdown::join(ConsoleWindow& window) {
+void Shutdown::attachTo(ConsoleWindow& window) {
     window_ = &window;
     connect(&window.browse(), &BrowseWorkspace::closeSessionRequested, this, &Shutdown::closeTab);
     connect(&window, &MainWindow::closeAsked, this, &Shutdown::quitUnlessEditsAreLost);
@@ -61,7 +61,7 @@ void Shutdown::quitUnlessHistoryIsLost() {
         const OpenLab* const owner = console_.openLabs().ownerOf(each.get());
         const int own = Journal::of(*each).onlyCopies();
         // A temporary lab loses all of its data anyway, and has its own warning.
-        if (own == 0 || (owner != nullptr && !owner->isKept())) continue;
+        if (own == 0 || (owner != nullptr && !owner->isSaved())) continue;
         names += each->name();
         copies += own;
     }
@@ -75,11 +75,15 @@ void Shutdown::askToClose() {
     std::vector<OpenLab*> running;
     for (const auto& lab : console_.openLabs().all())
         if (lab->ensemble() != nullptr && !lab->ensemble()->attached() &&
-            lab->standing().state() != Standing::State::Stopped)
+            lab->quorumStatus().state() != QuorumStatus::State::Stopped)
             running.push_back(lab.get());
     if (running.empty()) return closeWithoutDrafts();
-    console_.background().ask(running, window_,
-                              [this](bool runsOn) { runsOn ? leaveRunning() : closeWithoutDrafts(); });
+    console_.background().ask(running, window_, [this](bool keepsRunning) {
+        if (keepsRunning)
+            leaveRunning();
+        else
+            closeWithoutDrafts();
+    });
 }
 
 // Moves the selected labs to background processes. The window closes once all of them are running again.

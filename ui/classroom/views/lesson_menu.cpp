@@ -1,7 +1,7 @@
 #include "ui/classroom/views/lesson_menu.h"
 
 #include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
+#include "ui/bridge/write_file.h"
 #include "ui/classroom/models/built_in_lessons.h"
 #include "ui/classroom/views/lesson_gallery.h"
 #include "ui/classroom/views/lesson_problems_dialog.h"
@@ -38,7 +38,7 @@ void LessonMenu::showGallery() {
 // The position changes in setCurrent(), because the user may still cancel the choice to keep unsaved notes.
 void LessonMenu::open(std::size_t number) {
     const std::size_t index = number % builtInLessons().size();
-    Q_EMIT chosen(builtInLessons()[index], builtInLessonPlace(index));
+    Q_EMIT chosen(builtInLessons()[index], builtInLessonLabel(index));
 }
 
 void LessonMenu::setCurrent(const zk::lesson::Lesson* lesson) {
@@ -85,7 +85,10 @@ void LessonMenu::openFile(const QString& file) {
 
 void LessonMenu::createFile(const QString& file) {
     const QString problem = writeFile(file, lessonTemplate().toUtf8());
-    problem.isEmpty() ? openFile(file) : Q_EMIT refused(problem);
+    if (problem.isEmpty())
+        openFile(file);
+    else
+        Q_EMIT refused(problem);
 }
 
 void LessonMenu::load(const QString& path, bool wasSaved) {
@@ -95,7 +98,10 @@ void LessonMenu::load(const QString& path, bool wasSaved) {
     const bool continues = wasSaved && isPlaying(path);
     file_ = path;
     fileTitle_ = read.lesson.title;
-    continues ? Q_EMIT reloaded(read.lesson, name) : Q_EMIT chosen(read.lesson, name);
+    if (continues)
+        Q_EMIT reloaded(read.lesson, name);
+    else
+        Q_EMIT chosen(read.lesson, name);
     if (read.warnings.size() > 1) return showProblems(path, read, !wasSaved);
     delete problems_;
     if (!read.warnings.empty())

@@ -74,7 +74,10 @@ Presenter::Presenter(QWidget& page, DiagramView& view, QAction& countHands)
     hideControls_.setInterval(kPresenterControlsMs);
     connect(&hideControls_, &QTimer::timeout, this, [this] { showControls(controls_->underMouse()); });
     connect(&view, &DiagramView::answerClicked, this, [this](std::size_t answer) {
-        isCounting() ? countNext(answer) : view_.lesson()->answer(answer);
+        if (isCounting())
+            countNext(answer);
+        else
+            view_.lesson()->answer(answer);
     });
 }
 
@@ -122,7 +125,10 @@ void Presenter::showControls(bool shown) {
     controls_->move((page_.width() - controls_->width()) / 2, view_.mapTo(&page_, QPoint()).y() + 8);
     controls_->setVisible(shown);
     controls_->raise();
-    shown ? hideControls_.start() : hideControls_.stop();
+    if (shown)
+        hideControls_.start();
+    else
+        hideControls_.stop();
     view_.setCursor(shown || !isOn_ ? Qt::ArrowCursor : Qt::BlankCursor);
 }
 
@@ -180,12 +186,12 @@ void Presenter::editSlide(Slide& slide) {
     }
     counted_ = 0;
     replacesCount_ = true;
-    const LessonPlay* const lesson = view_.lesson();
+    const LessonPlayback* const lesson = view_.lesson();
     if (lesson == nullptr) {
         if (!view_.status().replay.isEmpty()) slide.title = tr("Replay (press L to go back to live)");
         return;
     }
-    if (lesson->isLeft()) slide.notice = tr("Press Page down to return to the lesson.");
+    if (lesson->isSuspended()) slide.notice = tr("Press Page down to return to the lesson.");
     if (lesson->isFinished())
         slide.notice =
             oneAfterTheOther({slide.notice, tr("End of the lesson. Press Page down for the next one.")});
@@ -194,7 +200,7 @@ void Presenter::editSlide(Slide& slide) {
 // --- Counting hands ---
 
 bool Presenter::isCounting() const {
-    const LessonPlay* const lesson = view_.lesson();
+    const LessonPlayback* const lesson = view_.lesson();
     return lesson != nullptr && lesson->countsHands() && lesson->showsQuestion() &&
            !lesson->answered().revealed;
 }
@@ -206,12 +212,12 @@ void Presenter::countNext(std::size_t answer) {
 }
 
 bool Presenter::typeCount(int key) {
-    LessonPlay& lesson = *view_.lesson();
+    LessonPlayback& lesson = *view_.lesson();
     const auto& hands = lesson.answered().hands;
     const int count = hands.contains(counted_) ? hands.at(counted_) : 0;
     if (key >= Qt::Key_0 && key <= Qt::Key_9) {
         const int typed = (std::exchange(replacesCount_, false) ? 0 : count * 10) + key - Qt::Key_0;
-        if (typed <= LessonPlay::kMostHands) lesson.countHands(counted_, typed);
+        if (typed <= LessonPlayback::kMaxHands) lesson.countHands(counted_, typed);
     } else if (key == Qt::Key_Backspace) {
         replacesCount_ = false;
         lesson.countHands(counted_, count / 10);
@@ -231,17 +237,25 @@ bool Presenter::typeCount(int key) {
 bool Presenter::press(const QKeyEvent& event) {
     if (event.modifiers() & (Qt::AltModifier | Qt::ControlModifier | Qt::MetaModifier)) return false;
     const int key = event.key();
-    if (key == Qt::Key_F5) return begin(), true;
+    if (key == Qt::Key_F5) {
+        begin();
+        return true;
+    }
     if (!isOn_) return false;
     if (isCounting() && typeCount(key)) return true;
     switch (key) {
-    case Qt::Key_Escape: ink_->isTaken() ? setPen(false) : end(); break;
+    case Qt::Key_Escape:
+        if (ink_->isTaken())
+            setPen(false);
+        else
+            end();
+        break;
     case Qt::Key_Period: Q_EMIT playRequested(); break;
     case Qt::Key_P: setPen(!ink_->isTaken()); break;
     case Qt::Key_E: ink_->wipe(); break;
     case Qt::Key_L:
-        if (view_.staged() == nullptr || !view_.staged()->isLive()) return false;
-        view_.staged()->playback().follow();
+        if (view_.ensemble() == nullptr || !view_.ensemble()->isLive()) return false;
+        view_.ensemble()->playback().follow();
         break;
     case Qt::Key_Tab: view_.chooseNext(1); break;
     case Qt::Key_Backtab: view_.chooseNext(-1); break;

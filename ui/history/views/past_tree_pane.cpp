@@ -2,7 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/views/command.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/history/models/open_directory.h"
 #include "ui/history/models/past_tree_model.h"
@@ -54,7 +54,7 @@ QLayout* PastTreePane::makeHead() {
     title_ = new QLabel(this);
     title_->setObjectName(QStringLiteral("pastTreeTitle"));
     makeCaption(*title_);
-    legend_ = new CutLabel(this);
+    legend_ = new ElidedLabel(this);
     legend_->setObjectName(QStringLiteral("pastTreeLegend"));
     legend_->setFont(scaled(font(), 0.88));
     legend_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -74,8 +74,12 @@ void PastTreePane::makeWaiting() {
     progress_ = new DirectoryProgress(waiting_);
     cancelOrRetry_ = new QPushButton(waiting_);
     cancelOrRetry_->setObjectName(QStringLiteral("cancelOrRetryTree"));
-    connect(cancelOrRetry_, &QPushButton::clicked, this,
-            [this] { open_.progress() ? open_.cancel() : open_.goTo(open_.zxid()); });
+    connect(cancelOrRetry_, &QPushButton::clicked, this, [this] {
+        if (open_.progress())
+            open_.cancel();
+        else
+            open_.goTo(open_.zxid());
+    });
     auto* column = new QVBoxLayout(waiting_);
     column->setContentsMargins(16, 0, 16, 4);
     column->setSpacing(8);

@@ -2,14 +2,13 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/models/state_look.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/link_strip.h"
 #include "ui/faults/models/lab_session_list.h"
 #include "ui/faults/views/fault_menu.h"
 #include "ui/labs/views/log_panel.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -28,7 +27,7 @@ using zk::ensemble::ServerView;
 
 namespace {
 
-constexpr int kAskEveryMs = 1000;
+constexpr int kServerPagePollMs = 1000;
 
 Table* makeRows(QStandardItemModel* rows, const QString& title, const QStringList& columns,
                 std::vector<int> monospaced, QWidget* parent) {
@@ -74,7 +73,7 @@ QList<QStringList> connectionRows(const std::vector<zk::admin::ConnectionStatus>
 } // namespace
 
 ServerPage::ServerPage(OpenLab& lab, zk::Sid sid, QWidget* parent)
-    : QDialog(parent), lab_(&lab), sid_(sid), state_(new CutLabel(this)), tabs_(new QTabWidget(this)),
+    : QDialog(parent), lab_(&lab), sid_(sid), state_(new ElidedLabel(this)), tabs_(new QTabWidget(this)),
       facts_(new QStandardItemModel(0, 2, this)), connections_(new QStandardItemModel(0, 7, this)),
       configuration_(new QPlainTextEdit(this)) {
     setWindowTitle(tr("Server %1 in lab %2").arg(sid).arg(lab.name()));
@@ -112,8 +111,8 @@ ServerPage::ServerPage(OpenLab& lab, zk::Sid sid, QWidget* parent)
     column->addWidget(tabs_, 1);
     connect(&lab, &OpenLab::changed, this, &ServerPage::refresh);
     connect(&lab, &QObject::destroyed, this, &QDialog::close);
-    connect(&often_, &QTimer::timeout, this, &ServerPage::refresh);
-    often_.start(kAskEveryMs);
+    connect(&pollTimer_, &QTimer::timeout, this, &ServerPage::refresh);
+    pollTimer_.start(kServerPagePollMs);
     refresh();
 }
 
@@ -164,7 +163,10 @@ void ServerPage::showStatus(const std::optional<NodeStatus>& status) {
     if (!lab_) return;
     const auto& servers = lab_->servers().servers();
     const auto server = std::ranges::find(servers, sid_, &ServerView::sid);
-    if (server == servers.end()) return void(close()); // The server was removed from the lab.
+    if (server == servers.end()) { // The server was removed from the lab.
+        close();
+        return;
+    }
     state_->setText(tr("Server %1 \u00b7 %2").arg(sid_).arg(stateWord(server->state)));
     fillRows(*facts_, facts(*server, status));
     showConnections(status ? status->connections : std::vector<zk::admin::ConnectionStatus>());

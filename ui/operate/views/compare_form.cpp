@@ -2,13 +2,13 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/file_field.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/views/connection_tabs.h"
 #include "ui/connections/views/lock_button.h"
-#include "ui/tree/views/browser.h"
 
 #include <QComboBox>
 #include <QGridLayout>
@@ -21,7 +21,7 @@
 namespace viv {
 
 CompareForm::CompareForm(Session& left, ConnectionTabs& tabs, QWidget* parent)
-    : QWidget(parent), left_(&left), tabs_(tabs), leftName_(new CutLabel(this)),
+    : QWidget(parent), left_(&left), tabs_(tabs), leftName_(new ElidedLabel(this)),
       paths_{new QLineEdit(this), new QLineEdit(this)}, source_(new QComboBox(this)),
       file_(new FileField(tr("Export file"), tr("Export file"), tr("Exported subtrees (*.txt *.json *.gz)"),
                           this)),
@@ -44,7 +44,12 @@ CompareForm::CompareForm(Session& left, ConnectionTabs& tabs, QWidget* parent)
 
     for (QLineEdit* field : findChildren<QLineEdit*>())
         connect(field, &QLineEdit::returnPressed, this, &CompareForm::submit);
-    connect(button_, &QPushButton::clicked, this, [this] { running_ ? Q_EMIT cancelRequested() : submit(); });
+    connect(button_, &QPushButton::clicked, this, [this] {
+        if (running_)
+            Q_EMIT cancelRequested();
+        else
+            submit();
+    });
     connect(source_, &QComboBox::currentIndexChanged, this, [this](int row) {
         fileChosen_ = comparesWithFile();
         chosen_ = fileChosen_ ? nullptr : listed_[std::size_t(row)].data();
@@ -109,10 +114,10 @@ void CompareForm::showSource() {
     file_->setVisible(comparesWithFile());
     Session* const right =
         comparesWithFile() ? nullptr : listed_[std::size_t(source_->currentIndex())].data();
-    const bool isLeft = right == left_;
+    const bool isSuspended = right == left_;
     lock_->setSession(right);
     paths_.right->setPlaceholderText(comparesWithFile() ? tr("Path in the file (optional)")
-                                     : isLeft           ? tr("Another path")
+                                     : isSuspended      ? tr("Another path")
                                                         : tr("Same path"));
 }
 

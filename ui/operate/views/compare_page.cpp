@@ -2,16 +2,16 @@
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/changes/models/journal.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/views/connection_tabs.h"
 #include "ui/operate/views/compare_details.h"
 #include "ui/operate/views/compare_form.h"
 #include "ui/operate/views/compare_list.h"
-#include "ui/tree/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/transfer.h"
 
@@ -68,7 +68,10 @@ ComparePage::ComparePage(Session& left, ConnectionTabs& tabs, QWidget* parent)
     connect(model_, &DifferenceModel::selectionChanged, this, &ComparePage::showActions);
     connect(list_, &CompareList::currentChanged, this, [this] {
         const Difference* current = list_->current();
-        current != nullptr ? details_->showDifference(*comparison_, *current) : details_->clear();
+        if (current != nullptr)
+            details_->showDifference(*comparison_, *current);
+        else
+            details_->clear();
     });
     connect(details_, &CompareDetails::znodeRequested, this, &ComparePage::znodeRequested);
     discard(tr("Choose two subtrees and click Compare. The znodes whose values or ACLs differ appear here."));
@@ -307,7 +310,7 @@ void ComparePage::copyTo(WhichSide target) {
             if (const auto changed = changedSinceComparison(selection, branch.znodes); !changed.empty())
                 return reviewAgain(otherSide(target), changed);
         if (problem.isEmpty() && !branch.znodes.empty()) return previewCopy(target, branch, selection);
-        showMessage(oneAfterTheOther({tr("Nothing was copied."), problem, leftOutText(branch)}));
+        showMessage(oneAfterTheOther({tr("Nothing was copied."), problem, skippedZnodesText(branch)}));
     });
 }
 
@@ -338,11 +341,11 @@ void ComparePage::previewCopy(WhichSide target, const Branch& branch, const Copy
     const WhichSide source = otherSide(target);
     const PerSide<std::string>& roots = comparison_->scope().roots;
     const bool fromFile = comparison_->session(source) == nullptr;
-    WriteDialog::Plan plan{fromFile ? WriteDialog::Why::Import : WriteDialog::Why::Copy, branch,
+    WriteDialog::Plan plan{fromFile ? WriteDialog::Kind::Import : WriteDialog::Kind::Copy, branch,
                            movedFrom(roots[source], branch.roots, roots[target])};
     plan.source = comparison_->describe(source, "");
     plan.overwrites = selection.overwrites;
-    plan.careful = selection.overwrites && tree->isCareful();
+    plan.requiresTypedName = selection.overwrites && tree->isCareful();
     plan.reviewed = std::make_shared<const Revisions>(selection.atTarget);
     QStringList notes{pastWarning_.value_or(QString())};
     if (selection.parents > 0)

@@ -3,7 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/common/views/plain_text.h"
 #include "ui/common/views/style.h"
-#include "ui/operate/models/health_summary.h"
+#include "ui/monitoring/models/health_summary.h"
 
 #include <QHeaderView>
 #include <QPainter>
@@ -78,7 +78,7 @@ void EventsTable::setEvents(std::vector<zk::health::Event> events) {
                                           ? HealthLevel::Healthy
                                           : healthLevelOf(each.severity);
             text->setData(int(level), kEventLevelRole);
-            text->setToolTip(inLines(text->text(), font(), kEventToolTipWidth));
+            text->setToolTip(wrappedText(text->text(), font(), kEventToolTipWidth));
             model_->insertRow(row, QList<QStandardItem*>{new QStandardItem, text});
         }
         model_->item(row, 0)->setText(momentText(each.time)); // It gains a date at midnight.

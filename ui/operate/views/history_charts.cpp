@@ -5,9 +5,9 @@
 #include "health/html.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/bridge/written_file.h"
-#include "ui/operate/views/history_image.h"
-#include "ui/operate/views/history_plot.h"
+#include "ui/bridge/write_file.h"
+#include "ui/chart/views/history_image.h"
+#include "ui/chart/views/history_plot.h"
 
 #include <QAction>
 #include <QActionGroup>

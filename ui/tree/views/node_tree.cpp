@@ -3,12 +3,11 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
-#include "ui/common/views/cut_label.h"
+#include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/views/tree_bar.h"
 #include "ui/tree/views/tree_view.h"
 #include "ui/tree/views/tree_width.h"
-#include "ui/znode/models/stat_model.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -106,7 +105,7 @@ void NodeTree::connectModel() {
 
 QWidget* NodeTree::makeHead() {
     auto* head = new QWidget(this);
-    title_ = new CutLabel(tr("ZNODES"), head);
+    title_ = new ElidedLabel(tr("ZNODES"), head);
     title_->setObjectName(QStringLiteral("treeTitle"));
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     makeCaption(*title_);

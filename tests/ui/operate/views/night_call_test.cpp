@@ -8,8 +8,8 @@
 #include "tests/ui/support/shown_child.h"
 
 #include "ui/bridge/text.h"
-#include "ui/operate/views/finding_cards.h"
-#include "ui/operate/views/member_cards.h"
+#include "ui/monitoring/views/finding_cards.h"
+#include "ui/monitoring/views/member_cards.h"
 #include "ui/operate/views/operate_workspace.h"
 
 #include <QElapsedTimer>
@@ -44,8 +44,10 @@ class NightCall : public LabWindow {
     }
 
     void freeze(const zk::health::Member& member) {
-        if (!servers)
-            return void(std::cout << "FREEZE " << zk::client::toString(member.address) << std::endl);
+        if (!servers) {
+            std::cout << "FREEZE " << zk::client::toString(member.address) << std::endl;
+            return;
+        }
         for (const zk::ensemble::ServerView& server : servers->view().servers)
             if (server.clientPort == member.address.port)
                 servers->act(zk::ensemble::Verb::Pause, server.sid, [](const zk::Sentence&) {});

@@ -29,6 +29,8 @@
 #include <QToolTip>
 #include <QTreeView>
 
+#include <map>
+
 namespace viv::test {
 namespace {
 
@@ -358,6 +360,56 @@ TEST(EditedShortcuts, AreAppliedOrReported) {
         registry.setShortcuts(*command, command->defaultKeys);
         EXPECT_EQ(command->shortcuts(), command->defaultKeys);
     }
+}
+
+// A window without a lab, whose settings assign F8 to the command "custom".
+struct WindowWithShortcut {
+    WindowWithShortcut() {
+        settings.file().setValue(QStringLiteral("shortcuts/custom"), QStringLiteral("F8"));
+    }
+
+    // Sends the event that precedes each lookup of a shortcut.
+    void startKeyPress() {
+        QKeyEvent event(QEvent::ShortcutOverride, Qt::Key_F8, Qt::NoModifier);
+        QApplication::sendEvent(&window, &event);
+    }
+
+    QTemporaryDir folder;
+    Settings settings{folder.filePath(QStringLiteral("vivarium.ini"))};
+    QWidget window;
+    CommandRegistry registry{window, settings};
+};
+
+TEST(EditedShortcuts, AKeyPressRefreshesOnlyTheCommandsWithAShortcut) {
+    WindowWithShortcut test;
+    std::map<std::string, int> refreshed;
+    for (const char* id : {"custom", "plain"})
+        addCommand(test.window, {.id = id, .enabled = [&refreshed, id] { return ++refreshed[id] > 1; }});
+    test.startKeyPress();
+    EXPECT_FALSE(findCommand(test.window, "custom")->isEnabled());
+    test.startKeyPress();
+    EXPECT_TRUE(findCommand(test.window, "custom")->isEnabled());
+    EXPECT_EQ(refreshed["plain"], 0);
+}
+
+TEST(EditedShortcuts, FollowAnOwnerThatJoinsTheWindowAndIsDeleted) {
+    WindowWithShortcut test;
+    const CommandAction* builtIn = addCommand(test.window, {.id = "builtIn", .keys = "F8"});
+    auto panel = std::make_unique<QWidget>();
+    const CommandAction* custom = addCommand(*panel, {.id = "custom"});
+    test.startKeyPress();
+    EXPECT_EQ(builtIn->shortcut(), QKeySequence(Qt::Key_F8));
+    EXPECT_TRUE(custom->shortcut().isEmpty());
+
+    panel->setParent(&test.window);
+    test.startKeyPress();
+    EXPECT_TRUE(builtIn->shortcut().isEmpty());
+    EXPECT_EQ(custom->shortcut(), QKeySequence(Qt::Key_F8));
+
+    panel.reset();
+    test.startKeyPress();
+    EXPECT_EQ(builtIn->shortcut(), QKeySequence(Qt::Key_F8));
+    EXPECT_EQ(test.registry.commands().size(), 1);
 }
 
 TEST_F(Registry, AStoredShortcutOverridesADefaultOne) {
