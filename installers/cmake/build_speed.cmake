@@ -85,9 +85,8 @@ function(zk_libraries_of result target)
   set(${result} ${found} PARENT_SCOPE)
 endfunction()
 
-# Applies the options that must be equal in a precompiled header and its users. LEVEL is "optimised" or "unoptimised".
+# Applies LEVEL, which is "optimised" or "unoptimised". A precompiled header and its users must have the same level.
 function(zk_set_level target level)
-  target_compile_options(${target} PRIVATE $<$<BOOL:${UNIX}>:-fPIC>)
   if(level STREQUAL "unoptimised")
     target_compile_options(${target} PRIVATE -O0 -U_FORTIFY_SOURCE)
   endif()

@@ -27,6 +27,7 @@ endif()
 target_compile_options(zk_options INTERFACE -fstack-protector-strong)
 target_link_options(zk_options INTERFACE -fstack-protector-strong) # MinGW links its support library only with this option.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  target_compile_options(zk_options INTERFACE -fPIC) # Qt requires this instead of -fPIE.
   target_link_options(zk_options INTERFACE -pie LINKER:-z,relro,-z,now)
   if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     target_compile_options(zk_options INTERFACE -fstack-clash-protection -fcf-protection)

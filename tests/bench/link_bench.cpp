@@ -2,8 +2,8 @@
 // tests/bench/link.py creates the znodes and measures the time.
 //
 // Usage: link_bench HOST:PORT sort|names|values|copy|delete|select
-#include "acts/branch.h"
-#include "acts/branch_acts.h"
+#include "acts/subtree_contents.h"
+#include "acts/write_operations.h"
 #include "acts/search.h"
 #include "base/assert.h"
 #include "net/dialer.h"
@@ -50,7 +50,7 @@ class ConsoleOperations {
         const auto images = std::make_shared<const Images>(placedAt(read("/app"), {"/copy"}));
         read("/app");
         run({}, asPlanned(images),
-            writing(images, std::make_shared<BranchWriting>(), std::make_shared<Kept>()));
+            writing(images, std::make_shared<SubtreeWriting>(), std::make_shared<Kept>()));
     }
 
     void remove() { run("/copy", {}, deletion(std::make_shared<Kept>())); }
@@ -93,7 +93,7 @@ class ConsoleOperations {
         const auto subtree = std::make_shared<Subtree>(0, Stopped());
         connection_->use([&](Client& client) {
             if (known.images) return subtree->count(client, known);
-            subtree->count(client, {root}, Subtree::kFoundAtMost, {});
+            subtree->count(client, {root}, Subtree::kMaxFound, {});
         });
         poll([&] { return subtree->report().stage != Subtree::Stage::Counting; });
         connection_->use([&](Client& client) { subtree->perform(client, act); });
@@ -102,10 +102,10 @@ class ConsoleOperations {
         return subtree->report();
     }
 
-    Branch read(const std::string& root) {
-        const auto znodes = std::make_shared<BranchRead>();
+    SubtreeContents read(const std::string& root) {
+        const auto znodes = std::make_shared<SubtreeReading>();
         const Subtree::Report report = run(root, {}, reading(znodes));
-        return branchOf({root}, std::move(*znodes), report);
+        return subtreeContentsOf({root}, std::move(*znodes), report);
     }
 
     const std::unique_ptr<zk::ensemble::Dialer> dialer_ = zk::net::makeDialer();

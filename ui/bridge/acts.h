@@ -3,7 +3,7 @@
 // requests.h deliver their results to the GUI thread.
 #pragma once
 
-#include "acts/branch_acts.h"
+#include "acts/write_operations.h"
 #include "acts/overwrite.h"
 #include "acts/quota.h"
 #include "acts/znode_kind.h"

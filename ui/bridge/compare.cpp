@@ -1,7 +1,7 @@
 #include "ui/bridge/compare.h"
 
 #include "acts/compare_apply.h"
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "undo/history.h"
@@ -22,7 +22,7 @@ bool reachSameTree(const Session& left, const Session& right) {
 }
 
 // Makes the znodes that were read suitable for a plan.
-Branch prepareForPlan(Branch branch) {
+SubtreeContents prepareForPlan(SubtreeContents branch) {
     // A znode may have been replaced by an ephemeral one since the comparison.
     branch.ephemerals +=
         std::erase_if(branch.znodes, [](const Image& znode) { return isEphemeral(znode.stat); });
@@ -36,16 +36,16 @@ void readListedZnodes(Session& session, const std::string& root, const std::vect
         znodes->push_back({path, {}, {}, {}});
     const auto noObstacle = [](const Image&, const auto&) { return Subtree::Obstacle::None; };
     auto* subtree = new Subtree(session, {root}, Subtree::Known{std::move(znodes), noObstacle}, receiver);
-    const auto end = [subtree, receiver, done](const Branch& branch, const QString& problem) {
+    const auto end = [subtree, receiver, done](const SubtreeContents& branch, const QString& problem) {
         subtree->disconnect(receiver);
         subtree->deleteLater();
         done(branch, problem);
     };
-    const auto read = std::make_shared<BranchRead>();
+    const auto read = std::make_shared<SubtreeReading>();
     QObject::connect(subtree, &Subtree::progressed, receiver, [subtree, read, end] {
         if (!subtree->resting()) return;
         if (subtree->stage() == Subtree::Stage::Finished)
-            return end(prepareForPlan(branchOf(subtree->roots(), std::move(*read), subtree->report())), {});
+            return end(prepareForPlan(subtreeContentsOf(subtree->roots(), std::move(*read), subtree->report())), {});
         if (subtree->stage() == Subtree::Stage::Failed) return end({}, subtree->problem());
         if (subtree->stage() != Subtree::Stage::Counted)
             return end({},
@@ -87,10 +87,10 @@ QString ComparisonJob::describe(WhichSide side, const std::string& relative) con
 
 void ComparisonJob::openFile() {
     BackgroundTask::run(
-        this, [name = request_.file.toStdString()] { return zk::formats::openBranchFile(name); },
-        [this](zk::formats::BranchFile file) {
+        this, [name = request_.file.toStdString()] { return zk::formats::openSubtreeFile(name); },
+        [this](zk::formats::SubtreeFile file) {
             if (file.problem) return fail(fromCore(file.problem));
-            file_ = std::make_shared<const Branch>(std::move(file.branch));
+            file_ = std::make_shared<const SubtreeContents>(std::move(file.branch));
             start();
         });
 }
@@ -99,7 +99,7 @@ void ComparisonJob::start() {
     if (!running_) return;
     PerSide<std::string>& roots = scope_.roots = request_.paths;
     if (roots.right.empty() && file_ && (roots.left.empty() || !fileContains(*file_, roots.left)))
-        roots.right = commonPlace(file_->roots);
+        roots.right = commonParent(file_->roots);
     if (roots.left.empty()) roots.left = roots.right.empty() ? "/" : roots.right;
     if (roots.right.empty()) roots.right = roots.left;
     scope_.sameTree = !file_ && reachSameTree(*session(WhichSide::Left), *session(WhichSide::Right));

@@ -8,7 +8,7 @@ namespace viv {
 using zk::client::Client;
 
 Subtree::Subtree(Session* session, std::vector<std::string> roots, QObject* parent)
-    : QObject(parent), session_(session), roots_(withoutThoseBelowOthers(std::move(roots))),
+    : QObject(parent), session_(session), roots_(withoutDescendants(std::move(roots))),
       subtree_(std::make_shared<zk::acts::Subtree>(session->status().session,
                                                    [cancelled = cancelled_] { return cancelled->load(); })) {}
 

@@ -26,12 +26,12 @@ class Subtree : public QObject {
     using Known = zk::acts::Subtree::Known;
     using Seen = zk::acts::Subtree::Seen;
     static constexpr std::size_t kFirst = zk::acts::Subtree::kFirst;
-    static constexpr std::size_t kFoundAtMost = zk::acts::Subtree::kFoundAtMost;
+    static constexpr std::size_t kMaxFound = zk::acts::Subtree::kMaxFound;
     static constexpr bool differs(Obstacle obstacle) { return zk::acts::Subtree::differs(obstacle); }
 
     // Both start to count at once. A path below another one of them is counted once.
     Subtree(Session& session, std::vector<std::string> roots, QObject* parent = nullptr,
-            std::size_t atMost = kFoundAtMost, Seen seen = {});
+            std::size_t atMost = kMaxFound, Seen seen = {});
     Subtree(Session& session, std::vector<std::string> roots, Known known, QObject* parent = nullptr);
     ~Subtree() override; // cancels
 

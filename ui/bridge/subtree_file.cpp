@@ -8,17 +8,17 @@ namespace viv {
 
 using namespace zk::formats;
 
-void saveSubtree(const QString& file, std::shared_ptr<const Branch> branch, QObject* receiver,
+void saveSubtree(const QString& file, std::shared_ptr<const SubtreeContents> branch, QObject* receiver,
                  std::function<void(const QString& problem)> done, const Stopped& stopped) {
     const auto save = [source = std::move(branch), stopped](const std::string& path) -> zk::Result<void> {
-        if (const auto size = saveBranchFile(path, *source, exportFormOf(path), stopped); !size)
+        if (const auto size = saveSubtreeFile(path, *source, exportFormOf(path), stopped); !size)
             return size.error();
         return {};
     };
     BackgroundTask::run(receiver, [file, save] { return writeFileWith(file, save); }, std::move(done));
 }
 
-void openSubtree(const QString& file, QObject* receiver, std::function<void(BranchFile file)> done) {
+void openSubtree(const QString& file, QObject* receiver, std::function<void(SubtreeFile file)> done) {
     BackgroundTask::run(receiver, [file] { return openFileOrFolder(file.toStdString()); }, std::move(done));
 }
 

@@ -1,8 +1,8 @@
-// Saves and opens exported subtrees (formats/branch_file.h) in the background. Call these functions on the
+// Saves and opens exported subtrees (formats/subtree_file.h) in the background. Call these functions on the
 // GUI thread. They call `done` on that thread, unless the receiver has been destroyed.
 #pragma once
 
-#include "formats/branch_file.h"
+#include "formats/subtree_file.h"
 #include "ui/bridge/subtree_reader.h"
 
 #include <QString>
@@ -13,10 +13,10 @@ namespace viv {
 
 // Writes JSON if the file name ends in .json, and the text form otherwise. Only the user can read
 // the file. `problem` is empty on success.
-void saveSubtree(const QString& file, std::shared_ptr<const Branch> branch, QObject* receiver,
+void saveSubtree(const QString& file, std::shared_ptr<const SubtreeContents> branch, QObject* receiver,
                  std::function<void(const QString& problem)> done, const Stopped& stopped = {});
 // Reads an export file or a folder. If that fails, the result's problem names the file and the cause.
 void openSubtree(const QString& file, QObject* receiver,
-                 std::function<void(zk::formats::BranchFile file)> done);
+                 std::function<void(zk::formats::SubtreeFile file)> done);
 
 } // namespace viv

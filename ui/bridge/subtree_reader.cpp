@@ -6,7 +6,7 @@
 
 namespace viv {
 
-QString skippedZnodesText(const Branch& branch) {
+QString skippedZnodesText(const SubtreeContents& branch) {
     QStringList sentences;
     if (branch.ephemerals > 0)
         sentences +=
@@ -51,7 +51,7 @@ void SubtreeReader::pollProgress() {
 
 void SubtreeReader::end(const QString& problem) {
     if (std::exchange(ended_, true)) return;
-    if (problem.isEmpty()) branch_ = branchOf(walk_->roots(), std::move(*read_), walk_->report());
+    if (problem.isEmpty()) branch_ = subtreeContentsOf(walk_->roots(), std::move(*read_), walk_->report());
     QString why = problem;
     if (why.isEmpty() && branch_.znodes.empty())
         why = branch_.unread.empty()

@@ -1,14 +1,14 @@
-// SubtreeReader reads subtrees (acts/branch.h) on the session's I/O thread (the dialer's thread) and delivers
+// SubtreeReader reads subtrees (acts/subtree_contents.h) on the session's I/O thread (the dialer's thread) and delivers
 // them to the GUI thread.
 #pragma once
 
-#include "acts/branch.h"
+#include "acts/subtree_contents.h"
 #include "ui/bridge/subtree.h"
 
 namespace viv {
 
 // Describes which znodes were skipped, and why. Returns an empty string if none were.
-QString skippedZnodesText(const Branch& branch);
+QString skippedZnodesText(const SubtreeContents& branch);
 
 class SubtreeReader : public QObject {
     Q_OBJECT
@@ -25,21 +25,21 @@ class SubtreeReader : public QObject {
     QString progressText() const;
     void cancel() { walk_->cancel(); }
     // Moves the result out of the reader. The only receiver of finished() may call this to avoid a copy.
-    Branch take() { return std::move(branch_); }
+    SubtreeContents take() { return std::move(branch_); }
 
   Q_SIGNALS:
     void progressed();
     // Emitted once. If `problem` is not empty, the branch is empty.
-    void finished(const viv::Branch& branch, const QString& problem);
+    void finished(const viv::SubtreeContents& branch, const QString& problem);
 
   private:
     void pollProgress();
     void end(const QString& problem);
 
     Subtree* walk_;
-    std::shared_ptr<BranchRead> read_ =
-        std::make_shared<BranchRead>(); // Owned by the dialer's thread until the read ends.
-    Branch branch_;
+    std::shared_ptr<SubtreeReading> read_ =
+        std::make_shared<SubtreeReading>(); // Owned by the dialer's thread until the read ends.
+    SubtreeContents branch_;
     bool ended_ = false;
 };
 

@@ -32,21 +32,21 @@ QString coreText(std::string_view text) {
     return QCoreApplication::translate("Core", std::string(text).c_str());
 }
 
-QString whatHappened(Deed deed, const QString& path) {
-    switch (deed) {
-    case Deed::Read: return FailureText::tr("%1 could not be read").arg(path);
-    case Deed::List: return FailureText::tr("The children of %1 could not be listed").arg(path);
-    case Deed::Create: return FailureText::tr("%1 was not created").arg(path);
-    case Deed::Write: return FailureText::tr("%1 was not saved").arg(path);
-    case Deed::Delete: return FailureText::tr("%1 was not deleted").arg(path);
-    case Deed::ReadAcl: return FailureText::tr("The ACL of %1 could not be read").arg(path);
+QString whatHappened(OperationType operationType, const QString& path) {
+    switch (operationType) {
+    case OperationType::Read: return FailureText::tr("%1 could not be read").arg(path);
+    case OperationType::List: return FailureText::tr("The children of %1 could not be listed").arg(path);
+    case OperationType::Create: return FailureText::tr("%1 was not created").arg(path);
+    case OperationType::Write: return FailureText::tr("%1 was not saved").arg(path);
+    case OperationType::Delete: return FailureText::tr("%1 was not deleted").arg(path);
+    case OperationType::ReadAcl: return FailureText::tr("The ACL of %1 could not be read").arg(path);
     }
     return {};
 }
 
-bool isUnknownResult(Deed deed, const zk::Error& error) {
+bool isUnknownResult(OperationType operationType, const zk::Error& error) {
     return zk::acts::isInDoubt(error) &&
-           (deed == Deed::Create || deed == Deed::Write || deed == Deed::Delete);
+           (operationType == OperationType::Create || operationType == OperationType::Write || operationType == OperationType::Delete);
 }
 
 // Why, and what to do. Empty: nothing better than the error's own words.
@@ -141,11 +141,11 @@ QString zxidText(zk::Zxid zxid) {
     return QStringLiteral("%1\u00b7%2").arg(zxid.epoch()).arg(zxid.counter());
 }
 
-QString failureSentence(Deed deed, const std::string& path, const zk::Error& error) {
+QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error) {
     const QString what =
-        isUnknownResult(deed, error)
+        isUnknownResult(operationType, error)
             ? FailureText::tr("The result of the change to %1 is unknown").arg(fromUtf8(path))
-            : whatHappened(deed, fromUtf8(path));
+            : whatHappened(operationType, fromUtf8(path));
     // If the error only repeats the path and the server's error code, advice is more useful.
     const zk::jute::ErrorCode code = zk::client::toErrorCode(error);
     const zk::Sentence generic = zk::jute::describe(code);
@@ -156,16 +156,16 @@ QString failureSentence(Deed deed, const std::string& path, const zk::Error& err
 }
 
 QString failureSentence(const QString& rejection, const zk::acts::Failure& failure) {
-    if (isUnknownResult(failure.deed, failure.error)) return failureSentence(failure);
+    if (isUnknownResult(failure.operationType, failure.error)) return failureSentence(failure);
     return oneAfterTheOther({rejection, failureSentence(failure)});
 }
 
 QString failureSentence(const zk::acts::Failure& failure) {
-    return failureSentence(failure.deed, failure.path, failure.error);
+    return failureSentence(failure.operationType, failure.path, failure.error);
 }
 
-QString failureSentence(Deed deed, const std::string& path, const zk::Error& error, std::size_t bytes) {
-    return failureSentence(deed, path, zk::acts::explainOversizedWrite(error, path, bytes));
+QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error, std::size_t bytes) {
+    return failureSentence(operationType, path, zk::acts::explainOversizedWrite(error, path, bytes));
 }
 
 } // namespace viv

@@ -44,14 +44,14 @@ QString withoutKeys(QString text);
 // One of our labels as it is told elsewhere, without the key that leads to it: "&Save" and "保存(&S)".
 QString withoutItsKey(QString label);
 
-using zk::acts::Deed;
+using zk::acts::OperationType;
 // What could not be done to the path, why, and what to do.
-QString failureSentence(Deed deed, const std::string& path, const zk::Error& error);
+QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error);
 QString failureSentence(const zk::acts::Failure& failure);
 // Like failureSentence(), but starts with `rejection`, such as "Nothing was written.", unless the result of
 // the write is unknown.
 QString failureSentence(const QString& rejection, const zk::acts::Failure& failure);
 // Likewise of a request with so many bytes of a value: servers end the connection of who sends them too many.
-QString failureSentence(Deed deed, const std::string& path, const zk::Error& error, std::size_t bytes);
+QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error, std::size_t bytes);
 
 } // namespace viv

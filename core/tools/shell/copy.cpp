@@ -1,5 +1,5 @@
-// cp and import: write znodes with the plan of acts/branch_acts.h, and report the result for each of them.
-#include "acts/branch_acts.h"
+// cp and import: write znodes with the plan of acts/write_operations.h, and report the result for each of them.
+#include "acts/write_operations.h"
 #include "acts/forecast.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
@@ -172,7 +172,7 @@ Outcome copyOutcome(const Task& task, const CopyJob& job, const acts::Subtree::R
 // Returns acts::writing(), extended to record each znode's result. A dry run only records.
 acts::Subtree::Act recordedWriting(const std::shared_ptr<CopyJob>& job, bool dryRun) {
     using Kind = ZnodeResult::Kind;
-    const auto options = std::make_shared<acts::BranchWriting>();
+    const auto options = std::make_shared<acts::SubtreeWriting>();
     options->overwrites = job->plan->overwrites;
     acts::Subtree::Act act = acts::writing(job->images, options, std::make_shared<acts::Kept>());
     act.advancesCounters = job->plan->advancesCounters;
@@ -273,7 +273,7 @@ void runCp(const Task& given) {
         return task.misuse(
             Core::tr("Cannot copy %1 into itself (%2). Choose another target.", *source, *target));
     if (!mayWriteZnodes(task)) return;
-    readSubtree(task, *source, recursive, [task, to = *target, recursive](acts::Branch read) {
+    readSubtree(task, *source, recursive, [task, to = *target, recursive](acts::SubtreeContents read) {
         WritePlan plan{std::move(read), {to}, false, task.command.has("f")};
         if (!recursive && plan.source.znodes.front().stat.numChildren > 0)
             plan.warning = Core::tr("The children of %1 are not copied. To copy them, use -r.", task.path);
@@ -288,7 +288,7 @@ void runImport(const Task& task) {
     if ((given.size() > 1 && !znodeArgument(task, given[1])) || !mayWriteZnodes(task)) return;
     readExportFile(task, given[0], [task](formats::SubtreeFile file) {
         const std::vector<std::string>& arguments = task.command.arguments;
-        const std::string place = acts::commonPlace(file.branch.roots);
+        const std::string place = acts::commonParent(file.branch.roots);
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
         const std::string named = arguments[0].ends_with("/.") ? "/" : place;
         const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;

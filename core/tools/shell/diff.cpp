@@ -119,8 +119,8 @@ void openOperand(const Task& task, const std::string& argument,
                                              : argument.starts_with("file:") ? 5
                                                                              : 0);
     readExportFile(task, name, [name, then](formats::SubtreeFile file) {
-        const auto source = std::make_shared<const acts::Branch>(std::move(file.branch));
-        then({name, {acts::commonPlace(source->roots), nullptr, source}});
+        const auto source = std::make_shared<const acts::SubtreeContents>(std::move(file.branch));
+        then({name, {acts::commonParent(source->roots), nullptr, source}});
     });
 }
 

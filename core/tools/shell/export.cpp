@@ -20,12 +20,12 @@ formats::ExportForm requestedForm(const Task& task, const std::string& file) {
     return json ? formats::ExportForm::Json : formats::ExportForm::Text;
 }
 
-Outcome omissionsOutcome(const acts::Branch& source) {
+Outcome omissionsOutcome(const acts::SubtreeContents& source) {
     return {source.leftOut > 0 ? kStatusFailed : kStatusOk, {}, skippedText(source)};
 }
 
 // `fields` are added to the JSON output.
-std::string exportSummary(const Task& task, const acts::Branch& source, const std::string& file,
+std::string exportSummary(const Task& task, const acts::SubtreeContents& source, const std::string& file,
                           std::size_t znodes, std::uint64_t bytes, const boost::json::object& fields = {}) {
     const bool dryRun = task.command.has("n");
     if (!task.json)
@@ -45,7 +45,7 @@ std::string exportSummary(const Task& task, const acts::Branch& source, const st
     return jsonLine(out);
 }
 
-Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::Branch>& source) {
+Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::SubtreeContents>& source) {
     Outcome outcome = omissionsOutcome(*source);
     const Outcome::Stream stream = [source, form = requestedForm(task, {}),
                                     oneLine = task.json](const formats::TextSink& print) {
@@ -66,7 +66,7 @@ Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::Branc
     return outcome;
 }
 
-Result<std::uint64_t> writeExportFile(const Task& task, const acts::Branch& source, const std::string& file) {
+Result<std::uint64_t> writeExportFile(const Task& task, const acts::SubtreeContents& source, const std::string& file) {
     if (task.command.has("n")) return formats::writeSubtree(source, requestedForm(task, file), {});
     // The file may have appeared while the subtree was being read.
     if (const Sentence problem = outputFileProblem(file, task.command.has("f")))
@@ -74,7 +74,7 @@ Result<std::uint64_t> writeExportFile(const Task& task, const acts::Branch& sour
     return formats::saveSubtreeFile(file, source, requestedForm(task, file), task.stopped);
 }
 
-Result<Outcome> exportToFile(const Task& task, const acts::Branch& source, const std::string& file) {
+Result<Outcome> exportToFile(const Task& task, const acts::SubtreeContents& source, const std::string& file) {
     const auto bytes = writeExportFile(task, source, file);
     if (!bytes) return bytes.error();
     Outcome outcome = omissionsOutcome(source);
@@ -89,7 +89,7 @@ Result<Outcome> exportToFile(const Task& task, const acts::Branch& source, const
 }
 
 // Adds the znodes that the folder cannot hold to the omissions of `source`.
-Result<Outcome> exportToFolder(const Task& task, acts::Branch& source, const std::string& folder) {
+Result<Outcome> exportToFolder(const Task& task, acts::SubtreeContents& source, const std::string& folder) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     bool differs = false;
     const auto mayReplace = [&](const std::string&) {
@@ -124,8 +124,8 @@ Sentence exportFileProblem(const std::string& file, bool replaces) {
 }
 
 void readAndExport(const Task& task, const std::string& file) {
-    readSubtree(task, task.path, true, [task, file](acts::Branch read) {
-        const auto source = std::make_shared<acts::Branch>(std::move(read));
+    readSubtree(task, task.path, true, [task, file](acts::SubtreeContents read) {
+        const auto source = std::make_shared<acts::SubtreeContents>(std::move(read));
         offload(
             task,
             [task, source, file]() -> Result<Outcome> {

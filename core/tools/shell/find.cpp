@@ -192,7 +192,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
     bool passes(const std::vector<Matcher>& matchers, std::string_view text, const std::string& path) {
         return !problem_ && std::ranges::all_of(matchers, [&](const Matcher& matcher) {
             const Result<bool> matches = matcher(text);
-            if (!matches) problem_ = acts::Failure{acts::Deed::Read, path, matches.error()};
+            if (!matches) problem_ = acts::Failure{acts::OperationType::Read, path, matches.error()};
             return matches && *matches;
         });
     }
@@ -205,14 +205,14 @@ class Finder : public std::enable_shared_from_this<Finder> {
             return true;
         }
         const bool deletedMeanwhile = client::is(error, ErrorCode::NoNode) && path != task_.path;
-        if (!deletedMeanwhile && !problem_) problem_ = acts::Failure{acts::Deed::Read, path, error};
+        if (!deletedMeanwhile && !problem_) problem_ = acts::Failure{acts::OperationType::Read, path, error};
         return false;
     }
 
     void add(Match match) {
         if (matches_.size() < kMaxMatches) return matches_.push_back(std::move(match));
         problem_ = acts::Failure{
-            acts::Deed::List,
+            acts::OperationType::List,
             task_.path,
             {Errc::Malformed, Core::tr("More than %1 znodes match. Narrow the search.", kMaxMatches)}};
     }

@@ -1,4 +1,4 @@
-#include "acts/delete_branch.h"
+#include "acts/delete_subtree.h"
 #include "acts/lost_write.h"
 #include "acts/request_limit.h"
 #include "base/base64.h"
@@ -61,7 +61,7 @@ void printStat(const Task& task, const jute::Stat& stat, bool wanted) {
 
 void Task::ls() const {
     if (command.has("R"))
-        return acts::listBranch(
+        return acts::listSubtree(
             client, path, stopped,
             answer<std::vector<std::string>>([](const Task& task, const std::vector<std::string>& paths) {
                 std::string out;
@@ -156,7 +156,7 @@ void Task::remove() const {
 void Task::removeAll() const {
     const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
     if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
-    acts::deleteBranch(client, path, static_cast<std::size_t>(batch), stopped,
+    acts::deleteSubtree(client, path, static_cast<std::size_t>(batch), stopped,
                        answer<std::size_t>([](const Task& task, std::size_t count) {
                            task.print("", {{"path", task.path}, {"deleted", count}});
                        }));
@@ -209,7 +209,7 @@ void Task::setAcl() const {
                              answer<jute::Stat>([](const Task& task, const jute::Stat& stat) {
                                  printStat(task, stat, task.command.has("s"));
                              }));
-    acts::listBranch(client, path, stopped,
+    acts::listSubtree(client, path, stopped,
                      answer<std::vector<std::string>>(
                          [acl = std::move(*acl)](const Task& task, std::vector<std::string> paths) {
                              setAcls(task, acl, std::move(paths));

@@ -4,7 +4,7 @@
 
 #include "shell/grammar.h"
 
-#include "acts/branch.h"
+#include "acts/subtree_contents.h"
 #include "acts/walk.h"
 
 #include <boost/json/object.hpp>
@@ -24,7 +24,7 @@ inline constexpr int kStatusDifferent = 1, kStatusNotCompared = 2;
 
 // The znodes that cp or import is about to write.
 struct WritePlan {
-    acts::Branch source;
+    acts::SubtreeContents source;
     std::vector<std::string> targets; // The destination of each root of `source`.
     bool imports = false;             // True for import, false for cp.
     bool overwrites = false;          // True if -f was given.

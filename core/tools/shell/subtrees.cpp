@@ -25,7 +25,7 @@ void failToRead(Task task, const std::string& root, const Error& error, bool has
     failAt(task, root, error);
 }
 
-void deliverSubtree(const Task& task, acts::Branch source, const std::function<void(acts::Branch)>& then) {
+void deliverSubtree(const Task& task, acts::SubtreeContents source, const std::function<void(acts::SubtreeContents)>& then) {
     if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
     if (!source.znodes.empty()) return then(std::move(source));
     const std::string& root = source.roots.front();
@@ -35,8 +35,8 @@ void deliverSubtree(const Task& task, acts::Branch source, const std::function<v
 }
 
 // Runs acts::reading() on the root alone.
-void readOneZnode(const Task& task, const std::string& root, const std::function<void(acts::Branch)>& then) {
-    const auto read = std::make_shared<acts::BranchRead>();
+void readOneZnode(const Task& task, const std::string& root, const std::function<void(acts::SubtreeContents)>& then) {
+    const auto read = std::make_shared<acts::SubtreeReading>();
     read->valuesOnly = task.command.has("values-only");
     acts::reading(read).run(task.client, {.path = root}, 0, [=](const Result<void>& result) {
         if (!result) return failToRead(task, root, result.error(), read->hasHiddenAcls);
@@ -46,8 +46,8 @@ void readOneZnode(const Task& task, const std::string& root, const std::function
 }
 
 void readCountedSubtree(const Task& task, const SubtreeRun& run, const std::string& root,
-                        const std::function<void(acts::Branch)>& then) {
-    const auto read = std::make_shared<acts::BranchRead>();
+                        const std::function<void(acts::SubtreeContents)>& then) {
+    const auto read = std::make_shared<acts::SubtreeReading>();
     read->valuesOnly = task.command.has("values-only");
     run->perform(task.client, acts::reading(read));
     run.whenSettled([=] {
@@ -58,9 +58,9 @@ void readCountedSubtree(const Task& task, const SubtreeRun& run, const std::stri
                 // A znode may have been replaced by an ephemeral one after it was counted.
                 read->ephemerals += std::erase_if(
                     read->znodes, [](const acts::Image& znode) { return acts::isEphemeral(znode.stat); });
-                return acts::branchOf({root}, std::move(*read), report);
+                return acts::subtreeContentsOf({root}, std::move(*read), report);
             },
-            [task, then](acts::Branch source) { deliverSubtree(task, std::move(source), then); });
+            [task, then](acts::SubtreeContents source) { deliverSubtree(task, std::move(source), then); });
     });
 }
 
@@ -136,7 +136,7 @@ bool SubtreeRun::reached(acts::Subtree::Stage stage, const Task& task) const {
 }
 
 void readSubtree(const Task& task, const std::string& root, bool recursive,
-                 std::function<void(acts::Branch)> then) {
+                 std::function<void(acts::SubtreeContents)> then) {
     if (tree::isReserved(root))
         return task.fail("Refused", Core::tr("%1 is reserved for ZooKeeper. Choose another path.", root));
     if (!recursive) return readOneZnode(task, root, then);
@@ -183,7 +183,7 @@ void readExportFile(const Task& task, const std::string& name,
         });
 }
 
-std::string skippedText(const acts::Branch& source) {
+std::string skippedText(const acts::SubtreeContents& source) {
     std::string text;
     if (source.ephemerals > 0) text += fmt::format("Ephemeral znodes skipped: {}.\n", source.ephemerals);
     for (const acts::Omission& omission : source.omissions)

@@ -126,7 +126,7 @@ void readBefore(Client& client, const Found& one, Callback<Image> done) {
 }
 
 Subtree::Act deletion(std::shared_ptr<Kept> kept) {
-    return {Deed::Delete, true,
+    return {OperationType::Delete, true,
             [kept = std::move(kept)](Client& client, const Found& one, std::size_t, Callback<void> done) {
                 if (kept) return deleteKept(client, one, kept, std::move(done));
                 const auto remove = [&client, path = one.path, version = one.version,
@@ -140,7 +140,7 @@ Subtree::Act deletion(std::shared_ptr<Kept> kept) {
 }
 
 Subtree::Act givingAcl(std::vector<Acl> acl, std::shared_ptr<Kept> kept) {
-    return {Deed::Write, false,
+    return {OperationType::Write, false,
             [acl = std::move(acl), kept = std::move(kept)](Client& client, const Found& one, std::size_t,
                                                            Callback<void> done) {
                 giveAcl(
@@ -163,7 +163,7 @@ static Error whyNotBack(const Error& error) {
 
 Subtree::Act puttingBack(std::shared_ptr<const Images> images, std::int64_t session,
                          std::shared_ptr<Kept> kept) {
-    return {Deed::Create, false,
+    return {OperationType::Create, false,
             [=](Client& client, const Found& one, std::size_t at, const Callback<void>& done) {
                 if (one.pass == Subtree::Counter) return advanceCounter(client, one.path, done);
                 const Image& image = (*images)[at];
@@ -180,13 +180,13 @@ Subtree::Act puttingBack(std::shared_ptr<const Images> images, std::int64_t sess
 Subtree::Known asDeleted(std::shared_ptr<const Images> images, std::int64_t session) {
     const auto judge = [session](const Image& was, const std::optional<Stat>& now) {
         if (isOfAnother(was, session)) return Obstacle::OfAnotherSession;
-        return now ? Obstacle::ThereAgain : Obstacle::None;
+        return now ? Obstacle::Recreated : Obstacle::None;
     };
     return {std::move(images), judge, {}, [](const Image&) { return Subtree::Edit::Create; }, true};
 }
 
 Subtree::Act returningAcls(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept) {
-    return {Deed::Write, false,
+    return {OperationType::Write, false,
             [=](Client& client, const Found&, std::size_t at, const Callback<void>& done) {
                 const Image& image = (*images)[at];
                 giveAcl(
@@ -200,7 +200,7 @@ Subtree::Act returningAcls(std::shared_ptr<const Images> images, std::shared_ptr
 
 Subtree::Known withAclsGiven(std::shared_ptr<const Images> images) {
     return {std::move(images), [](const Image& was, const std::optional<Stat>& now) {
-                if (!now) return Obstacle::Gone;
+                if (!now) return Obstacle::Deleted;
                 const bool as = now->czxid == was.stat.czxid && now->aversion == was.stat.aversion;
                 return as ? Obstacle::None : Obstacle::Changed;
             }};

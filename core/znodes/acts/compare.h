@@ -18,7 +18,7 @@ namespace zk::acts {
 struct CompareSide {
     std::string root;
     client::Client* client = nullptr;
-    std::shared_ptr<const Branch> file = nullptr;
+    std::shared_ptr<const SubtreeContents> file = nullptr;
 };
 
 enum class WhichSide { Left, Right };

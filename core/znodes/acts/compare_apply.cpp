@@ -77,10 +77,10 @@ DeletionSelection selectForDeletion(const CompareScope& scope, const std::vector
     return selection;
 }
 
-Branch pickFromFile(const Branch& file, const std::string& root, const std::vector<std::string>& paths) {
+SubtreeContents pickFromFile(const SubtreeContents& file, const std::string& root, const std::vector<std::string>& paths) {
     const std::set<std::string_view> rootsOfFile(file.roots.begin(), file.roots.end());
     std::set<std::string_view> roots;
-    Branch picked;
+    SubtreeContents picked;
     for (const std::string& path : paths) {
         const auto image = std::ranges::lower_bound(file.znodes, path, tree::inTreeOrder, &Image::path);
         if (image == file.znodes.end() || image->path != path) continue;

@@ -4,7 +4,7 @@
 // In each of them, `selected` has one flag for each entry of `differences`, which is in tree order.
 #pragma once
 
-#include "acts/branch_acts.h"
+#include "acts/write_operations.h"
 #include "acts/compare.h"
 
 namespace zk::acts {
@@ -41,6 +41,6 @@ DeletionSelection selectForDeletion(const CompareScope& scope, const std::vector
 
 // Returns these znodes of an export file. The paths are in tree order and at or below `root`. If the file
 // omits znodes between `root` and a path, the result has a separate root below the gap.
-Branch pickFromFile(const Branch& file, const std::string& root, const std::vector<std::string>& paths);
+SubtreeContents pickFromFile(const SubtreeContents& file, const std::string& root, const std::vector<std::string>& paths);
 
 } // namespace zk::acts

@@ -74,14 +74,14 @@ class ServerQueryBatch {
 };
 
 // Returns the znodes of the file that are at or below the path. They are adjacent in tree order.
-std::ranges::subrange<Images::const_iterator> subtreeInFile(const Branch& file, const std::string& path) {
+std::ranges::subrange<Images::const_iterator> subtreeInFile(const SubtreeContents& file, const std::string& path) {
     const auto first = std::ranges::lower_bound(file.znodes, path, tree::inTreeOrder, &Image::path);
     return {first, std::partition_point(first, file.znodes.end(), [&path](const Image& image) {
                 return tree::isAtOrBelow(image.path, path);
             })};
 }
 
-ZnodeReply replyFromFile(const Branch& file, const ZnodeQuery& query) {
+ZnodeReply replyFromFile(const SubtreeContents& file, const ZnodeQuery& query) {
     ZnodeReply reply;
     auto znodes = subtreeInFile(file, query.path);
     if (znodes.empty()) return reply;
@@ -121,7 +121,7 @@ void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<
     schedule(client, {next, ended, kLossRetries});
 }
 
-ZnodeReplies queryFile(const Branch& file, const ZnodeQueries& queries) {
+ZnodeReplies queryFile(const SubtreeContents& file, const ZnodeQueries& queries) {
     ZnodeReplies replies;
     replies.reserve(queries.size());
     for (const ZnodeQuery& query : queries)
@@ -129,7 +129,7 @@ ZnodeReplies queryFile(const Branch& file, const ZnodeQueries& queries) {
     return replies;
 }
 
-bool fileContains(const Branch& file, const std::string& path) {
+bool fileContains(const SubtreeContents& file, const std::string& path) {
     return !subtreeInFile(file, path).empty();
 }
 

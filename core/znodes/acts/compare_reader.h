@@ -2,7 +2,7 @@
 // replies. Both are plain values, so the two sides may be read on different threads.
 #pragma once
 
-#include "acts/branch.h"
+#include "acts/subtree_contents.h"
 
 namespace zk::acts {
 
@@ -46,9 +46,9 @@ void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<
                  Stopped stopped = {});
 
 // Answers the queries from an export file, whose znodes must be in tree order. May be called on any thread.
-ZnodeReplies queryFile(const Branch& file, const ZnodeQueries& queries);
+ZnodeReplies queryFile(const SubtreeContents& file, const ZnodeQueries& queries);
 
 // Returns true if the export file contains the znode or one of its descendants.
-bool fileContains(const Branch& file, const std::string& path);
+bool fileContains(const SubtreeContents& file, const std::string& path);
 
 } // namespace zk::acts

@@ -6,10 +6,10 @@
 namespace zk::acts {
 
 // The operation that was attempted.
-enum class Deed { Read, List, Create, Write, Delete, ReadAcl };
+enum class OperationType { Read, List, Create, Write, Delete, ReadAcl };
 
 struct Failure {
-    Deed deed = Deed::Read;
+    OperationType operationType = OperationType::Read;
     std::string path;
     Error error;
 };

@@ -28,7 +28,8 @@ void setValueOf(Client& client, const std::string& path, Buffer bytes, const Sta
     checkSame(client, path, read.czxid,
               [&client, path, bytes = std::move(bytes), version = read.version,
                done = std::move(done)](const Result<void>& same) {
-                  same ? client.setData(path, bytes, version, done) : done(same.error());
+                  if (!same) return done(same.error());
+client.setData(path, bytes, version, done);
               });
 }
 
@@ -37,7 +38,8 @@ void setAclOf(Client& client, const std::string& path, std::vector<jute::Acl> ac
     checkSame(client, path, read.czxid,
               [&client, path, acl = std::move(acl), version = read.aversion,
                done = std::move(done)](const Result<void>& same) {
-                  same ? client.setAcl(path, acl, version, done) : done(same.error());
+                  if (!same) return done(same.error());
+client.setAcl(path, acl, version, done);
               });
 }
 

@@ -39,7 +39,7 @@ Result<void> asChange(const Result<void>& result) {
 }
 
 void findQuotaBelow(Client& client, const std::string& path, const Callback<std::string>& done) {
-    listBranch(client, quotaPath(path), {}, [path, done](const Result<std::vector<std::string>>& znodes) {
+    listSubtree(client, quotaPath(path), {}, [path, done](const Result<std::vector<std::string>>& znodes) {
         if (!znodes && !is(znodes.error(), ErrorCode::NoNode)) return done(znodes.error());
         if (znodes)
             for (const std::string& znode : *znodes)
@@ -118,7 +118,10 @@ void readQuota(Client& client, const std::string& path, Callback<Quota> done) {
     // Both requests are sent together, and the responses arrive in this order.
     const auto limits = std::make_shared<Result<void>>();
     client.getData(quotaLimitsPath(path), nullptr, [quota, limits](const Result<client::Data>& read) {
-        if (!read) return void(*limits = read.error());
+        if (!read) {
+*limits = read.error();
+return;
+}
         quota->set = true;
         quota->limitsText = read->bytes.value_or("");
         quota->limits = parseQuota(quota->limitsText);
@@ -131,7 +134,8 @@ void readQuota(Client& client, const std::string& path, Callback<Quota> done) {
                        } else if (read) {
                            quota->usedText = read->bytes.value_or("");
                            const QuotaLimits used = parseQuota(*quota->usedText);
-                           quota->count = used.count, quota->bytes = used.bytes;
+                           quota->count = used.count;
+quota->bytes = used.bytes;
                        } else if (!is(read.error(), ErrorCode::NoNode))
                            return done(read.error());
                        done(std::move(*quota));
@@ -143,7 +147,8 @@ void writeQuota(Client& client, const std::string& path, const QuotaLimits& limi
     if (Sentence why = quotaFault(path); !why.empty())
         return done(refusal(ErrorCode::BadArguments, std::move(why)));
     const auto written = [done](const Result<void>& result) {
-        result ? done(std::string()) : done(result.error());
+        if (!result) return done(result.error());
+done(std::string());
     };
     const auto write = [=, &client](const Result<std::string>& other) {
         if (!other || !other->empty()) return done(other);
@@ -173,7 +178,8 @@ void removeQuota(Client& client, const std::string& path, const Quota& known, Ca
         if (known.usedText) ops.emplace_back(DeleteOp{quotaStatsPath(path), -1});
         client.multi(std::move(ops), [=, &client](const auto& outcomes) {
             const Result<void> gone = asOne(outcomes);
-            gone ? prune(client, quotaPath(path), done) : done(asChange(gone));
+            if (!gone) return done(asChange(gone));
+prune(client, quotaPath(path), done);
         });
     });
 }

@@ -49,26 +49,26 @@ bool Search::wantsValue() {
 }
 
 void Search::valueRead(const std::string& path, const Result<client::Data>& data) {
-    if (!data) return refused(Deed::Read, path, data.error());
+    if (!data) return refused(OperationType::Read, path, data.error());
     if (data->bytes) lookAtValue(path, *data->bytes);
 }
 
 void Search::listed(const std::string& path, Result<client::Children>& children) {
-    if (!children) return refused(Deed::List, path, children.error());
+    if (!children) return refused(OperationType::List, path, children.error());
     // One name beyond the limit shows that the search is incomplete. The rest can be dropped.
     std::vector<std::string>& names = children->names;
     names.resize(std::min(names.size(), query_.mostZnodes + 1 - std::min(known_, query_.mostZnodes + 1)));
     known_ += names.size();
 }
 
-void Search::refused(Deed deed, const std::string& path, const Error& error) {
+void Search::refused(OperationType operationType, const std::string& path, const Error& error) {
     if (is(error, ErrorCode::NoAuth)) {
         ++report_.unread;
         return;
     }
     if (is(error, ErrorCode::NoNode) && path != query_.root) return; // Deleted in the meantime.
     if (report_.stage != Stage::Looking) return;
-    report_.problem = Failure{deed, path, error};
+    report_.problem = Failure{operationType, path, error};
     report_.incomplete = is(error, ErrorCode::ConnectionLoss) || is(error, ErrorCode::SessionExpired);
     report_.stage = Stage::Failed;
 }

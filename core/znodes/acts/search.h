@@ -60,7 +60,7 @@ class Search : public std::enable_shared_from_this<Search> {
     void valueRead(const std::string& path, const Result<client::Data>& data);
     void reached(const std::string& path);
     void listed(const std::string& path, Result<client::Children>& children);
-    void refused(Deed deed, const std::string& path, const Error& error);
+    void refused(OperationType operationType, const std::string& path, const Error& error);
     void lookAtValue(const std::string& path, const std::string& value);
     void hit(Hit one);
 

@@ -116,7 +116,7 @@ void SpaceScan::takeError(Request request, const Error& error) {
     if (code == jute::ErrorCode::NoNode && request.parent != nullptr) return finishChild(request.parent);
     const bool temporary = code == jute::ErrorCode::ConnectionLoss || code == jute::ErrorCode::ThrottledOp;
     if (temporary && request.attempts < kAttempts) return waiting_.push_back(std::move(request));
-    status_.failure = Failure{Deed::List, std::move(request.path), error};
+    status_.failure = Failure{OperationType::List, std::move(request.path), error};
     end(Stage::Failed);
 }
 

@@ -62,8 +62,8 @@ void Subtree::listed(const std::string& path, Result<client::Children>& children
         one.isProtected = true;
     // A znode that was deleted in the meantime is skipped, unless it was the only one.
     else if (!is(children.error(), ErrorCode::NoNode) || report_.survey.znodes == 1)
-        return fail(Deed::List, path, children.error());
-    took(one);
+        return fail(OperationType::List, path, children.error());
+    addToSurvey(one);
     found_.push_back(std::move(one));
 }
 
@@ -109,14 +109,14 @@ void Subtree::endCount(Client& client) {
     if (isOver()) report_.stage = Stage::Cancelled;
     if (report_.stage != Stage::Counting) return;
     const auto end = [self = shared_from_this()](Result<Notes> notes) {
-        if (!notes && self->isOver()) return void(self->report_.stage = Stage::Cancelled);
-        if (!notes) return self->fail(Deed::ReadAcl, self->found_.front().path, notes.error());
+        if (!notes) return self->fail(OperationType::ReadAcl, self->found_.front().path, notes.error());
         for (const Found& one : self->found_)
-            self->took(one);
+            self->addToSurvey(one);
         self->report_.survey.notes = std::move(*notes);
         self->report_.stage = Stage::Counted;
     };
-    known_.edit ? forecast(client, known_, found_, stopped_, end) : end(Notes());
+    if (!known_.edit) return end(Notes());
+forecast(client, known_, found_, stopped_, end);
 }
 
 void Subtree::noteMissing(std::size_t at) {
@@ -128,7 +128,7 @@ void Subtree::noteMissing(std::size_t at) {
 void Subtree::lookAt(BulkClient& client, std::size_t at) {
     client.exists(found_[at].path, nullptr, [this, at](const Result<std::optional<jute::Stat>>& stat) {
         Found& one = found_[at];
-        if (!stat && !is(stat.error(), ErrorCode::NoAuth)) return fail(Deed::Read, one.path, stat.error());
+        if (!stat && !is(stat.error(), ErrorCode::NoAuth)) return fail(OperationType::Read, one.path, stat.error());
         if (!stat && known_.edit) one.obstacle = Obstacle::Unreadable;
         if (!stat) return;
         if (!*stat) return noteMissing(at);
@@ -157,11 +157,11 @@ void Subtree::compareAt(BulkClient& client, std::size_t at) {
         else if (is(there.error(), ErrorCode::NoNode))
             noteMissing(at);
         else
-            fail(Deed::Read, one.path, there.error());
+            fail(OperationType::Read, one.path, there.error());
     });
 }
 
-void Subtree::took(const Found& one) {
+void Subtree::addToSurvey(const Found& one) {
     Survey& survey = report_.survey;
     survey.bytes += one.bytes;
     survey.pathBytes += static_cast<std::int64_t>(one.path.size());
@@ -179,14 +179,14 @@ void Subtree::took(const Found& one) {
     if (differs(one.obstacle) && survey.firstDiffering.size() < kFirst) survey.firstDiffering.push_back(one);
 }
 
-void Subtree::fail(Deed deed, const std::string& path, const Error& error) {
+void Subtree::fail(OperationType operationType, const std::string& path, const Error& error) {
     if (isOver()) report_.stage = Stage::Cancelled;
     if (report_.stage != Stage::Counting) return;
-    report_.problem = Failure{deed, path, error};
+    report_.problem = Failure{operationType, path, error};
     report_.stage = Stage::Failed;
 }
 
-std::vector<std::string> withoutThoseBelowOthers(std::vector<std::string> paths) {
+std::vector<std::string> withoutDescendants(std::vector<std::string> paths) {
     std::ranges::sort(paths);
     paths.erase(std::unique(paths.begin(), paths.end()), paths.end());
     const std::unordered_set<std::string> known(paths.begin(), paths.end());

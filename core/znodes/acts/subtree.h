@@ -22,9 +22,9 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // An Obstacle states why a znode cannot be restored, or how it compares with the one to be written.
     enum class Obstacle : std::uint8_t {
         None,
-        ThereAgain,
+        Recreated,
         Changed,
-        Gone,
+        Deleted,
         OfAnotherSession,
         Itself, // The destination is the same znode as the source.
         Same,
@@ -128,7 +128,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // The operation to run on each znode. `at` is the znode's index, in the order in which the subtree was
     // listed.
     struct Act {
-        Deed deed = Deed::Delete; // Selects the message of a failure.
+        OperationType operationType = OperationType::Delete; // Selects the message of a failure.
         bool childrenFirst = false;
         std::function<void(client::Client&, const Found&, std::size_t at, client::Callback<void>)> run;
         bool advancesCounters = true; // If false, the Counter pass is skipped.
@@ -147,7 +147,7 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     // Called for each znode that has been listed.
     using Seen = std::function<void(const std::string& path, const jute::Stat& stat)>;
 
-    static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kFoundAtMost = 4'000'000;
+    static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kMaxFound = 4'000'000;
 
     static constexpr int kRetries = kLossRetries; // The maximum retries per request.
 
@@ -180,8 +180,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     void compareAt(BulkClient& client, std::size_t at);
     void noteMissing(std::size_t at);
     void endCount(client::Client& client);
-    void took(const Found& one);
-    void fail(Deed deed, const std::string& path, const Error& error);
+    void addToSurvey(const Found& one);
+    void fail(OperationType operationType, const std::string& path, const Error& error);
     void begin(client::Client& client);
     void work(client::Client& client);
     bool attemptNext(BulkClient& client);
@@ -192,8 +192,8 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
     std::size_t placeOf(std::size_t turn) const {
         return act_.childrenFirst ? found_.size() - 1 - turn : turn;
     }
-    void passed(Found& one, const Result<void>& result);
-    void worked(const Found& one, const Result<void>& result);
+    void endPass(Found& one, const Result<void>& result);
+    void countResult(const Found& one, const Result<void>& result);
     bool isOver() const { return report_.sessionEnded || isStopped(stopped_); }
 
     const std::int64_t session_;
@@ -216,6 +216,6 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
 };
 
 // Returns the paths sorted, without duplicates and without descendants of other paths in the list.
-std::vector<std::string> withoutThoseBelowOthers(std::vector<std::string> paths);
+std::vector<std::string> withoutDescendants(std::vector<std::string> paths);
 
 } // namespace zk::acts

@@ -113,22 +113,28 @@ void Subtree::attempt(BulkClient& client, std::size_t turn) {
         if (!result && isWithheld(result.error()))
             incomplete_ = true;
         else if (!result && isInDoubt(result.error()))
-            passed(one, unverifiableWrite());
+            endPass(one, unverifiableWrite());
         else
-            passed(one, result);
+            endPass(one, result);
     });
 }
 
-void Subtree::passed(Found& one, const Result<void>& result) {
+void Subtree::endPass(Found& one, const Result<void>& result) {
     one.passes &= static_cast<std::uint8_t>(~pass_);
     if (!result && pass_ != Counter) one.passes &= Counter; // Its siblings need the counter in any case.
-    if (!one.failed && (!result || one.passes == 0)) worked(one, result);
+    if (!one.failed && (!result || one.passes == 0)) countResult(one, result);
     one.failed = one.failed || !result;
 }
 
-void Subtree::worked(const Found& one, const Result<void>& result) {
-    if (result) return void(++report_.done);
-    if (is(result.error(), ErrorCode::NotEmpty) && above_.contains(one.path)) return void(++report_.kept);
+void Subtree::countResult(const Found& one, const Result<void>& result) {
+    if (result) {
+++report_.done;
+return;
+}
+    if (is(result.error(), ErrorCode::NotEmpty) && above_.contains(one.path)) {
+++report_.kept;
+return;
+}
     for (std::string_view up = tree::parentOf(one.path); up.size() > 1; up = tree::parentOf(up))
         if (!above_.insert(std::string(up)).second) break;
     if (isUnverifiable(result.error()))
@@ -136,7 +142,7 @@ void Subtree::worked(const Found& one, const Result<void>& result) {
     else
         ++report_.failed;
     if (report_.failures.size() < kFailuresKept)
-        report_.failures.push_back({act_.deed, one.path, result.error()});
+        report_.failures.push_back({act_.operationType, one.path, result.error()});
 }
 
 } // namespace zk::acts

@@ -102,7 +102,7 @@ Error stoppedError(const Sentence& howFar) {
             Core::tr("Stopped: %1", howFar)};
 }
 
-void listBranch(Client& client, const std::string& path, const Stopped& stopped,
+void listSubtree(Client& client, const std::string& path, const Stopped& stopped,
                 Callback<std::vector<std::string>> done) {
     struct Listing {
         std::vector<std::string> found;

@@ -100,7 +100,7 @@ class FolderReader {
     }
 
     const acts::Stopped stopped_;
-    acts::Branch branch_;
+    acts::SubtreeContents branch_;
     std::uint64_t bytes_ = 0;
 };
 

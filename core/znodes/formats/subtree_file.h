@@ -3,7 +3,7 @@
 // describes all formats. The functions keep no state and may be called on any thread.
 #pragma once
 
-#include "acts/branch.h"
+#include "acts/subtree_contents.h"
 
 #include <boost/json/fwd.hpp>
 
@@ -32,17 +32,17 @@ boost::json::array omissionsJson(const std::vector<acts::Omission>& omissions);
 ExportForm exportFormOf(std::string_view file);
 // Passes an export to `sink` in pieces of whole znodes, so that its text is never in memory as a whole.
 // Returns the number of bytes. If `sink` is null, the bytes are only counted.
-std::uint64_t writeSubtree(const acts::Branch& branch, ExportForm form, const TextSink& sink);
+std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form, const TextSink& sink);
 // Creates or replaces an export file that only this user can read, and returns its size. If writing fails or
 // is stopped, an existing file is unchanged. This function blocks.
-Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::Branch& branch, ExportForm form,
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch, ExportForm form,
                                       const acts::Stopped& stopped = {});
 
 struct SubtreeFile {
     // The znodes of a zkui file, a folder or a values-only export have an empty ACL, which means "not
     // specified". Writing such a znode keeps the existing ACL, or creates the znode with the open ACL. A
     // comparison ignores it.
-    acts::Branch branch;
+    acts::SubtreeContents branch;
     Sentence problem;      // Says what is wrong and where. If it is set, the subtree is empty.
     Sentence warning = {}; // Describes what is skipped, or is valid but probably a mistake.
 };

@@ -65,7 +65,7 @@ std::string znodeAsJson(const acts::Image& one) {
     return boost::json::serialize(out);
 }
 
-void writeLinesForm(const acts::Branch& branch, const TextSink& add) {
+void writeLinesForm(const acts::SubtreeContents& branch, const TextSink& add) {
     const auto addLine = [&add](std::string_view line) { return add(std::string(line) + "\n"); };
     addLine(std::string(kLinesBegin) + (branch.valuesOnly ? "2" : "1"));
     if (branch.valuesOnly) addLine(kLinesValuesOnly);
@@ -80,7 +80,7 @@ void writeLinesForm(const acts::Branch& branch, const TextSink& add) {
     addLine(kLinesEnd);
 }
 
-void writeJsonForm(const acts::Branch& branch, const TextSink& add) {
+void writeJsonForm(const acts::SubtreeContents& branch, const TextSink& add) {
     const bool isVersion1 =
         !branch.valuesOnly && std::ranges::all_of(branch.omissions, &acts::Omission::expected);
     add("{\"" + std::string(kJsonVersion) + (isVersion1 ? "\": 1, " : "\": 2, "));
@@ -107,7 +107,7 @@ ExportForm exportFormOf(std::string_view file) {
     return lowered(file).ends_with(".json") ? ExportForm::Json : ExportForm::Text;
 }
 
-std::uint64_t writeSubtree(const acts::Branch& branch, ExportForm form, const TextSink& sink) {
+std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form, const TextSink& sink) {
     std::string piece;
     std::uint64_t bytes = 0;
     bool continues = true;
@@ -126,7 +126,7 @@ std::uint64_t writeSubtree(const acts::Branch& branch, ExportForm form, const Te
     return bytes;
 }
 
-Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::Branch& branch, ExportForm form,
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch, ExportForm form,
                                       const acts::Stopped& stopped) {
     std::uint64_t size = 0;
     const auto fill = [&](storage::File& target) {

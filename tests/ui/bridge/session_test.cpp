@@ -190,7 +190,7 @@ TEST_F(SessionTest, AnExpiredOneIsOpenedAnew) {
 
 TEST(Failures, SayWhatHappenedWhyAndWhatToDo) {
     const auto sentence = [](ErrorCode code, std::string detail = "") {
-        return failureSentence(Deed::Write, "/app",
+        return failureSentence(OperationType::Write, "/app",
                                {zk::client::toErrorCode(code), zk::Sentence::data(std::move(detail))})
             .toStdString();
     };

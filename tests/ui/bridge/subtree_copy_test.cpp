@@ -26,12 +26,12 @@ class SubtreeCopies : public AppZnodes {
         });
         return bytes;
     }
-    Branch read(const std::vector<std::string>& roots) {
-        Branch branch;
+    SubtreeContents read(const std::vector<std::string>& roots) {
+        SubtreeContents branch;
         SubtreeReader reader(session, roots);
         bool over = false;
         QObject::connect(&reader, &SubtreeReader::finished, &reader,
-                         [&](const Branch& whole, const QString& why) {
+                         [&](const SubtreeContents& whole, const QString& why) {
                              branch = whole;
                              problem = why;
                              over = true;
@@ -51,11 +51,11 @@ class SubtreeCopies : public AppZnodes {
     }
     // Writes a copy of /app at /copy.
     std::shared_ptr<const Images> writeCopy(bool overwrites) {
-        const Branch branch = read({"/app"});
+        const SubtreeContents branch = read({"/app"});
         const auto images = std::make_shared<const Images>(placedAt(branch, {"/copy"}));
         const auto walk = start(asPlanned(images));
         survey = walk->survey();
-        how = std::make_shared<BranchWriting>();
+        how = std::make_shared<SubtreeWriting>();
         how->overwrites = overwrites;
         const auto kept = std::make_shared<Kept>();
         finish(*walk, writing(images, how, kept));
@@ -66,7 +66,7 @@ class SubtreeCopies : public AppZnodes {
         const auto walk = start(asWritten(written));
         survey = walk->survey();
         const auto kept = std::make_shared<Kept>();
-        finish(*walk, unwriting(written, kept));
+        finish(*walk, undoOfWrite(written, kept));
         failed = walk->failed();
         sortParentsFirst(kept->images);
         return std::make_shared<const Images>(std::move(kept->images));
@@ -74,7 +74,7 @@ class SubtreeCopies : public AppZnodes {
 
     QString problem;
     Subtree::Survey survey;
-    std::shared_ptr<BranchWriting> how;
+    std::shared_ptr<SubtreeWriting> how;
     std::size_t failed = 0;
 };
 
@@ -85,7 +85,7 @@ TEST_F(SubtreeCopies, SkipEphemeralAndUnreadableZnodes) {
         keeper.password = "secret";
         keeper.find("/app/b")->acl = kReadOnly;
     });
-    const Branch branch = read({"/app"});
+    const SubtreeContents branch = read({"/app"});
     EXPECT_EQ(problem, QString());
     ASSERT_EQ(branch.znodes.size(), 2U);
     EXPECT_EQ(branch.znodes[0].path, "/app");
@@ -101,7 +101,7 @@ TEST_F(SubtreeCopies, SkipEphemeralAndUnreadableZnodes) {
 }
 
 TEST_F(SubtreeCopies, OmitTheSystemSubtree) {
-    const Branch all = read({"/"});
+    const SubtreeContents all = read({"/"});
     ASSERT_EQ(all.znodes.size(), 5U);
     EXPECT_EQ(all.znodes[0].path, "/");
     EXPECT_EQ(all.leftOut, 0U);
@@ -150,7 +150,7 @@ TEST_F(SubtreeCopies, ZnodesChangedAfterThePlanAreNotOverwritten) {
     const auto walk = start(asPlanned(images));
     set("/copy", "newer");
     make("/copy/b");
-    how = std::make_shared<BranchWriting>();
+    how = std::make_shared<SubtreeWriting>();
     how->overwrites = true;
     finish(*walk, writing(images, how, std::make_shared<Kept>()));
     EXPECT_EQ(walk->failed(), 2U);
@@ -175,7 +175,7 @@ TEST_F(SubtreeCopies, OnlyUnchangedZnodesAreDeleted) {
     make("/app/a/new");
     const auto walk = start(asWritten(images));
     const auto kept = std::make_shared<Kept>();
-    finish(*walk, takingAway(images, kept));
+    finish(*walk, deletionIfUnchanged(images, kept));
     EXPECT_EQ(kept->images.size(), 1U);
     EXPECT_EQ(bytesOf("/app/a/x"), "(none)");
     EXPECT_EQ(bytesOf("/app/a/new"), "of /app/a/new");
@@ -187,7 +187,7 @@ TEST_F(SubtreeCopies, AZnodeIsNotCopiedOntoItself) {
     const auto images = std::make_shared<const Images>(read({"/app"}).znodes);
     const auto walk = start(asPlanned(images));
     EXPECT_EQ(walk->survey().first.front().obstacle, Obstacle::Itself);
-    how = std::make_shared<BranchWriting>();
+    how = std::make_shared<SubtreeWriting>();
     how->overwrites = true;
     finish(*walk, writing(images, how, std::make_shared<Kept>()));
     EXPECT_TRUE(how->whole.empty());
@@ -199,9 +199,9 @@ TEST(CopyDestinations, NamesAndParentsAreFound) {
     EXPECT_EQ(targetsBelow("/b", {"/a", "/c/a"}, true, exists),
               (std::vector<std::string>{"/b/a", "/b/a-copy"}));
     EXPECT_EQ(targetsBelow("/", {"/a"}, false, exists), std::vector<std::string>{"/a"});
-    EXPECT_EQ(commonPlace({"/a/b"}), "/a/b");
-    EXPECT_EQ(commonPlace({"/a/b", "/a/bc"}), "/a");
-    EXPECT_EQ(commonPlace({"/a", "/b"}), "/");
+    EXPECT_EQ(commonParent({"/a/b"}), "/a/b");
+    EXPECT_EQ(commonParent({"/a/b", "/a/bc"}), "/a");
+    EXPECT_EQ(commonParent({"/a", "/b"}), "/");
     EXPECT_EQ(movedFrom("/a", {"/a/b", "/a"}, "/x/y"), (std::vector<std::string>{"/x/y/b", "/x/y"}));
     EXPECT_EQ(movedFrom("/", {"/a", "/"}, "/x"), (std::vector<std::string>{"/x/a", "/x"}));
     Images images{{"/x/y/z", "", zk::jute::openAcl(), {}}};

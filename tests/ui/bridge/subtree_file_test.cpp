@@ -12,7 +12,7 @@
 namespace viv::test {
 namespace {
 
-using zk::formats::BranchFile;
+using zk::formats::SubtreeFile;
 
 TEST(SubtreeFile, IsSavedAndOpenedInEitherForm) {
     const QTemporaryDir folder;
@@ -21,10 +21,10 @@ TEST(SubtreeFile, IsSavedAndOpenedInEitherForm) {
     for (const char* name : {"branch.txt", "branch.json"}) {
         const QString file = folder.filePath(QString::fromLatin1(name));
         bool over = false;
-        saveSubtree(file, std::make_shared<Branch>(Branch{{}, all, 0, {}, 0}), &receiver,
+        saveSubtree(file, std::make_shared<SubtreeContents>(SubtreeContents{{}, all, 0, {}, 0}), &receiver,
                     [&](const QString& problem) {
                         EXPECT_EQ(problem, QString());
-                        openSubtree(file, &receiver, [&](const BranchFile& read) {
+                        openSubtree(file, &receiver, [&](const SubtreeFile& read) {
                             EXPECT_EQ(read.problem, zk::Sentence());
                             EXPECT_EQ(zk::formats::shown(read.branch.znodes), zk::formats::shown(all));
                             over = true;
@@ -34,7 +34,7 @@ TEST(SubtreeFile, IsSavedAndOpenedInEitherForm) {
     }
     QString problem;
     openSubtree(folder.filePath(QStringLiteral("none.txt")), &receiver,
-                [&](const BranchFile& read) { problem = fromCore(read.problem); });
+                [&](const SubtreeFile& read) { problem = fromCore(read.problem); });
     ASSERT_TRUE(QTest::qWaitFor([&] { return !problem.isEmpty(); }, kPatienceMs));
     EXPECT_TRUE(problem.contains(QStringLiteral("none.txt"))) << problem.toStdString();
 }

@@ -71,10 +71,10 @@ TEST(FailureSentence, GivesAdviceIfTheDetailIsOnlyThePathAndTheGenericDescriptio
     const std::string path = "/app";
     const auto code = zk::jute::ErrorCode::NotEmpty;
     const zk::Error error{zk::client::toErrorCode(code), Core::tr("%1: %2", path, zk::jute::describe(code))};
-    EXPECT_EQ(failureSentence(Deed::Delete, path, error).toStdString(),
+    EXPECT_EQ(failureSentence(OperationType::Delete, path, error).toStdString(),
               "/app was not deleted: it has children. Delete them first.");
     // A detail that names another path adds information, so it is kept.
-    EXPECT_EQ(failureSentence(Deed::Delete, "/other", error).toStdString(),
+    EXPECT_EQ(failureSentence(OperationType::Delete, "/other", error).toStdString(),
               "/other was not deleted: /app: the znode has children");
 }
 

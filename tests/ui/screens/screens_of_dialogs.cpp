@@ -182,7 +182,7 @@ void moving(Tour& tour) {
     tour.tree().rename();
     tour.look("rename", *tour.dialog<DestinationDialog>());
     tour.closeDialogs();
-    Branch branch;
+    SubtreeContents branch;
     branch.roots = {tour.word("/app/config")};
     branch.znodes = {{branch.roots.front(), tour.word("another"), zk::jute::openAcl(), {}},
                      {branch.roots.front() + tour.word("/new"), tour.word("new"), zk::jute::openAcl(), {}}};

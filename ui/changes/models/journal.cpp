@@ -197,7 +197,7 @@ QString Journal::changeText(const Entry& entry) const {
     case Kind::Acl:
         return (entry.count > 1 ? tr("recursive ACL change of %1") : tr("ACL change of %1")).arg(path);
     case Kind::Delete: return tr("deletion of %1").arg(path);
-    case Kind::PutBack: return tr("restoration of %1").arg(path);
+    case Kind::Restore: return tr("restoration of %1").arg(path);
     case Kind::Quota: return tr("quota change of %1").arg(path);
     case Kind::Write: return tr("write to %1").arg(path);
     }
@@ -213,7 +213,7 @@ QString Journal::whatText(const Entry& entry) const {
     case Kind::Delete:
         if (!entry.movedTo.empty()) return tr("moved to %1").arg(fromUtf8(entry.movedTo));
         return entry.count == 1 ? tr("deleted") : tr("%Ln znodes deleted", nullptr, count);
-    case Kind::PutBack: return tr("%Ln znodes restored", nullptr, count);
+    case Kind::Restore: return tr("%Ln znodes restored", nullptr, count);
     case Kind::Write: return entry.count == 1 ? tr("written") : tr("%Ln znodes written", nullptr, count);
     case Kind::Quota:
         return !entry.quotaAfter   ? tr("quota removed")
@@ -229,7 +229,7 @@ QString Journal::beforeText(const Entry& entry) const {
     constexpr std::size_t kDecodedBytes = 1024; // The value is decoded whenever its row is painted.
     if (entry.kind == Kind::Quota)
         return entry.quotaBefore ? fromUtf8(toText(*entry.quotaBefore)) : tr("none");
-    if (entry.kind == Kind::Create || entry.kind == Kind::PutBack) return tr("did not exist");
+    if (entry.kind == Kind::Create || entry.kind == Kind::Restore) return tr("did not exist");
     if (!entry.before) return tr("no copy kept");
     if (entry.kind == Kind::Write && std::all_of(entry.before->begin(), entry.before->end(),
                                                  [](const Image& image) { return image.isAbsent(); }))
@@ -255,7 +255,7 @@ QVariant Journal::copiedCell(const Entry& entry, int column) const {
             paths += fromUtf8(root);
         return paths.join(u' ');
     }
-    if (column != Before || !entry.before || entry.count > 1 || entry.kind == Kind::PutBack) return {};
+    if (column != Before || !entry.before || entry.count > 1 || entry.kind == Kind::Restore) return {};
     const Image& image = entry.before->front();
     if (entry.kind == Kind::Acl) return aclText(image.acl);
     if (entry.kind == Kind::Write && image.isAbsent()) return {};
@@ -276,9 +276,9 @@ QVariant Journal::data(const QModelIndex& index, int role) const {
     case Before: return beforeText(entry);
     default:
         switch (entry.stage) {
-        case Stage::UnderWay: return tr("being undone");
+        case Stage::InProgress: return tr("being undone");
         case Stage::Undone: return tr("undone");
-        case Stage::InPart: return tr("partly undone");
+        case Stage::Partial: return tr("partly undone");
         case Stage::Done: return entry.reverts ? tr("undo of an earlier change") : QString();
         }
         return {};

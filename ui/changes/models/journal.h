@@ -70,9 +70,9 @@ class Journal : public TableModel {
 
     // A change that is not undone without a look, for its preview.
     struct Bulk {
-        Kind kind; // Delete, PutBack or Acl, of several znodes; Write; or Create
+        Kind kind; // Delete, Restore or Acl, of several znodes; Write; or Create
         std::vector<std::string> roots;
-        std::shared_ptr<const Images> before; // null of PutBack and Create
+        std::shared_ptr<const Images> before; // null of Restore and Create
     };
     std::optional<Bulk> bulk(int id) const;
     // It has been undone, wholly or in part: `changed` is what the undoing act has kept. What is left to be

@@ -125,7 +125,7 @@ void Journal::examineInterruption() {
                  .arg(fromCore(done.error().sentence()))}));
     });
     session_.use([operation, contents = interruptedContents_, examined](zk::client::Client& client) {
-        zk::undo::findWhatWasDone(client, operation, *contents, examined);
+        zk::undo::findAppliedChange(client, operation, *contents, examined);
     });
 }
 

@@ -25,7 +25,7 @@ static std::vector<std::string> topmostPaths(const Images& znodes) {
     std::vector<std::string> paths;
     for (const Image& znode : znodes)
         paths.push_back(znode.path);
-    return withoutThoseBelowOthers(std::move(paths));
+    return withoutDescendants(std::move(paths));
 }
 
 int Journal::newest() const {
@@ -45,7 +45,7 @@ QString Journal::whyNot(int row) const {
     if (wantsImages && !entry.before)
         return tr("No copy of the previous state of %1 was kept.").arg(rootsText(entry.roots));
     if (std::any_of(entries_.begin(), entries_.end(),
-                    [](const Entry& each) { return each.stage == Stage::UnderWay; }))
+                    [](const Entry& each) { return each.stage == Stage::InProgress; }))
         return tr("Another change is being undone. Try again in a moment.");
     return {};
 }
@@ -65,7 +65,7 @@ void Journal::startUndo(int row, bool confirmed) {
     if (previewed && entry.kind != Kind::Create) return Q_EMIT previewAsked(entry.id);
     if (!previewed && !confirmed && (session_.isProduction() || entry.loaded))
         return Q_EMIT confirmationRequested(entry.id);
-    entry.stage = Stage::UnderWay;
+    entry.stage = Stage::InProgress;
     show(entry);
     if (previewed) return lookAtCreated(entry);
     switch (entry.kind) {
@@ -78,7 +78,7 @@ void Journal::startUndo(int row, bool confirmed) {
 std::optional<Journal::Bulk> Journal::bulk(int id) const {
     const Entry* entry = find(id);
     const bool previewed =
-        entry != nullptr && (entry->count > 1 || entry->kind == Kind::PutBack || entry->kind == Kind::Write ||
+        entry != nullptr && (entry->count > 1 || entry->kind == Kind::Restore || entry->kind == Kind::Write ||
                              ((careful_ || entry->loaded) && entry->kind == Kind::Create));
     return previewed ? std::optional(Bulk{entry->kind, entry->roots, entry->before}) : std::nullopt;
 }
@@ -87,13 +87,13 @@ std::optional<Journal::Bulk> Journal::bulk(int id) const {
 void Journal::finish(int id, const QString& problem) {
     Entry* entry = find(id);
     if (entry == nullptr) return;
-    if (entry->stage == Stage::UnderWay) entry->stage = problem.isEmpty() ? Stage::Undone : Stage::Done;
+    if (entry->stage == Stage::InProgress) entry->stage = problem.isEmpty() ? Stage::Undone : Stage::Done;
     show(*entry);
     if (!problem.isEmpty()) return Q_EMIT refused(tr("The change was not undone. %1").arg(problem));
     store(*entry);
     if (interruption_ && interruption_->change == id) resolveInterruption(interruption_->operation.atMs);
     const QString what = changeText(*entry);
-    Q_EMIT undone(entry->stage == Stage::InPart ? tr("Partly undone: %1.").arg(what)
+    Q_EMIT undone(entry->stage == Stage::Partial ? tr("Partly undone: %1.").arg(what)
                                                 : tr("Undone: %1.").arg(what),
                   entry->roots);
 }
@@ -115,11 +115,11 @@ void Journal::undoAlone(const Entry& entry) {
     const Subtree::Found one{.path = entry.before ? entry.before->front().path : entry.roots.front(),
                              .version = entry.left.version,
                              .czxid = entry.left.czxid};
-    const auto back = guarded(this, [this, id = entry.id, kept, one, deed = act.deed,
+    const auto back = guarded(this, [this, id = entry.id, kept, one, operationType = act.operationType,
                                      kind = entry.kind](const zk::Result<void>& result) {
         if (!result && zk::client::is(result.error(), ErrorCode::BadVersion))
             return finish(id, changedSince(one.path));
-        if (!result) return fail(id, {deed, one.path, result.error()});
+        if (!result) return fail(id, {operationType, one.path, result.error()});
         if (kind == Kind::Create && kept->images.empty()) return finish(id, goneAlready(one.path));
         undid(id, std::move(kept->images));
     });
@@ -131,12 +131,12 @@ void Journal::undoAlone(const Entry& entry) {
 void Journal::lookAtCreated(const Entry& entry) {
     session_.stat(entry.roots.front(), this,
                   [this, id = entry.id, path = entry.roots.front(), left = entry.left](const auto& now) {
-                      if (!now) return finish(id, failureSentence(Deed::Read, path, now.error()));
+                      if (!now) return finish(id, failureSentence(OperationType::Read, path, now.error()));
                       if (!*now) return finish(id, goneAlready(path));
                       if (Mark{(*now)->czxid, (*now)->version} != left) return finish(id, changedSince(path));
                       if ((*now)->numChildren > 0)
                           return finish(id, failureSentence(
-                                                Deed::Delete, path,
+                                                OperationType::Delete, path,
                                                 zk::Error{zk::client::toErrorCode(ErrorCode::NotEmpty), {}}));
                       Entry* const created = find(id);
                       if (created == nullptr) return;
@@ -150,12 +150,12 @@ void Journal::undoSet(const Entry& entry) {
     session_.data(entry.roots.front(), false, this,
                   [this, id = entry.id, path = entry.roots.front(), left = entry.left,
                    before = entry.before->front().bytes](const auto& now) {
-                      if (!now) return finish(id, failureSentence(Deed::Read, path, now.error()));
+                      if (!now) return finish(id, failureSentence(OperationType::Read, path, now.error()));
                       if (Mark{now->stat.czxid, now->stat.version} != left)
                           return finish(id, changedSince(path));
                       setValueOf(session_, path, before, now->stat, this,
                                  [this, id, path, was = now->bytes](const zk::Result<Stat>& result) {
-                                     if (!result) return fail(id, {Deed::Write, path, result.error()});
+                                     if (!result) return fail(id, {OperationType::Write, path, result.error()});
                                      const Entry* undone = find(id);
                                      if (undone == nullptr) return;
                                      nextReverts_ = !undone->reverts;
@@ -172,13 +172,13 @@ void Journal::undoQuota(const Entry& entry) {
     readQuota(
         session_, path, this,
         [this, id = entry.id, path, before = entry.quotaBefore, after = entry.quotaAfter](const auto& now) {
-            if (!now) return finish(id, failureSentence(Deed::Read, path, now.error()));
+            if (!now) return finish(id, failureSentence(OperationType::Read, path, now.error()));
             if (now->set != after.has_value() || (after && now->limits != *after))
                 return finish(
                     id, tr("The quota of %1 has been changed again in the meantime, so it was not restored.")
                             .arg(fromUtf8(path)));
             const auto answered = [this, id, path, before, after](const zk::Result<void>& result) {
-                if (!result) return fail(id, {Deed::Write, path, result.error()});
+                if (!result) return fail(id, {OperationType::Write, path, result.error()});
                 const Entry* undone = find(id);
                 if (undone == nullptr) return;
                 nextReverts_ = !undone->reverts;
@@ -215,7 +215,7 @@ void Journal::undid(int id, Images changed) {
             value->second.first = {was.stat.czxid, was.stat.version};
             acls[was.path].first = {was.stat.czxid, was.stat.aversion - int(ofAcls)};
         }
-    undone->stage = left->empty() ? Stage::Undone : Stage::InPart;
+    undone->stage = left->empty() ? Stage::Undone : Stage::Partial;
     if (!left->empty()) keep(*undone, std::move(left));
     if (undone->before) carryOver(ofAcls ? Moves() : values, acls);
 
@@ -229,7 +229,7 @@ void Journal::undid(int id, Images changed) {
     else if (undone->count == 1)
         created(changed.front().path, changed.front().stat);
     else
-        add({.kind = Kind::PutBack, .roots = topmostPaths(changed), .count = count});
+        add({.kind = Kind::Restore, .roots = topmostPaths(changed), .count = count});
     finish(id, {});
     // Queued, so that the preview of this change closes first.
     QMetaObject::invokeMethod(this, [this, copy] { offerToUndoCopy(copy); }, Qt::QueuedConnection);
@@ -267,7 +267,7 @@ void Journal::unwrote(Entry& undone, Images changed) {
     const int id = undone.id;
     nextReverts_ = !undone.reverts;
     const std::vector<std::string> roots = undone.roots;
-    undone.stage = left->empty() ? Stage::Undone : Stage::InPart;
+    undone.stage = left->empty() ? Stage::Undone : Stage::Partial;
     if (!left->empty()) keep(undone, std::move(left));
     carryOver(values, acls);
     wroteBranch(roots, std::move(changed));

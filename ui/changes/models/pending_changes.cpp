@@ -153,7 +153,7 @@ void PendingChanges::answered(const zk::Result<std::vector<OpOutcome>>& result,
     underWay_ = false;
     if (!result)
         return Q_EMIT refused(failureSentence(tr("Nothing was written."),
-                                              {Deed::Write, pathOfOp(all_.front().op), result.error()}));
+                                              {OperationType::Write, pathOfOp(all_.front().op), result.error()}));
     const auto failed = std::find_if(result->begin(), result->end(), hasFailed);
     if (failed == result->end()) {
         for (std::size_t i = 0; i < all_.size(); ++i)
@@ -166,11 +166,11 @@ void PendingChanges::answered(const zk::Result<std::vector<OpOutcome>>& result,
     for (Pending& each : all_)
         each.problem.clear();
     const Op& op = all_[at].op;
-    const Deed deed = std::holds_alternative<CreateOp>(op)   ? Deed::Create
-                      : std::holds_alternative<DeleteOp>(op) ? Deed::Delete
-                                                             : Deed::Write;
+    const OperationType operationType = std::holds_alternative<CreateOp>(op)   ? OperationType::Create
+                      : std::holds_alternative<DeleteOp>(op) ? OperationType::Delete
+                                                             : OperationType::Write;
     all_[at].problem =
-        failureSentence(deed, pathOfOp(op), zk::Error{zk::client::toErrorCode(failed->err), {}});
+        failureSentence(operationType, pathOfOp(op), zk::Error{zk::client::toErrorCode(failed->err), {}});
     Q_EMIT dataChanged(index(0, 0), index(int(all_.size()) - 1, ColumnCount - 1));
     Q_EMIT refused(tr("Nothing was written. %1").arg(all_[at].problem));
 }

@@ -285,7 +285,7 @@ bool ZnodeEdit::isCurrent(const Generation& count) {
     if (count.edits != generation_.edits) return false;
     if (count.bases == generation_.bases) return true;
     Q_EMIT refused(
-        failureSentence(Deed::Write, path_, zk::Error{zk::client::toErrorCode(ErrorCode::BadVersion), {}}));
+        failureSentence(OperationType::Write, path_, zk::Error{zk::client::toErrorCode(ErrorCode::BadVersion), {}}));
     return false;
 }
 
@@ -360,7 +360,7 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
                                .arg(fromUtf8(path_), QString::number(kMergeAttempts)));
         if (conflict) return Q_EMIT versionMismatch();
         if (noticed) reload();
-        return Q_EMIT refused(failureSentence(writing->recreates ? Deed::Create : Deed::Write, path_,
+        return Q_EMIT refused(failureSentence(writing->recreates ? OperationType::Create : OperationType::Write, path_,
                                               result.error(), writing->ready->bytes->size()));
     }
     // Servers compare only versions, so they cannot reject a write to a znode that was recreated just now.

@@ -59,7 +59,7 @@ ZnodeEdit& ZnodeEdits::editOf(const std::string& path) {
         // The edit is not displayed, so the conflict dialog waits for the next save.
         if (edit != open_ && edit != child_)
             Q_EMIT refused(
-                failureSentence(Deed::Write, edit->path(),
+                failureSentence(OperationType::Write, edit->path(),
                                 zk::Error{zk::client::toErrorCode(zk::jute::ErrorCode::BadVersion), {}}));
     });
     connect(edit, &ZnodeEdit::changed, this, [this, edit] { dropIfDone(edit); });

@@ -42,7 +42,7 @@ BulkAct actFor(Session& session, const std::vector<std::string>& paths, DeleteDi
                std::size_t(survey.bytes + survey.pathBytes);
     };
     act.budget = Journal::of(session).budget();
-    act.operation = Operation{.kind = Operation::Kind::Delete, .roots = withoutThoseBelowOthers(paths)};
+    act.operation = Operation{.kind = Operation::Kind::Delete, .roots = withoutDescendants(paths)};
     act.act = deletion;
     act.over = [journal = QPointer(&Journal::of(session)), undoes](const Subtree& subtree, const auto& kept) {
         if (journal) enter(*journal, subtree, kept, undoes);
@@ -70,7 +70,7 @@ BulkAct exactDeletionOf(Session& session, const std::shared_ptr<const Images>& z
 
 // Applies the same test as deletion(), so that the preview is accurate.
 Subtree::Obstacle obstacleToDeletion(const Image& seen, const std::optional<zk::jute::Stat>& now) {
-    if (!now) return Subtree::Obstacle::Gone;
+    if (!now) return Subtree::Obstacle::Deleted;
     return isSameValue(*now, seen.stat) ? Subtree::Obstacle::None : Subtree::Obstacle::Changed;
 }
 

@@ -292,7 +292,7 @@ void PreviewDialog::showProgress() {
 
 QString PreviewDialog::totalsText() const {
     const QString failed = countText(subtree_->failed());
-    if (const BranchWriting* totals = act_.writing.get())
+    if (const SubtreeWriting* totals = act_.writing.get())
         return tr("Written: %1. Already up to date: %2. Skipped: %3. Failed: %4.")
             .arg(countText(totals->written), countText(totals->whole.size() - totals->written),
                  countText(totals->skipped), failed);
@@ -321,7 +321,7 @@ void PreviewDialog::showReport() {
         return detail_->setText(stage == Subtree::Stage::Failed
                                     ? subtree_->problem()
                                     : tr("There are more than %1 znodes. Choose a smaller subtree.")
-                                          .arg(countText(Subtree::kFoundAtMost)));
+                                          .arg(countText(Subtree::kMaxFound)));
     }
     QStringList sentences;
     if (stage == Subtree::Stage::Cancelled && report.unverified == 0)

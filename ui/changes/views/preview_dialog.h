@@ -35,7 +35,7 @@ struct BulkAct {
     std::size_t budget = 0;
     // What is written to a server: what differs there is told first, and stays unless that is wanted
     // otherwise. Null: nothing is written over.
-    std::shared_ptr<BranchWriting> writing;
+    std::shared_ptr<SubtreeWriting> writing;
     std::function<void(const std::string& path)> compare; // shows how one differs
     // `kept`: null where nothing is to be kept. Null itself: who has asked does it, once it is accepted.
     std::function<Subtree::Act(const std::shared_ptr<Kept>& kept)> act;

@@ -24,9 +24,9 @@ static QString previewNoteOf(const Subtree::Found& one) {
     if (one.isProtected) words += PreviewDialog::tr("protected: children unknown");
     switch (one.obstacle) {
     case Subtree::Obstacle::None: break;
-    case Subtree::Obstacle::ThereAgain: words += PreviewDialog::tr("skipped: already recreated"); break;
+    case Subtree::Obstacle::Recreated: words += PreviewDialog::tr("skipped: already recreated"); break;
     case Subtree::Obstacle::Changed: words += PreviewDialog::tr("skipped: modified in the meantime"); break;
-    case Subtree::Obstacle::Gone: words += PreviewDialog::tr("no longer exists"); break;
+    case Subtree::Obstacle::Deleted: words += PreviewDialog::tr("no longer exists"); break;
     case Subtree::Obstacle::OfAnotherSession:
         words += PreviewDialog::tr("ephemeral: cannot be restored");
         break;

@@ -92,7 +92,7 @@ void askToUndo(Session& session, int id, QWidget* parent) {
     const auto succeeded = [open = QPointer<Session>(&session), path = before.path](const auto& read) {
         if (open && !read)
             Q_EMIT Journal::of(*open).refused(Journal::tr("The change was not undone. %1")
-                                                  .arg(failureSentence(Deed::Read, path, read.error())));
+                                                  .arg(failureSentence(OperationType::Read, path, read.error())));
         return open && read;
     };
     if (change->kind == Journal::Kind::Acl)

@@ -36,7 +36,7 @@ BulkAct actForWritten(Session& session, int id, const Journal::Bulk& change, boo
                               "will get their previous value and ACL back.");
     };
     act.script = [before](const std::vector<std::string>&) { return unwritingScript(*before); };
-    act.act = [before](const std::shared_ptr<Kept>& kept) { return unwriting(before, kept); };
+    act.act = [before](const std::shared_ptr<Kept>& kept) { return undoOfWrite(before, kept); };
     act.over = [journal = QPointer(&Journal::of(session)), id](const Subtree&, const auto& kept) {
         if (journal && !kept->images.empty()) journal->undid(id, std::move(kept->images));
     };

@@ -20,7 +20,7 @@ struct WriteDialog::Work {
     Images read;                          // The znodes at their source paths, without their values.
     std::shared_ptr<const Images> wanted; // The znodes at the destination, with their ancestors.
     PlanOptions options;
-    std::shared_ptr<BranchWriting> writing = std::make_shared<BranchWriting>();
+    std::shared_ptr<SubtreeWriting> writing = std::make_shared<SubtreeWriting>();
     QWidget* dialog = nullptr;
 
     decltype(Plan::reread) reread;
@@ -216,7 +216,7 @@ void WriteDialog::confirm() {
 }
 
 void WriteDialog::rereadSource() {
-    work_->reread(this, [this](const Branch& now, const QString& problem) {
+    work_->reread(this, [this](const SubtreeContents& now, const QString& problem) {
         if (!isVisible()) return; // The dialog was cancelled in the meantime.
         if (!problem.isEmpty())
             return showStatus(

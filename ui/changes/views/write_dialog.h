@@ -16,7 +16,7 @@ class WriteDialog : public PreviewDialog {
     // copiedZnodes().
     struct Plan {
         Kind kind;
-        Branch branch;
+        SubtreeContents branch;
         std::vector<std::string> targets; // The destination path for each root of `branch`.
         bool requiresTypedName = false;   // If true, the user must type the name to confirm.
         // Returns true if the destination is known to have a znode at `path`.
@@ -26,7 +26,7 @@ class WriteDialog : public PreviewDialog {
         QString warning = {};
         // `reread` reads the source again when the plan is confirmed, and passes an empty `problem` on
         // success. If `reread` is null, the source is not checked for changes.
-        using Read = std::function<void(const Branch& branch, const QString& problem)>;
+        using Read = std::function<void(const SubtreeContents& branch, const QString& problem)>;
         std::function<void(QObject* receiver, const Read& done)> reread = {};
         std::vector<std::string> changed =
             {};                  // If this plan replaces an outdated one, the paths that changed.
@@ -47,7 +47,7 @@ class WriteDialog : public PreviewDialog {
 
   Q_SIGNALS:
     // Emitted after the dialog has closed because the source changed. The receiver shows a new plan.
-    void sourceChanged(const zk::acts::Branch& branch, const std::vector<std::string>& paths);
+    void sourceChanged(const zk::acts::SubtreeContents& branch, const std::vector<std::string>& paths);
 
   protected:
     void confirm() override;

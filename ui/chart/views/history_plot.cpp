@@ -40,8 +40,8 @@ QString historyValueText(const zk::health::HistoryPoint& point, zk::health::Metr
     if (metric == zk::health::Metric::Zxid) {
         if (point.zxid) parts += fromUtf8(zk::health::zxidLabel(*point.zxid));
     } else if (const auto& range = point.value(metric)) {
-        const QString low = fromUtf8(zk::health::figureLabel(range->low));
-        const QString high = fromUtf8(zk::health::figureLabel(range->high));
+        const QString low = fromUtf8(zk::health::valueLabel(range->low));
+        const QString high = fromUtf8(zk::health::valueLabel(range->high));
         parts += low == high ? high : QStringLiteral("%1\u2013%2").arg(low, high);
     }
     if (point.was(State::Down))

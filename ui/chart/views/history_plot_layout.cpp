@@ -161,15 +161,15 @@ void HistoryPlotLayout::placeValueAxis() {
 std::vector<std::pair<zk::WallTime, QString>> HistoryPlotLayout::timeTicks(int limit) const {
     std::vector<std::pair<zk::WallTime, QString>> ticks;
     if (!data_.history->recorded) {
-        using Shows = zk::health::ChartTick::Shows;
+        using Unit = zk::health::ChartTick::Unit;
         //: A date in the format of QDateTime::toString().
         const QString date = tr("MMM d");
         for (const auto& tick :
              zk::health::chartTicks(data_.lines.from, data_.lines.to, limit, historyUtcOffset))
             ticks.emplace_back(tick.time,
                                QLocale().toString(QDateTime::fromMSecsSinceEpoch(tick.time.ms),
-                                                  tick.shows == Shows::Date      ? date
-                                                  : tick.shows == Shows::Seconds ? QStringLiteral("HH:mm:ss")
+                                                  tick.shows == Unit::Date      ? date
+                                                  : tick.shows == Unit::Seconds ? QStringLiteral("HH:mm:ss")
                                                                                  : QStringLiteral("HH:mm")));
         return ticks;
     }

@@ -123,7 +123,7 @@ Phase phaseOf(const ElectionScene& scene) {
         return std::ranges::any_of(
             scene.servers, [&](const auto& each) { return each.second.isUp() && matches(each.second); });
     };
-    if (prediction.kind != Prediction::Kind::Leads) {
+    if (prediction.kind != Prediction::Kind::HasLeader) {
         const bool electing = anyServer(
             [](const SceneServer& server) { return !server.observer && server.phase == Phase::Election; });
         return electing ? Phase::Election : Phase::Down;

@@ -109,7 +109,7 @@ double ClientCardPainter::drawName() {
         canvas_.text(text, style, centre, Qt::AlignCenter);
     }
     if (isExpiring() && isLetter) {
-        const Wait& wait = card_.expiry;
+        const TimerInterval& wait = card_.expiry;
         QRectF ring(0, 0, diameter - 4, diameter - 4);
         ring.moveCenter(centre);
         canvas_.ellipse(ring, {}, {{Hue::Line}, 4});

@@ -15,7 +15,7 @@ struct ClientCard {
     zk::lesson::SceneClient client{};
     bool notified = false; // A notification has reached it during the step.
     bool watching = false;
-    Wait expiry{}; // Runs while the client is disconnected and its session is still valid.
+    TimerInterval expiry{}; // Runs while the client is disconnected and its session is still valid.
     QRectF box{};
 };
 

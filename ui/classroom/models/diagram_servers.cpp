@@ -49,26 +49,26 @@ LegendEntry countdownLegend(Countdown countdown) {
 
 struct RunningCountdown {
     Countdown kind;
-    Wait wait;
+    TimerInterval wait;
 };
 
 // Returns the timer that decides what the server does next.
 std::optional<RunningCountdown> countdownOf(const SceneServer& server, Instant moment) {
     if (!server.isUp()) return {};
-    if (server.patience.runsAt(moment)) return RunningCountdown{Countdown::SyncTimeout, server.patience};
-    if (server.lastWait.runsAt(moment)) return RunningCountdown{Countdown::FinalWait, server.lastWait};
-    if (server.notice.runsAt(moment)) return RunningCountdown{Countdown::Resend, server.notice};
+    if (server.silenceTimeout.runsAt(moment)) return RunningCountdown{Countdown::SyncTimeout, server.silenceTimeout};
+    if (server.finalizeWait.runsAt(moment)) return RunningCountdown{Countdown::FinalWait, server.finalizeWait};
+    if (server.resendWait.runsAt(moment)) return RunningCountdown{Countdown::Resend, server.resendWait};
     return {};
 }
 
 // Returns, for each server that has lost clients, the timeout of the session that expires first. Only a
 // leader expires sessions, so no timeout runs without one. The Logs view and the steps of an election
 // leave clients out.
-std::map<Sid, Wait> expiringSessions(const DiagramInput& input, const ElectionScene& scene) {
+std::map<Sid, TimerInterval> expiringSessions(const DiagramInput& input, const ElectionScene& scene) {
     const Instant moment = input.moment;
-    std::map<Sid, Wait> first;
+    std::map<Sid, TimerInterval> first;
     if (input.view == View::Logs || input.step != nullptr || scene.sessions.empty() ||
-        scene.predict().kind != Prediction::Kind::Leads)
+        scene.predict().kind != Prediction::Kind::HasLeader)
         return first;
     for (const auto& [id, session] : scene.sessions) {
         if (!session.left.runsAt(moment) || !scene.servers.contains(session.server)) continue;
@@ -80,7 +80,7 @@ std::map<Sid, Wait> expiringSessions(const DiagramInput& input, const ElectionSc
 
 // Draws the remaining time as a shrinking arc.
 void drawCountdown(Canvas& canvas, const RunningCountdown& countdown, Instant moment, const QRectF& square) {
-    const Wait& wait = countdown.wait;
+    const TimerInterval& wait = countdown.wait;
     canvas.arc(square, double((wait.until - moment).count()) / double((wait.until - wait.from).count()),
                countdownLegend(countdown.kind).stroke);
 }
@@ -132,7 +132,7 @@ QString explainServer(Sid sid, const SceneServer& server, Instant moment) {
         lines += countdownLegend(countdown->kind).explanation;
         if (countdown->kind == Countdown::Resend)
             lines += ServerText::tr("Current interval: %1")
-                         .arg(ProtocolText::time(server.notice.until - server.notice.from));
+                         .arg(ProtocolText::time(server.resendWait.until - server.resendWait.from));
     }
     return lines.join(QLatin1Char('\n'));
 }

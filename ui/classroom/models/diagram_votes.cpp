@@ -275,7 +275,7 @@ void VoteTable::drawRow(Sid sid, double top, bool selected) const {
 
 // Draws the votes of all voters, or of one group, as a bar. Each voter is a segment whose width is its
 // weight, and the candidate's voters come first. A mark shows the quorum.
-void drawShareBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::Share& share,
+void drawShareBar(Canvas& canvas, const ElectionScene& scene, const zk::ensemble::VoteShare& share,
                   const ProtocolText::Tally& tally, const QRectF& bar) {
     const double step = bar.width() / double(share.all), gap = std::min(4.0, step / 3);
     const Tint voted{tally.elected && scene.isMajority(tally.votes) ? Hue::Leading : Hue::Looking};
@@ -301,7 +301,7 @@ void drawGroupBars(Canvas& canvas, const ElectionScene& scene, const ProtocolTex
     const auto shares = scene.shares(tally.votes);
     const double width = area.width() / double(std::max<std::size_t>(shares.size(), 1));
     double left = area.left();
-    for (const zk::ensemble::Share& share : shares) {
+    for (const zk::ensemble::VoteShare& share : shares) {
         const QString id = QString::number(share.group.value_or(0));
         canvas.begin(FrameItem::Role::Label, {},
                      VoteText::tr("Group %1: the votes have a weight of %2, and a majority needs %3.")
@@ -357,8 +357,8 @@ void drawPrediction(Canvas& canvas, const ElectionScene& scene, const QRectF& ar
                  caption.reason + QStringLiteral("\n\n") +
                      ClassroomTooltips::of(ClassroomTooltips::InVotes::Prediction));
     canvas.box(card, {Hue::Raised}, {{Hue::Line}}, 10);
-    const bool predicted = prediction.kind == Prediction::Kind::Will;
-    const bool leads = predicted || prediction.kind == Prediction::Kind::Leads;
+    const bool predicted = prediction.kind == Prediction::Kind::WillLead;
+    const bool leads = predicted || prediction.kind == Prediction::Kind::HasLeader;
     const QPointF start(card.left() + kPredictionPadding, card.top() + (lines.isEmpty() ? 19.5 : 23));
     canvas.stateIcon(leads ? ServerState::Leading : ServerState::Looking, {start.x(), start.y() - 11, 22, 22},
                      predicted);

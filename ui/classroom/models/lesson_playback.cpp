@@ -11,9 +11,9 @@
 namespace viv {
 
 using zk::lesson::Lesson;
-using zk::lesson::Played;
+using zk::lesson::StepResult;
 using zk::lesson::Player;
-using zk::lesson::Said;
+using zk::lesson::TranscriptLine;
 
 namespace {
 constexpr std::size_t kMaxDeferredMoves = 32;
@@ -25,7 +25,7 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
       player_(std::make_shared<Player>(lesson_.seats, lesson_.seed, std::move(on))),
       answered_(lesson_.steps.size()), from_(from) {
     connect(&ensemble_, &ClassroomEnsemble::userTookOver, this, [this] {
-        player_->giveUp();
+        player_->cancel();
         if (isOver()) ensemble_.playback().play(); // The lesson had paused playback.
         Q_EMIT changed();
     });
@@ -34,7 +34,7 @@ LessonPlayback::LessonPlayback(Lesson lesson, ClassroomEnsemble& ensemble, zk::e
 }
 
 LessonPlayback::~LessonPlayback() {
-    player_->giveUp();
+    player_->cancel();
 }
 
 // --- Steps ---
@@ -49,17 +49,17 @@ void LessonPlayback::enter(std::size_t step) {
         this,
         [player = player_, step = lesson_.steps[step],
          atEnd = isLast() ? lesson_.atEnd : std::vector<zk::lesson::Condition>()] {
-            Played played = player->play(step);
+            StepResult played = player->play(step);
             if (!played.problem) played.problem = player->check(atEnd);
             return played;
         },
-        [this](Played played) { take(std::move(played)); });
+        [this](StepResult played) { take(std::move(played)); });
     Q_EMIT changed();
 }
 
-void LessonPlayback::take(Played played) {
+void LessonPlayback::take(StepResult played) {
     std::vector<Recording::Link> links;
-    for (const Played::Link& each : played.links)
+    for (const StepResult::Link& each : played.links)
         links.push_back({each.at, each.link.from, each.link.to, each.cut});
     const Instant until = played.until;
     played_.push_back(std::move(played));
@@ -91,13 +91,13 @@ void LessonPlayback::play() {
 void LessonPlayback::follow() {
     if (stepRunning_ || isSuspended()) return;
     Playback& playback = ensemble_.playback();
-    const Played& now = played_[step_];
+    const StepResult& now = played_[step_];
     if (playback.isPlaying() && !playback.isSeeking() && playback.moment() >= now.until) {
         playback.pause();
         if (playback.moment() > now.until) return playback.seek(now.until); // Seeking calls follow() again.
     } else if (playback.moment() < now.from || playback.moment() > now.until) {
         const auto other = std::ranges::find_if(
-            played_, [&](const Played& each) { return playback.moment() <= each.until; });
+            played_, [&](const StepResult& each) { return playback.moment() <= each.until; });
         step_ = std::size_t(std::min(other, played_.end() - 1) - played_.begin());
         questionShown_ = false;
     }
@@ -127,12 +127,12 @@ zk::Sentence LessonPlayback::problem() const {
     return step_ < played_.size() ? played_[step_].problem : zk::Sentence();
 }
 
-std::vector<Said> LessonPlayback::clientOutput() const {
-    std::vector<Said> all;
+std::vector<TranscriptLine> LessonPlayback::clientOutput() const {
+    std::vector<TranscriptLine> all;
     if (step_ < played_.size())
         std::ranges::copy_if(
-            played_[step_].said, std::back_inserter(all),
-            [now = ensemble_.playback().moment()](const Said& each) { return each.at <= now; });
+            played_[step_].transcript, std::back_inserter(all),
+            [now = ensemble_.playback().moment()](const TranscriptLine& each) { return each.at <= now; });
     return all;
 }
 

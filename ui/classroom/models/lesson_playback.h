@@ -31,7 +31,7 @@ class LessonPlayback : public QObject {
     std::size_t step() const { return step_; }
     const zk::lesson::Step& shown() const { return lesson_.steps[step_]; }
     // Returns the results of the steps that have run so far.
-    const std::vector<zk::lesson::Played>& played() const { return played_; }
+    const std::vector<zk::lesson::StepResult>& played() const { return played_; }
     // Returns true while the current step runs in the background. It cannot be shown until then.
     bool isBusy() const { return stepRunning_ && !isSuspended(); }
     // Returns true if the step has been played to its end at least once.
@@ -49,7 +49,7 @@ class LessonPlayback : public QObject {
     // Returns the error of the current step, or an empty message if it succeeded.
     zk::Sentence problem() const;
     // Returns the clients' commands and output in this step, up to the playback position.
-    std::vector<zk::lesson::Said> clientOutput() const;
+    std::vector<zk::lesson::TranscriptLine> clientOutput() const;
 
     // Moves to the next stop: the end of the step, its question, the answer, and then the next step, which
     // starts to play. While isBusy() is true, this call and goBack() are queued.
@@ -90,7 +90,7 @@ class LessonPlayback : public QObject {
     // Returns how many of the znode changes have happened at the moment that is shown.
     std::size_t znodeChangesShown() const;
     void enter(std::size_t step);
-    void take(zk::lesson::Played played);
+    void take(zk::lesson::StepResult played);
     void play();
     void showEnd(std::size_t step);
     bool defer(bool forwards);
@@ -100,7 +100,7 @@ class LessonPlayback : public QObject {
     const zk::lesson::Lesson lesson_;
     ClassroomEnsemble& ensemble_;
     const std::shared_ptr<zk::lesson::Player> player_;
-    std::vector<zk::lesson::Played> played_; // One entry for each step that has run.
+    std::vector<zk::lesson::StepResult> played_; // One entry for each step that has run.
     std::vector<Answered> answered_;
     const std::size_t from_;
     std::size_t step_ = 0, done_ = 0;

@@ -104,14 +104,14 @@ QString absent(const Prediction& prediction, const ElectionScene& scene) {
 
 QString whyPredicted(const Prediction& prediction) {
     switch (prediction.edge) {
-    case Edge::Epoch: return ProtocolText::tr("Server %1 has the largest epoch.").arg(prediction.leader);
-    case Edge::Zxid:
+    case DecidingField::Epoch: return ProtocolText::tr("Server %1 has the largest epoch.").arg(prediction.leader);
+    case DecidingField::Zxid:
         return ProtocolText::tr("Of the candidates with the largest epoch, server %1 has the largest zxid.")
             .arg(prediction.leader);
-    case Edge::Id:
+    case DecidingField::Id:
         return ProtocolText::tr("Of the candidates with the newest data, server %1 has the largest ID.")
             .arg(prediction.leader);
-    case Edge::None: break;
+    case DecidingField::None: break;
     }
     return ProtocolText::tr("There is no other candidate.");
 }
@@ -168,13 +168,13 @@ std::set<Sid> ProtocolText::unresponsive(const ElectionScene& scene) {
 ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const ElectionScene& scene) {
     if (const std::set<Sid> unknown = unresponsive(scene); !unknown.empty())
         return {
-            prediction.kind == Prediction::Kind::Leads ? tr("Leader: server %1").arg(prediction.leader)
+            prediction.kind == Prediction::Kind::HasLeader ? tr("Leader: server %1").arg(prediction.leader)
                                                        : tr("No prediction"),
             tr("Servers without a response: %1. They may be down or only unreachable.").arg(list(unknown))};
     QString oldLeader;
     for (const auto& [sid, server] : scene.servers)
         if (lacksQuorum(scene, sid) &&
-            (prediction.kind != Prediction::Kind::Will || prediction.leader != sid))
+            (prediction.kind != Prediction::Kind::WillLead || prediction.leader != sid))
             oldLeader =
                 tr("Server %1 is still LEADING, but without a quorum it cannot commit writes.").arg(sid);
     const QString nobody = oldLeader.isEmpty() ? tr("No leader possible") : tr("No new leader possible");
@@ -189,15 +189,15 @@ ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const Elect
                                  .arg(scene.running().size())
                                  .arg(scene.voters())
                                  .arg(scene.needed()))};
-    case Prediction::Kind::Apart:
+    case Prediction::Kind::Partitioned:
         if (prediction.leader == 0)
             return {nobody, with(tr("Enough servers are running, but too few can reach each other."))};
         return {nobody, with(tr("Server %1 wins the vote, but too few servers can connect to it.")
                                  .arg(prediction.leader))};
-    case Prediction::Kind::Leads:
+    case Prediction::Kind::HasLeader:
         return {tr("Leader: server %1").arg(prediction.leader),
                 oldLeader.isEmpty() ? explainLeader(scene, prediction.leader) : oldLeader};
-    case Prediction::Kind::Will:
+    case Prediction::Kind::WillLead:
         if (std::ranges::any_of(scene.servers, [](const auto& each) { return each.second.inferred; }))
             return {tr("No prediction"), tr("These servers do not report which transactions they have.")};
         return {(oldLeader.isEmpty() ? tr("Prediction: server %1 will lead") : tr("Next leader: server %1"))
@@ -234,7 +234,7 @@ QString ProtocolText::tallyText(const ElectionScene& scene) {
         const auto shares = scene.shares(tally.votes);
         return tr("Groups for server %1: %2 of %3")
             .arg(tally.candidate)
-            .arg(std::ranges::count_if(shares, &zk::ensemble::Share::isEnough))
+            .arg(std::ranges::count_if(shares, &zk::ensemble::VoteShare::isEnough))
             .arg(shares.size());
     }
     if (tally.elected)

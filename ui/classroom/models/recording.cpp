@@ -1,5 +1,6 @@
 #include "ui/classroom/models/recording.h"
 
+#include "ensemble/seats.h"
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -81,7 +82,7 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
     start_ = end_ = at;
     ElectionScene& first = checkpoints_.front().scene;
     for (const ServerView& view : servers) {
-        first.seat(view.sid, view);
+        first.setSeat(view.sid, view);
         SceneServer& server = first.servers[view.sid];
         server.state = view.state;
         server.epoch = view.epoch;
@@ -157,12 +158,7 @@ bool Recording::hasAnythingBetween(Instant from, Instant until) const {
 }
 
 void Recording::setServers(const std::vector<ServerView>& servers, Instant at) {
-    const auto seatsOf = [](const std::vector<ServerView>& views) {
-        std::map<Sid, Seat> seats;
-        for (const ServerView& view : views)
-            seats[view.sid] = view;
-        return seats;
-    };
+    using zk::ensemble::seatsOf;
     std::map<Sid, Seat> seats = seatsOf(servers);
     if (seats == (members_.empty() ? seatsOf(serversOf(checkpoints_.front().scene)) : members_.back().seats))
         return;

@@ -22,13 +22,13 @@ namespace viv {
 using zk::Duration;
 using zk::Instant;
 using zk::Sid;
-using zk::ensemble::Edge;
-using zk::ensemble::edgeOf;
+using zk::ensemble::DecidingField;
+using zk::ensemble::decidingFieldOf;
 using zk::ensemble::ElectionScene;
 using zk::ensemble::Phase;
 using zk::ensemble::Prediction;
 using zk::ensemble::SceneServer;
-using zk::ensemble::Wait;
+using zk::ensemble::TimerInterval;
 using zk::recording::Election;
 using zk::recording::ElectionStep;
 

@@ -88,7 +88,7 @@ void SlideWalk::planLessonStep() {
     if (const zk::Sentence problem = play()->problem())
         return finish(tr("Cannot export the lesson “%1” because step %2 failed. %3")
                           .arg(slide().title, countText(step_ + 1), fromCore(problem)));
-    const zk::lesson::Played& played = play()->played()[step_];
+    const zk::lesson::StepResult& played = play()->played()[step_];
     plan(played.from, played.until, sampling_.mostPerStep);
 }
 

@@ -88,7 +88,7 @@ bool DiagramView::isMoving() const {
     const ElectionScene& scene = ensemble_->scene();
     return scene.waitsAt(moment) ||
            std::ranges::any_of(scene.servers,
-                               [moment](const auto& each) { return each.second.notice.runsAt(moment); }) ||
+                               [moment](const auto& each) { return each.second.resendWait.runsAt(moment); }) ||
            !ensemble_->recording().inFlight(moment, playback.span(kMessageSeenFor)).empty();
 }
 

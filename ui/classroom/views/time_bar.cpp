@@ -43,7 +43,7 @@ constexpr int kLabelledBarWidth = 1150; // From this width on, the buttons that 
 // Describes an ending by its origin and its outcome.
 QString endingLabel(const Endings::Ending& ending, const ElectionScene& last, Instant start) {
     const Prediction outcome = last.predict();
-    const QString leader = outcome.kind == Prediction::Kind::Leads
+    const QString leader = outcome.kind == Prediction::Kind::HasLeader
                                ? TimeBar::tr("leader: server %1").arg(outcome.leader)
                                : TimeBar::tr("no leader");
     if (!ending.forkedAt) return TimeBar::tr("Ending %1 (original, %2)").arg(ending.number).arg(leader);

@@ -26,7 +26,7 @@ namespace viv {
 namespace {
 
 HealthLevel levelOfCheckReport(const zk::inspect::CheckReport& report) {
-    if (report.sound()) return HealthLevel::Healthy;
+    if (report.isClean()) return HealthLevel::Healthy;
     return report.findings.front().severity == zk::inspect::Finding::Severity::Error ? HealthLevel::Critical
                                                                                      : HealthLevel::Warning;
 }
@@ -222,7 +222,7 @@ void CheckPage::startCheck() {
 
 void CheckPage::showReport() {
     findings_->setRowCount(0);
-    repair_->setEnabled(report_ && !report_->sound());
+    repair_->setEnabled(report_ && !report_->isClean());
     table_->setEmptyText(report_ ? tr("No problems found")
                                  : tr("Problems appear here with their causes and remedies."));
     showVerdicts();

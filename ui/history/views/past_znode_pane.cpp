@@ -163,7 +163,7 @@ void PastZnodePane::read() {
     });
     connect(edit_, &ZnodeEdit::readFailed, this, [this](const zk::Error& error) {
         if (zk::client::toErrorCode(error) != zk::jute::ErrorCode::NoNode)
-            return showMessage(failureSentence(Deed::Read, path_, error));
+            return showMessage(failureSentence(OperationType::Read, path_, error));
         showMessage(tr("This znode does not exist at %1. The History tab shows when it existed.")
                         .arg(zxidText(open_.zxid())));
         summary_->setText(tr("does not exist at this moment"));

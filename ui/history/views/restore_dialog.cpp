@@ -21,9 +21,9 @@
 namespace viv {
 
 // Copies the subtree for a plan, within the limits of a copy between connections.
-static zk::Result<Branch> subtreeToRestore(const zk::inspect::PastTree& tree, const std::string& path,
+static zk::Result<SubtreeContents> subtreeToRestore(const zk::inspect::PastTree& tree, const std::string& path,
                                            const zk::inspect::OnProgress& report) {
-    auto branch = tree.branch(path, report);
+    auto branch = tree.subtree(path, report);
     if (!branch) return branch;
     std::size_t bytes = 0;
     for (Image& znode : branch->znodes) {
@@ -158,13 +158,13 @@ void RestoreDialog::validate() {
 void RestoreDialog::submit() {
     task().start([tree = tree_, path = path_](
                      const zk::inspect::OnProgress& report) { return subtreeToRestore(*tree, path, report); },
-                 [this](zk::Result<Branch> branch) {
+                 [this](zk::Result<SubtreeContents> branch) {
                      if (!branch) return showProblem(fromCore(branch.error().sentence()));
                      showPlanFor(std::move(*branch));
                  });
 }
 
-void RestoreDialog::showPlanFor(Branch branch) {
+void RestoreDialog::showPlanFor(SubtreeContents branch) {
     Browser* const browser = chosenBrowser();
     if (browser == nullptr || browser->session()->readOnly()) return validate();
     const std::string target = target_->text().toStdString();

@@ -43,7 +43,7 @@ class RestoreDialog : public DirectoryForm {
     Browser* chosenBrowser() const;
     void showConnection();
     void validate();
-    void showPlanFor(zk::acts::Branch branch);
+    void showPlanFor(zk::acts::SubtreeContents branch);
 
     std::shared_ptr<const zk::inspect::PastTree> tree_;
     const std::string path_;

@@ -302,7 +302,7 @@ void ComparePage::copyTo(WhichSide target) {
     reading_ = new QObject(this);
     showStatus();
     showActions();
-    reader(reading_, [this, mine = reading_.data(), target, selection](const Branch& branch,
+    reader(reading_, [this, mine = reading_.data(), target, selection](const SubtreeContents& branch,
                                                                        const QString& problem) {
         if (reading_ != mine) return;
         stopReading();
@@ -335,7 +335,7 @@ void ComparePage::stopReading() {
     showActions();
 }
 
-void ComparePage::previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection) {
+void ComparePage::previewCopy(WhichSide target, const SubtreeContents& branch, const CopySelection& selection) {
     NodeTree* tree = writableTree(target);
     if (tree == nullptr) return showMessage(tr("Nothing was copied, because the connection is read-only."));
     const WhichSide source = otherSide(target);

@@ -61,7 +61,7 @@ class ComparePage : public QWidget {
 
     NodeTree* writableTree(WhichSide side) const;
     void copyTo(WhichSide target);
-    void previewCopy(WhichSide target, const Branch& branch, const CopySelection& selection);
+    void previewCopy(WhichSide target, const SubtreeContents& branch, const CopySelection& selection);
     void reviewAgain(WhichSide source, const std::vector<std::string>& changed);
     void stopReading();
     void deleteOn(WhichSide side);

@@ -369,7 +369,7 @@ void Shell::deleteWhatCanReturn(zk::shell::Command command) {
             if (spoken_ == session_) confirmed_ = line_;
             Q_EMIT printed(Kind::Error,
                            tr("%1 To delete the znode permanently, without undo, enter the command again.")
-                               .arg(failureSentence(Deed::Delete, path, image.error())));
+                               .arg(failureSentence(OperationType::Delete, path, image.error())));
             return setBusy(false);
         }
         if (image && !command.has("v")) command.options["v"] = std::to_string(image->stat.version);

@@ -71,7 +71,7 @@ void SummaryLoader::reload() {
         sinceRead_.start();
         if (result) requests_ = result->requests;
         schedule();
-        if (!result) return show({}, failureSentence(Deed::Read, path_, result.error()));
+        if (!result) return show({}, failureSentence(OperationType::Read, path_, result.error()));
         if (result->summary.kind.id.empty())
             return show(
                 {}, tr("This znode is not a known structure, such as a lock, a queue or a Kafka cluster."));

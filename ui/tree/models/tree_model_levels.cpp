@@ -121,7 +121,7 @@ void TreeModel::listed(const std::string& path, std::uint32_t ticket,
 void TreeModel::loadFailed(TreeNode* node, const zk::Error& error) {
     const std::string path = node->path();
     const zk::jute::ErrorCode code = zk::client::toErrorCode(error);
-    const QString sentence = failureSentence(Deed::List, path, error);
+    const QString sentence = failureSentence(OperationType::List, path, error);
     if (node->level->state != TreeLevel::State::Loaded)
         node->level = nullptr; // opening it again asks again
     else

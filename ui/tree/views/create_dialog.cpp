@@ -186,7 +186,7 @@ void CreateDialog::submit(void (CreateDialog::*then)(const zk::client::CreateOp&
                 tr("%1 was not created. Copying the parent's ACL requires the admin permission on the "
                    "parent. Choose another ACL, or authenticate as a user who has that permission.")
                     .arg(fromUtf8(wanted.path)));
-        if (!acl) return refuse(failureSentence(Deed::ReadAcl, directParent(), acl.error()));
+        if (!acl) return refuse(failureSentence(OperationType::ReadAcl, directParent(), acl.error()));
         zk::client::CreateOp complete = wanted;
         complete.acl = *acl;
         (this->*then)(complete);
@@ -247,7 +247,7 @@ void CreateDialog::create(const zk::client::CreateOp& op) {
                 return refuse(tr("%1 was not created: TTL znodes are disabled on these servers. Start the "
                                  "servers with extendedTypesEnabled=true, or choose another mode.")
                                   .arg(fromUtf8(path)));
-            if (!result) return refuse(failureSentence(Deed::Create, path, result.error(), size));
+            if (!result) return refuse(failureSentence(OperationType::Create, path, result.error(), size));
             Q_EMIT created(result->znode.path);
             accept();
         });

@@ -79,7 +79,7 @@ PreviewDialog* NodeTree::confirmDelete(const std::vector<std::string>& paths, in
 void NodeTree::confirmUndo(int id) {
     const auto change = session_ ? Journal::of(*session_).bulk(id) : std::nullopt;
     if (!change) return;
-    if (change->kind == Journal::Kind::PutBack || change->kind == Journal::Kind::Create)
+    if (change->kind == Journal::Kind::Restore || change->kind == Journal::Kind::Create)
         confirmDelete(change->roots, id);
     else
         preview(new UndoDialog(*session_, id, *change, this, careful_), false);

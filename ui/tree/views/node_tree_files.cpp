@@ -21,7 +21,7 @@
 namespace viv {
 namespace {
 
-using zk::formats::BranchFile;
+using zk::formats::SubtreeFile;
 using zk::formats::FolderReport;
 
 // Shows above the tree that a file is being read or written, with a Stop button.
@@ -62,7 +62,7 @@ QString exportWarning(const Images& znodes) {
 }
 
 void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const QString& file) {
-    readSource(tree, {tree.session(), roots}, [&tree, file](const std::shared_ptr<const Branch>& branch) {
+    readSource(tree, {tree.session(), roots}, [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
         const QString warning = exportWarning(branch->znodes);
         const QString report =
             NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
@@ -81,7 +81,7 @@ void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const
 }
 
 // Runs writeFolder() in the background, and reports its error.
-void runFolderWriter(NodeTree& tree, const QString& folder, const std::shared_ptr<const Branch>& branch,
+void runFolderWriter(NodeTree& tree, const QString& folder, const std::shared_ptr<const SubtreeContents>& branch,
                      zk::formats::FolderOptions options,
                      const std::function<void(const FolderReport&)>& then) {
     const FileProgress progress(
@@ -98,7 +98,7 @@ void runFolderWriter(NodeTree& tree, const QString& folder, const std::shared_pt
 }
 
 // Replaces only the files that the preview has listed.
-void performDownload(NodeTree& tree, const QString& folder, const std::shared_ptr<const Branch>& branch,
+void performDownload(NodeTree& tree, const QString& folder, const std::shared_ptr<const SubtreeContents>& branch,
                      const FolderReport& preview) {
     const auto mayReplace = [files = std::set(preview.replaced.begin(), preview.replaced.end())](
                                 const std::string& file) { return files.contains(file); };
@@ -112,7 +112,7 @@ void performDownload(NodeTree& tree, const QString& folder, const std::shared_pt
     });
 }
 
-void showDownloadPreview(NodeTree& tree, const QString& folder, const std::shared_ptr<const Branch>& branch,
+void showDownloadPreview(NodeTree& tree, const QString& folder, const std::shared_ptr<const SubtreeContents>& branch,
                          const FolderReport& preview) {
     std::vector<PathListDialog::Row> rows;
     const zk::Sentence replaced = zk::Core::tr("Replaces a file with different contents"),
@@ -143,7 +143,7 @@ void showDownloadPreview(NodeTree& tree, const QString& folder, const std::share
 // The contents of an export file or a folder.
 struct ImportSource {
     QByteArray digest; // See exportFileDigest().
-    BranchFile file;
+    SubtreeFile file;
 };
 
 // Returns a hash of the file's bytes. It is empty for a folder, a pipe, or a file that cannot be imported.
@@ -151,7 +151,7 @@ QByteArray exportFileDigest(const QString& name) {
     QFile file(name);
     QCryptographicHash hash(QCryptographicHash::Blake2b_256);
     const bool isRead = QFileInfo(name).isFile() &&
-                        std::cmp_less_equal(file.size(), zk::formats::kBranchFileLimit) &&
+                        std::cmp_less_equal(file.size(), zk::formats::kSubtreeFileLimit) &&
                         file.open(QIODevice::ReadOnly) && hash.addData(&file);
     return isRead ? hash.result() : QByteArray();
 }
@@ -165,7 +165,7 @@ void previewImport(NodeTree& tree, const QString& name, ImportSource source,
     plan.branch.leftOut = 0; // The user has seen the list of skipped files.
     plan.warning = fromCore(source.file.warning);
     plan.reread = [name, roots = plan.branch.roots](QObject* receiver, const WriteDialog::Plan::Read& done) {
-        openSubtree(name, receiver, [roots, done](const BranchFile& now) {
+        openSubtree(name, receiver, [roots, done](const SubtreeFile& now) {
             if (now.problem || now.branch.roots == roots) return done(now.branch, fromCore(now.problem));
             done({},
                  NodeTree::tr(
@@ -179,7 +179,7 @@ void previewImport(NodeTree& tree, const QString& name, ImportSource source,
 void askWhereToImport(NodeTree& tree, const QString& name, const std::shared_ptr<ImportSource>& source,
                       const std::string& parent) {
     if (!tree.mayWrite()) return;
-    const std::string place = commonPlace(source->file.branch.roots);
+    const std::string place = commonParent(source->file.branch.roots);
     const auto fault = [source, place](const std::string& to) {
         if (to != "/" || !reachesReserved(source->file.branch, place, to)) return QString();
         return fromCore(
@@ -244,7 +244,7 @@ void NodeTree::askToDownload() {
 
 void NodeTree::downloadTo(const QString& folder, const std::string& path) {
     readSource(*this, {session_, {path}, SourceRequest::Acls::Ignored},
-               [this, folder](const std::shared_ptr<const Branch>& branch) {
+               [this, folder](const std::shared_ptr<const SubtreeContents>& branch) {
                    runFolderWriter(*this, folder, branch, {true, [](const std::string&) { return true; }},
                                    [=, this](const FolderReport& report) {
                                        showDownloadPreview(*this, folder, branch, report);

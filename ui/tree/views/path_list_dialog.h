@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "acts/branch.h"
+#include "acts/subtree_contents.h"
 
 class QDialogButtonBox;
 

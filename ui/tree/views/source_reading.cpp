@@ -8,12 +8,12 @@
 namespace viv {
 namespace {
 
-bool offersValuesOnly(const SourceRequest& request, const Branch& branch) {
+bool offersValuesOnly(const SourceRequest& request, const SubtreeContents& branch) {
     return branch.hasHiddenAcls && request.acls == SourceRequest::Acls::Preferred;
 }
 
 void askAboutOmissions(NodeTree& front, const SourceRequest& request,
-                       const std::shared_ptr<const Branch>& branch, const SourceReceiver& then) {
+                       const std::shared_ptr<const SubtreeContents>& branch, const SourceReceiver& then) {
     QString text = NodeTree::tr("%Ln znodes of %1 cannot be read completely.", nullptr, int(branch->leftOut))
                        .arg(rootsText(request.roots));
     if (offersValuesOnly(request, *branch))
@@ -50,9 +50,9 @@ void readSource(NodeTree& front, const SourceRequest& request, const SourceRecei
     QObject::connect(reader, &QObject::destroyed, bar, [bar, about] { bar->end(about); });
     QObject::connect(reader, &SubtreeReader::finished, reader, &QObject::deleteLater);
     QObject::connect(reader, &SubtreeReader::finished, &front,
-                     [=, &front](const Branch&, const QString& problem) {
+                     [=, &front](const SubtreeContents&, const QString& problem) {
                          bar->end(about);
-                         const auto branch = std::make_shared<const Branch>(reader->take());
+                         const auto branch = std::make_shared<const SubtreeContents>(reader->take());
                          if (!problem.isEmpty() && !offersValuesOnly(request, *branch))
                              return Q_EMIT front.said(problem);
                          if (branch->leftOut > 0) return askAboutOmissions(front, request, branch, then);

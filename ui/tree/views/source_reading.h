@@ -21,7 +21,7 @@ struct SourceRequest {
     std::vector<std::string> roots;
     Acls acls = Acls::Preferred;
 };
-using SourceReceiver = std::function<void(const std::shared_ptr<const Branch>& branch)>;
+using SourceReceiver = std::function<void(const std::shared_ptr<const SubtreeContents>& branch)>;
 
 // Reads the subtrees, and passes them to `then`. If some znodes cannot be read, it first lists them and asks
 // the user. `then` is not called after an error or a cancellation.

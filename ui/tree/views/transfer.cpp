@@ -78,7 +78,7 @@ void repeatMove(NodeTree& tree, const Operation& operation, const std::function<
     for (std::size_t at = 0; at < sources.size(); ++at)
         targets[sources[at]] = writes ? operation.roots[at] : operation.others[at];
     readSubtrees(*tree.session(), sources, &tree,
-                 [&tree, targets, worked](const Branch& branch, const QString& problem) {
+                 [&tree, targets, worked](const SubtreeContents& branch, const QString& problem) {
                      if (!problem.isEmpty()) return Q_EMIT tree.said(problem);
                      if (tree.session() != nullptr)
                          showPlan(tree, planTransfer(tree, branch, targets, true), &tree, worked);
@@ -133,7 +133,7 @@ void confirmSourceDeletion(NodeTree& tree, const Journal::Interruption& found,
 
 } // namespace
 
-WriteDialog::Plan planTransfer(NodeTree& source, const Branch& branch,
+WriteDialog::Plan planTransfer(NodeTree& source, const SubtreeContents& branch,
                                const std::map<std::string, std::string>& targets, bool moves) {
     WriteDialog::Plan plan{moves ? WriteDialog::Kind::Move : WriteDialog::Kind::Copy, branch, {}};
     for (const std::string& root : branch.roots)
@@ -162,7 +162,7 @@ void showPlan(NodeTree& target, WriteDialog::Plan plan, NodeTree* source,
     const QPointer<NodeTree> from(source);
     QObject::connect(
         dialog, &WriteDialog::sourceChanged, &target,
-        [&target, plan, from, worked](const Branch& branch, const std::vector<std::string>& paths) {
+        [&target, plan, from, worked](const SubtreeContents& branch, const std::vector<std::string>& paths) {
             WriteDialog::Plan updated = plan;
             updated.branch = branch;
             updated.changed = paths;

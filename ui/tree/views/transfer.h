@@ -10,7 +10,7 @@ class NodeTree;
 
 // Returns the plan for copying or moving a subtree that was read from `source`. `targets` maps each root to
 // its destination.
-WriteDialog::Plan planTransfer(NodeTree& source, const Branch& branch,
+WriteDialog::Plan planTransfer(NodeTree& source, const SubtreeContents& branch,
                                const std::map<std::string, std::string>& targets, bool moves);
 
 // Shows the plan, and runs it if the user agrees. A move then deletes the znodes from `source`, which may be

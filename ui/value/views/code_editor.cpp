@@ -381,7 +381,7 @@ void CodeEditor::lookOn() {
     const long reach = std::min(end, to + 4 * long(wanted_.size()));
     ask(QsciScintilla::SCI_SETSEARCHFLAGS, matchCase_ ? QsciScintilla::SCFIND_MATCHCASE : 0);
     ask(QsciScintilla::SCI_SETINDICATORCURRENT, kFoundIndicator);
-    while (found() < kFoundAtMost) {
+    while (found() < kMaxFound) {
         ask(QsciScintilla::SCI_SETTARGETSTART, lookedTo_);
         ask(QsciScintilla::SCI_SETTARGETEND, reach);
         const long at = sci_->SendScintilla(QsciScintilla::SCI_SEARCHINTARGET, std::uintptr_t(wanted_.size()),
@@ -392,7 +392,7 @@ void CodeEditor::lookOn() {
         found_.emplace_back(at, lookedTo_);
     }
     lookedTo_ = std::max(lookedTo_, to);
-    if (lookedTo_ < end && found() < kFoundAtMost)
+    if (lookedTo_ < end && found() < kMaxFound)
         lookOn_.start();
     else
         lookOn_.stop();

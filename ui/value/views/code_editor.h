@@ -63,7 +63,7 @@ class CodeEditor : public QWidget {
     QString selectedText() const;
     // Marks all places where these words stand; none for no words. In the beginning of the text that is done
     // at once, in the rest of a large one stretch by stretch, and foundMore() tells.
-    static constexpr int kFoundAtMost = 10'000;
+    static constexpr int kMaxFound = 10'000;
     void lookFor(const QString& words, bool matchCase);
     bool isLooking() const { return lookOn_.isActive(); }
     int found() const { return int(found_.size()); } // so far

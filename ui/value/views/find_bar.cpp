@@ -95,7 +95,7 @@ void FindBar::updateCount() {
     count_->setText(searchText_->text().isEmpty()                 ? QString()
                     : editor_.isLooking()                         ? tr("%1 so far\u2026").arg(all)
                     : editor_.found() == 0                        ? tr("not found")
-                    : editor_.found() == CodeEditor::kFoundAtMost ? tr("%1 of at least %2").arg(place, all)
+                    : editor_.found() == CodeEditor::kMaxFound ? tr("%1 of at least %2").arg(place, all)
                                                                   : tr("%1 of %2").arg(place, all));
 }
 

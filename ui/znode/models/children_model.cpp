@@ -332,7 +332,7 @@ void ChildrenModel::endListing(const std::optional<zk::Error>& error) {
     isListing_ = false;
     if (error) {
         const bool isLost = isLostRead(*error);
-        if (!isLost || !listed_) clear(failureSentence(Deed::List, path_, *error));
+        if (!isLost || !listed_) clear(failureSentence(OperationType::List, path_, *error));
         outdated_ = outdated_ || isLost;
     }
     if (listsAgain_ && session_) checkList();

@@ -170,7 +170,7 @@ void AclPage::show(const std::string& path, const zk::Result<zk::client::AclAndS
     const bool outdated = begun && !isExpected;
     if (!outdated) read_ = now;
     if (!begun) model_->setAcl(now.acl);
-    readProblem_ = !read ? failureSentence(Deed::ReadAcl, path, read.error())
+    readProblem_ = !read ? failureSentence(OperationType::ReadAcl, path, read.error())
                    : outdated
                        ? tr("Another client has changed this ACL. Click “Apply” to compare both versions.")
                        : QString();
@@ -274,7 +274,7 @@ void AclPage::write(const AclChange& change) {
                      enable();
                      if (shows(change) && zk::client::is(result.error(), zk::jute::ErrorCode::BadVersion))
                          return onConflict();
-                     return Q_EMIT said(failureSentence(Deed::Write, change.path, result.error()));
+                     return Q_EMIT said(failureSentence(OperationType::Write, change.path, result.error()));
                  }
                  Journal::of(*change.session).changedAcl(change.path, change.before.acl, *result);
                  written_ = shows(change);
@@ -291,8 +291,8 @@ void AclPage::onConflict() {
     session_->acl(path_, this, [this, path = path_](const auto& theirs) {
         if (path != path_)
             return Q_EMIT said(
-                failureSentence(Deed::Write, path, zk::acts::refusal(zk::jute::ErrorCode::BadVersion, {})));
-        if (!theirs) return Q_EMIT said(failureSentence(Deed::Write, path, theirs.error()));
+                failureSentence(OperationType::Write, path, zk::acts::refusal(zk::jute::ErrorCode::BadVersion, {})));
+        if (!theirs) return Q_EMIT said(failureSentence(OperationType::Write, path, theirs.error()));
         auto* dialog = new ConflictDialog(
             fromUtf8(path), {aclLines(read_.acl), aclLines(model_->acl()), aclLines(theirs->acl), true, true},
             read_.stat, theirs->stat, this);

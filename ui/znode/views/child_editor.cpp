@@ -49,7 +49,7 @@ void ChildEditor::connectEdit() {
     connect(edit_, &ZnodeEdit::readFailed, this, [this](const zk::Error& error) {
         if (edit_->isDeleted()) return continueInEditor();
         if (field_ && !edit_->isResponseLost())
-            Q_EMIT failed(failureSentence(Deed::Read, edit_->path(), error));
+            Q_EMIT failed(failureSentence(OperationType::Read, edit_->path(), error));
     });
     connect(edit_, &ZnodeEdit::validationFailed, this, [this](const Fault& fault) {
         Q_EMIT failed(tr("Not saved: your edit makes this %1 invalid. %2 Save again to write it anyway.")

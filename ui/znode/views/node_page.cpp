@@ -333,7 +333,7 @@ void NodePage::showWhyNot(const zk::Error& error) {
     const ErrorCode code = zk::client::toErrorCode(error);
     const QString why = isAuthFailure(error)
                             ? tr("%1 cannot be read because authentication failed.").arg(fromUtf8(path))
-                            : failureSentence(Deed::Read, path, error);
+                            : failureSentence(OperationType::Read, path, error);
     // The znode is read again after reconnecting, and the status line reports the outage.
     if (code == ErrorCode::ConnectionLoss || code == ErrorCode::SessionExpired) return;
     if (edit_->modified() || (edit_->isDeleted() && edit_->isRead())) {

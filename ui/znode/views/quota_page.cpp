@@ -127,7 +127,7 @@ void QuotaPage::readAnew() {
     readQuota(*session_, path_, this, [this, path = path_](const auto& quota) {
         if (path != path_) return;
         if (!quota) {
-            what_->setText(failureSentence(Deed::Read, path, quota.error()));
+            what_->setText(failureSentence(OperationType::Read, path, quota.error()));
             return;
         }
         quota_ = *quota;
@@ -244,7 +244,7 @@ void QuotaPage::remove() {
 
 void QuotaPage::written(const std::string& path, const zk::Result<void>& result) {
     if (!result)
-        Q_EMIT said(failureSentence(tr("The quota was not changed."), {Deed::Write, path, result.error()}));
+        Q_EMIT said(failureSentence(tr("The quota was not changed."), {OperationType::Write, path, result.error()}));
     if (path == path_) readAnew();
 }
 

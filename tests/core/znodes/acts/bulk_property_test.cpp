@@ -1,8 +1,8 @@
 // Runs every bulk operation on random trees in a simulated ensemble, whose servers enforce ACLs and keep real
 // sequence counters. The result must equal the preview unless the report lists the difference, and an undo
 // must restore the original. To run more seeds, set VIV_SEEDS.
-#include "acts/branch.h"
-#include "acts/branch_acts.h"
+#include "acts/subtree_contents.h"
+#include "acts/write_operations.h"
 #include "acts/sequence_counter.h"
 #include "acts/znode_kind.h"
 #include "seeds.h"
@@ -69,7 +69,7 @@ class Trial {
     }
 
     Outcome write(const SharedImages& images, bool overwrites) {
-        const auto how = std::make_shared<BranchWriting>();
+        const auto how = std::make_shared<SubtreeWriting>();
         how->overwrites = overwrites;
         Outcome outcome =
             run(asPlanned(images), overwrites, [&](const auto& kept) { return writing(images, how, kept); });
@@ -83,7 +83,7 @@ class Trial {
 
     void undoWrite(const Outcome& done) {
         expectUndone(done, run(asWritten(done.kept), false,
-                               [&](const auto& kept) { return unwriting(done.kept, kept); }));
+                               [&](const auto& kept) { return undoOfWrite(done.kept, kept); }));
     }
 
     void undoDeletion(const Outcome& done) {
@@ -94,15 +94,15 @@ class Trial {
     }
 
     void copyOrMove(bool moves) {
-        const auto read = std::make_shared<BranchRead>();
+        const auto read = std::make_shared<SubtreeReading>();
         run({}, false, [&](const auto&) { return reading(read); });
-        const Branch source = branchOf({"/app"}, std::move(*read), report_);
+        const SubtreeContents source = subtreeContentsOf({"/app"}, std::move(*read), report_);
         if (source.znodes.empty()) return;
         const Outcome copy = write(std::make_shared<const Images>(placedAt(source, {"/copy"})), false);
         if (moves && copy.failed.empty()) {
             const auto copied = std::make_shared<const Images>(source.znodes);
             const Outcome removal =
-                run(asRead(copied), false, [&](const auto& kept) { return takingAway(copied, kept); });
+                run(asRead(copied), false, [&](const auto& kept) { return deletionIfUnchanged(copied, kept); });
             expectDeleted(removal);
             undoDeletion(removal);
         }

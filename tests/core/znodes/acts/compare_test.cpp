@@ -146,18 +146,18 @@ TEST_F(CompareSubtrees, HandlesMissingAndNestedRoots) {
 }
 
 TEST_F(CompareSubtrees, ComparesWithAFileThatOmitsAncestors) {
-    Branch file{{"/f/gap/x", "/f/one", "/f/one-more"}, {}, 0, {}, 0};
+    SubtreeContents file{{"/f/gap/x", "/f/one", "/f/one-more"}, {}, 0, {}, 0};
     for (const char* path : {"/f/gap/x", "/f/one", "/f/one/y", "/f/one-more"})
         file.znodes.push_back({path, "1", jute::openAcl(), {}});
     server.add("/a/one", "2");
     server.add("/a/one-more", "1");
     server.add("/a/two");
-    EXPECT_EQ(run(CompareSide{"/a", &server}, CompareSide{"/f", nullptr, std::make_shared<Branch>(file)}),
+    EXPECT_EQ(run(CompareSide{"/a", &server}, CompareSide{"/f", nullptr, std::make_shared<SubtreeContents>(file)}),
               "/gap/x:right /one:value /one/y:right /two:left");
 
     EXPECT_EQ(pickFromFile(file, "/f", {"/f/gap/x", "/f/one/y"}).roots,
               (std::vector<std::string>{"/f/gap/x", "/f/one"}));
-    const Branch picked = pickFromFile(file, "/f/one/y", {"/f/one/y"});
+    const SubtreeContents picked = pickFromFile(file, "/f/one/y", {"/f/one/y"});
     EXPECT_EQ(picked.roots, std::vector<std::string>{"/f/one/y"});
     EXPECT_EQ(picked.znodes.size(), 1U);
 }

@@ -46,7 +46,7 @@ void checkInterrupted(std::uint64_t seed, const std::string& operation) {
         user.start(deletion(user.kept));
     } else if (operation == "move away") {
         user.count(asRead(images));
-        user.start(takingAway(images, user.kept));
+        user.start(deletionIfUnchanged(images, user.kept));
     } else {
         for (Image& image : *images)
             image.bytes = "new";

@@ -1,5 +1,5 @@
 // The scheduler on a simulated link. All times are virtual, so the results do not depend on the machine.
-#include "acts/delete_branch.h"
+#include "acts/delete_subtree.h"
 #include "seeds.h"
 #include "slow_link.h"
 
@@ -10,7 +10,7 @@ void deleteAsTheShell(RemoteUser& user, const std::string& root) {
     std::optional<Result<std::size_t>> result;
     const std::size_t count = user.values(root).size();
     user.session->use([&](client::Client& client) {
-        deleteBranch(client, root, SIZE_MAX, {}, [&](const Result<std::size_t>& ended) { result = ended; });
+        deleteSubtree(client, root, SIZE_MAX, {}, [&](const Result<std::size_t>& ended) { result = ended; });
     });
     user.until([&] { return result.has_value(); });
     EXPECT_EQ(result.value().value(), count);
@@ -55,7 +55,7 @@ TEST(Scheduling, AClickTakesLessThanASecondDuringAnExport) {
         RemoteUser user;
         user.createTree(1, 6'400'000 / bytes, bytes);
         user.count({});
-        user.start(reading(std::make_shared<BranchRead>()));
+        user.start(reading(std::make_shared<SubtreeReading>()));
         while (user.report().stage == Subtree::Stage::Working) {
             const Instant start = user.now();
             bool answered = false;
@@ -136,7 +136,7 @@ TEST(Scheduling, ReadingRequestsOnlyTheAclsThatHaveChangedSinceTheCount) {
     const std::vector<jute::Acl> readOnly{{jute::kPermRead, jute::openAcl().front().id}};
     user.asOther([&](client::Client& client) { client.setAcl("/app/p0/key7", readOnly, -1, {}); });
     user.link.requests = 0;
-    const auto read = std::make_shared<BranchRead>();
+    const auto read = std::make_shared<SubtreeReading>();
     user.perform(reading(read));
     EXPECT_LT(user.link.requests, 10U);
     EXPECT_EQ(read->znodes.size(), 102U);

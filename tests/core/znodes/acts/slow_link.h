@@ -1,8 +1,8 @@
 // A simulated server behind a link with a delay and a limited bandwidth, and a user who works through it.
 #pragma once
 
-#include "acts/branch.h"
-#include "acts/branch_acts.h"
+#include "acts/subtree_contents.h"
+#include "acts/write_operations.h"
 #include "sim/session.h"
 #include "tree/path.h"
 
@@ -141,7 +141,7 @@ struct RemoteUser {
         subtree = std::make_shared<Subtree>(0, [this] { return stopped; });
         session->use([&](client::Client& client) {
             if (known.images) return subtree->count(client, known);
-            subtree->count(client, {root}, Subtree::kFoundAtMost, {});
+            subtree->count(client, {root}, Subtree::kMaxFound, {});
         });
         until([this] { return report().stage != Subtree::Stage::Counting; });
     }
@@ -159,14 +159,14 @@ struct RemoteUser {
 
     // Reads a subtree, and returns its images at the target.
     std::shared_ptr<const Images> readFor(const std::string& root, const std::string& target) {
-        const auto read = std::make_shared<BranchRead>();
+        const auto read = std::make_shared<SubtreeReading>();
         count({}, root);
         perform(reading(read));
-        return std::make_shared<const Images>(placedAt(branchOf({root}, *read, report()), {target}));
+        return std::make_shared<const Images>(placedAt(subtreeContentsOf({root}, *read, report()), {target}));
     }
     // Previews writing the images, and returns the operation that writes or overwrites them.
     Subtree::Act plan(const std::shared_ptr<const Images>& images) {
-        const auto how = std::make_shared<BranchWriting>();
+        const auto how = std::make_shared<SubtreeWriting>();
         how->overwrites = true;
         count(asPlanned(images));
         return writing(images, how, kept);
@@ -184,7 +184,7 @@ struct RemoteUser {
     void undoWrite() {
         const auto images = takeKept();
         count(asWritten(images));
-        perform(unwriting(images, std::make_shared<Kept>()));
+        perform(undoOfWrite(images, std::make_shared<Kept>()));
     }
 
     Rng rng;

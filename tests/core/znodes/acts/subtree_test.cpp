@@ -1,4 +1,4 @@
-#include "acts/branch_acts.h"
+#include "acts/write_operations.h"
 #include "acts/bulk_acts.h"
 
 #include "fake_client.h"
@@ -16,7 +16,7 @@ class Subtrees : public testing::Test {
         for (const char* path : {"/a", "/a/b", "/a/b/c", "/a/d"})
             client.znodes[path] = {};
     }
-    std::shared_ptr<Subtree> counted(std::size_t atMost = Subtree::kFoundAtMost) {
+    std::shared_ptr<Subtree> counted(std::size_t atMost = Subtree::kMaxFound) {
         auto subtree = std::make_shared<Subtree>(7, [this] { return stopped; });
         subtree->count(client, {"/a"}, atMost, {});
         return subtree;
@@ -88,8 +88,8 @@ TEST_F(Subtrees, CanBeStoppedWhileItWaits) {
 
 TEST(Subtree, RootsBelowOthersAreLeftOut) {
     using Paths = std::vector<std::string>;
-    EXPECT_EQ(withoutThoseBelowOthers({"/a/b", "/a-b", "/c", "/a", "/a"}), (Paths{"/a", "/a-b", "/c"}));
-    EXPECT_EQ(withoutThoseBelowOthers({"/a", "/"}), Paths{"/"});
+    EXPECT_EQ(withoutDescendants({"/a/b", "/a-b", "/c", "/a", "/a"}), (Paths{"/a", "/a-b", "/c"}));
+    EXPECT_EQ(withoutDescendants({"/a", "/"}), Paths{"/"});
 }
 
 TEST(WritePlan, DoesNotMistakeAZnodeWithTheSameZxidsForTheSource) {

@@ -2,8 +2,8 @@
 // logs, and with an entry in the history for each part.
 #pragma once
 
-#include "acts/branch.h"
-#include "acts/branch_acts.h"
+#include "acts/subtree_contents.h"
+#include "acts/write_operations.h"
 #include "tests/core/znodes/undo/flaky_client.h"
 #include "tests/core/znodes/undo/scratch_folder.h"
 #include "undo/recovery.h"
@@ -52,11 +52,11 @@ class Scenario {
             const auto log = begin({Kind::Delete, {"/src"}}, nullptr, *kept);
             return perform({}, acts::deletion(kept)) && record(Change::Kind::Delete, *kept, *log);
         }
-        acts::Branch source = file_;
+        acts::SubtreeContents source = file_;
         if (kind_ != Kind::Import) {
-            const auto read = std::make_shared<acts::BranchRead>();
+            const auto read = std::make_shared<acts::SubtreeReading>();
             if (!perform({}, acts::reading(read))) return false;
-            source = acts::branchOf({"/src"}, std::move(*read), report_);
+            source = acts::subtreeContentsOf({"/src"}, std::move(*read), report_);
         }
         if (!write(acts::placedAt(source, {"/dst"}))) return false;
         if (kind_ != Kind::Move) return true;
@@ -64,7 +64,7 @@ class Scenario {
         const auto deleted = std::make_shared<acts::Kept>();
         const auto second = begin({Kind::DeleteSource, {"/src"}}, copied, *deleted);
         second->start(); // The console does this too, so that a log exists between the copy and the deletion.
-        return perform(acts::asWritten(copied), acts::takingAway(copied, deleted)) &&
+        return perform(acts::asWritten(copied), acts::deletionIfUnchanged(copied, deleted)) &&
                record(Change::Kind::Delete, *deleted, *second);
     }
 
@@ -95,7 +95,7 @@ class Scenario {
         for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
             const auto kept = std::make_shared<acts::Kept>();
             EXPECT_TRUE(change->kind == Change::Kind::Write
-                            ? perform(acts::asWritten(change->before), acts::unwriting(change->before, kept))
+                            ? perform(acts::asWritten(change->before), acts::undoOfWrite(change->before, kept))
                             : perform(acts::asDeleted(change->before, 7),
                                       acts::puttingBack(change->before, 7, kept)));
         }
@@ -115,7 +115,7 @@ class Scenario {
     bool write(acts::Images images) {
         const auto kept = std::make_shared<acts::Kept>();
         const auto wanted = std::make_shared<const acts::Images>(std::move(images));
-        const auto how = std::make_shared<acts::BranchWriting>();
+        const auto how = std::make_shared<acts::SubtreeWriting>();
         how->overwrites = true;
         const auto log = begin({kind_, {"/dst"}}, wanted, *kept);
         if (!perform(acts::asPlanned(wanted), acts::writing(wanted, how, kept))) return false;
@@ -159,7 +159,7 @@ class Scenario {
 
     const Kind kind_;
     ChangeHistory history_;
-    acts::Branch file_;
+    acts::SubtreeContents file_;
     std::optional<acts::Images> loggedPlan_; // Set if recover() found a log.
     acts::Subtree::Report report_;
 };

@@ -27,15 +27,15 @@ TEST(ElectionScene, TheThirdOfFiveServersStartedInTurnLeads) {
     ASSERT_TRUE(first.vote && first.before);
     EXPECT_EQ(first.vote->leader, 2);
     EXPECT_EQ(first.before->leader, 1);
-    EXPECT_EQ(edgeOf(*first.vote, *first.before), Edge::Id);
-    EXPECT_EQ(five.scene(1900).front(), (std::pair<Sid, std::set<Sid>>(2, {1, 2})));
-    EXPECT_FALSE(first.lastWait.runsAt(five.at(1900))) << "two votes of five are no majority";
+    EXPECT_EQ(decidingFieldOf(*first.vote, *first.before), DecidingField::Id);
+    EXPECT_EQ(five.scene(1900).frontRunner(), (std::pair<Sid, std::set<Sid>>(2, {1, 2})));
+    EXPECT_FALSE(first.finalizeWait.runsAt(five.at(1900))) << "two votes of five are no majority";
 
     five.play("start 3");
     const Prediction expected = five.scene(2000).predict();
-    EXPECT_EQ(expected.kind, Kind::Will);
+    EXPECT_EQ(expected.kind, Kind::WillLead);
     EXPECT_EQ(expected.leader, 3);
-    EXPECT_EQ(expected.edge, Edge::Id);
+    EXPECT_EQ(expected.edge, DecidingField::Id);
     EXPECT_EQ(expected.out, (std::set<Sid>{4, 5}));
     five.run(1000);
     EXPECT_EQ(five.server(3, 2990).state, ServerState::Leading);
@@ -47,7 +47,7 @@ TEST(ElectionScene, TheThirdOfFiveServersStartedInTurnLeads) {
     five.play("start 4 5");
     five.run(1000);
     EXPECT_EQ(five.server(5, 3990).state, ServerState::Following) << "whatever its id";
-    EXPECT_EQ(five.scene(3990).predict().kind, Kind::Leads);
+    EXPECT_EQ(five.scene(3990).predict().kind, Kind::HasLeader);
     EXPECT_EQ(five.scene(3990).predict().leader, 3);
 }
 
@@ -62,13 +62,13 @@ TEST(ElectionScene, TheFinalWaitEndsWithTheDecision) {
         if (decided == nullptr) continue;
         ++decisions;
         const auto before = event.at - std::chrono::microseconds(10);
-        const Wait wait = three.recording.sceneAt(before).servers.at(event.server).lastWait;
+        const TimerInterval wait = three.recording.sceneAt(before).servers.at(event.server).finalizeWait;
         // A server that learns of a leader may stop waiting early.
         EXPECT_LE(event.at, wait.until) << "server " << event.server;
         if (decided->vote.leader == event.server) {
             EXPECT_EQ(event.at, wait.until);
         }
-        EXPECT_FALSE(three.recording.sceneAt(event.at).servers.at(event.server).lastWait.runsAt(event.at));
+        EXPECT_FALSE(three.recording.sceneAt(event.at).servers.at(event.server).finalizeWait.runsAt(event.at));
     }
     EXPECT_EQ(decisions, 3);
 }
@@ -83,7 +83,7 @@ TEST(ElectionScene, AVoteIsResentAfterItsTimeout) {
             sent.push_back(event.at);
     ASSERT_GE(sent.size(), 5U); // Resent after 200, 400, 800 ms and so on.
     for (std::size_t each = 0; each + 1 < sent.size(); ++each)
-        EXPECT_EQ(three.recording.sceneAt(sent[each]).servers.at(1).notice.until, sent[each + 1]) << each;
+        EXPECT_EQ(three.recording.sceneAt(sent[each]).servers.at(1).resendWait.until, sent[each + 1]) << each;
 }
 
 TEST(ElectionScene, ALongerHistoryBeatsALargerId) {
@@ -97,9 +97,9 @@ TEST(ElectionScene, ALongerHistoryBeatsALargerId) {
     three.play("start 3");
     three.run(10000);
     const Prediction expected = three.scene(at + 1).predict();
-    EXPECT_EQ(expected.kind, Kind::Will);
+    EXPECT_EQ(expected.kind, Kind::WillLead);
     EXPECT_EQ(expected.leader, 1);
-    EXPECT_EQ(expected.edge, Edge::Epoch);
+    EXPECT_EQ(expected.edge, DecidingField::Epoch);
     EXPECT_EQ(three.scene(at + 9999).servers.at(1).state, ServerState::Leading);
     EXPECT_TRUE(three.scene(at + 9999).outcome->cameTrue());
 }
@@ -127,7 +127,7 @@ TEST(ElectionScene, DisconnectedServersElectNoLeader) {
         }
     four.play("start all");
     four.run(5000);
-    EXPECT_EQ(four.scene(4000).predict().kind, Kind::Apart);
+    EXPECT_EQ(four.scene(4000).predict().kind, Kind::Partitioned);
     EXPECT_EQ(four.scene(4000).predict().leader, 0);
     for (const Sid sid : {1, 2, 3, 4})
         EXPECT_EQ(four.server(sid, 4000).state, ServerState::Looking);
@@ -143,10 +143,10 @@ TEST(ElectionScene, ACandidateThatNoQuorumReachesDoesNotLead) {
     three.play("start all");
     three.run(1000);
     const Prediction expected = three.scene(100).predict();
-    EXPECT_EQ(expected.kind, Kind::Apart);
+    EXPECT_EQ(expected.kind, Kind::Partitioned);
     EXPECT_EQ(expected.leader, 5);
     EXPECT_EQ(expected.out, (std::set<Sid>{1, 2, 3}));
-    EXPECT_EQ(three.scene(150).front().first, 5);
+    EXPECT_EQ(three.scene(150).frontRunner().first, 5);
     EXPECT_NE(three.server(5, 900).phase, Phase::Broadcast);
 }
 
@@ -169,7 +169,7 @@ TEST(ElectionScene, VotesInGroupsCountByWeight) {
         zk::ensemble::Seat one;
         one.weight = weight;
         one.group = group;
-        scene.seat(sid, one);
+        scene.setSeat(sid, one);
     };
     seat(1, 3, 1);
     seat(2, 1, 1);
@@ -177,8 +177,8 @@ TEST(ElectionScene, VotesInGroupsCountByWeight) {
     seat(4, 1, 2);
     seat(5, 1, 3);
     seat(6, 0, 4);
-    using zk::ensemble::Share;
-    EXPECT_EQ(scene.shares({1, 3}), (std::vector<Share>{{1, 3, 4}, {2, 1, 2}, {3, 0, 1}}))
+    using zk::ensemble::VoteShare;
+    EXPECT_EQ(scene.shares({1, 3}), (std::vector<VoteShare>{{1, 3, 4}, {2, 1, 2}, {3, 0, 1}}))
         << "a group without any weight does not count";
     EXPECT_FALSE(scene.isMajority({1, 3})) << "one group of three";
     EXPECT_TRUE(scene.isMajority({1, 5}));
@@ -192,11 +192,11 @@ TEST(ElectionScene, AFollowerWaitsForItsLeaderUntilSyncLimit) {
     three.play("start all");
     three.run(1000);
     ASSERT_EQ(three.server(3, 990).state, ServerState::Leading);
-    EXPECT_FALSE(three.server(1, 990).patience.runsAt(three.at(990)));
+    EXPECT_FALSE(three.server(1, 990).silenceTimeout.runsAt(three.at(990)));
     three.play("cut 3 1");
     three.recording.setLink({three.now, 3, 1, true});
     three.run(4000);
-    const zk::ensemble::Wait patience = three.server(1, 1500).patience;
+    const zk::ensemble::TimerInterval patience = three.server(1, 1500).silenceTimeout;
     EXPECT_EQ(patience.from, three.at(1000));
     const auto& events = three.recording.events();
     const auto next = std::ranges::find_if(events, [&](const zk::trace::Event& event) {
@@ -207,31 +207,31 @@ TEST(ElectionScene, AFollowerWaitsForItsLeaderUntilSyncLimit) {
     const Instant gaveUp = next->at;
     EXPECT_LE(gaveUp, patience.until);
     EXPECT_GE(gaveUp, patience.until - Simulated::kTick);
-    EXPECT_FALSE(three.server(2, 1500).patience.runsAt(three.at(1500))) << "it hears the leader";
+    EXPECT_FALSE(three.server(2, 1500).silenceTimeout.runsAt(three.at(1500))) << "it hears the leader";
 }
 
 TEST(ElectionScene, ASessionWithoutAServerExpires) {
     ElectionScene scene;
     for (const Sid sid : {1, 2})
-        scene.seat(sid, {});
+        scene.setSeat(sid, {});
     const auto tell = [&](int ms, Sid server, zk::trace::What what) {
         scene.take({Simulated::at(ms), {}, server, std::move(what)});
     };
     const auto left = [&](zk::SessionId session) { return scene.sessions.at(session).left; };
-    using zk::ensemble::Wait;
+    using zk::ensemble::TimerInterval;
     for (const Sid each : {1, 2}) { // Both servers report each session.
         tell(0, each, zk::trace::SessionOpened{7, 4000});
         tell(0, each, zk::trace::SessionOpened{8, 6000});
     }
     tell(1, 1, zk::trace::ClientConnected{7, {}});
     tell(1, 1, zk::trace::ClientConnected{8, {}});
-    EXPECT_EQ(left(7), Wait());
+    EXPECT_EQ(left(7), TimerInterval());
     tell(1000, 1, zk::trace::ClientDisconnected{7, {}});
-    EXPECT_EQ(left(7), (Wait{Simulated::at(1000), Simulated::at(5000)}));
+    EXPECT_EQ(left(7), (TimerInterval{Simulated::at(1000), Simulated::at(5000)}));
     tell(2000, 1, zk::trace::StateChanged{ServerState::Crashed, {}, 0, {}});
-    EXPECT_EQ(left(8), (Wait{Simulated::at(2000), Simulated::at(8000)})) << "nobody says goodbye";
+    EXPECT_EQ(left(8), (TimerInterval{Simulated::at(2000), Simulated::at(8000)})) << "nobody says goodbye";
     tell(3000, 2, zk::trace::ClientConnected{8, {}});
-    EXPECT_EQ(left(8), Wait());
+    EXPECT_EQ(left(8), TimerInterval());
     tell(5000, 2, zk::trace::SessionClosed{7, false});
     EXPECT_FALSE(scene.sessions.contains(7));
 }
@@ -239,7 +239,7 @@ TEST(ElectionScene, ASessionWithoutAServerExpires) {
 TEST(ElectionScene, APausedServerResumesInTheSameState) {
     ElectionScene scene;
     for (const Sid sid : {1, 2, 3})
-        scene.seat(sid, {});
+        scene.setSeat(sid, {});
     const auto tell = [&](zk::trace::What what) { scene.take({{}, {}, 1, std::move(what)}); };
     tell(zk::trace::StateChanged{ServerState::Looking, zk::Zxid(2, 5), 2, {}});
     tell(zk::trace::VoteSent{2, ServerState::Looking, {1, zk::Zxid(2, 5), 1, 2}});
@@ -289,7 +289,7 @@ TEST(ElectionScene, AServerThatLosesItsVoteDuringAnElectionShowsNoComparison) {
     ASSERT_TRUE(scene.servers.at(1).before);
     zk::ensemble::Seat observer;
     observer.observer = true;
-    scene.seat(1, observer);
+    scene.setSeat(1, observer);
     tell(zk::trace::VoteReceived{3, ServerState::Looking, {3, zk::Zxid(1, 5), 2, 1}});
     tell(zk::trace::ElectionDecided{ServerState::Observing, {3, zk::Zxid(1, 5), 2, 2}});
     EXPECT_FALSE(scene.servers.at(1).before);
@@ -298,7 +298,7 @@ TEST(ElectionScene, AServerThatLosesItsVoteDuringAnElectionShowsNoComparison) {
 TEST(ElectionScene, AServerThatOnlyQueriesOthersVotesForItselfWithoutAFinalWait) {
     ElectionScene scene;
     for (const Sid sid : {1, 2, 3})
-        scene.seat(sid, {});
+        scene.setSeat(sid, {});
     const auto tell = [&](zk::trace::What what) { scene.take({{}, {}, 1, std::move(what)}); };
     const zk::trace::Vote nobodys{INT64_MIN, zk::Zxid(INT64_MIN), 1, INT64_MIN}, own{1, zk::Zxid(2, 5), 0, 2};
     tell(zk::trace::StateChanged{ServerState::Looking, zk::Zxid(2, 5), 2, {}});
@@ -306,7 +306,7 @@ TEST(ElectionScene, AServerThatOnlyQueriesOthersVotesForItselfWithoutAFinalWait)
     EXPECT_EQ(scene.servers.at(1).vote, own);
     tell(zk::trace::VoteReceived{2, ServerState::Looking, own});
     EXPECT_EQ(scene.servers.at(1).heard.size(), 1U);
-    EXPECT_EQ(scene.servers.at(1).lastWait, Wait()) << "though a majority votes alike";
+    EXPECT_EQ(scene.servers.at(1).finalizeWait, TimerInterval()) << "though a majority votes alike";
 }
 
 } // namespace

@@ -19,7 +19,7 @@ std::string sceneText(const ElectionScene& scene) {
                 " votes " + (server.vote ? std::to_string(server.vote->leader) : "-") + " heard";
         for (const auto& [from, vote] : server.heard)
             text += " " + std::to_string(from) + ":" + std::to_string(vote.leader);
-        text += " waits " + std::to_string(server.lastWait.until.time_since_epoch().count()) + "\n";
+        text += " waits " + std::to_string(server.finalizeWait.until.time_since_epoch().count()) + "\n";
     }
     for (const auto& [from, to] : scene.cuts)
         text += std::to_string(from) + "|" + std::to_string(to) + "\n";

@@ -72,7 +72,7 @@ TEST_F(CheckPageTest, ChecksWhenShownAndAgainOnRequest) {
     EXPECT_EQ(page->report(), nullptr);
     ASSERT_TRUE(press("checkAgain"));
     ASSERT_TRUE(checked());
-    EXPECT_TRUE(page->report()->sound());
+    EXPECT_TRUE(page->report()->isClean());
     EXPECT_FALSE(shownChild<QPushButton>(*page, "repairCopy")->isEnabled());
 
     builder.setData("/a", std::string(5000, 'x'));

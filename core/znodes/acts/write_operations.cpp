@@ -1,6 +1,6 @@
-#include "acts/branch_acts.h"
+#include "acts/write_operations.h"
 
-#include "acts/branch.h"
+#include "acts/subtree_contents.h"
 #include "acts/sequence_counter.h"
 #include "acts/temporary_acl.h"
 #include "acts/znode_kind.h"
@@ -102,7 +102,7 @@ void make(Client& client, const Image& wanted, const Subtree::Found& one, const 
     });
 }
 
-void takeAway(Client& client, const std::string& path, const Stat& left, const std::shared_ptr<Kept>& kept,
+void deleteIfUnchanged(Client& client, const std::string& path, const Stat& left, const std::shared_ptr<Kept>& kept,
               const Callback<void>& done) {
     const auto remove = [&client, kept, done](Result<Image> now) {
         if (!now) return is(now.error(), ErrorCode::NoNode) ? done({}) : done(now.error());
@@ -136,8 +136,8 @@ Obstacle differenceOf(const Image& wanted, const Image& there, bool keepsAcl) {
 }
 
 Obstacle obstacleSinceWrite(const Image& was, const std::optional<Stat>& now) {
-    if (was.deleted) return now ? Obstacle::ThereAgain : Obstacle::None;
-    if (!now) return Obstacle::Gone;
+    if (was.deleted) return now ? Obstacle::Recreated : Obstacle::None;
+    if (!now) return Obstacle::Deleted;
     return isUnchanged(*now, was.stat) ? Obstacle::None : Obstacle::Changed;
 }
 
@@ -162,12 +162,15 @@ Subtree::Known asPlanned(std::shared_ptr<const Images> images, const PlanOptions
     return {std::move(images), missing, compare, [](const Image&) { return Subtree::Edit::Create; }};
 }
 
-Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<BranchWriting> how,
+Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<SubtreeWriting> how,
                      std::shared_ptr<Kept> kept) {
-    return {Deed::Write, false,
+    return {OperationType::Write, false,
             [=](Client& client, const Subtree::Found& one, std::size_t at, const Callback<void>& done) {
                 if (one.pass == Subtree::Counter) return advanceCounter(client, one.path, done);
-                if (one.obstacle == Obstacle::Same) return how->whole.push_back(at), done({});
+                if (one.obstacle == Obstacle::Same) {
+how->whole.push_back(at);
+return done({});
+}
                 const auto written = [how, done, at, last = one.completes()](const Result<void>& result) {
                     if (result && last) {
                         how->whole.push_back(at);
@@ -177,9 +180,14 @@ Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<Branc
                 };
                 const Image& wanted = (*images)[at];
                 if (one.obstacle == Obstacle::None) return make(client, wanted, one, kept, written);
-                if (!how->overwrites || !Subtree::differs(one.obstacle)) return ++how->skipped, done({});
+                if (!how->overwrites || !Subtree::differs(one.obstacle)) {
+++how->skipped;
+return done({});
+}
                 Stat met;
-                met.czxid = one.czxid, met.version = one.version, met.aversion = one.aversion;
+                met.czxid = one.czxid;
+met.version = one.version;
+met.aversion = one.aversion;
                 const bool keepsAcl = one.obstacle == Obstacle::OtherValue;
                 replace(client, keepsAcl ? Image{wanted.path, wanted.bytes, {}, {}} : wanted, met, one, kept,
                         written);
@@ -201,24 +209,24 @@ Subtree::Known asRead(std::shared_ptr<const Images> images) {
     return {std::move(images), obstacleSinceWrite, {}, [](const Image&) { return Subtree::Edit::Delete; }};
 }
 
-Subtree::Act unwriting(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept) {
+Subtree::Act undoOfWrite(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept) {
     const bool deletes =
         std::any_of(images->begin(), images->end(), [](const Image& was) { return was.isAbsent(); });
-    return {Deed::Write, deletes,
+    return {OperationType::Write, deletes,
             [=](Client& client, const Subtree::Found& one, std::size_t at, const Callback<void>& done) {
                 const Image& was = (*images)[at];
                 if (one.pass == Subtree::Counter) return advanceCounter(client, one.path, done);
                 if (was.deleted) return make(client, was, one, kept, done);
-                if (was.isAbsent()) return takeAway(client, was.path, was.stat, kept, done);
+                if (was.isAbsent()) return deleteIfUnchanged(client, was.path, was.stat, kept, done);
                 replace(client, was, was.stat, one, kept, done);
             }};
 }
 
-Subtree::Act takingAway(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept) {
-    return {Deed::Delete, true,
+Subtree::Act deletionIfUnchanged(std::shared_ptr<const Images> images, std::shared_ptr<Kept> kept) {
+    return {OperationType::Delete, true,
             [=](Client& client, const Subtree::Found&, std::size_t at, const Callback<void>& done) {
                 const Image& read = (*images)[at];
-                takeAway(client, read.path, read.stat, kept, done);
+                deleteIfUnchanged(client, read.path, read.stat, kept, done);
             }};
 }
 

@@ -1,4 +1,4 @@
-#include "acts/delete_branch.h"
+#include "acts/delete_subtree.h"
 
 #include "fake_client.h"
 
@@ -57,10 +57,10 @@ class LargeClient : public FakeClient {
     std::deque<std::function<void()>> waiting_;
 };
 
-TEST(DeleteBranch, ItsMemoryDoesNotGrowWithTheBranch) {
+TEST(DeleteSubtree, ItsMemoryDoesNotGrowWithTheBranch) {
     LargeClient client;
     std::size_t count = 0;
-    deleteBranch(client, "/top", 500, {},
+    deleteSubtree(client, "/top", 500, {},
                  [&](const Result<std::size_t>& deleted) { count = deleted.value(); });
     client.answerAll();
     EXPECT_EQ(count, 1 + LargeClient::kParents * (1 + LargeClient::kChildren));
@@ -68,18 +68,18 @@ TEST(DeleteBranch, ItsMemoryDoesNotGrowWithTheBranch) {
     EXPECT_LT(client.most, count / 2);
 }
 
-TEST(DeleteBranch, NothingGoesWhereAPartMayNotBeListed) {
+TEST(DeleteSubtree, NothingGoesWhereAPartMayNotBeListed) {
     FakeClient client;
     client.znodes["/a"] = client.znodes["/a/b"] = client.znodes["/a/c"] = {};
     client.refusals["/a/b"] = jute::ErrorCode::NoAuth;
     Result<std::size_t> result = 0;
-    deleteBranch(client, "/a", 10, {}, [&](const Result<std::size_t>& deleted) { result = deleted; });
+    deleteSubtree(client, "/a", 10, {}, [&](const Result<std::size_t>& deleted) { result = deleted; });
     ASSERT_FALSE(result);
     EXPECT_TRUE(client::is(result.error(), jute::ErrorCode::NoAuth));
     EXPECT_TRUE(client.znodes.contains("/a/c"));
 }
 
-TEST(DeleteBranch, WhatGetsChildrenMeanwhileStays) {
+TEST(DeleteSubtree, WhatGetsChildrenMeanwhileStays) {
     struct BusyClient : FakeClient {
         void remove(std::string path, std::int32_t version, client::Callback<void> done) override {
             if (path == "/a/b") znodes["/a/new"] = {};
@@ -88,17 +88,17 @@ TEST(DeleteBranch, WhatGetsChildrenMeanwhileStays) {
     } client;
     client.znodes["/a"] = client.znodes["/a/b"] = {};
     Result<std::size_t> result = 0;
-    deleteBranch(client, "/a", 10, {}, [&](const Result<std::size_t>& deleted) { result = deleted; });
+    deleteSubtree(client, "/a", 10, {}, [&](const Result<std::size_t>& deleted) { result = deleted; });
     ASSERT_FALSE(result);
     EXPECT_TRUE(client::is(result.error(), jute::ErrorCode::NotEmpty));
     EXPECT_TRUE(client.znodes.contains("/a/new"));
 }
 
-TEST(DeleteBranch, OfTheRootAllButTheServersOwnGoes) {
+TEST(DeleteSubtree, OfTheRootAllButTheServersOwnGoes) {
     FakeClient client;
     client.znodes["/a"] = client.znodes["/a/b"] = client.znodes["/c"] = {};
     std::size_t count = 0;
-    deleteBranch(client, "/", 10, {}, [&](const Result<std::size_t>& deleted) { count = deleted.value(); });
+    deleteSubtree(client, "/", 10, {}, [&](const Result<std::size_t>& deleted) { count = deleted.value(); });
     EXPECT_EQ(count, 3U);
     EXPECT_EQ(client.childrenOf("/"), std::vector<std::string>{"zookeeper"});
 }

@@ -1,4 +1,4 @@
-#include "acts/delete_branch.h"
+#include "acts/delete_subtree.h"
 
 #include "acts/overwrite.h"
 #include "tree/path.h"
@@ -125,7 +125,7 @@ struct Deletion {
 
 } // namespace
 
-void deleteBranch(Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
+void deleteSubtree(Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
                   client::Callback<std::size_t> done) {
     const auto deletion = std::make_shared<Deletion>(window, stopped);
     if (path == "/")

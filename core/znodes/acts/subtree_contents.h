@@ -1,5 +1,5 @@
-// A Branch is an in-memory copy of one or more subtrees, with their values, ACLs and types. It is independent
-// of any server, and can be written to another path (branch_acts.h) or to a file.
+// A SubtreeContents is an in-memory copy of one or more subtrees, with their values, ACLs and types. It is independent
+// of any server, and can be written to another path (write_operations.h) or to a file.
 //
 // It omits ephemeral znodes, ZooKeeper's own znodes (/zookeeper), and unreadable znodes with their
 // descendants.
@@ -16,7 +16,7 @@ struct Omission {
     bool expected = false; // True for what is never copied, such as an ephemeral znode.
 };
 
-struct Branch {
+struct SubtreeContents {
     std::vector<std::string> roots;
     Images znodes;                        // Each parent precedes its children.
     std::size_t ephemerals = 0;           // The number of ephemeral znodes that were skipped.
@@ -27,7 +27,7 @@ struct Branch {
     bool valuesOnly = false; // True if the ACLs were not read. An empty ACL means "not specified".
 };
 
-// Explains what writing a Branch without ACLs does.
+// Explains what writing a SubtreeContents without ACLs does.
 inline Sentence valuesOnlyWarning() {
     return Core::tr(
         "Only values are copied. Existing znodes keep their ACLs, and new znodes give everyone full access.");
@@ -45,8 +45,8 @@ inline bool isPlaceholder(const Image& image) {
     return image.stat.dataLength < 0;
 }
 
-// Collects the znodes while reading() runs on a Subtree of the roots. branchOf() then builds the Branch.
-struct BranchRead {
+// Collects the znodes while reading() runs on a Subtree of the roots. subtreeContentsOf() then builds the SubtreeContents.
+struct SubtreeReading {
     Images znodes;
     std::size_t ephemerals = 0, reserved = 0; // The numbers of skipped znodes.
     bool valuesOnly = false; // Set this to read no ACLs, which works without the admin permission.
@@ -54,22 +54,22 @@ struct BranchRead {
     std::vector<std::string> ephemeralPaths = {};
     std::map<std::string, Error> errors = {}; // The key is the path. A Report lists only the first errors.
 };
-Subtree::Act reading(std::shared_ptr<BranchRead> read);
-Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::Report& report);
+Subtree::Act reading(std::shared_ptr<SubtreeReading> read);
+SubtreeContents subtreeContentsOf(std::vector<std::string> roots, SubtreeReading read, const Subtree::Report& report);
 
 // Returns the znodes with each root moved to its target. `targets` has the order of the roots.
-Images placedAt(Branch branch, const std::vector<std::string>& targets);
+Images placedAt(SubtreeContents branch, const std::vector<std::string>& targets);
 // Returns the path of each root as a child of `parent`. If a copy would have the path of its source, "-copy"
 // is appended to its name, followed by a number if that name exists too.
 std::vector<std::string> targetsBelow(const std::string& parent, const std::vector<std::string>& roots,
                                       bool sameTree,
                                       const std::function<bool(const std::string& path)>& exists);
 // Returns the deepest common ancestor of the paths. A path counts as its own ancestor.
-std::string commonPlace(const std::vector<std::string>& paths);
+std::string commonParent(const std::vector<std::string>& paths);
 std::vector<std::string> movedFrom(const std::string& place, const std::vector<std::string>& paths,
                                    const std::string& to);
 // Returns true if moving the branch from `place` to `to` would put one of its znodes into /zookeeper.
-bool reachesReserved(const Branch& branch, const std::string& place, const std::string& to);
+bool reachesReserved(const SubtreeContents& branch, const std::string& place, const std::string& to);
 // Inserts the targets' ancestors that are not known to exist at the front of `images`, and returns their
 // number. They are created only if they are missing.
 std::size_t addAncestors(Images& images, const std::vector<std::string>& targets,

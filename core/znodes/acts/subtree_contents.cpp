@@ -1,4 +1,4 @@
-#include "acts/branch.h"
+#include "acts/subtree_contents.h"
 
 #include "acts/sequence_counter.h"
 #include "tree/path.h"
@@ -30,7 +30,7 @@ std::string underOther(const std::string& path, const std::string& place, const 
 }
 
 // Returns a callback that stores the result of the latest attempt to read a znode, and then calls `next`.
-client::Callback<void> notingError(const std::shared_ptr<BranchRead>& read, const std::string& path,
+client::Callback<void> notingError(const std::shared_ptr<SubtreeReading>& read, const std::string& path,
                                    const client::Callback<void>& next) {
     return [read, path, next](const Result<void>& result) {
         read->errors.erase(path);
@@ -71,8 +71,8 @@ void readWithCounter(client::Client& client, const Subtree::Found& one, bool val
 
 } // namespace
 
-Subtree::Act reading(std::shared_ptr<BranchRead> read) {
-    return {Deed::Read, false,
+Subtree::Act reading(std::shared_ptr<SubtreeReading> read) {
+    return {OperationType::Read, false,
             [read = std::move(read)](client::Client& client, const Subtree::Found& one, std::size_t,
                                      const client::Callback<void>& next) {
                 const auto done = notingError(read, one.path, next);
@@ -100,14 +100,14 @@ Subtree::Act reading(std::shared_ptr<BranchRead> read) {
             }};
 }
 
-Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::Report& report) {
-    Branch branch{std::move(roots), std::move(read.znodes), read.ephemerals, {}, 0};
+SubtreeContents subtreeContentsOf(std::vector<std::string> roots, SubtreeReading read, const Subtree::Report& report) {
+    SubtreeContents branch{std::move(roots), std::move(read.znodes), read.ephemerals, {}, 0};
     branch.valuesOnly = read.valuesOnly;
     branch.hasHiddenAcls = read.hasHiddenAcls;
     for (const Failure& failure : report.failures)
         read.errors.emplace(failure.path, failure.error);
     for (const auto& [path, error] : read.errors) {
-        branch.unread.push_back({Deed::Read, path, error});
+        branch.unread.push_back({OperationType::Read, path, error});
         branch.omissions.push_back({path, error.sentence()});
     }
     const Sentence ephemeral = Core::tr("it is an ephemeral znode."),
@@ -125,7 +125,7 @@ Branch branchOf(std::vector<std::string> roots, BranchRead read, const Subtree::
     return branch;
 }
 
-Images placedAt(Branch branch, const std::vector<std::string>& targets) {
+Images placedAt(SubtreeContents branch, const std::vector<std::string>& targets) {
     std::unordered_map<std::string, std::string> places;
     for (std::size_t at = 0; at < branch.roots.size(); ++at)
         places[branch.roots[at]] = targets[at];
@@ -155,7 +155,7 @@ std::vector<std::string> targetsBelow(const std::string& parent, const std::vect
     return targets;
 }
 
-std::string commonPlace(const std::vector<std::string>& paths) {
+std::string commonParent(const std::vector<std::string>& paths) {
     std::string place = paths.front();
     for (const std::string& path : paths)
         while (!tree::isAtOrBelow(path, place))
@@ -171,7 +171,7 @@ std::vector<std::string> movedFrom(const std::string& place, const std::vector<s
     return moved;
 }
 
-bool reachesReserved(const Branch& branch, const std::string& place, const std::string& to) {
+bool reachesReserved(const SubtreeContents& branch, const std::string& place, const std::string& to) {
     return std::ranges::any_of(branch.znodes, [&](const Image& image) {
         return tree::isReserved(underOther(image.path, place, to));
     });
