@@ -1,9 +1,9 @@
 #include "vivarium/console.h"
 
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/window/views/settings_dialog.h"
 #include "vivarium/home.h"
 

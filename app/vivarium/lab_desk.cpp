@@ -2,9 +2,9 @@
 
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/notice_bar.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/history/views/lab_from_dialog.h"
 #include "ui/labs/models/sample_znodes.h"
 #include "ui/labs/views/ensemble_panel.h"

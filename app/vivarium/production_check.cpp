@@ -1,8 +1,8 @@
 #include "vivarium/production_check.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/notice_bar.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/notice_bar.h"
 #include "vivarium/console.h"
 
 #include <QDeadlineTimer>

@@ -6,12 +6,12 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/views/write_dialog.h"
 #include "ui/common/views/file_field.h"
-#include "ui/operate/views/directory_pages.h"
 #include "ui/history/views/download_dialog.h"
 #include "ui/history/views/history_page.h"
 #include "ui/history/views/lab_from_dialog.h"
 #include "ui/history/views/open_directory_dialog.h"
 #include "ui/history/views/restore_dialog.h"
+#include "ui/operate/views/directory_pages.h"
 
 #include <QDir>
 

@@ -15,9 +15,9 @@
 #include "sim/sim_ensemble.h"
 #include "tests/ui/support/fake_keychain.h"
 #include "tests/ui/support/fake_monitor.h"
-#include "ui/classroom/views/classroom_page.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/classroom/views/classroom_page.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
 

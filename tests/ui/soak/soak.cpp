@@ -12,8 +12,8 @@
 #include "host/process_memory.h"
 #include "ui/changes/models/journal.h"
 #include "ui/value/views/code_editor.h"
-#include "ui/znode/views/value_editor.h"
 #include "ui/window/views/dock.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

@@ -10,8 +10,8 @@
 #include "ui/bridge/text.h"
 #include "ui/connections/models/connections.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/znode/views/value_editor.h"
 #include "ui/znode/views/node_page.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <gtest/gtest.h>
 

@@ -1,20 +1,20 @@
 #include "ui/browser/views/changes_panel.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/journal.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/changes/views/undo_confirmation.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/znode/views/node_page.h"
-#include "ui/changes/views/write_confirmation.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>

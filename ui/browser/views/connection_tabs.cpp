@@ -2,11 +2,11 @@
 
 #include "ui/bridge/session.h"
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connections.h"
 #include "ui/connections/views/link_strip.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
 

@@ -4,9 +4,9 @@
 #include "tree/acl.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
-#include "ui/value/models/value_display.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/acl_model.h"
+#include "ui/value/models/value_display.h"
 
 #include <QDateTime>
 

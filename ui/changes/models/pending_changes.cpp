@@ -3,8 +3,8 @@
 #include "acts/lost_write.h"
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
-#include "ui/value/models/value_display.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/value/models/value_display.h"
 
 #include <algorithm>
 

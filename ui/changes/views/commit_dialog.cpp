@@ -3,8 +3,8 @@
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/views/undo_confirmation.h"
-#include "ui/common/views/style.h"
 #include "ui/changes/views/write_confirmation.h"
+#include "ui/common/views/style.h"
 
 #include <QComboBox>
 #include <QVBoxLayout>

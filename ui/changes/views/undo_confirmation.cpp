@@ -3,10 +3,10 @@
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
-#include "ui/value/models/compare_text.h"
 #include "ui/changes/models/znode_edits.h"
-#include "ui/value/views/diff_dialog.h"
 #include "ui/value/models/acl_model.h"
+#include "ui/value/models/compare_text.h"
+#include "ui/value/views/diff_dialog.h"
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -1,8 +1,8 @@
 #include "ui/chart/views/history_image.h"
 
 #include "ui/bridge/text.h"
-#include "ui/common/views/style.h"
 #include "ui/chart/views/history_plot.h"
+#include "ui/common/views/style.h"
 
 #include <QDateTime>
 #include <QFontMetrics>

@@ -13,8 +13,8 @@ namespace viv {
 // Returns a name or path, percent-decoded if `decodes` is true, with visible symbols for control characters.
 QString displayedName(std::string_view nameOrPath, bool decodes = true);
 
-// Returns `name` without the leading words that it shares with both neighbours. An empty neighbour is ignored.
-// For "dubbo://10.0.3.7:20880" next to "dubbo://10.0.3.8:20880", the result is "10.0.3.7:20880".
+// Returns `name` without the leading words that it shares with both neighbours. An empty neighbour is
+// ignored. For "dubbo://10.0.3.7:20880" next to "dubbo://10.0.3.8:20880", the result is "10.0.3.7:20880".
 std::string_view distinctSuffix(std::string_view name, std::string_view before, std::string_view after);
 
 // Shortens the name that the cell has for `role` to `width` pixels. A URL loses the beginning that it shares

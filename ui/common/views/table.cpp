@@ -1,10 +1,10 @@
 #include "ui/common/views/table.h"
 
 #include "ui/bridge/text.h"
+#include "ui/common/models/name_display.h"
 #include "ui/common/models/table_model.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/style.h"
-#include "ui/common/models/name_display.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>

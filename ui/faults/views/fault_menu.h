@@ -4,8 +4,8 @@
 
 #include <QMenu>
 
-#include "ui/faults/models/lab_faults.h"
 #include "ui/common/models/commands.h"
+#include "ui/faults/models/lab_faults.h"
 
 namespace viv {
 

@@ -3,8 +3,8 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/theme.h"
 #include "ui/history/models/history_moments.h"
-#include "ui/value/models/compare_text.h"
 #include "ui/value/models/acl_model.h"
+#include "ui/value/models/compare_text.h"
 
 #include <QGuiApplication>
 

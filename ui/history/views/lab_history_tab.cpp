@@ -1,9 +1,9 @@
 #include "ui/history/views/lab_history_tab.h"
 
 #include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
 #include "ui/history/views/versions_page.h"
 #include "ui/labs/models/open_lab.h"
-#include "ui/browser/views/browser.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
 

@@ -1,12 +1,12 @@
 #include "ui/operate/views/member_dialog.h"
 
 #include "ui/bridge/text.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/views/authenticate_dialog.h"
 #include "ui/connections/views/lock_button.h"
 #include "ui/operate/views/member_form.h"
 #include "ui/operate/views/member_preview.h"
-#include "ui/changes/views/write_confirmation.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

@@ -15,8 +15,8 @@
 #include <QTimer>
 
 #include "ui/bridge/session.h"
-#include "ui/tree/models/tree_level.h"
 #include "ui/common/models/settings.h"
+#include "ui/tree/models/tree_level.h"
 
 #include <map>
 #include <set>

@@ -1,7 +1,7 @@
 // What is kept up of the rows in sight: details, asked for many at once and given up when a row has gone out
 // of sight, and watches.
-#include "ui/tree/models/tree_model.h"
 #include "ui/bridge/text.h"
+#include "ui/tree/models/tree_model.h"
 
 namespace viv {
 

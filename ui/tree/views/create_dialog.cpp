@@ -4,12 +4,12 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/recording_client.h"
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/views/ttl_offer.h"
-#include "ui/value/models/acl_model.h"
 #include "ui/tree/models/inherited_acl.h"
-#include "ui/changes/views/write_confirmation.h"
+#include "ui/value/models/acl_model.h"
 
 #include <QButtonGroup>
 #include <QCloseEvent>

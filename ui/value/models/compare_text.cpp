@@ -1,9 +1,9 @@
 #include "ui/value/models/compare_text.h"
 
+#include "ui/bridge/text.h"
+#include "ui/value/models/acl_model.h"
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/line_diff.h"
-#include "ui/value/models/acl_model.h"
-#include "ui/bridge/text.h"
 
 #include <QCoreApplication>
 

@@ -1,10 +1,10 @@
 #include "ui/znode/views/acl_confirmation.h"
 
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/znode/views/acl_page.h"
 #include "ui/znode/views/acl_table.h"
-#include "ui/changes/views/write_confirmation.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

@@ -7,8 +7,8 @@
 #include <QWidget>
 
 #include "ui/bridge/requests.h"
-#include "ui/value/views/conflict_dialog.h"
 #include "ui/value/models/acl_model.h"
+#include "ui/value/views/conflict_dialog.h"
 
 class QLabel;
 class QPushButton;

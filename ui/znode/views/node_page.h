@@ -7,10 +7,10 @@
 
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/views/conflict_dialog.h"
-#include "ui/znode/views/value_editor.h"
 #include "ui/znode/views/acl_page.h"
 #include "ui/znode/views/quota_page.h"
 #include "ui/znode/views/stat_page.h"
+#include "ui/znode/views/value_editor.h"
 
 class QLabel;
 class QMenu;

@@ -3,9 +3,9 @@
 #include "ui/bridge/text.h"
 #include "ui/common/models/zoom.h"
 #include "ui/common/views/icons.h"
+#include "ui/common/views/page_layout.h"
 #include "ui/common/views/table.h"
 #include "ui/znode/views/owned_dialog.h"
-#include "ui/common/views/page_layout.h"
 
 #include <QClipboard>
 #include <QDateTime>

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
+#include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
 #include "ui/value/models/java_stream.h"
 #include "ui/value/models/timestamp_text.h"
@@ -11,7 +12,6 @@
 #include "ui/value/views/find_bar.h"
 #include "ui/value/views/hex_view.h"
 #include "ui/value/views/image_view.h"
-#include "ui/common/views/page_layout.h"
 
 #include <QActionGroup>
 #include <QButtonGroup>

@@ -2,8 +2,8 @@
 // seen by a second client.
 #include "tests/ui/support/lab_window.h"
 
-#include "ui/changes/models/pending_changes.h"
 #include "ui/browser/views/changes_panel.h"
+#include "ui/changes/models/pending_changes.h"
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/common/views/table.h"
 

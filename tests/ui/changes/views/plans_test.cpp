@@ -1,8 +1,8 @@
 // What the plans and reports of bulk operations show, and how they react to a source that changes.
 #include "tests/ui/support/shop_window.h"
 
-#include "ui/changes/views/remainder_dialog.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/changes/views/remainder_dialog.h"
 
 #include <QCheckBox>
 

@@ -2,8 +2,8 @@
 #include "tests/ui/support/shop_window.h"
 
 #include "ui/browser/views/changes_panel.h"
-#include "ui/common/views/table.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/table.h"
 #include "ui/value/views/code_editor.h"
 #include "ui/value/views/diff_dialog.h"
 

@@ -129,9 +129,9 @@ TEST_P(ClassroomPictures, OfAPartition) {
     some.go(1504);
     checkScreenshot(some, "split",
                     {Following, Following, Following, Looking, Looking, Looking, Crashed, Looking, Looking});
-    some.go(9000);
+    some.go(9000); // The servers that are cut off notice nothing until syncLimit has passed.
     checkScreenshot(some, "split-later",
-                    {Looking, Looking, Looking, Looking, Looking, Looking, Crashed, Looking, Looking});
+                    {Following, Following, Following, Looking, Looking, Looking, Crashed, Looking, Looking});
 }
 
 INSTANTIATE_TEST_SUITE_P(All, ClassroomPictures, testing::Values("light", "dark", "contrast"),

@@ -5,13 +5,13 @@
 #include "tests/ui/support/patience.h"
 #include "vivarium/console.h"
 
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/certificate_dialog.h"
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/connections/views/identities_page.h"
 #include "ui/connections/views/tunnel_dialog.h"
-#include "ui/browser/views/browser.h"
 #include "ui/window/views/welcome.h"
 
 #include <algorithm>

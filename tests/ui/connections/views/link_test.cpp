@@ -3,8 +3,8 @@
 #include "tests/ui/support/fake_window.h"
 #include "tests/ui/support/lab_window.h"
 
-#include "ui/connections/views/connect_dialog.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/connections/views/connect_dialog.h"
 #include "ui/connections/views/diagnosis_dialog.h"
 #include "ui/connections/views/link_strip.h"
 

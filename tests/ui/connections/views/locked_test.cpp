@@ -10,8 +10,8 @@
 
 #include "shell/grammar.h"
 #include "tree/path.h"
-#include "ui/changes/models/journal.h"
 #include "ui/browser/views/changes_panel.h"
+#include "ui/changes/models/journal.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/common/views/table.h"
 #include "ui/connections/views/connections_panel.h"

@@ -1,8 +1,8 @@
 // Reaches an ensemble through addresses that differ from those of its saved production connection.
 #include "tests/ui/support/fake_window.h"
 #include "tests/ui/support/lab_window.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 
 namespace viv::test {
 namespace {

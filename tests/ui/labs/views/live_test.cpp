@@ -7,8 +7,8 @@
 #include "net/dialer.h"
 #include "tests/ui/support/heartbeat.h"
 #include "ui/tree/views/node_tree.h"
-#include "ui/znode/views/value_editor.h"
 #include "ui/znode/views/node_page.h"
+#include "ui/znode/views/value_editor.h"
 
 #include <gtest/gtest.h>
 

@@ -6,8 +6,8 @@
 #include "tests/ui/support/fake_monitor.h"
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
-#include "ui/common/views/style.h"
 #include "ui/chart/views/history_plot.h"
+#include "ui/common/views/style.h"
 
 #include <gtest/gtest.h>
 

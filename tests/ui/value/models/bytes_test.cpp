@@ -1,6 +1,6 @@
+#include "ui/bridge/text.h"
 #include "ui/value/models/hex_buffer.h"
 #include "ui/value/models/hex_text.h"
-#include "ui/bridge/text.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 // An error notice stays only until the problem is fixed. A connection's notices appear only in its own tab.
 #include "tests/ui/support/fake_window.h"
 
-#include "ui/common/views/notice_bar.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/notice_bar.h"
 #include "ui/value/views/code_editor.h"
 
 #include <QTcpServer>

@@ -1,7 +1,7 @@
 // Tests the offer to reopen the tabs of the previous run.
 #include "tests/ui/support/fake_window.h"
-#include "ui/connections/views/connect_dialog.h"
 #include "ui/browser/views/connection_tabs.h"
+#include "ui/connections/views/connect_dialog.h"
 
 namespace viv::test {
 namespace {

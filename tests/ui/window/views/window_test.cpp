@@ -2,14 +2,14 @@
 // what they see.
 #include "tests/ui/support/fake_window.h"
 
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/classroom/views/classroom_page.h"
 #include "ui/common/models/theme.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/connections/views/connect_dialog.h"
-#include "ui/browser/views/connection_tabs.h"
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/server_card.h"
-#include "ui/browser/views/browser.h"
 #include "ui/window/views/command_palette.h"
 #include "ui/window/views/dock.h"
 #include "ui/window/views/help_window.h"

@@ -1,10 +1,10 @@
 // Tests the shortcuts, the focus, the warnings and the minimum size of the znode's pages.
 #include "tests/ui/support/lab_window.h"
 
+#include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/style.h"
 #include "ui/tree/views/create_dialog.h"
 #include "ui/value/views/diff_dialog.h"
-#include "ui/changes/views/write_confirmation.h"
 
 #include <QApplication>
 #include <QHeaderView>
