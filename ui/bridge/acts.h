@@ -3,9 +3,9 @@
 // requests.h deliver their results to the GUI thread.
 #pragma once
 
-#include "acts/write_operations.h"
 #include "acts/overwrite.h"
 #include "acts/quota.h"
+#include "acts/write_operations.h"
 #include "acts/znode_kind.h"
 
 namespace viv {

@@ -45,7 +45,8 @@ void readListedZnodes(Session& session, const std::string& root, const std::vect
     QObject::connect(subtree, &Subtree::progressed, receiver, [subtree, read, end] {
         if (!subtree->resting()) return;
         if (subtree->stage() == Subtree::Stage::Finished)
-            return end(prepareForPlan(subtreeContentsOf(subtree->roots(), std::move(*read), subtree->report())), {});
+            return end(
+                prepareForPlan(subtreeContentsOf(subtree->roots(), std::move(*read), subtree->report())), {});
         if (subtree->stage() == Subtree::Stage::Failed) return end({}, subtree->problem());
         if (subtree->stage() != Subtree::Stage::Counted)
             return end({},

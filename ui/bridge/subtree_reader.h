@@ -1,5 +1,5 @@
-// SubtreeReader reads subtrees (acts/subtree_contents.h) on the session's I/O thread (the dialer's thread) and delivers
-// them to the GUI thread.
+// SubtreeReader reads subtrees (acts/subtree_contents.h) on the session's I/O thread (the dialer's thread)
+// and delivers them to the GUI thread.
 #pragma once
 
 #include "acts/subtree_contents.h"

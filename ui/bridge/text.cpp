@@ -46,7 +46,8 @@ QString whatHappened(OperationType operationType, const QString& path) {
 
 bool isUnknownResult(OperationType operationType, const zk::Error& error) {
     return zk::acts::isInDoubt(error) &&
-           (operationType == OperationType::Create || operationType == OperationType::Write || operationType == OperationType::Delete);
+           (operationType == OperationType::Create || operationType == OperationType::Write ||
+            operationType == OperationType::Delete);
 }
 
 // Why, and what to do. Empty: nothing better than the error's own words.
@@ -164,7 +165,8 @@ QString failureSentence(const zk::acts::Failure& failure) {
     return failureSentence(failure.operationType, failure.path, failure.error);
 }
 
-QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error, std::size_t bytes) {
+QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error,
+                        std::size_t bytes) {
     return failureSentence(operationType, path, zk::acts::explainOversizedWrite(error, path, bytes));
 }
 

@@ -52,6 +52,7 @@ QString failureSentence(const zk::acts::Failure& failure);
 // the write is unknown.
 QString failureSentence(const QString& rejection, const zk::acts::Failure& failure);
 // Likewise of a request with so many bytes of a value: servers end the connection of who sends them too many.
-QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error, std::size_t bytes);
+QString failureSentence(OperationType operationType, const std::string& path, const zk::Error& error,
+                        std::size_t bytes);
 
 } // namespace viv

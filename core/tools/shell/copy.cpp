@@ -1,6 +1,7 @@
-// cp and import: write znodes with the plan of acts/write_operations.h, and report the result for each of them.
-#include "acts/write_operations.h"
+// cp and import: write znodes with the plan of acts/write_operations.h, and report the result for each of
+// them.
 #include "acts/forecast.h"
+#include "acts/write_operations.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "tree/path.h"

@@ -66,7 +66,8 @@ Outcome exportToOutput(const Task& task, const std::shared_ptr<const acts::Subtr
     return outcome;
 }
 
-Result<std::uint64_t> writeExportFile(const Task& task, const acts::SubtreeContents& source, const std::string& file) {
+Result<std::uint64_t> writeExportFile(const Task& task, const acts::SubtreeContents& source,
+                                      const std::string& file) {
     if (task.command.has("n")) return formats::writeSubtree(source, requestedForm(task, file), {});
     // The file may have appeared while the subtree was being read.
     if (const Sentence problem = outputFileProblem(file, task.command.has("f")))

@@ -157,9 +157,9 @@ void Task::removeAll() const {
     const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
     if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
     acts::deleteSubtree(client, path, static_cast<std::size_t>(batch), stopped,
-                       answer<std::size_t>([](const Task& task, std::size_t count) {
-                           task.print("", {{"path", task.path}, {"deleted", count}});
-                       }));
+                        answer<std::size_t>([](const Task& task, std::size_t count) {
+                            task.print("", {{"path", task.path}, {"deleted", count}});
+                        }));
 }
 
 void Task::getAcl() const {
@@ -210,10 +210,10 @@ void Task::setAcl() const {
                                  printStat(task, stat, task.command.has("s"));
                              }));
     acts::listSubtree(client, path, stopped,
-                     answer<std::vector<std::string>>(
-                         [acl = std::move(*acl)](const Task& task, std::vector<std::string> paths) {
-                             setAcls(task, acl, std::move(paths));
-                         }));
+                      answer<std::vector<std::string>>(
+                          [acl = std::move(*acl)](const Task& task, std::vector<std::string> paths) {
+                              setAcls(task, acl, std::move(paths));
+                          }));
 }
 
 void Task::sync() const {

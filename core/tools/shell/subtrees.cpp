@@ -25,7 +25,8 @@ void failToRead(Task task, const std::string& root, const Error& error, bool has
     failAt(task, root, error);
 }
 
-void deliverSubtree(const Task& task, acts::SubtreeContents source, const std::function<void(acts::SubtreeContents)>& then) {
+void deliverSubtree(const Task& task, acts::SubtreeContents source,
+                    const std::function<void(acts::SubtreeContents)>& then) {
     if (acts::isStopped(task.stopped)) return task.finish(interrupted(task.json));
     if (!source.znodes.empty()) return then(std::move(source));
     const std::string& root = source.roots.front();
@@ -35,7 +36,8 @@ void deliverSubtree(const Task& task, acts::SubtreeContents source, const std::f
 }
 
 // Runs acts::reading() on the root alone.
-void readOneZnode(const Task& task, const std::string& root, const std::function<void(acts::SubtreeContents)>& then) {
+void readOneZnode(const Task& task, const std::string& root,
+                  const std::function<void(acts::SubtreeContents)>& then) {
     const auto read = std::make_shared<acts::SubtreeReading>();
     read->valuesOnly = task.command.has("values-only");
     acts::reading(read).run(task.client, {.path = root}, 0, [=](const Result<void>& result) {

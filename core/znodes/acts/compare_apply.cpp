@@ -77,7 +77,8 @@ DeletionSelection selectForDeletion(const CompareScope& scope, const std::vector
     return selection;
 }
 
-SubtreeContents pickFromFile(const SubtreeContents& file, const std::string& root, const std::vector<std::string>& paths) {
+SubtreeContents pickFromFile(const SubtreeContents& file, const std::string& root,
+                             const std::vector<std::string>& paths) {
     const std::set<std::string_view> rootsOfFile(file.roots.begin(), file.roots.end());
     std::set<std::string_view> roots;
     SubtreeContents picked;

@@ -4,8 +4,8 @@
 // In each of them, `selected` has one flag for each entry of `differences`, which is in tree order.
 #pragma once
 
-#include "acts/write_operations.h"
 #include "acts/compare.h"
+#include "acts/write_operations.h"
 
 namespace zk::acts {
 
@@ -41,6 +41,7 @@ DeletionSelection selectForDeletion(const CompareScope& scope, const std::vector
 
 // Returns these znodes of an export file. The paths are in tree order and at or below `root`. If the file
 // omits znodes between `root` and a path, the result has a separate root below the gap.
-SubtreeContents pickFromFile(const SubtreeContents& file, const std::string& root, const std::vector<std::string>& paths);
+SubtreeContents pickFromFile(const SubtreeContents& file, const std::string& root,
+                             const std::vector<std::string>& paths);
 
 } // namespace zk::acts

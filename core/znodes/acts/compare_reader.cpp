@@ -74,7 +74,8 @@ class ServerQueryBatch {
 };
 
 // Returns the znodes of the file that are at or below the path. They are adjacent in tree order.
-std::ranges::subrange<Images::const_iterator> subtreeInFile(const SubtreeContents& file, const std::string& path) {
+std::ranges::subrange<Images::const_iterator> subtreeInFile(const SubtreeContents& file,
+                                                            const std::string& path) {
     const auto first = std::ranges::lower_bound(file.znodes, path, tree::inTreeOrder, &Image::path);
     return {first, std::partition_point(first, file.znodes.end(), [&path](const Image& image) {
                 return tree::isAtOrBelow(image.path, path);

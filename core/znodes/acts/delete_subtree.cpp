@@ -126,7 +126,7 @@ struct Deletion {
 } // namespace
 
 void deleteSubtree(Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
-                  client::Callback<std::size_t> done) {
+                   client::Callback<std::size_t> done) {
     const auto deletion = std::make_shared<Deletion>(window, stopped);
     if (path == "/")
         deletion->unlisted.push_back(std::make_shared<Parent>(Parent{path, nullptr}));

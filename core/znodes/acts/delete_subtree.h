@@ -11,7 +11,7 @@ namespace zk::acts {
 // Calls back with the number of deleted znodes. For "/", deletes the descendants except /zookeeper. Stops at
 // the first error. A missing `path` is an error, but a descendant that disappears is not. `window` is the
 // user's limit on the operations in flight, and must be positive.
-void deleteSubtree(client::Client& client, const std::string& path, std::size_t window, const Stopped& stopped,
-                  client::Callback<std::size_t> done);
+void deleteSubtree(client::Client& client, const std::string& path, std::size_t window,
+                   const Stopped& stopped, client::Callback<std::size_t> done);
 
 } // namespace zk::acts

@@ -29,7 +29,7 @@ void setValueOf(Client& client, const std::string& path, Buffer bytes, const Sta
               [&client, path, bytes = std::move(bytes), version = read.version,
                done = std::move(done)](const Result<void>& same) {
                   if (!same) return done(same.error());
-client.setData(path, bytes, version, done);
+                  client.setData(path, bytes, version, done);
               });
 }
 
@@ -39,7 +39,7 @@ void setAclOf(Client& client, const std::string& path, std::vector<jute::Acl> ac
               [&client, path, acl = std::move(acl), version = read.aversion,
                done = std::move(done)](const Result<void>& same) {
                   if (!same) return done(same.error());
-client.setAcl(path, acl, version, done);
+                  client.setAcl(path, acl, version, done);
               });
 }
 

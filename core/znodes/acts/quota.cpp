@@ -119,9 +119,9 @@ void readQuota(Client& client, const std::string& path, Callback<Quota> done) {
     const auto limits = std::make_shared<Result<void>>();
     client.getData(quotaLimitsPath(path), nullptr, [quota, limits](const Result<client::Data>& read) {
         if (!read) {
-*limits = read.error();
-return;
-}
+            *limits = read.error();
+            return;
+        }
         quota->set = true;
         quota->limitsText = read->bytes.value_or("");
         quota->limits = parseQuota(quota->limitsText);
@@ -135,7 +135,7 @@ return;
                            quota->usedText = read->bytes.value_or("");
                            const QuotaLimits used = parseQuota(*quota->usedText);
                            quota->count = used.count;
-quota->bytes = used.bytes;
+                           quota->bytes = used.bytes;
                        } else if (!is(read.error(), ErrorCode::NoNode))
                            return done(read.error());
                        done(std::move(*quota));
@@ -148,7 +148,7 @@ void writeQuota(Client& client, const std::string& path, const QuotaLimits& limi
         return done(refusal(ErrorCode::BadArguments, std::move(why)));
     const auto written = [done](const Result<void>& result) {
         if (!result) return done(result.error());
-done(std::string());
+        done(std::string());
     };
     const auto write = [=, &client](const Result<std::string>& other) {
         if (!other || !other->empty()) return done(other);
@@ -179,7 +179,7 @@ void removeQuota(Client& client, const std::string& path, const Quota& known, Ca
         client.multi(std::move(ops), [=, &client](const auto& outcomes) {
             const Result<void> gone = asOne(outcomes);
             if (!gone) return done(asChange(gone));
-prune(client, quotaPath(path), done);
+            prune(client, quotaPath(path), done);
         });
     });
 }

@@ -116,7 +116,7 @@ void Subtree::endCount(Client& client) {
         self->report_.stage = Stage::Counted;
     };
     if (!known_.edit) return end(Notes());
-forecast(client, known_, found_, stopped_, end);
+    forecast(client, known_, found_, stopped_, end);
 }
 
 void Subtree::noteMissing(std::size_t at) {
@@ -128,7 +128,8 @@ void Subtree::noteMissing(std::size_t at) {
 void Subtree::lookAt(BulkClient& client, std::size_t at) {
     client.exists(found_[at].path, nullptr, [this, at](const Result<std::optional<jute::Stat>>& stat) {
         Found& one = found_[at];
-        if (!stat && !is(stat.error(), ErrorCode::NoAuth)) return fail(OperationType::Read, one.path, stat.error());
+        if (!stat && !is(stat.error(), ErrorCode::NoAuth))
+            return fail(OperationType::Read, one.path, stat.error());
         if (!stat && known_.edit) one.obstacle = Obstacle::Unreadable;
         if (!stat) return;
         if (!*stat) return noteMissing(at);

@@ -100,7 +100,8 @@ Subtree::Act reading(std::shared_ptr<SubtreeReading> read) {
             }};
 }
 
-SubtreeContents subtreeContentsOf(std::vector<std::string> roots, SubtreeReading read, const Subtree::Report& report) {
+SubtreeContents subtreeContentsOf(std::vector<std::string> roots, SubtreeReading read,
+                                  const Subtree::Report& report) {
     SubtreeContents branch{std::move(roots), std::move(read.znodes), read.ephemerals, {}, 0};
     branch.valuesOnly = read.valuesOnly;
     branch.hasHiddenAcls = read.hasHiddenAcls;

@@ -1,5 +1,5 @@
-// A SubtreeContents is an in-memory copy of one or more subtrees, with their values, ACLs and types. It is independent
-// of any server, and can be written to another path (write_operations.h) or to a file.
+// A SubtreeContents is an in-memory copy of one or more subtrees, with their values, ACLs and types. It is
+// independent of any server, and can be written to another path (write_operations.h) or to a file.
 //
 // It omits ephemeral znodes, ZooKeeper's own znodes (/zookeeper), and unreadable znodes with their
 // descendants.
@@ -45,7 +45,8 @@ inline bool isPlaceholder(const Image& image) {
     return image.stat.dataLength < 0;
 }
 
-// Collects the znodes while reading() runs on a Subtree of the roots. subtreeContentsOf() then builds the SubtreeContents.
+// Collects the znodes while reading() runs on a Subtree of the roots. subtreeContentsOf() then builds the
+// SubtreeContents.
 struct SubtreeReading {
     Images znodes;
     std::size_t ephemerals = 0, reserved = 0; // The numbers of skipped znodes.
@@ -55,7 +56,8 @@ struct SubtreeReading {
     std::map<std::string, Error> errors = {}; // The key is the path. A Report lists only the first errors.
 };
 Subtree::Act reading(std::shared_ptr<SubtreeReading> read);
-SubtreeContents subtreeContentsOf(std::vector<std::string> roots, SubtreeReading read, const Subtree::Report& report);
+SubtreeContents subtreeContentsOf(std::vector<std::string> roots, SubtreeReading read,
+                                  const Subtree::Report& report);
 
 // Returns the znodes with each root moved to its target. `targets` has the order of the roots.
 Images placedAt(SubtreeContents branch, const std::vector<std::string>& targets);

@@ -128,13 +128,13 @@ void Subtree::endPass(Found& one, const Result<void>& result) {
 
 void Subtree::countResult(const Found& one, const Result<void>& result) {
     if (result) {
-++report_.done;
-return;
-}
+        ++report_.done;
+        return;
+    }
     if (is(result.error(), ErrorCode::NotEmpty) && above_.contains(one.path)) {
-++report_.kept;
-return;
-}
+        ++report_.kept;
+        return;
+    }
     for (std::string_view up = tree::parentOf(one.path); up.size() > 1; up = tree::parentOf(up))
         if (!above_.insert(std::string(up)).second) break;
     if (isUnverifiable(result.error()))

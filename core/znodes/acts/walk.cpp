@@ -103,7 +103,7 @@ Error stoppedError(const Sentence& howFar) {
 }
 
 void listSubtree(Client& client, const std::string& path, const Stopped& stopped,
-                Callback<std::vector<std::string>> done) {
+                 Callback<std::vector<std::string>> done) {
     struct Listing {
         std::vector<std::string> found;
         std::optional<Error> error;

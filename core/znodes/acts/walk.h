@@ -70,7 +70,7 @@ void walk(client::Client& client, const std::vector<std::string>& roots, Walk to
 // Lists `path` and its descendants, each parent before its sorted children. Znodes that disappear during the
 // walk are omitted. Fails with NoNode if `path` does not exist.
 void listSubtree(client::Client& client, const std::string& path, const Stopped& stopped,
-                client::Callback<std::vector<std::string>> done);
+                 client::Callback<std::vector<std::string>> done);
 
 // forEach() runs an action on each path in order, and stops at the first error. Its result is false if it was
 // cancelled.

@@ -1,7 +1,7 @@
 #include "acts/write_operations.h"
 
-#include "acts/subtree_contents.h"
 #include "acts/sequence_counter.h"
+#include "acts/subtree_contents.h"
 #include "acts/temporary_acl.h"
 #include "acts/znode_kind.h"
 
@@ -102,8 +102,8 @@ void make(Client& client, const Image& wanted, const Subtree::Found& one, const 
     });
 }
 
-void deleteIfUnchanged(Client& client, const std::string& path, const Stat& left, const std::shared_ptr<Kept>& kept,
-              const Callback<void>& done) {
+void deleteIfUnchanged(Client& client, const std::string& path, const Stat& left,
+                       const std::shared_ptr<Kept>& kept, const Callback<void>& done) {
     const auto remove = [&client, kept, done](Result<Image> now) {
         if (!now) return is(now.error(), ErrorCode::NoNode) ? done({}) : done(now.error());
         const auto image = std::make_shared<Image>(std::move(*now));
@@ -168,9 +168,9 @@ Subtree::Act writing(std::shared_ptr<const Images> images, std::shared_ptr<Subtr
             [=](Client& client, const Subtree::Found& one, std::size_t at, const Callback<void>& done) {
                 if (one.pass == Subtree::Counter) return advanceCounter(client, one.path, done);
                 if (one.obstacle == Obstacle::Same) {
-how->whole.push_back(at);
-return done({});
-}
+                    how->whole.push_back(at);
+                    return done({});
+                }
                 const auto written = [how, done, at, last = one.completes()](const Result<void>& result) {
                     if (result && last) {
                         how->whole.push_back(at);
@@ -181,13 +181,13 @@ return done({});
                 const Image& wanted = (*images)[at];
                 if (one.obstacle == Obstacle::None) return make(client, wanted, one, kept, written);
                 if (!how->overwrites || !Subtree::differs(one.obstacle)) {
-++how->skipped;
-return done({});
-}
+                    ++how->skipped;
+                    return done({});
+                }
                 Stat met;
                 met.czxid = one.czxid;
-met.version = one.version;
-met.aversion = one.aversion;
+                met.version = one.version;
+                met.aversion = one.aversion;
                 const bool keepsAcl = one.obstacle == Obstacle::OtherValue;
                 replace(client, keepsAcl ? Image{wanted.path, wanted.bytes, {}, {}} : wanted, met, one, kept,
                         written);

@@ -1,6 +1,6 @@
-// Operations that write SubtreeContents (an in-memory copy of subtrees) to a server, undo such a write, and delete
-// the source of a move. A write has two steps. The plan compares the SubtreeContents with the existing znodes. The
-// write then overwrites a znode only if it still has the version that the plan found.
+// Operations that write SubtreeContents (an in-memory copy of subtrees) to a server, undo such a write, and
+// delete the source of a move. A write has two steps. The plan compares the SubtreeContents with the existing
+// znodes. The write then overwrites a znode only if it still has the version that the plan found.
 #pragma once
 
 #include "acts/bulk_acts.h"

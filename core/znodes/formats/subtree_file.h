@@ -35,8 +35,8 @@ ExportForm exportFormOf(std::string_view file);
 std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form, const TextSink& sink);
 // Creates or replaces an export file that only this user can read, and returns its size. If writing fails or
 // is stopped, an existing file is unchanged. This function blocks.
-Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch, ExportForm form,
-                                      const acts::Stopped& stopped = {});
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch,
+                                      ExportForm form, const acts::Stopped& stopped = {});
 
 struct SubtreeFile {
     // The znodes of a zkui file, a folder or a values-only export have an empty ACL, which means "not

@@ -126,8 +126,8 @@ std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form,
     return bytes;
 }
 
-Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch, ExportForm form,
-                                      const acts::Stopped& stopped) {
+Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch,
+                                      ExportForm form, const acts::Stopped& stopped) {
     std::uint64_t size = 0;
     const auto fill = [&](storage::File& target) {
         Result<void> written;

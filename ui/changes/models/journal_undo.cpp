@@ -94,7 +94,7 @@ void Journal::finish(int id, const QString& problem) {
     if (interruption_ && interruption_->change == id) resolveInterruption(interruption_->operation.atMs);
     const QString what = changeText(*entry);
     Q_EMIT undone(entry->stage == Stage::Partial ? tr("Partly undone: %1.").arg(what)
-                                                : tr("Undone: %1.").arg(what),
+                                                 : tr("Undone: %1.").arg(what),
                   entry->roots);
 }
 
@@ -155,7 +155,8 @@ void Journal::undoSet(const Entry& entry) {
                           return finish(id, changedSince(path));
                       setValueOf(session_, path, before, now->stat, this,
                                  [this, id, path, was = now->bytes](const zk::Result<Stat>& result) {
-                                     if (!result) return fail(id, {OperationType::Write, path, result.error()});
+                                     if (!result)
+                                         return fail(id, {OperationType::Write, path, result.error()});
                                      const Entry* undone = find(id);
                                      if (undone == nullptr) return;
                                      nextReverts_ = !undone->reverts;

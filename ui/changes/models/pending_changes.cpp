@@ -152,8 +152,8 @@ void PendingChanges::answered(const zk::Result<std::vector<OpOutcome>>& result,
                               const std::map<std::size_t, Image>& before) {
     underWay_ = false;
     if (!result)
-        return Q_EMIT refused(failureSentence(tr("Nothing was written."),
-                                              {OperationType::Write, pathOfOp(all_.front().op), result.error()}));
+        return Q_EMIT refused(failureSentence(
+            tr("Nothing was written."), {OperationType::Write, pathOfOp(all_.front().op), result.error()}));
     const auto failed = std::find_if(result->begin(), result->end(), hasFailed);
     if (failed == result->end()) {
         for (std::size_t i = 0; i < all_.size(); ++i)
@@ -167,8 +167,8 @@ void PendingChanges::answered(const zk::Result<std::vector<OpOutcome>>& result,
         each.problem.clear();
     const Op& op = all_[at].op;
     const OperationType operationType = std::holds_alternative<CreateOp>(op)   ? OperationType::Create
-                      : std::holds_alternative<DeleteOp>(op) ? OperationType::Delete
-                                                             : OperationType::Write;
+                                        : std::holds_alternative<DeleteOp>(op) ? OperationType::Delete
+                                                                               : OperationType::Write;
     all_[at].problem =
         failureSentence(operationType, pathOfOp(op), zk::Error{zk::client::toErrorCode(failed->err), {}});
     Q_EMIT dataChanged(index(0, 0), index(int(all_.size()) - 1, ColumnCount - 1));

@@ -20,7 +20,8 @@ SourceDeletion::SourceDeletion(Session& session, Operation operation, Images cop
 }
 
 void SourceDeletion::advance() {
-    if (subtree_->stage() == Subtree::Stage::Counted) return subtree_->perform(deletionIfUnchanged(copied_, kept_));
+    if (subtree_->stage() == Subtree::Stage::Counted)
+        return subtree_->perform(deletionIfUnchanged(copied_, kept_));
     if (!subtree_->resting()) return Q_EMIT progressed();
     if (subtree_->report().unverified > 0) return subtree_->verifyLater();
     subtree_->disconnect(this);

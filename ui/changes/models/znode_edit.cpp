@@ -284,8 +284,8 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
 bool ZnodeEdit::isCurrent(const Generation& count) {
     if (count.edits != generation_.edits) return false;
     if (count.bases == generation_.bases) return true;
-    Q_EMIT refused(
-        failureSentence(OperationType::Write, path_, zk::Error{zk::client::toErrorCode(ErrorCode::BadVersion), {}}));
+    Q_EMIT refused(failureSentence(OperationType::Write, path_,
+                                   zk::Error{zk::client::toErrorCode(ErrorCode::BadVersion), {}}));
     return false;
 }
 
@@ -360,8 +360,9 @@ void ZnodeEdit::onWriteResponse(const zk::Result<zk::jute::Stat>& result) {
                                .arg(fromUtf8(path_), QString::number(kMergeAttempts)));
         if (conflict) return Q_EMIT versionMismatch();
         if (noticed) reload();
-        return Q_EMIT refused(failureSentence(writing->recreates ? OperationType::Create : OperationType::Write, path_,
-                                              result.error(), writing->ready->bytes->size()));
+        return Q_EMIT refused(
+            failureSentence(writing->recreates ? OperationType::Create : OperationType::Write, path_,
+                            result.error(), writing->ready->bytes->size()));
     }
     // Servers compare only versions, so they cannot reject a write to a znode that was recreated just now.
     const bool hitNewZnode = !writing->recreates && result->czxid != base_.stat.czxid;

@@ -91,8 +91,9 @@ void askToUndo(Session& session, int id, QWidget* parent) {
         return decodeChange(session, before.path, {}, before.bytes, parent, ask);
     const auto succeeded = [open = QPointer<Session>(&session), path = before.path](const auto& read) {
         if (open && !read)
-            Q_EMIT Journal::of(*open).refused(Journal::tr("The change was not undone. %1")
-                                                  .arg(failureSentence(OperationType::Read, path, read.error())));
+            Q_EMIT Journal::of(*open).refused(
+                Journal::tr("The change was not undone. %1")
+                    .arg(failureSentence(OperationType::Read, path, read.error())));
         return open && read;
     };
     if (change->kind == Journal::Kind::Acl)

@@ -170,7 +170,7 @@ std::vector<std::pair<zk::WallTime, QString>> HistoryPlotLayout::timeTicks(int l
                                QLocale().toString(QDateTime::fromMSecsSinceEpoch(tick.time.ms),
                                                   tick.shows == Unit::Date      ? date
                                                   : tick.shows == Unit::Seconds ? QStringLiteral("HH:mm:ss")
-                                                                                 : QStringLiteral("HH:mm")));
+                                                                                : QStringLiteral("HH:mm")));
         return ticks;
     }
     std::int64_t step = 0;

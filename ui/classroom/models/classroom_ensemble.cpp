@@ -323,7 +323,8 @@ void ClassroomEnsemble::createZnode() {
         creates->create("/znode-", {}, zk::jute::CreateMode::PersistentSequential, this,
                         [this](const zk::Result<zk::client::Created>& made) {
                             if (!made)
-                                Q_EMIT actionFailed(failureSentence(OperationType::Create, "/znode-", made.error()));
+                                Q_EMIT actionFailed(
+                                    failureSentence(OperationType::Create, "/znode-", made.error()));
                         });
     });
 }

@@ -55,8 +55,10 @@ struct RunningCountdown {
 // Returns the timer that decides what the server does next.
 std::optional<RunningCountdown> countdownOf(const SceneServer& server, Instant moment) {
     if (!server.isUp()) return {};
-    if (server.silenceTimeout.runsAt(moment)) return RunningCountdown{Countdown::SyncTimeout, server.silenceTimeout};
-    if (server.finalizeWait.runsAt(moment)) return RunningCountdown{Countdown::FinalWait, server.finalizeWait};
+    if (server.silenceTimeout.runsAt(moment))
+        return RunningCountdown{Countdown::SyncTimeout, server.silenceTimeout};
+    if (server.finalizeWait.runsAt(moment))
+        return RunningCountdown{Countdown::FinalWait, server.finalizeWait};
     if (server.resendWait.runsAt(moment)) return RunningCountdown{Countdown::Resend, server.resendWait};
     return {};
 }

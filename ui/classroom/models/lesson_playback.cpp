@@ -11,8 +11,8 @@
 namespace viv {
 
 using zk::lesson::Lesson;
-using zk::lesson::StepResult;
 using zk::lesson::Player;
+using zk::lesson::StepResult;
 using zk::lesson::TranscriptLine;
 
 namespace {

@@ -104,7 +104,8 @@ QString absent(const Prediction& prediction, const ElectionScene& scene) {
 
 QString whyPredicted(const Prediction& prediction) {
     switch (prediction.edge) {
-    case DecidingField::Epoch: return ProtocolText::tr("Server %1 has the largest epoch.").arg(prediction.leader);
+    case DecidingField::Epoch:
+        return ProtocolText::tr("Server %1 has the largest epoch.").arg(prediction.leader);
     case DecidingField::Zxid:
         return ProtocolText::tr("Of the candidates with the largest epoch, server %1 has the largest zxid.")
             .arg(prediction.leader);
@@ -169,7 +170,7 @@ ProtocolText::Caption ProtocolText::of(const Prediction& prediction, const Elect
     if (const std::set<Sid> unknown = unresponsive(scene); !unknown.empty())
         return {
             prediction.kind == Prediction::Kind::HasLeader ? tr("Leader: server %1").arg(prediction.leader)
-                                                       : tr("No prediction"),
+                                                           : tr("No prediction"),
             tr("Servers without a response: %1. They may be down or only unreachable.").arg(list(unknown))};
     QString oldLeader;
     for (const auto& [sid, server] : scene.servers)

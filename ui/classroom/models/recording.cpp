@@ -1,6 +1,7 @@
 #include "ui/classroom/models/recording.h"
 
 #include "ensemble/seats.h"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>

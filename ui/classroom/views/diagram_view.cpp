@@ -87,8 +87,8 @@ bool DiagramView::isMoving() const {
     const Instant moment = playback.moment();
     const ElectionScene& scene = ensemble_->scene();
     return scene.waitsAt(moment) ||
-           std::ranges::any_of(scene.servers,
-                               [moment](const auto& each) { return each.second.resendWait.runsAt(moment); }) ||
+           std::ranges::any_of(
+               scene.servers, [moment](const auto& each) { return each.second.resendWait.runsAt(moment); }) ||
            !ensemble_->recording().inFlight(moment, playback.span(kMessageSeenFor)).empty();
 }
 

@@ -21,8 +21,9 @@
 namespace viv {
 
 // Copies the subtree for a plan, within the limits of a copy between connections.
-static zk::Result<SubtreeContents> subtreeToRestore(const zk::inspect::PastTree& tree, const std::string& path,
-                                           const zk::inspect::OnProgress& report) {
+static zk::Result<SubtreeContents> subtreeToRestore(const zk::inspect::PastTree& tree,
+                                                    const std::string& path,
+                                                    const zk::inspect::OnProgress& report) {
     auto branch = tree.subtree(path, report);
     if (!branch) return branch;
     std::size_t bytes = 0;

@@ -24,8 +24,9 @@ std::vector<std::string> offeredLabKeys(const zk::ensemble::EnsembleView& lab) {
         if (name.ends_with('*')) name.back() = '1';
         const bool hasEffect =
             !std::holds_alternative<Unused>(key.value) && !std::holds_alternative<Only>(key.value);
-        const bool isSecured = !lab.credentialsDirectory.empty() && protectedBy(name) != ProtectedPart::Nothing &&
-                               protectedBy(name) != ProtectedPart::Admin && protectedBy(name) != ProtectedPart::Metrics;
+        const bool isSecured =
+            !lab.credentialsDirectory.empty() && protectedBy(name) != ProtectedPart::Nothing &&
+            protectedBy(name) != ProtectedPart::Admin && protectedBy(name) != ProtectedPart::Metrics;
         if (hasEffect && !isSecured && !zk::ensemble::isManagedKey(name) &&
             !lab.setup.settings.contains(name))
             names.push_back(std::move(name));

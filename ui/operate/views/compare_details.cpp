@@ -137,7 +137,8 @@ void CompareDetails::read() {
             if (!self || mine != self->generation_) return;
             if (!result) {
                 self->display({});
-                return self->showProblem(failureSentence(OperationType::Read, self->paths_[side], result.error()));
+                return self->showProblem(
+                    failureSentence(OperationType::Read, self->paths_[side], result.error()));
             }
             replies->values[side] = std::move(result->front());
             replies->acls[side] = std::move(result->back());

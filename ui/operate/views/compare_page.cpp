@@ -335,7 +335,8 @@ void ComparePage::stopReading() {
     showActions();
 }
 
-void ComparePage::previewCopy(WhichSide target, const SubtreeContents& branch, const CopySelection& selection) {
+void ComparePage::previewCopy(WhichSide target, const SubtreeContents& branch,
+                              const CopySelection& selection) {
     NodeTree* tree = writableTree(target);
     if (tree == nullptr) return showMessage(tr("Nothing was copied, because the connection is read-only."));
     const WhichSide source = otherSide(target);

@@ -21,8 +21,8 @@
 namespace viv {
 namespace {
 
-using zk::formats::SubtreeFile;
 using zk::formats::FolderReport;
+using zk::formats::SubtreeFile;
 
 // Shows above the tree that a file is being read or written, with a Stop button.
 class FileProgress {
@@ -62,27 +62,28 @@ QString exportWarning(const Images& znodes) {
 }
 
 void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const QString& file) {
-    readSource(tree, {tree.session(), roots}, [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
-        const QString warning = exportWarning(branch->znodes);
-        const QString report =
-            NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
-                .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));
-        const FileProgress progress(tree, NodeTree::tr("Writing %1…").arg(file));
-        const auto saved = [&tree, progress, report,
-                            warns = branch->leftOut > 0 || !warning.isEmpty()](const QString& problem) {
-            if (progress.end() && !problem.isEmpty())
-                return Q_EMIT tree.said(NodeTree::tr("The operation was stopped."));
-            if (!problem.isEmpty()) return Q_EMIT tree.said(problem);
-            if (warns) return Q_EMIT tree.said(report);
-            Q_EMIT tree.done(report.trimmed());
-        };
-        saveSubtree(file, branch, &tree, saved, progress.stopped());
-    });
+    readSource(
+        tree, {tree.session(), roots}, [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
+            const QString warning = exportWarning(branch->znodes);
+            const QString report =
+                NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
+                    .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));
+            const FileProgress progress(tree, NodeTree::tr("Writing %1…").arg(file));
+            const auto saved = [&tree, progress, report,
+                                warns = branch->leftOut > 0 || !warning.isEmpty()](const QString& problem) {
+                if (progress.end() && !problem.isEmpty())
+                    return Q_EMIT tree.said(NodeTree::tr("The operation was stopped."));
+                if (!problem.isEmpty()) return Q_EMIT tree.said(problem);
+                if (warns) return Q_EMIT tree.said(report);
+                Q_EMIT tree.done(report.trimmed());
+            };
+            saveSubtree(file, branch, &tree, saved, progress.stopped());
+        });
 }
 
 // Runs writeFolder() in the background, and reports its error.
-void runFolderWriter(NodeTree& tree, const QString& folder, const std::shared_ptr<const SubtreeContents>& branch,
-                     zk::formats::FolderOptions options,
+void runFolderWriter(NodeTree& tree, const QString& folder,
+                     const std::shared_ptr<const SubtreeContents>& branch, zk::formats::FolderOptions options,
                      const std::function<void(const FolderReport&)>& then) {
     const FileProgress progress(
         tree, (options.dryRun ? NodeTree::tr("Reading %1…") : NodeTree::tr("Writing %1…")).arg(folder));
@@ -98,8 +99,8 @@ void runFolderWriter(NodeTree& tree, const QString& folder, const std::shared_pt
 }
 
 // Replaces only the files that the preview has listed.
-void performDownload(NodeTree& tree, const QString& folder, const std::shared_ptr<const SubtreeContents>& branch,
-                     const FolderReport& preview) {
+void performDownload(NodeTree& tree, const QString& folder,
+                     const std::shared_ptr<const SubtreeContents>& branch, const FolderReport& preview) {
     const auto mayReplace = [files = std::set(preview.replaced.begin(), preview.replaced.end())](
                                 const std::string& file) { return files.contains(file); };
     runFolderWriter(tree, folder, branch, {false, mayReplace}, [&tree, folder](const FolderReport& report) {
@@ -112,8 +113,8 @@ void performDownload(NodeTree& tree, const QString& folder, const std::shared_pt
     });
 }
 
-void showDownloadPreview(NodeTree& tree, const QString& folder, const std::shared_ptr<const SubtreeContents>& branch,
-                         const FolderReport& preview) {
+void showDownloadPreview(NodeTree& tree, const QString& folder,
+                         const std::shared_ptr<const SubtreeContents>& branch, const FolderReport& preview) {
     std::vector<PathListDialog::Row> rows;
     const zk::Sentence replaced = zk::Core::tr("Replaces a file with different contents"),
                        created = zk::Core::tr("New file");

@@ -92,11 +92,11 @@ void FindBar::updateCount() {
     if (direction_) matchNumber_ = editor_.goToFound(*direction_);
     if (matchNumber_ > 0) direction_.reset();
     const QString place = countText(std::size_t(matchNumber_)), all = countText(std::size_t(editor_.found()));
-    count_->setText(searchText_->text().isEmpty()                 ? QString()
-                    : editor_.isLooking()                         ? tr("%1 so far\u2026").arg(all)
-                    : editor_.found() == 0                        ? tr("not found")
+    count_->setText(searchText_->text().isEmpty()              ? QString()
+                    : editor_.isLooking()                      ? tr("%1 so far\u2026").arg(all)
+                    : editor_.found() == 0                     ? tr("not found")
                     : editor_.found() == CodeEditor::kMaxFound ? tr("%1 of at least %2").arg(place, all)
-                                                                  : tr("%1 of %2").arg(place, all));
+                                                               : tr("%1 of %2").arg(place, all));
 }
 
 bool FindBar::eventFilter(QObject* watched, QEvent* event) {

@@ -290,8 +290,8 @@ void AclPage::write(const AclChange& change) {
 void AclPage::onConflict() {
     session_->acl(path_, this, [this, path = path_](const auto& theirs) {
         if (path != path_)
-            return Q_EMIT said(
-                failureSentence(OperationType::Write, path, zk::acts::refusal(zk::jute::ErrorCode::BadVersion, {})));
+            return Q_EMIT said(failureSentence(OperationType::Write, path,
+                                               zk::acts::refusal(zk::jute::ErrorCode::BadVersion, {})));
         if (!theirs) return Q_EMIT said(failureSentence(OperationType::Write, path, theirs.error()));
         auto* dialog = new ConflictDialog(
             fromUtf8(path), {aclLines(read_.acl), aclLines(model_->acl()), aclLines(theirs->acl), true, true},

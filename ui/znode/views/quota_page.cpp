@@ -244,7 +244,8 @@ void QuotaPage::remove() {
 
 void QuotaPage::written(const std::string& path, const zk::Result<void>& result) {
     if (!result)
-        Q_EMIT said(failureSentence(tr("The quota was not changed."), {OperationType::Write, path, result.error()}));
+        Q_EMIT said(
+            failureSentence(tr("The quota was not changed."), {OperationType::Write, path, result.error()}));
     if (path == path_) readAnew();
 }
 

@@ -1,9 +1,9 @@
 // Runs every bulk operation on random trees in a simulated ensemble, whose servers enforce ACLs and keep real
 // sequence counters. The result must equal the preview unless the report lists the difference, and an undo
 // must restore the original. To run more seeds, set VIV_SEEDS.
+#include "acts/sequence_counter.h"
 #include "acts/subtree_contents.h"
 #include "acts/write_operations.h"
-#include "acts/sequence_counter.h"
 #include "acts/znode_kind.h"
 #include "seeds.h"
 #include "slow_link.h"
@@ -101,8 +101,8 @@ class Trial {
         const Outcome copy = write(std::make_shared<const Images>(placedAt(source, {"/copy"})), false);
         if (moves && copy.failed.empty()) {
             const auto copied = std::make_shared<const Images>(source.znodes);
-            const Outcome removal =
-                run(asRead(copied), false, [&](const auto& kept) { return deletionIfUnchanged(copied, kept); });
+            const Outcome removal = run(asRead(copied), false,
+                                        [&](const auto& kept) { return deletionIfUnchanged(copied, kept); });
             expectDeleted(removal);
             undoDeletion(removal);
         }

@@ -152,8 +152,9 @@ TEST_F(CompareSubtrees, ComparesWithAFileThatOmitsAncestors) {
     server.add("/a/one", "2");
     server.add("/a/one-more", "1");
     server.add("/a/two");
-    EXPECT_EQ(run(CompareSide{"/a", &server}, CompareSide{"/f", nullptr, std::make_shared<SubtreeContents>(file)}),
-              "/gap/x:right /one:value /one/y:right /two:left");
+    EXPECT_EQ(
+        run(CompareSide{"/a", &server}, CompareSide{"/f", nullptr, std::make_shared<SubtreeContents>(file)}),
+        "/gap/x:right /one:value /one/y:right /two:left");
 
     EXPECT_EQ(pickFromFile(file, "/f", {"/f/gap/x", "/f/one/y"}).roots,
               (std::vector<std::string>{"/f/gap/x", "/f/one"}));

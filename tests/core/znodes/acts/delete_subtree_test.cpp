@@ -61,7 +61,7 @@ TEST(DeleteSubtree, ItsMemoryDoesNotGrowWithTheBranch) {
     LargeClient client;
     std::size_t count = 0;
     deleteSubtree(client, "/top", 500, {},
-                 [&](const Result<std::size_t>& deleted) { count = deleted.value(); });
+                  [&](const Result<std::size_t>& deleted) { count = deleted.value(); });
     client.answerAll();
     EXPECT_EQ(count, 1 + LargeClient::kParents * (1 + LargeClient::kChildren));
     EXPECT_EQ(client.listings, count + 1 + LargeClient::kParents) << "only parents are listed again";

@@ -1,5 +1,5 @@
-#include "acts/write_operations.h"
 #include "acts/bulk_acts.h"
+#include "acts/write_operations.h"
 
 #include "fake_client.h"
 

@@ -94,10 +94,11 @@ class Scenario {
         const std::vector<Change> changes = history_.load();
         for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
             const auto kept = std::make_shared<acts::Kept>();
-            EXPECT_TRUE(change->kind == Change::Kind::Write
-                            ? perform(acts::asWritten(change->before), acts::undoOfWrite(change->before, kept))
-                            : perform(acts::asDeleted(change->before, 7),
-                                      acts::puttingBack(change->before, 7, kept)));
+            EXPECT_TRUE(
+                change->kind == Change::Kind::Write
+                    ? perform(acts::asWritten(change->before), acts::undoOfWrite(change->before, kept))
+                    : perform(acts::asDeleted(change->before, 7),
+                              acts::puttingBack(change->before, 7, kept)));
         }
     }
 

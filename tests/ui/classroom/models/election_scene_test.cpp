@@ -68,7 +68,8 @@ TEST(ElectionScene, TheFinalWaitEndsWithTheDecision) {
         if (decided->vote.leader == event.server) {
             EXPECT_EQ(event.at, wait.until);
         }
-        EXPECT_FALSE(three.recording.sceneAt(event.at).servers.at(event.server).finalizeWait.runsAt(event.at));
+        EXPECT_FALSE(
+            three.recording.sceneAt(event.at).servers.at(event.server).finalizeWait.runsAt(event.at));
     }
     EXPECT_EQ(decisions, 3);
 }

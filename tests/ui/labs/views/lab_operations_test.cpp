@@ -105,7 +105,8 @@ class RandomLabUser {
     // These ports are below those that labs and other tests choose at random.
     std::uint16_t newPorts() {
         const auto from = std::uint16_t(4000 + (QCoreApplication::applicationPid() + ++counter_) % 290 * 10);
-        return *usedPorts_.insert(zk::lab::findFreePortRange(zk::net::portIsFree, from, 10, usedPorts_)).first;
+        return *usedPorts_.insert(zk::lab::findFreePortRange(zk::net::portIsFree, from, 10, usedPorts_))
+                    .first;
     }
 
     std::shared_ptr<QProcess> startViv(const Words& words) const {
