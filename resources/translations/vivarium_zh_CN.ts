@@ -3390,6 +3390,10 @@
         <translation>无法解析 PKCS12 文件：%1</translation>
     </message>
     <message>
+        <source>the PKCS12 file cannot be decrypted; files from Java 8 and older require OpenSSL&apos;s legacy provider, which is not installed; install it, or convert the file with &quot;keytool -importkeystore&quot; of Java 17 or later</source>
+        <translation>无法解密 PKCS12 文件；Java 8 及更早版本生成的文件需要 OpenSSL 的 legacy provider，但系统中没有安装；请安装它，或用 Java 17 及以上版本的“keytool -importkeystore”转换该文件</translation>
+    </message>
+    <message>
         <source>this program does not support SSH tunnels; connect directly or use the Vivarium console</source>
         <translation>此程序不支持 SSH 隧道；请直接连接，或使用 Vivarium 控制台</translation>
     </message>

@@ -2,6 +2,8 @@
 
 #include "base/characters.h"
 
+#define BOOST_DLL_USE_STD_FS // Otherwise Boost.Filesystem would have to be linked.
+#include <boost/dll/runtime_symbol_info.hpp>
 #include <openssl/err.h>
 #include <openssl/provider.h>
 
@@ -20,6 +22,22 @@ struct FreePkcs12Part {
 template <class T>
 using Pkcs12Part = std::unique_ptr<T, FreePkcs12Part>;
 
+// Loads OpenSSL's legacy provider once, and returns true if it is available. OpenSSL looks only in the
+// directory that it was built for. The portable archive and the macOS bundle have a copy next to libcrypto.
+bool loadLegacyProvider() {
+    static const bool isLoaded = [] {
+        const auto load = [](const std::filesystem::path& module) {
+            return OSSL_PROVIDER_try_load(nullptr, module.string().c_str(), 1) != nullptr;
+        };
+        if (load("legacy")) return true;
+        std::error_code error;
+        const std::filesystem::path library = boost::dll::symbol_location(OSSL_PROVIDER_try_load, error);
+        const std::filesystem::path modules = library.parent_path() / "ossl-modules";
+        return !error && (load(modules / "legacy.so") || load(modules / "legacy.dylib"));
+    }();
+    return isLoaded;
+}
+
 // Calls one of OpenSSL's decryption functions. Returns null if it fails.
 template <class Plain, class Encrypted, class Argument>
 Pkcs12Part<Plain> decryptPart(Plain* (*decrypt)(Encrypted*, const char*, int), Argument* part,
@@ -29,8 +47,7 @@ Pkcs12Part<Plain> decryptPart(Plain* (*decrypt)(Encrypted*, const char*, int), A
     if (plain == nullptr) plain = decrypt(part, "", -1);
     if (plain == nullptr) plain = decrypt(part, nullptr, 0);
     // Java 8 and older encrypt with RC2, which OpenSSL does not load by default.
-    if (plain == nullptr && OSSL_PROVIDER_try_load(nullptr, "legacy", 1) != nullptr)
-        plain = decrypt(part, password.c_str(), -1);
+    if (plain == nullptr && loadLegacyProvider()) plain = decrypt(part, password.c_str(), -1);
     return Pkcs12Part<Plain>(plain);
 }
 
@@ -65,6 +82,14 @@ Error unparsablePkcs12() {
     return {Errc::Malformed, Core::tr("the PKCS12 file cannot be parsed: %1", takeOpensslError())};
 }
 
+Error missingLegacyProvider() {
+    ERR_clear_error();
+    return {Errc::Malformed,
+            Core::tr("the PKCS12 file cannot be decrypted; files from Java 8 and older require OpenSSL's "
+                     "legacy provider, which is not installed; install it, or convert the file with "
+                     "\"keytool -importkeystore\" of Java 17 or later")};
+}
+
 } // namespace
 
 Result<Pkcs12Contents> unpackPkcs12(const PKCS12& file, const std::string& password) {
@@ -76,6 +101,7 @@ Result<Pkcs12Contents> unpackPkcs12(const PKCS12& file, const std::string& passw
         const Pkcs12Part<SafeBags> bags = PKCS7_type_is_encrypted(safe)
                                               ? decryptPart(PKCS12_unpack_p7encdata, safe, password)
                                               : Pkcs12Part<SafeBags>(PKCS12_unpack_p7data(safe));
+        if (!bags && PKCS7_type_is_encrypted(safe) && !loadLegacyProvider()) return missingLegacyProvider();
         if (!bags) return unparsablePkcs12();
         for (int index = 0; index < sk_PKCS12_SAFEBAG_num(bags.get()); ++index) {
             PKCS12_SAFEBAG* const bag = sk_PKCS12_SAFEBAG_value(bags.get(), index);
