@@ -5,6 +5,8 @@
 #include "examine/examination.h"
 #include "launch/tunnel.h"
 
+#include <boost/dll/runtime_symbol_info.hpp>
+
 #include <atomic>
 #include <fstream>
 #include <iterator>
@@ -17,7 +19,7 @@ using client::SessionState;
 using host::kPatience;
 
 std::string self() {
-    return std::filesystem::read_symlink("/proc/self/exe").string();
+    return boost::dll::program_location().string();
 }
 
 class TunnelTest : public ::testing::Test {
