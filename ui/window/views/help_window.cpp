@@ -107,6 +107,12 @@ void ManualView::applyTheme() {
             format.setBackground(theme.raised);
             format.setLeftMargin(12);
             format.setNonBreakableLines(false);
+            // A gap separates a command from the block with its output.
+            const QTextBlockFormat above = block.previous().blockFormat();
+            if (above.hasProperty(QTextFormat::BlockCodeFence) &&
+                above.property(QTextFormat::BlockCodeLanguage) !=
+                    format.property(QTextFormat::BlockCodeLanguage))
+                format.setTopMargin(8);
         } else if (format.headingLevel() > 1) {
             format.setTopMargin(18);
             format.setBottomMargin(6);
