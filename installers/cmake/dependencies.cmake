@@ -59,8 +59,8 @@ if(VIV_GUI AND NOT VIV_LIBRARY_ONLY)
   zk_require(Qt6Widgets_FOUND "Qt 6.4 or later" qt6-qtbase-devel qt6-base)
   zk_require(Qt6Charts_FOUND "Qt Charts" qt6-qtcharts-devel qt6-charts)
   zk_require(Qt6Svg_FOUND "Qt SVG" qt6-qtsvg-devel qt6-svg)
-  # With the compiler's macros, the moc of Qt 6.4 fails on a header whose first standard include is <compare> or <concepts>.
-  set(CMAKE_AUTOMOC_COMPILER_PREDEFINES OFF)
+  # The moc of Qt 6.4 fails in libstdc++ if <compare> or <concepts> is the first standard header that it reads.
+  set(CMAKE_AUTOMOC_MOC_OPTIONS --include QtCore/qglobal.h)
   if(QT_HOST_PATH) # When cross-compiling, Qt's tools are those of the build machine.
     set(qt_tools ${QT_HOST_PATH}/${QT6_HOST_INFO_BINDIR})
   else()
