@@ -4,6 +4,12 @@
 # the catalogue up to date with the texts of the sources.
 if(QT_HOST_PATH) # built for another system, with Qt inside
   set(said_by_qt "<file alias=\"qtbase_zh_CN.qm\">${QT_HOST_PATH}/${QT6_HOST_INFO_TRANSLATIONSDIR}/qtbase_zh_CN.qm</file>")
+elseif(APPLE) # macdeployqt does not copy Qt's translations into the bundle.
+  find_file(QT_CHINESE_CATALOGUE qtbase_zh_CN.qm HINTS ${QT6_INSTALL_PREFIX} NO_CMAKE_FIND_ROOT_PATH
+    PATH_SUFFIXES ${QT6_INSTALL_TRANSLATIONS} share/qt/translations)
+  if(QT_CHINESE_CATALOGUE)
+    set(said_by_qt "<file alias=\"qtbase_zh_CN.qm\">${QT_CHINESE_CATALOGUE}</file>")
+  endif()
 endif()
 set(catalogue ${PROJECT_SOURCE_DIR}/resources/translations/vivarium_zh_CN.ts)
 set(compiled ${CMAKE_CURRENT_BINARY_DIR}/vivarium_zh_CN.qm)
@@ -26,3 +32,9 @@ target_include_directories(vivarium_console PUBLIC ${PROJECT_SOURCE_DIR}/app)
 target_link_libraries(vivarium_console PUBLIC zk_options zk::views)
 
 zk_program(vivarium SOURCES export_command.cpp main.cpp DEPENDS examine launch monitor sim views EXTERNAL vivarium_console)
+if(APPLE)
+  set(OBJC_LIBRARY objc CACHE STRING "The Objective-C runtime")
+  target_sources(vivarium PRIVATE app_nap_macos.cpp)
+  set_source_files_properties(app_nap_macos.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # Its headers define "id" and "nil".
+  target_link_libraries(vivarium PRIVATE ${OBJC_LIBRARY})
+endif()

@@ -1,5 +1,6 @@
 // The console's program: reads the command line, makes the Stage and the Dialer of real servers and sockets,
 // hands them to the window and runs it. The only file of the window's that names runtime/net.
+#include "vivarium/app_nap_macos.h"
 #include "vivarium/console.h"
 #include "vivarium/export_command.h"
 #include "vivarium/home.h"
@@ -37,6 +38,8 @@
 #include <QScreen>
 #include <QStandardPaths>
 #include <QTimer>
+
+#include <boost/dll/runtime_symbol_info.hpp>
 
 #include <cstdio>
 
@@ -108,6 +111,16 @@ void bringFonts() {
     for (const QString& name : fonts.entryList(QDir::Files))
         QFontDatabase::addApplicationFont(fonts.filePath(name));
     QFont::insertSubstitution(QStringLiteral("monospace"), QStringLiteral("DejaVu Sans Mono"));
+}
+
+// Lets the portable archive use X11 if it is available. GNOME leaves title bars to Wayland clients, and
+// Qt 6.4 draws them only if the system's EGL driver loads, which may need newer libraries than the archive's.
+void preferX11InArchive() {
+    if (qEnvironmentVariableIsEmpty("DISPLAY") || !qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) return;
+    std::error_code ignored;
+    const std::filesystem::path directory = boost::dll::program_location(ignored).parent_path();
+    if (std::filesystem::exists(directory / "../lib/vivarium/plugins", ignored))
+        qputenv("QT_QPA_PLATFORM", "xcb;wayland");
 }
 
 void describe(QCommandLineParser& parser) {
@@ -245,12 +258,16 @@ int main(int argc, char** argv) {
     zk::net::raiseOpenFileLimit();
     viv::avoidDisplayForExport(argc, argv);
     if (displayMissing()) return runWithoutDisplay(argc, argv);
+    preferX11InArchive();
     QApplication application(argc, argv);
     nameApplication();
     QApplication::setApplicationDisplayName(QStringLiteral("Vivarium"));
     QApplication::setDesktopFileName(QStringLiteral("io.vivarium.Vivarium"));
     QApplication::setQuitOnLastWindowClosed(false);
     bringFonts();
+#ifdef Q_OS_MACOS
+    viv::preventAppNap();
+#endif
 
     QCommandLineParser parser;
     describe(parser);
