@@ -22,7 +22,7 @@ install(CODE "execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND \"${CMAKE_COMMA
   \"-DSOURCE=${PROJECT_SOURCE_DIR}\" \"-DFOLDER=${documents}\" -P \"${CMAKE_CURRENT_SOURCE_DIR}/documents.cmake\")")
 install(DIRECTORY ${documents}/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
-# CPack packs what is built: build the targets viv and vivarium first.
+# CPack packs what is built. The scripts in release/ build the preset package, run CPack, and save the debug symbols.
 set(CPACK_PACKAGE_NAME vivarium)
 set(CPACK_PACKAGE_VENDOR "Vivarium")
 # Who makes packages for others puts a real address here: cpack -D CPACK_PACKAGE_CONTACT="Name <name@host>"
@@ -59,8 +59,11 @@ else()
   set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
   set(CPACK_DEBIAN_PACKAGE_SECTION database)
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+  if(TARGET vivarium)
+    set(CPACK_DEBIAN_PACKAGE_DEPENDS qt6-wayland) # The dependency scan does not see Qt's plugins.
+  endif()
   set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libgssapi-krb5-2, openssh-client, qt6-translations-l10n, qt6-svg-plugins") # the last from Debian 13 on
-  set(CPACK_DEBIAN_PACKAGE_SUGGESTS "fonts-noto-cjk, gnome-keyring, krb5-user")
+  set(CPACK_DEBIAN_PACKAGE_SUGGESTS "fcitx5-frontend-qt6, fonts-noto-cjk, gnome-keyring, krb5-user")
   set(scripts postinst prerm postrm)
   list(TRANSFORM scripts PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/linux/debian/ OUTPUT_VARIABLE CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA)
   set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)

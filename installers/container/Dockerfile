@@ -10,20 +10,21 @@ COPY installers/apt installers/packages/apt-build.txt installers/packages/apt-co
 RUN grep -h -v -E 'qt|libgl-|libgif-|libzstd-|liblz4-|libproto|fonts-|ccache' /setup/*.txt >/setup/packages \
  && /setup/apt /setup/packages
 COPY . .
-# OFF also optimises the code outside the server and the client, which takes longer.
-ARG QUICK_BUILD=ON
-RUN cmake --preset release -DVIV_GUI=OFF -DVIV_TESTS=OFF -DVIV_QUICK_BUILD=$QUICK_BUILD \
- && cmake --build --preset release --target viv --parallel "$(nproc)" \
- && install -D -s build/release/bin/viv /out/viv
+# ON shortens the build by optimising only the code whose speed matters.
+ARG QUICK_BUILD=OFF
+# installers/release/image mounts a directory at /mnt, to receive the program with its debug symbols.
+RUN cmake --preset package -DVIV_GUI=OFF -DVIV_TESTS=OFF -DVIV_QUICK_BUILD=$QUICK_BUILD \
+ && cmake --build --preset package --target viv --parallel "$(nproc)" \
+ && install -D -s build/package/bin/viv /out/viv && install -D build/package/bin/viv /mnt/viv
 # Lists the packages of viv's libraries, whose names depend on the base image.
 RUN objdump -p /out/viv | awk '$1 == "NEEDED" { print "*-linux-*/" $2 }' | xargs dpkg-query --search | cut -d : -f 1 | sort -u >/out/packages
 
 FROM $BASE
 COPY --from=build /out/packages /tmp/
-# viv loads OpenSSL and the libraries named here at run time. Start-up scripts and probes use the other packages.
+# viv loads the Kerberos library at run time. Start-up scripts and probes use the other packages.
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $(cat /tmp/packages) \
-      libedit2 libgssapi-krb5-2 libsqlite3-0 libyaml-0-2 ca-certificates curl gosu netcat-openbsd openssl procps wget \
+      libgssapi-krb5-2 ca-certificates curl gosu netcat-openbsd openssl procps wget \
  && apt-get clean && rm -r /var/lib/apt/lists/* /tmp/packages
 WORKDIR /usr/share/vivarium/zookeeper
 COPY --from=build /out/viv /usr/bin/

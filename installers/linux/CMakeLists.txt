@@ -13,7 +13,6 @@ install(FILES ../zookeeper/bin/zkEnv.sh DESTINATION ${layout}/bin)
 install(FILES ../zookeeper/conf/zoo_sample.cfg DESTINATION ${layout}/conf)
 
 foreach(program IN LISTS programs)
-  target_link_options(${program} PRIVATE LINKER:-z,relro,-z,now) # Full RELRO: relocations are read-only after loading.
   install(FILES completion/${program}.bash RENAME ${program}
           DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
   install(FILES completion/${program}.zsh RENAME _${program}

@@ -8,16 +8,20 @@ endif()
 set(root ${CPACK_TEMPORARY_DIRECTORY})
 set(carried ${root}/lib/vivarium)
 set(notices ${root}/share/doc/vivarium/libraries)
+set(remedy "To install it, run installers/apt installers/packages/apt-build.txt installers/packages/apt-release.txt.")
 file(GLOB programs ${root}/bin/*)
 find_program(PATCHELF patchelf)
-if(NOT PATCHELF OR NOT EXISTS ${CPACK_SYSTEM_LIBRARIES}/libsecret-1.so.0 OR NOT EXISTS ${CPACK_SYSTEM_LIBRARIES}/libXcursor.so.1)
-  message(FATAL_ERROR "Building the .tar.gz archive requires patchelf, libsecret-1-0 and libxcursor1. To install them, run installers/setup --tests.")
+if(NOT PATCHELF)
+  message(FATAL_ERROR "Building the .tar.gz archive requires patchelf. ${remedy}")
 endif()
 
 # Copies system files into a directory of the archive. Symlinks are resolved, but each copy keeps the link's name.
 function(carry folder)
   file(MAKE_DIRECTORY ${folder})
   foreach(file IN LISTS ARGN)
+    if(NOT EXISTS ${file})
+      message(FATAL_ERROR "Building the .tar.gz archive requires ${file}. ${remedy}")
+    endif()
     cmake_path(GET file FILENAME name)
     file(REAL_PATH ${file} real)
     file(COPY_FILE ${real} ${folder}/${name})
@@ -26,21 +30,25 @@ function(carry folder)
   endforeach()
 endfunction()
 
-# These are loaded with dlopen, so the dependency scan misses them: Qt's plugins, the keychain library, the cursor library,
-# and the libraries that viv loads on first use.
-set(libraries libsecret-1.so.0 libXcursor.so.1 libedit.so.2 libsqlite3.so.0 libssl.so.3 libyaml-0.so.2)
-list(TRANSFORM libraries PREPEND ${CPACK_SYSTEM_LIBRARIES}/)
-set(opened ${libraries})
-foreach(plugin platforms/libqxcb platforms/libqoffscreen iconengines/libqsvgicon
+# The following are loaded with dlopen, so the dependency scan misses them. These two libraries provide the keychain and cursors.
+set(opened ${CPACK_SYSTEM_LIBRARIES}/libsecret-1.so.0 ${CPACK_SYSTEM_LIBRARIES}/libXcursor.so.1)
+carry(${carried} ${opened})
+# core/runtime/net/pkcs12.cpp loads this provider of OpenSSL for the key stores of Java 8.
+carry(${carried}/ossl-modules ${CPACK_SYSTEM_LIBRARIES}/ossl-modules/legacy.so)
+# On Wayland, Qt 6.4 draws title bars only with the plugin for EGL.
+foreach(plugin platforms/libqxcb platforms/libqoffscreen platforms/libqwayland-generic
+    wayland-shell-integration/libxdg-shell wayland-decoration-client/libbradient
+    wayland-graphics-integration-client/libqt-plugin-wayland-egl
     platforminputcontexts/libcomposeplatforminputcontextplugin platforminputcontexts/libibusplatforminputcontextplugin
-    imageformats/libqsvg imageformats/libqgif imageformats/libqico imageformats/libqjpeg)
+    platforminputcontexts/libfcitx5platforminputcontextplugin
+    iconengines/libqsvgicon imageformats/libqsvg imageformats/libqgif imageformats/libqico imageformats/libqjpeg)
   cmake_path(GET plugin PARENT_PATH kind)
   carry(${carried}/plugins/${kind} ${CPACK_SYSTEM_LIBRARIES}/qt6/plugins/${plugin}.so)
   list(APPEND opened ${CPACK_SYSTEM_LIBRARIES}/qt6/plugins/${plugin}.so)
 endforeach()
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${programs} LIBRARIES ${opened} RESOLVED_DEPENDENCIES_VAR needed
   PRE_EXCLUDE_REGEXES "^(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|util|anl|nsl))\\.so")
-carry(${carried} ${libraries} ${needed})
+carry(${carried} ${needed})
 carry(${carried}/translations /usr/share/qt6/translations/qtbase_zh_CN.qm)
 foreach(font DejaVuSans DejaVuSans-Bold DejaVuSansMono DejaVuSansMono-Bold)
   carry(${carried}/fonts /usr/share/fonts/truetype/dejavu/${font}.ttf)

@@ -21,6 +21,8 @@ all_or_none() {
 
 # package BUILD CPACK_OPTION...: runs CPack, which writes its packages to $WORK.
 package() {
+  ! grep -qs '^VIV_QUICK_BUILD:BOOL=ON' "$1/CMakeCache.txt" ||
+    fail "$1 is a quick build, which is only partly optimised. To build for a package, run installers/release/build build/package."
   cpack --config "$1/CPackConfig.cmake" -B "$WORK" "${@:2}"
 }
 
@@ -32,12 +34,28 @@ package_signed() {
   [ -e "$WORK/signed" ] || fail "could not sign the programs. See the errors above."
 }
 
+# debug_archive PACKAGE PROGRAM...: saves the debug symbols of the unstripped programs in an archive next to the package.
+# PACKAGE is the path of the package without its extension. The archive is PACKAGE-debug.tar.gz.
+debug_archive() {
+  local folder=$1-debug program
+  mkdir "$folder"
+  for program in "${@:2}"; do
+    if [ "$(uname -s)" = Darwin ]; then
+      dsymutil "$program" -o "$folder/${program##*/}.dSYM"
+    else
+      objcopy --only-keep-debug "$program" "$folder/${program##*/}.debug"
+    fi
+  done
+  tar -czf "$folder.tar.gz" -C "${folder%/*}" "${folder##*/}"
+}
+
 # deliver FOLDER FILE...: moves finished files to the folder of the release.
 deliver() {
   mkdir -p "$1"
   mv "${@:2}" "$1"
 }
 
+shopt -s extglob
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 WORK=$(mktemp -d) # Only this user can read it. It also holds the decoded signing keys.
 trap 'rm -rf "$WORK"' EXIT

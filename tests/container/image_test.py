@@ -3,12 +3,14 @@ import gzip
 import json
 import pathlib
 import sys
+import tarfile
 import unittest
 
 import yaml  # type: ignore
 
 from containers import ADDRESSES, READY, ROOT, Container, Image, buildah, run, wait_for
-from certificates import Authority, openssl  # The module containers adds its directory to the path.
+from binaries import assert_release_build  # The module containers adds the directories of these two to the path.
+from certificates import Authority, openssl
 
 RECIPE = ROOT / "installers/container"
 START = "/docker-entrypoint.sh zkServer.sh start-foreground"
@@ -29,10 +31,17 @@ class Deployments(unittest.TestCase):
         containers[0].output("zkCli.sh create /shared value || zkCli.sh stat /shared")
         self.assertEqual(containers[-1].output("zkCli.sh get /shared"), "value\n")
 
-    def test_it_is_under_50_mb_compressed(self):
+    def test_it_is_under_45_mb_compressed(self):
+        """Debian's base takes 28 MB, viv takes 5 MB, and its libraries and the tools for start-up scripts take 9 MB."""
         size = len(gzip.compress(pathlib.Path(self.image.archive).read_bytes(), 6))
         print(f"The compressed image has {size / 1e6:.1f} MB.")
-        self.assertLess(size, 50e6)
+        self.assertLess(size, 45e6)
+
+    def test_viv_is_a_release_build_with_its_symbols_in_another_archive(self):
+        folder = self.image.volume()
+        with tarfile.open(str(self.image.archive).removesuffix(".tar") + "-debug.tar.gz") as packed:
+            packed.extractall(folder)
+        assert_release_build(self, self.image.root / "usr/bin/viv", *folder.glob("*/viv.debug"))
 
     def test_it_lists_its_packages_and_contains_their_licences(self):
         listed = buildah(self.image.folder, "run", "--isolation=chroot", "--network=host", self.image.name,

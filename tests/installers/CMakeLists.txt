@@ -22,9 +22,9 @@ else()
   message(STATUS "Skipping the tests of zkServer.sh: they require the Debian package libzookeeper-java")
 endif()
 
-# The Debian package is inspected, and then installed, used and purged in a minimal root. The portable Linux archive is
-# inspected, and then unpacked and used in a minimal root.
-if(NOT TARGET vivarium OR VIV_SANITIZE OR VIV_COVERAGE)
+# The release scripts create the Debian package and the portable archive. Each is inspected, and then used in a minimal root.
+# These tests exist only in a build that could be released, such as the preset package.
+if(NOT TARGET vivarium OR NOT CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" OR VIV_QUICK_BUILD OR VIV_SANITIZE OR VIV_COVERAGE)
   return()
 endif()
 find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)
@@ -32,21 +32,21 @@ if(NOT DPKG_SHLIBDEPS)
   message(STATUS "Skipping the package tests: they require the Debian package dpkg-dev")
   return()
 endif()
-foreach(package DEB TGZ)
-  add_test(NAME package.${package} COMMAND ${CMAKE_CPACK_COMMAND} --config ${CMAKE_BINARY_DIR}/CPackConfig.cmake -G ${package}
-    -B ${CMAKE_CURRENT_BINARY_DIR}/${package})
+set(packages ${CMAKE_CURRENT_BINARY_DIR}/packages)
+foreach(script debian archive)
+  add_test(NAME package.create_${script} COMMAND ${PROJECT_SOURCE_DIR}/installers/release/${script} ${CMAKE_BINARY_DIR} ${packages})
   # Run one at a time, because both generate the man pages in the build directory.
-  set_tests_properties(package.${package} PROPERTIES FIXTURES_SETUP ${package} RESOURCE_LOCK manuals)
+  set_tests_properties(package.create_${script} PROPERTIES FIXTURES_SETUP ${script} RESOURCE_LOCK manuals
+    LABELS "package;release" TIMEOUT 600)
 endforeach()
-function(test_package package name)
-  add_test(NAME package.${name}
-    COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py ${CMAKE_CURRENT_BINARY_DIR}/${package})
-  set_tests_properties(package.${name} PROPERTIES FIXTURES_REQUIRED ${package} SKIP_RETURN_CODE 77
-    ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+# test_package(NAME script...): adds the test NAME_test.py, which needs the packages of these release scripts.
+function(test_package name)
+  add_test(NAME package.${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py ${packages})
+  set_tests_properties(package.${name} PROPERTIES FIXTURES_REQUIRED "${ARGN}" SKIP_RETURN_CODE 77
+    ENVIRONMENT PYTHONDONTWRITEBYTECODE=1 LABELS "package;release" TIMEOUT 600 COST 100)
 endfunction()
-test_package(DEB content)
-test_package(DEB installed)
-test_package(TGZ archive)
-test_package(TGZ moved)
-set_tests_properties(package.DEB package.content package.installed package.TGZ package.archive package.moved
-  PROPERTIES LABELS "package;release" TIMEOUT 600 COST 100)
+test_package(content debian)
+test_package(installed debian)
+test_package(archive archive)
+test_package(moved archive)
+test_package(wayland debian archive)

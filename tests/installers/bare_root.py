@@ -35,6 +35,11 @@ def run(*command, **more):
     return done.stdout
 
 
+def dependencies(package):
+    """Returns the names of the packages on which a .deb file depends."""
+    return [re.match(r"\s*([\w.+-]+)", each)[1] for each in run("dpkg-deb", "-f", package, "Depends").split(",")]
+
+
 def make_root(root, packages):
     release = dict(re.findall(r'^(\w+)="?([^"\n]*)', pathlib.Path("/etc/os-release").read_text(), re.M))
     sources = [*pathlib.Path("/etc/apt").glob("sources.list"), *pathlib.Path("/etc/apt/sources.list.d").glob("*.list"),

@@ -1,4 +1,4 @@
-"""Checks the contents of the Debian package: content_test.py FOLDER, where FOLDER contains CPack's .deb."""
+"""Checks the contents of the Debian package: content_test.py FOLDER, where FOLDER is from installers/release/debian."""
 import gzip
 import os
 import pathlib
@@ -7,6 +7,8 @@ import subprocess
 import sys
 import tempfile
 import unittest
+
+from binaries import assert_release_build, build_id
 
 FOLDER = pathlib.Path(sys.argv.pop())
 PACKAGE = max(FOLDER.glob("*.deb"), key=os.path.getmtime)  # Packages of older versions may be there too.
@@ -34,6 +36,16 @@ class Content(unittest.TestCase):
         # The next test validates the AppStream metadata with appstreamcli.
         found = re.findall("^[EW]: (?!.* appstream-metadata-validation-failed).*", answer.stdout, re.M)
         self.assertEqual((found, answer.returncode), ([], 0), answer.stdout)
+
+    def test_the_programs_are_release_builds_with_their_symbols_in_another_package(self):
+        symbols = FOLDER / f"{PACKAGE.stem.replace('vivarium', 'vivarium-dbgsym')}.ddeb"
+        with tempfile.TemporaryDirectory() as folder:
+            self.accepted("dpkg-deb", "-x", symbols, folder)
+            for name in ("viv", "vivarium"):
+                with self.subTest(name):
+                    program = self.root / "usr/bin" / name
+                    key = build_id(program)
+                    assert_release_build(self, program, f"{folder}/usr/lib/debug/.build-id/{key[:2]}/{key[2:]}.debug")
 
     def test_the_desktop_and_software_centres_understand_its_entries(self):
         share = self.root / "usr/share"

@@ -1,5 +1,5 @@
-"""Installs, uses and purges the Debian package in a minimal root: installed_test.py FOLDER, where FOLDER contains CPack's .deb.
-The root contains only the package's dependencies.
+"""Installs, uses and purges the Debian package in a minimal root: installed_test.py FOLDER, where FOLDER is from
+installers/release/debian. The root contains only the package's dependencies.
 """
 import os
 import pathlib
@@ -7,7 +7,7 @@ import re
 import shutil
 import sys
 
-from bare_root import bare_root, run, use
+from bare_root import bare_root, dependencies, run, use
 
 
 def files(root):
@@ -24,8 +24,7 @@ def files(root):
 
 def main():
     package = max(pathlib.Path(sys.argv[1]).glob("*.deb"), key=os.path.getmtime)  # Older versions may be there too.
-    depends = [re.match(r"\s*([\w.+-]+)", each)[1] for each in run("dpkg-deb", "-f", package, "Depends").split(",")]
-    with bare_root(depends) as root:
+    with bare_root(dependencies(package)) as root:
         shutil.copy(package, root / "tmp/vivarium.deb")
         (root / "var/lib/private").mkdir(mode=0o700)  # systemd would create this, but it does not run in this root.
         before = files(root)

@@ -101,27 +101,35 @@ class Linux(ReleaseTest):
 
     def setUp(self):
         super().setUp()
-        self.write("files/bin/vivarium", b"#!/bin/sh\necho started\n")
+        self.write("main.cpp", b'#include <cstdio>\nint main() { std::puts("started"); }\n')
+        run("g++", "-g", "main.cpp", "-o", self.write("files/bin/vivarium"), cwd=self.folder)
+        self.write("build/bin/vivarium", (self.folder / "files/bin/vivarium").read_bytes())
         self.write("files/share/applications/io.vivarium.Vivarium.desktop")
         self.write("files/share/icons/hicolor/scalable/apps/vivarium.svg")
         self.configure("set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)")
 
     def test_the_debian_package_names_its_distribution_and_maintainer(self):
         self.release("debian", "build", "dist", MAINTAINER="A Name <name@vivarium.example>")
-        name, = self.delivered()
+        symbols, name = self.delivered()
+        self.assertEqual(name.replace("vivarium", "vivarium-dbgsym").replace(".deb", ".ddeb"), symbols)
         self.assertRegex(name, r"^vivarium_1\.2\.3_[a-z]+[\d.]*_\w+\.deb$")
         self.assertEqual("A Name <name@vivarium.example>\n", run("dpkg-deb", "--field", self.dist / name, "Maintainer"))
 
     def test_the_appimage_is_the_runtime_followed_by_the_programs(self):
         self.release("appimage", "build", "dist", self.write("runtime", self.RUNTIME))
         image = self.dist / f"vivarium-1.2.3-{os.uname().machine}.AppImage"
-        self.assertEqual(["vivarium-1.2.3-Linux.tar.gz", image.name], self.delivered())
+        self.assertEqual(["vivarium-1.2.3-Linux-debug.tar.gz", "vivarium-1.2.3-Linux.tar.gz", image.name], self.delivered())
         self.assertTrue(image.read_bytes().startswith(self.RUNTIME) and os.access(image, os.X_OK))
         contents = self.folder / "contents"
         run("unsquashfs", "-offset", str(len(self.RUNTIME)), "-dest", contents, image)
         self.assertEqual("started\n", run(contents / "AppRun"))
         for name in ("io.vivarium.Vivarium.desktop", "vivarium.svg", ".DirIcon"):
             self.assertTrue((contents / name).is_file(), name)
+
+    def test_a_quick_build_is_refused(self):
+        run("cmake", "-DVIV_QUICK_BUILD:BOOL=ON", self.build)
+        for script in ("debian", "archive"):
+            self.assert_refused(script, reason="build is a quick build")
 
     def test_a_file_that_is_not_a_runtime_is_refused(self):
         self.assert_refused("appimage", self.write("runtime", b"<html>Not Found</html>"), reason="is not an AppImage runtime")
@@ -141,7 +149,8 @@ class TimestampHandler(http.server.BaseHTTPRequestHandler):
 class Windows(ReleaseTest):
     def setUp(self):
         super().setUp()
-        self.write("files/viv.exe", pathlib.Path(WINDOWS_PROGRAM).read_bytes())
+        for name in ("files/viv.exe", "build/bin/viv.exe"):
+            self.write(name, pathlib.Path(WINDOWS_PROGRAM).read_bytes())
         self.configure(f'include("{ROOT}/installers/windows/installer.cmake")')
 
     def secrets(self):
@@ -163,7 +172,7 @@ class Windows(ReleaseTest):
 
     def test_without_secrets_the_files_are_unsigned(self):
         self.assertIn("not signed", self.release("windows", "build", "dist"))
-        self.assertEqual(["vivarium-1.2.3-win64.exe", "vivarium-1.2.3-win64.zip"], self.delivered())
+        self.assertEqual(["vivarium-1.2.3-win64-debug.tar.gz", "vivarium-1.2.3-win64.exe", "vivarium-1.2.3-win64.zip"], self.delivered())
 
     def test_the_installer_and_the_programs_are_signed_and_timestamped(self):
         self.release("windows", "build", "dist", **self.secrets())
@@ -179,10 +188,31 @@ class Windows(ReleaseTest):
         self.assert_refused("windows", reason="certificate.p12", **{**secrets, "WINDOWS_CERTIFICATE_PASSWORD": "wrong"})
 
 
+@unittest.skipUnless("\nID=debian\n" in pathlib.Path("/etc/os-release").read_text(), "the script runs only on Debian")
+class WindowsLibraries(ReleaseTest):
+    """Runs installers/windows/libraries with stand-ins for apt and for the build tools."""
+
+    def rebuilt(self, fixed):
+        """Returns the libraries that are built if the security suite has version 2 of the library `fixed`."""
+        self.replace_command("apt-get", f"""for name; do :; done; version=1
+            [ "$name" != {fixed} ] || ! grep -q -- '-security main' "{self.folder}/cache/apt/sources.list" || version=2
+            case "$*" in *--print-uris*) echo "URI ${{name}}_$version.dsc" ;; *--download-only*) touch "${{name}}_$version.dsc" ;; esac""")
+        return re.findall(r"== Building (\S+)", self.release("../windows/libraries", self.folder / "cache", "--without-qt"))
+
+    def test_a_security_update_rebuilds_that_library(self):
+        self.replace_command("dpkg-source", "mkdir -p source/debian; cd source; touch debian/copyright CMakeLists.txt;"
+                                            "ln -s /bin/true Configure; ln -s /bin/true configure")
+        for name in ("cmake", "make"):
+            self.replace_command(name)
+        self.assertIn("openssl", self.rebuilt(fixed="none"))
+        self.assertEqual(["openssl"], self.rebuilt(fixed="openssl"))
+        self.assertEqual([], self.rebuilt(fixed="openssl"))
+
+
 class MacOS(ReleaseTest):
     SECRETS = {"MACOS_CERTIFICATE": "a2V5", "MACOS_CERTIFICATE_PASSWORD": "sesame", "MACOS_NOTARY_KEY": "key",
                "MACOS_NOTARY_KEY_ID": "id", "MACOS_NOTARY_ISSUER": "issuer"}
-    IMAGE = "vivarium-1.2.3-Darwin.dmg"
+    IMAGE, SYMBOLS = "vivarium-1.2.3-Darwin.dmg", "vivarium-1.2.3-Darwin-debug.tar.gz"
 
     def setUp(self):
         super().setUp()
@@ -192,18 +222,32 @@ class MacOS(ReleaseTest):
         script = self.write("image.cmake", f'file(TOUCH "${{CPACK_PACKAGE_DIRECTORY}}/{self.IMAGE}")'.encode())
         self.configure(f'set(CPACK_GENERATOR External)\nset(CPACK_EXTERNAL_ENABLE_STAGING ON)\n'
                        f'set(CPACK_EXTERNAL_PACKAGE_SCRIPT "{script}")')
+        self.write("commands/uname", b"#!/bin/sh\necho Darwin\n")
+        self.write("commands/dsymutil", b'#!/bin/sh\nmkdir "$3"\n')
         self.replace_command("codesign")
         self.replace_command("security", """[ "$*" != "list-keychains -d user" ] || echo '    "/Users/a b/login.keychain-db"'""")
         self.replace_command("xcrun", """echo '{"id": "17", "status": "Accepted"}'""")
 
     def test_without_secrets_the_image_is_unsigned(self):
         self.assertIn("neither signed nor notarised", self.release("macos", "build", "dist"))
-        self.assertEqual([self.IMAGE], self.delivered())
+        self.assertEqual([self.SYMBOLS, self.IMAGE], self.delivered())
         self.assertFalse((self.folder / "calls").exists())
+        self.assertEqual(["Vivarium.dSYM", "viv.dSYM"], sorted(re.findall(r"\w+\.dSYM", run("tar", "-tf", self.dist / self.SYMBOLS))))
+
+    def test_a_bundle_is_rejected_unless_it_starts_with_its_own_libraries(self):
+        def deploy(console, succeeds):
+            loads = '[ "$DYLD_PRINT_LIBRARIES" ] && printf "dyld[7]: <0A-1B> %s\\n" "$0" /usr/lib/libc++.1.dylib'
+            self.write("files/Vivarium.app/Contents/MacOS/viv", f"#!/bin/sh\n{loads}\n".encode())
+            self.write("files/Vivarium.app/Contents/MacOS/Vivarium", f"#!/bin/sh\n{loads} {console}\n".encode())
+            return self.release("../macos/deploy", "true", "files/Vivarium.app", succeeds=succeeds)
+
+        deploy("/System/Library/Frameworks/AppKit", succeeds=True)
+        self.assertIn("another Mac: /opt/homebrew/lib/QtSvg", deploy("/opt/homebrew/lib/QtSvg", succeeds=False))
+        self.assertIn("from the bundle: Library not loaded", deploy("; echo Library not loaded; exit 134", succeeds=False))
 
     def test_the_bundle_is_signed_from_the_inside_and_the_image_is_notarised(self):
         self.release("macos", "build", "dist", **self.SECRETS)
-        self.assertEqual([self.IMAGE], self.delivered())
+        self.assertEqual([self.SYMBOLS, self.IMAGE], self.delivered())
         signed = [call for call in self.calls() if call.startswith("codesign --force")]
         self.assertIn("/QtCore.framework", signed[0])
         self.assertIn("/libqcocoa.dylib", signed[0])
