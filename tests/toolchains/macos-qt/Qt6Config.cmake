@@ -1,9 +1,12 @@
 # Replaces Qt in the cross build for macOS with the headers and tools of Qt for Linux. Qt's symbols stay unresolved.
 set(QT6_INSTALL_PREFIX $ENV{VIV_MACOS_CACHE}/latest)
 set(QT6_INSTALL_BINS lib/qt6/bin)
+set(QT6_INSTALL_TRANSLATIONS share/qt6/translations)
 foreach(module Core Gui Widgets Network Svg Charts Test)
   add_library(Qt6::${module} INTERFACE IMPORTED)
   target_include_directories(Qt6::${module} INTERFACE ${QT6_INSTALL_PREFIX}/include/qt6/Qt${module})
+  string(TOUPPER QT_${module}_LIB macro) # These macros enable the parts of <QTest> for windows and widgets.
+  target_compile_definitions(Qt6::${module} INTERFACE ${macro})
   target_link_libraries(Qt6::${module} INTERFACE ${below})
   set(below Qt6::${module})
   set(Qt6${module}_FOUND TRUE)
