@@ -1,5 +1,4 @@
-# Builds and tests everything, for git hosts that read GitHub's workflows. Each step is a command that runs as well by hand.
-# No host has run this file yet. What it calls runs on Debian 12; the part for macOS has run nowhere.
+# Lints, builds and tests each push and pull request. Each step is a command that you can also run by hand.
 name: build
 on: [push, pull_request]
 permissions:
@@ -9,15 +8,13 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/cache@v4 # compiled objects and lint results
+      - uses: actions/cache@v4
         with:
-          path: |
-            ~/.cache/ccache
-            ~/.cache/vivarium/lint
+          path: ~/.cache/ccache
           key: linux-${{ github.sha }}
           restore-keys: linux-
       - run: .ci/run
-  windows: # built on Linux, and tried there under Wine
+  windows: # Cross-compiled on Linux, and tested under Wine.
     runs-on: ubuntu-24.04
     container: debian:12
     steps:

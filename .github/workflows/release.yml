@@ -1,5 +1,5 @@
-# Builds the packages from a version tag and uploads them as a draft release. See "Releasing" in CONTRIBUTING.md.
-# No Git host has run this workflow yet. Only the steps that sign receive the secrets.
+# Builds and tests the programs of a version tag, packages them, and uploads a draft release. See "Releasing" in CONTRIBUTING.md.
+# Only the steps that sign receive the secrets.
 name: release
 on:
   push:
@@ -18,10 +18,18 @@ jobs:
       matrix:
         image: ["debian:12", "debian:13", "ubuntu:24.04"]
     runs-on: ubuntu-24.04
-    container: ${{ matrix.image }}
+    container:
+      image: ${{ matrix.image }}
+      options: --init --privileged # The package tests create namespaces and mounts.
     steps:
+      - name: Install Git, which the library's tests use to copy the sources
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends git ca-certificates
+          git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
       - run: installers/release/build build/package
+      - run: installers/release/test build/package
       - run: installers/release/debian build/package build/dist
         env:
           MAINTAINER: ${{ vars.MAINTAINER }}
@@ -44,7 +52,8 @@ jobs:
     container: debian:12
     steps:
       - uses: actions/checkout@v4
-      - run: installers/windows/build -DVIV_TESTS=OFF
+      - run: installers/windows/build
+      - run: ./test --windows
       - run: installers/release/windows build/windows build/dist
         env:
           WINDOWS_CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
@@ -61,6 +70,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: installers/release/build build/package
+      - run: installers/release/test build/package
       - run: installers/release/macos build/package build/dist
         env:
           MACOS_CERTIFICATE: ${{ secrets.MACOS_CERTIFICATE }}
@@ -78,8 +88,9 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
-      - run: installers/apt installers/packages/apt-container.txt
-      - run: sudo installers/release/image build/dist --build-arg QUICK_BUILD=OFF
+      - run: installers/setup --tests --container
+      - run: sudo installers/release/image build/dist
+      - run: sudo IMAGE_ARCHIVE="$(realpath build/dist/*.tar)" /usr/bin/python3 tests/container/image_test.py
       - uses: actions/upload-artifact@v4
         with:
           name: image
