@@ -209,8 +209,10 @@ void ClassroomModel::setEnsemble(std::shared_ptr<ClassroomEnsemble> ensemble,
     }
     previous = nullptr;
     // Stopping an ensemble takes a while, so it happens in the background.
-    if (LiveEnsemble* const gone = std::exchange(owned_, std::move(owned)).release())
+    if (LiveEnsemble* const gone = std::exchange(owned_, std::move(owned)).release()) {
+        gone->setParent(this); // The model may be destroyed first.
         gone->shutDown([gone](const QString&) { gone->deleteLater(); });
+    }
 }
 
 void ClassroomModel::clear(Problem problem) {
