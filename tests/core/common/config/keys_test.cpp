@@ -152,7 +152,8 @@ TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
         const std::string range = ": the value must be an integer from " + std::to_string(bounds.least) +
                                   " to " + std::to_string(bounds.most) + " (" + bounds.unit.english() + ")";
         const std::string least = std::to_string(bounds.least), most = std::to_string(bounds.most);
-        const std::string below = std::to_string(bounds.least - 1), above = std::to_string(bounds.most + 1);
+        const std::string below = std::to_string(bounds.least - 1);
+        const std::string above = std::to_string(static_cast<std::uint64_t>(bounds.most) + 1);
         for (const std::string& value : {above, std::string("x"), std::string()})
             expectInvalid(key, value, range);
         if (bounds.below == Bounds::Below::Refused) {

@@ -50,7 +50,9 @@ TEST_F(SystemDisk, FileKeepsWhatWasWritten) {
 // Nobody may write a program that runs, not even root.
 TEST_F(SystemDisk, WhatMayOnlyBeReadIsRead) {
     ASSERT_FALSE(disk_->open("/proc/self/exe"));
-    const auto bytes = readFile(*disk_, "/proc/self/exe");
+    const auto file = disk_->openToRead("/proc/self/exe");
+    ASSERT_TRUE(file) << file.error().message();
+    const auto bytes = (*file)->read(0, 4);
     ASSERT_TRUE(bytes) << bytes.error().message();
     EXPECT_TRUE(bytes->starts_with("\x7f"
                                    "ELF"));

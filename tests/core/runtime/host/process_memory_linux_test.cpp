@@ -7,11 +7,18 @@
 
 #include <unistd.h>
 
+#if defined(__has_feature) // Clang does not define the macros of GCC that name its sanitizers.
+#if __has_feature(address_sanitizer) || __has_feature(thread_sanitizer)
+#define ZK_SANITIZER_HEAP
+#endif
+#endif
+
 namespace zk::host {
 namespace {
 
 TEST(ProcessMemory, WhatWasFreedInTheMidstOfTheHeapGoesBack) {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__) || !defined(__GLIBC__)
+#if defined(ZK_SANITIZER_HEAP) || defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__) ||           \
+    !defined(__GLIBC__)
     GTEST_SKIP() << "another heap";
 #endif
     std::vector<std::unique_ptr<char[]>> blocks;
