@@ -18,3 +18,4 @@ zk_module(net
           transport.cpp sounding.cpp dialer.cpp http_server.cpp proxy.cpp resolver.cpp
   DEPENDS ensemble sasl
   EXTERNAL OpenSSL::SSL OpenSSL::Crypto ${libraries_of_system})
+target_compile_definitions(zk_net PRIVATE BOOST_DLL_USE_STD_FS) # Otherwise Boost.Filesystem would have to be linked.

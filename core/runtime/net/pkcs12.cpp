@@ -2,7 +2,6 @@
 
 #include "base/characters.h"
 
-#define BOOST_DLL_USE_STD_FS // Otherwise Boost.Filesystem would have to be linked.
 #include <boost/dll/runtime_symbol_info.hpp>
 #include <openssl/err.h>
 #include <openssl/provider.h>

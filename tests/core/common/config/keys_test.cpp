@@ -5,6 +5,7 @@
 #include "tests/sentences.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <gtest/gtest.h>
 
 namespace zk::config {
@@ -90,7 +91,7 @@ const std::string kUnprotected = ". The server will not start, because it cannot
 // would not start either, or if it protects something. Otherwise the warning names the value in effect.
 void expectInvalid(const Key& key, const std::string& value, const std::string& problem) {
     const std::string name(key.name), report = "zoo.cfg:1: " + name + "=" + value + problem;
-    const auto number = value.empty() || value == "x" ? INT64_MAX : std::stoll(value);
+    const auto number = value.empty() || value == "x" ? INT64_MAX : std::strtoll(value.c_str(), nullptr, 10);
     const bool apacheStarts = std::holds_alternative<Number>(key.value) && number <= INT32_MAX &&
                               !name.ends_with("Port") && name != "initLimit" && name != "syncLimit" &&
                               !(name == "tickTime" && number == 0);
