@@ -4,6 +4,7 @@
 #include "tree/path.h"
 
 #include <algorithm>
+#include <unordered_set>
 
 namespace zk::acts {
 
