@@ -47,6 +47,7 @@ ILLUSTRATIONS = ("text", "json", "ini")
 USUAL_PORTS = (*range(2181, 2190), *range(2281, 2290), 7000, 8080)
 PRIVATE = "VIV_EXAMPLES_PRIVATE_NETWORK"
 TIMEOUT_SECONDS = float(os.environ.get("VIV_EXAMPLES_TIMEOUT", "60"))
+EXIT_SECONDS = min(TIMEOUT_SECONDS, 5)
 START_DEFAULT_LAB = "viv ensemble up --detach\n"
 
 
@@ -121,6 +122,13 @@ def processes_in(home):
     return found
 
 
+def wait_for_exits(home, spared):
+    """Gives processes time to exit. A stop command returns once the ports and files are released, just before the exit."""
+    deadline = time.monotonic() + EXIT_SECONDS
+    while processes_in(home).keys() - spared.keys() and time.monotonic() < deadline:
+        time.sleep(0.01)
+
+
 def kill_leftovers(home, spared=()):
     """Kills the processes that have this home directory, except the spared IDs, and returns their command lines."""
     leftovers = {process: command for process, command in processes_in(home).items() if process not in spared}
@@ -159,7 +167,10 @@ def run_errors(source, programs, steps, home, leave_running=False):
             failure = f"exit status {status}" if status else None
         except subprocess.TimeoutExpired:
             failure = "timeout"
-        leftovers = [] if leave_running else kill_leftovers(home, earlier)
+        leftovers = []
+        if not leave_running:
+            wait_for_exits(home, earlier)
+            leftovers = kill_leftovers(home, earlier)
         printed = {int(log.name): log.read_text(errors="replace") for log in logs.iterdir()}
     if failure:
         last = max(printed, default=1)

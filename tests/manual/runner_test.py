@@ -68,6 +68,10 @@ class Runner(unittest.TestCase):
         start = "python3 -c \"import subprocess; subprocess.Popen(['tail', '-f', '/dev/null'])\""
         self.assertIn("left running: tail", self.check(f"```sh\n{start}\n```\n"))
 
+    def test_a_process_that_is_still_exiting_passes(self):
+        start = "python3 -c \"import subprocess; subprocess.Popen(['timeout', '0.3', 'tail', '-f', '/dev/null'])\""
+        self.assertNotIn("FAILED", self.check(f"```sh\n{start}\n```\n"))
+
 
 if __name__ == "__main__":
     unittest.main()
