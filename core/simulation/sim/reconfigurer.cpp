@@ -9,6 +9,9 @@ namespace zk::sim {
 
 namespace {
 
+constexpr auto kOperatorDelay =
+    std::chrono::minutes(1); // An ensemble gets this long to elect a leader unaided.
+
 // Returns the members in a server's /zookeeper/config, or none if the text is invalid.
 config::Members membersOn(const server::Node& node) {
     const auto members = config::parseMembers(node.tree().find("/zookeeper/config")->data().value_or(""));
@@ -24,6 +27,18 @@ Sid newestLeader(const World& world) {
         if (leader == 0 || node->epoch() > world.node(leader)->epoch()) leader = sid;
     }
     return leader;
+}
+
+// Returns the newest members that a running server has in its tree and knows to be committed.
+config::Members newestCommitted(const World& world) {
+    config::Members newest;
+    for (const Sid sid : world.servers()) {
+        if (!world.isUp(sid)) continue;
+        config::Members members = membersOn(*world.node(sid));
+        if (members.version == world.node(sid)->configVersion() && members.version > newest.version)
+            newest = std::move(members);
+    }
+    return newest;
 }
 
 void appendToList(Buffer& list, const std::string& item) {
@@ -76,15 +91,22 @@ void Reconfigurer::start() {
 }
 
 void Reconfigurer::stop() {
-    stopped_ = true;
+    stoppedAt_ = world_.scheduler().now();
     session_.reset();
 }
 
 void Reconfigurer::step() {
     const Sid leader = newestLeader(world_);
-    if (leader == 0) return;
+    if (leader == 0) {
+        if (stoppedAt_ && world_.scheduler().now() - *stoppedAt_ > kOperatorDelay) repairWithoutLeader();
+        return;
+    }
     const config::Members current = membersOn(*world_.node(leader));
-    if (stopped_) return repairStranded(current);
+    if (stoppedAt_) {
+        for (const Sid sid : world_.servers())
+            repairIfStranded(sid, current);
+        return;
+    }
     if (!session_ || session_->status().state == client::SessionState::Expired)
         session_.emplace(world_, sessionOptions(world_, std::chrono::seconds(3), rng_.next()));
     else if (session_->status().state == client::SessionState::Connected)
@@ -155,20 +177,27 @@ void Reconfigurer::changeServer(config::Members& members, Sid sid) {
     }
 }
 
-void Reconfigurer::repairStranded(const config::Members& current) {
-    for (const Sid sid : world_.servers()) {
-        if (!world_.isUp(sid) || world_.node(sid)->serving()) continue;
-        World::Machine& machine = world_.machine(sid);
-        const bool reachesAVoter = std::ranges::any_of(machine.addresses, [&](const auto& known) {
-            return known.first != sid && known.second.role == config::Role::Participant &&
-                   world_.isUp(known.first) && world_.canAddress(sid, known.first, trace::Port::Election);
-        });
-        if (reachesAVoter) continue;
-        world_.stop(sid);
-        if (!current.servers.contains(sid)) continue;
-        static_cast<config::Members&>(machine.config) = current;
-        world_.start(sid);
-    }
+// Only members that never received the change are repaired. All others must find each other by themselves.
+void Reconfigurer::repairWithoutLeader() {
+    const config::Members current = newestCommitted(world_);
+    for (const auto& [sid, server] : current.servers)
+        if (world_.isUp(sid) &&
+            world_.node(sid)->lastZxid().value < static_cast<std::int64_t>(current.version))
+            repairIfStranded(sid, current);
+}
+
+void Reconfigurer::repairIfStranded(Sid sid, const config::Members& current) {
+    if (!world_.isUp(sid) || world_.node(sid)->serving()) return;
+    World::Machine& machine = world_.machine(sid);
+    const bool reachesAVoter = std::ranges::any_of(machine.addresses, [&](const auto& known) {
+        return known.first != sid && known.second.role == config::Role::Participant &&
+               world_.isUp(known.first) && world_.canAddress(sid, known.first, trace::Port::Election);
+    });
+    if (reachesAVoter) return;
+    world_.stop(sid);
+    if (!current.servers.contains(sid)) return;
+    static_cast<config::Members&>(machine.config) = current;
+    world_.start(sid);
 }
 
 std::vector<std::string> Reconfigurer::violations(bool recovered) const {

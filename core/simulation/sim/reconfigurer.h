@@ -22,7 +22,7 @@ class Reconfigurer {
     void start();
     // Sends no more requests, and leaves its session to expire. From then on, it repairs the servers that
     // missed so many changes that they cannot reach any voter: a member is restarted with the current
-    // configuration, and any other server is stopped.
+    // configuration, and any other server is stopped. If there is no leader, it first waits for a minute.
     void stop();
 
     // Returns the number of changes that were acknowledged.
@@ -37,14 +37,15 @@ class Reconfigurer {
     void completed(const Result<std::string>& response, const std::optional<config::Members>& expected);
     config::Members chooseMembers(const config::Members& current, Sid leader);
     void changeServer(config::Members& members, Sid sid);
-    void repairStranded(const config::Members& current);
+    void repairWithoutLeader();
+    void repairIfStranded(Sid sid, const config::Members& current);
 
     World& world_;
     Rng rng_;
     const std::function<void(const std::string&)> onRequest_;
     std::map<Sid, config::Server> lines_; // Holds the latest server.N line of each server.
     int nextPort_ = 10000;
-    bool stopped_ = false;
+    std::optional<Instant> stoppedAt_;
     config::Members acknowledged_; // This is the newest member list that a response contained.
     std::size_t changes_ = 0;
     std::vector<std::string> complaints_;

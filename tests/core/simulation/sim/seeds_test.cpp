@@ -65,6 +65,12 @@ TEST(Seed, VotersThatMovedTheirElectionPortsFindEachOther) {
     EXPECT_EQ(run({.seed = 4490}).violations, std::vector<std::string>());
 }
 
+// Two voters miss the changes that move their own election ports and that of the only voter they know. The
+// others then need one of them for a quorum.
+TEST(Seed, StrandedVotersRejoinAfterARestartWithTheCurrentConfiguration) {
+    EXPECT_EQ(run({.seed = 91695}).violations, std::vector<std::string>());
+}
+
 TEST(Seed, IsOneStory) {
     const auto hashOf = [](std::uint64_t seed) { return run({.seed = seed, .hashesTrace = true}).traceHash; };
     const std::uint64_t first = hashOf(7);
