@@ -9,7 +9,12 @@
 # The targets that VIV_QUICK_BUILD optimises: the server, the client, and the code that loops over large trees, logs or recordings.
 set(zk_optimised_modules
   base jute trace tree storage election zab admin client server net host load
-  ensemble sim acts undo formats summary shell inspect recording models)
+  ensemble sim acts undo formats summary shell inspect recording large_models)
+
+# The sources of zk_models that loop over large trees, tables, values or recordings. They become the target zk_large_models.
+set(zk_large_models
+  canvas.* causes event_axis label_space recording tree_.* past_tree_model write_timeline .*_tables? compare_model space_model
+  treemap_layout (json|xml|hex|structured|compare)_text text_encoding hex_buffer java_stream line_(diff|merge))
 
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
@@ -120,8 +125,26 @@ function(zk_replace_automoc target)
   set_target_properties(${target} PROPERTIES AUTOMOC OFF)
 endfunction()
 
+# Moves the sources in zk_large_models to a target of their own, because a target has only one optimisation level.
+function(zk_separate_large_models)
+  list(JOIN zk_large_models "|" names)
+  get_target_property(large zk_models SOURCES)
+  set(others ${large})
+  list(FILTER large INCLUDE REGEX "/models/(${names})\\.cpp$")
+  list(REMOVE_ITEM others ${large})
+  add_library(zk_large_models OBJECT ${large})
+  foreach(property LINK_LIBRARIES INCLUDE_DIRECTORIES)
+    get_target_property(value zk_models ${property})
+    set_property(TARGET zk_large_models PROPERTY ${property} ${value})
+  endforeach()
+  set_property(TARGET zk_models PROPERTY SOURCES $<TARGET_OBJECTS:zk_large_models> ${others})
+endfunction()
+
 # Applies the settings above to each target that compiles Vivarium's code.
 function(zk_speed_up_targets)
+  if(VIV_QUICK_BUILD AND TARGET zk_models)
+    zk_separate_large_models()
+  endif()
   list(TRANSFORM zk_optimised_modules PREPEND zk_ OUTPUT_VARIABLE optimised)
   zk_targets_in(targets ${PROJECT_SOURCE_DIR})
   foreach(target IN LISTS targets)
