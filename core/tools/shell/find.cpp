@@ -138,7 +138,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
                     .valueRead = [self](const std::string& path,
                                         const Result<client::Data>& data) { self->testValue(path, data); },
                     .over = [self](bool whole) { self->end(whole); },
-                    .retries = acts::Subtree::kRetries});
+                    .retries = acts::kLossRetries});
     }
 
   private:

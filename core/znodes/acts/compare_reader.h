@@ -40,7 +40,7 @@ using ZnodeReplies = std::vector<ZnodeReply>;
 using SideReader = std::function<void(ZnodeQueries queries, client::Callback<ZnodeReplies> done)>;
 
 // Sends the queries through the scheduler. After a lost connection, a query is repeated up to
-// Subtree::kRetries times. Fails with the first error that a reply's status cannot express. Call it on the
+// kLossRetries times. Fails with the first error that a reply's status cannot express. Call it on the
 // client's thread.
 void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<ZnodeReplies> done,
                  Stopped stopped = {});

@@ -146,8 +146,7 @@ class Forecast : public std::enable_shared_from_this<Forecast> {
             }))
             return predict();
         client_.whoAmI([self = shared_from_this(), losses](const auto& told) {
-            if (!told && isInDoubt(told.error()) && losses < Subtree::kRetries)
-                return self->identify(losses + 1);
+            if (!told && isInDoubt(told.error()) && losses < kLossRetries) return self->identify(losses + 1);
             if (told)
                 for (const jute::ClientInfo& info : *told)
                     self->access_.identities.push_back({info.authScheme, info.user});

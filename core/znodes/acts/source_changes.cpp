@@ -64,7 +64,7 @@ void findRemainder(client::Client& client, const std::vector<std::string>& roots
          {.stopped = [tally] { return tally->error.has_value(); },
           .listed = listed,
           .over = over,
-          .retries = Subtree::kRetries});
+          .retries = kLossRetries});
 }
 
 } // namespace zk::acts

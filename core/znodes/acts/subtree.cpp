@@ -40,7 +40,7 @@ void Subtree::count(Client& client, const std::vector<std::string>& roots, std::
                   if (self->report_.stage == Stage::Counting)
                       self->report_.stage = whole ? Stage::Counted : Stage::Cancelled;
               },
-          .retries = kRetries});
+          .retries = kLossRetries});
 }
 
 void Subtree::listed(const std::string& path, Result<client::Children>& children, std::size_t atMost,
@@ -87,7 +87,7 @@ void Subtree::count(Client& client, Known known) {
     const auto self = shared_from_this();
     schedule(client, {.next = [self](BulkClient& bulk) { return self->inspectNext(bulk); },
                       .ended = [self, &client] { self->endCount(client); },
-                      .retries = kRetries,
+                      .retries = kLossRetries,
                       .abandoned = stopped_});
 }
 
@@ -146,7 +146,7 @@ void Subtree::compareAt(BulkClient& client, std::size_t at) {
     readImageOfUnknownSize(client, found_[at].path, [this, at, &client](const Result<Image>& there) {
         Found& one = found_[at];
         // BadVersion means that the znode changed between the two requests that read it.
-        if (!there && is(there.error(), ErrorCode::BadVersion) && one.rereads++ < kRetries)
+        if (!there && is(there.error(), ErrorCode::BadVersion) && one.rereads++ < kLossRetries)
             return compareAt(client, at);
         if (there) {
             const std::int32_t bytes = one.bytes; // The size of the value to be written.

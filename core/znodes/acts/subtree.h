@@ -149,8 +149,6 @@ class Subtree : public std::enable_shared_from_this<Subtree> {
 
     static constexpr std::size_t kFirst = 200, kFailuresKept = 1000, kMaxFound = 4'000'000;
 
-    static constexpr int kRetries = kLossRetries; // The maximum retries per request.
-
     // `session` is the id of the client's own session.
     Subtree(std::int64_t session, Stopped stopped) : session_(session), stopped_(std::move(stopped)) {}
 
