@@ -29,6 +29,7 @@ struct PeerPorts : testing::Test, ensemble::Observer {
         ASSERT_TRUE(eventually([&] { return serving() == 3; })) << record.text();
         states = view();
     }
+    void TearDown() override { watching = {}; } // No event may arrive once the destructor has begun.
     void event(const trace::Event& event) override { record.event(event); }
     void changed() override {}
 
