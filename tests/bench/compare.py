@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """compare: the system's Apache ZooKeeper and `viv server run` beside each other, on this machine.
 
-    tests/bench/compare.py [--viv build/release/bin/viv] [--dir build/bench] [--rounds 5] [--seconds 5] [--quick]
+    tests/bench/compare.py [--viv build/package/bin/viv] [--dir build/bench] [--rounds 5] [--seconds 5] [--quick]
 
 Both peers run as processes of their own on the same disk, with fsync on, with the same configuration, keys and load
 client (viv bench); rounds alternate between the two. Apache is warmed up first. What is measured:
@@ -280,7 +280,7 @@ class Comparison:
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--viv", default="build/release/bin/viv")
+    parser.add_argument("--viv", default="build/package/bin/viv")
     parser.add_argument("--beside", metavar="OTHER_VIV", help="another build, in Apache's place")
     parser.add_argument("--dir", default="build/bench")
     parser.add_argument("--rounds", type=int, default=5)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures `viv inspect` and the console's History functions on a large data directory, and prints Markdown.
 
-    cmake --build --preset release --target viv inspect_bench
+    cmake --build --preset package --target viv inspect_bench
     tests/bench/history.py [--transactions 10000000] [--znodes 1000000] [--dir build/bench]
 
 The generated logs are rolled and preallocated as by Apache's server with its default snapCount, and the snapshots are fuzzy.
@@ -107,8 +107,8 @@ def measure(arguments, folder):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--viv", default="build/release/bin/viv")
-    parser.add_argument("--bench", default="build/release/bin/inspect_bench")
+    parser.add_argument("--viv", default="build/package/bin/viv")
+    parser.add_argument("--bench", default="build/package/bin/inspect_bench")
     parser.add_argument("--dir", default="build/bench", help="where to create the temporary files")
     parser.add_argument("--transactions", type=int, default=10_000_000)
     parser.add_argument("--znodes", type=int, default=1_000_000)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures subtree operations on a local Apache server, through a proxy with a 150 ms round trip and 1 MB/s each way.
 
-    tests/bench/link.py [--viv build/release/bin/viv] [--dir build/bench] [--direct] [OPERATION ...]
+    tests/bench/link.py [--viv build/package/bin/viv] [--dir build/bench] [--direct] [OPERATION ...]
 
 The tree has 20,000 values of 100 bytes below 100 parents. "Link" is the time that an operation's bytes need, plus ten round
 trips. Meanwhile, another client reads a znode every 5 ms without the proxy. With --direct, the operations bypass the proxy too.
@@ -82,7 +82,7 @@ def measure(name, command, client, carried):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--viv", default="build/release/bin/viv")
+    parser.add_argument("--viv", default="build/package/bin/viv")
     parser.add_argument("--dir", default="build/bench")
     parser.add_argument("--direct", action="store_true")
     known = ["idle", *SHELL, *CONSOLE]

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """scale: `viv server run` with millions of znodes of 100 bytes, on the usual zoo.cfg.
 
-    tests/bench/scale.py [--viv build/release/bin/viv] [--dir build/bench] [--restart-only [--beside OTHER_VIV]] [MILLIONS ...]
+    tests/bench/scale.py [--viv build/package/bin/viv] [--dir build/bench] [--restart-only [--beside OTHER_VIV]] [MILLIONS ...]
 
 One server is filled, a million znodes below each parent; writes a snapshot while a session writes one value after the other;
 is killed and started; and is emptied. Then a follower of three servers misses 100,000 transactions and comes back.
@@ -154,7 +154,7 @@ def catching_up(team, rounds=5):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--viv", default="build/release/bin/viv")
+    parser.add_argument("--viv", default="build/package/bin/viv")
     parser.add_argument("--dir", default="build/bench")
     parser.add_argument("--restart-only", action="store_true", help="measure only the restart time")
     parser.add_argument("--beside", metavar="OTHER_VIV", help="with --restart-only, also restart this build")

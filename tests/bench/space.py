@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures how fast Vivarium scans a large tree, and how much memory it needs to compare two, on a local Apache server.
 
-    tests/bench/space.py [--viv build/release/bin/viv] [--dir build/bench] [--znodes 1000000] [--fanout 1000] [--rounds 3] [PHASE ...]
+    tests/bench/space.py [--viv build/package/bin/viv] [--dir build/bench] [--znodes 1000000] [--fanout 1000] [--rounds 3] [PHASE ...]
 
 Phases (default: both):
 
@@ -129,7 +129,7 @@ def measure_diff(client, shell, arguments):
 
 def parse_arguments():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--viv", default="build/release/bin/viv")
+    parser.add_argument("--viv", default="build/package/bin/viv")
     parser.add_argument("--dir", default="build/bench")
     parser.add_argument("--znodes", type=int, default=1_000_000)
     parser.add_argument("--fanout", type=int, default=1000)

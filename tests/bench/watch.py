@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Measures the CPU time and the memory of one process that monitors many ensembles.
 
-    cmake --build --preset release --target viv watch_bench
-    tests/bench/watch.py [--bin build/release/bin] [--ensembles 20] [--servers 5] [--seconds 600]
+    cmake --build --preset package --target viv watch_bench
+    tests/bench/watch.py [--bin build/package/bin] [--ensembles 20] [--servers 5] [--seconds 600]
 
 The servers are `viv server run` processes that allow all four-letter words. The monitors use the default interval.
 The script prints a Markdown table, and exits with 1 if the process used 2 % of a core or more, or if its memory grew
@@ -36,7 +36,7 @@ def progress_of(process):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--bin", type=pathlib.Path, default="build/release/bin")
+    parser.add_argument("--bin", type=pathlib.Path, default="build/package/bin")
     parser.add_argument("--ensembles", type=int, default=20)
     parser.add_argument("--servers", type=int, default=5)
     parser.add_argument("--seconds", type=int, default=600)

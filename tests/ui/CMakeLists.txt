@@ -44,7 +44,7 @@ add_custom_target(pictures
   COMMENT "Pictures of every screen: ${CMAKE_BINARY_DIR}/pictures/index.html"
   VERBATIM USES_TERMINAL)
 
-# `cmake --build --preset release --target benchmarks` builds these.
+# `cmake --build --preset package --target benchmarks` builds these.
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_subdirectory(soak EXCLUDE_FROM_ALL)
 add_custom_target(benchmarks DEPENDS election_bench history_bench idle_bench inspect_bench link_bench recording_bench soak tree_bench value_bench watch_bench)

@@ -2,7 +2,7 @@
 // in-memory lab of three servers. In every second round, the classroom records all events, including
 // individual transactions.
 //
-//   QT_QPA_PLATFORM=offscreen build/release/bin/election_bench [--rounds 20] [--json]
+//   QT_QPA_PLATFORM=offscreen build/package/bin/election_bench [--rounds 20] [--json]
 //
 // Prints a Markdown table or JSON. Exits with status 1 if a result exceeds its limit.
 #include "ensemble/mailbox.h"

@@ -1,7 +1,7 @@
 // history_bench measures the stored history of an ensemble of five: the time to open it and draw its charts,
 // the size of its file, and the CPU time that recording takes.
 //
-//   QT_QPA_PLATFORM=offscreen build/release/bin/history_bench [--days 7] [--images DIRECTORY] [--json]
+//   QT_QPA_PLATFORM=offscreen build/package/bin/history_bench [--days 7] [--images DIRECTORY] [--json]
 //
 // Prints a Markdown table or JSON. Exits with status 1 if a result exceeds its limit.
 #include "health/archive.h"

@@ -1,7 +1,7 @@
 // idle_bench: what the console costs while nobody does anything: the time to its first picture, and, with
 // three servers of its own and one connection, the processor time and the memory of an idle half minute.
 //
-//   QT_QPA_PLATFORM=offscreen build/release/bin/idle_bench [--seconds 30] [--json]
+//   QT_QPA_PLATFORM=offscreen build/package/bin/idle_bench [--seconds 30] [--json]
 //
 // Processor time is the process's own, so that what else runs on the machine is not counted. Prints a table
 // in Markdown, or JSON; the exit status is 1 where a figure is over its limit.

@@ -2,7 +2,7 @@
 // recording has five simulated servers, one of which crashes every three seconds. It also measures the frame
 // time while browsing 10,000 messages between seven servers.
 //
-//   QT_QPA_PLATFORM=offscreen build/release/bin/recording_bench [--seconds 60] [--json]
+//   QT_QPA_PLATFORM=offscreen build/package/bin/recording_bench [--seconds 60] [--json]
 //
 // Prints a Markdown table or JSON. Exits with status 1 if a result exceeds its limit.
 #include "sim/script.h"

@@ -2,7 +2,7 @@
 // it takes to open, filter, sort, scroll and mark it, how long the GUI thread is away meanwhile and in a
 // storm of events, and what it takes of memory.
 //
-//   QT_QPA_PLATFORM=offscreen build/release/bin/tree_bench [--nodes 1000000] [--json]
+//   QT_QPA_PLATFORM=offscreen build/package/bin/tree_bench [--nodes 1000000] [--json]
 //
 // Prints a table in Markdown, or JSON; the exit status is 1 where a figure is over its limit.
 #include "vivarium/console.h"

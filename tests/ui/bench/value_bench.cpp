@@ -2,7 +2,7 @@
 // edited, undone, searched, saved, merged and reformatted. It uses the real console and a real server over
 // loopback, and tests the value both as one line and as many.
 //
-//   QT_QPA_PLATFORM=offscreen build/release/bin/value_bench [--megabytes 10] [--json]
+//   QT_QPA_PLATFORM=offscreen build/package/bin/value_bench [--megabytes 10] [--json]
 //
 // The server accepts frames of any size (jute.maxbuffer). Prints a Markdown table or JSON. Exits with status
 // 1 if a result exceeds its limit.

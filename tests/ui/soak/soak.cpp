@@ -1,7 +1,7 @@
 // soak: the console in use for as long as one says, round after round, and what it keeps in memory after
 // each. It fails where memory grows by more than it may once the first fifth of the time has passed.
 //
-//   build/release/bin/soak [--minutes 30] [--megabytes 4]
+//   build/package/bin/soak [--minutes 30] [--megabytes 4]
 //
 // What the window remembers is bounded: the log and the journal are full from the beginning, as after days of
 // use, so that what grows after that is kept by mistake. A round browses, edits and undoes, crashes and
