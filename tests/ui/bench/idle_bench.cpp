@@ -61,8 +61,8 @@ Console::Choices choicesIn(const QTemporaryDir& folder) {
 class FirstPicture : public QObject {
   public:
     bool eventFilter(QObject* watched, QEvent* event) override {
-        if (event->type() == QEvent::Paint)
-            QMetaObject::invokeMethod(qApp, &QCoreApplication::quit, Qt::QueuedConnection);
+        if (event->type() == QEvent::Paint) // Unlike quit(), exit() does not ask the window to close.
+            QMetaObject::invokeMethod(qApp, [] { QCoreApplication::exit(); }, Qt::QueuedConnection);
         return QObject::eventFilter(watched, event);
     }
 };
