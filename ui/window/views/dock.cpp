@@ -227,14 +227,14 @@ void DockArea::toggleAll() {
 
 void DockArea::putBack() {
     setCollapsed(false);
-    const QList<Dock*> all = findChildren<Dock*>();
-    for (Dock* dock : all) {
+    Dock* const first = buttons_.front().first; // Unlike the children, this list is not reordered by raise().
+    for (const auto& [dock, button] : std::as_const(buttons_)) {
         dock->setFloating(false);
         addDockWidget(Qt::BottomDockWidgetArea, dock);
-        if (dock != all.front()) tabifyDockWidget(all.front(), dock);
+        if (dock != first) tabifyDockWidget(first, dock);
         dock->show();
     }
-    all.front()->raise();
+    first->raise();
     arrange();
 }
 

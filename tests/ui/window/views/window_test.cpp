@@ -342,6 +342,16 @@ TEST_F(Window, PanelsDetachAndAreFoundAsTheyWereLeft) {
     EXPECT_FALSE(panel("log")->isFloating());
 }
 
+TEST_F(Window, ResettingThePanelsBringsTheFirstOneToTheFrontEveryTime) {
+    startLab();
+    for (const char* const used : {"zxids", "log", "changes"}) {
+        panel(used)->raise();
+        for (QAction* action : console->window().actions())
+            if (action->objectName() == QStringLiteral("panels.reset")) action->trigger();
+        ASSERT_TRUE(wait([&] { return !panel("zxids")->visibleRegion().isEmpty(); })) << used;
+    }
+}
+
 TEST_F(Window, ADetachedPanelIsSeenToBeOneAndStaysWhereItIsPut) {
     startLab();
     Dock* const zxids = panel("zxids");
