@@ -33,9 +33,14 @@ Poller::Poller(std::shared_ptr<Access> access, client::Address member, std::opti
 void Poller::poll(Depth depth, Done done) {
     depth_ = depth;
     done_ = std::move(done);
+    isSecondAttempt_ = false;
+    ++polls_;
+    startAttempt();
+}
+
+void Poller::startAttempt() {
     sample_ = {};
     closed_ = notServing_ = false;
-    ++polls_;
     channel_.forgetIp();
     channel_.sendWord(health::wordOf(Topic::Status),
                       [this](const Response& response) { statusReceived(response); });
@@ -56,6 +61,7 @@ void Poller::statusReceived(const Response& response) {
     }
     const Parsed parsed = health::parseWordResponse(Topic::Status, response.text, sample_);
     if (mayBeShared_) addressCheck_.takeStatus(sample_);
+    sample_.otherServer = sample_.otherServer || isSecondAttempt_;
     if (sample_.otherServer) { // What earlier polls learned may belong to another server.
         topicDue_ = {};
         remembered_ = {};
@@ -179,6 +185,12 @@ void Poller::completeSample() {
 }
 
 void Poller::finish() {
+    // An election during a poll makes its responses contradict each other once. A load balancer does so
+    // again.
+    if (sample_.mixed && !std::exchange(isSecondAttempt_, true)) {
+        addressCheck_ = {};
+        return startAttempt();
+    }
     if (sample_.state == State::Unknown && closed_) {
         sample_.state = State::Down;
         sample_.problem =

@@ -38,6 +38,7 @@ class Poller {
 
   private:
     bool isDue(health::Topic topic) const;
+    void startAttempt();
     void ask(health::Topic topic);
     void statusReceived(const Response& response);
     void wordReceived(health::Topic topic, const Response& response);
@@ -56,9 +57,10 @@ class Poller {
     Depth depth_ = Depth::Full;
     Done done_;
     health::Sample sample_;
-    health::Sample remembered_; // The version, settings and directory sizes from earlier polls.
-    bool closed_ = false;       // True if the server closed the connection in response to srvr.
-    bool notServing_ = false;   // True if the server responded to srvr that it serves no clients.
+    health::Sample remembered_;    // The version, settings and directory sizes from earlier polls.
+    bool closed_ = false;          // True if the server closed the connection in response to srvr.
+    bool notServing_ = false;      // True if the server responded to srvr that it serves no clients.
+    bool isSecondAttempt_ = false; // True if the poll is being repeated after contradictory responses.
     std::uint64_t polls_ = 0;
     // These hold the poll number at which each topic, each word and the AdminServer are next due.
     std::array<std::uint64_t, health::kTopics> topicDue_{}, wordDue_{};

@@ -365,8 +365,11 @@ TEST_F(MonitorTest, DiscoversAndPollsThroughARealSsh) {
     ASSERT_TRUE(
         reports([&] { return has(1, State::Leading) && has(2, State::Following) && report.surveyed; }));
     ASSERT_EQ(stop(2), "");
-    EXPECT_TRUE(
-        reports([&] { return has(1, State::Down) && mentions(report.members[2].problem, "was refused"); }));
+    EXPECT_TRUE(reports([&] {
+        return report.members.size() != 3 ||
+               (has(1, State::Down) && mentions(report.members[2].problem, "was refused"));
+    }));
+    EXPECT_EQ(report.members.size(), 3U) << "no member may leave the list during the election";
     monitor.reset();
     service.reset();
 }
