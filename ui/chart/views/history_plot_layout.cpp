@@ -5,6 +5,7 @@
 #include "ui/common/views/style.h"
 
 #include <QDateTime>
+#include <QFontInfo>
 #include <QFontMetricsF>
 #include <QLocale>
 

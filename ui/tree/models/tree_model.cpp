@@ -2,6 +2,7 @@
 // is kept up of the rows in sight in tree_model_sight.cpp.
 #include "ui/tree/models/tree_model.h"
 
+#include "acts/znode_kind.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/name_display.h"
@@ -202,7 +203,7 @@ QVariant TreeModel::detail(const TreeNode& node, int column) const {
     case Version: return QString::number(stat.version);
     case Modified: return moment(stat.mtime);
     case Created: return moment(stat.ctime);
-    case Owner: return isEphemeral(stat) ? fromUtf8(zk::hex(stat.ephemeralOwner)) : QString();
+    case Owner: return zk::acts::isEphemeral(stat) ? fromUtf8(zk::hex(stat.ephemeralOwner)) : QString();
     default: return {};
     }
 }

@@ -1,5 +1,6 @@
 // What is kept up of the rows in sight: details, asked for many at once and given up when a row has gone out
 // of sight, and watches.
+#include "acts/znode_kind.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/models/tree_model.h"
 
@@ -65,9 +66,9 @@ void TreeModel::takeStat(const std::string& path, const zk::jute::Stat& stat) {
     zk::jute::Stat& kept = details_[path];
     const bool same = node->children >= 0 && sameDetails(kept, stat);
     kept = stat;
-    node->ephemeral = isEphemeral(stat);
-    node->container = isContainer(stat);
-    node->ttl = isTtl(stat);
+    node->ephemeral = zk::acts::isEphemeral(stat);
+    node->container = zk::acts::isContainer(stat);
+    node->ttl = zk::acts::isTtl(stat);
     const TreeLevel* level = node->level.get();
     const bool listed = level != nullptr && (level->state == TreeLevel::State::Loaded || level->busy);
     const bool older = listed && level->pzxid < stat.pzxid;
