@@ -163,8 +163,7 @@ void DockArea::add(QWidget* panel, const QString& name, const QString& title) {
     connect(dock, &Dock::visibilityChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
     connect(dock, &Dock::dockLocationChanged, this, &DockArea::updateTabs, Qt::QueuedConnection);
     addDockWidget(Qt::BottomDockWidgetArea, dock);
-    const QList<Dock*> all = findChildren<Dock*>();
-    if (all.size() > 1) tabifyDockWidget(all[all.size() - 2], dock);
+    if (!buttons_.isEmpty()) tabifyDockWidget(buttons_.back().first, dock);
     auto* button = new QToolButton(bar_);
     button->setObjectName(QStringLiteral("expand-") + name);
     button->setText(title);
@@ -337,7 +336,7 @@ void DockArea::showEvent(QShowEvent* event) {
         if (restoreState(state_, kCollapsedLayout)) {
             choiceWithAll_ = true;
         } else {
-            Dock* const first = findChildren<Dock*>().front();
+            Dock* const first = buttons_.front().first;
             first->raise();
             resizeDocks({first}, {std::max(height() * kDockPercent / 100, kUsefulDockHeight)}, Qt::Vertical);
         }
