@@ -15,6 +15,9 @@ using jute::ErrorCode;
 
 namespace {
 
+// The number of times that a znode is read again if another client changes it while it is being read.
+constexpr int kMaxRereads = 5;
+
 void describe(Subtree::Found& one, const jute::Stat& stat) {
     one.version = stat.version;
     one.aversion = stat.aversion;
@@ -146,7 +149,7 @@ void Subtree::compareAt(BulkClient& client, std::size_t at) {
     readImageOfUnknownSize(client, found_[at].path, [this, at, &client](const Result<Image>& there) {
         Found& one = found_[at];
         // BadVersion means that the znode changed between the two requests that read it.
-        if (!there && is(there.error(), ErrorCode::BadVersion) && one.rereads++ < kLossRetries)
+        if (!there && is(there.error(), ErrorCode::BadVersion) && one.rereads++ < kMaxRereads)
             return compareAt(client, at);
         if (there) {
             const std::int32_t bytes = one.bytes; // The size of the value to be written.
