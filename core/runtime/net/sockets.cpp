@@ -166,7 +166,8 @@ error_code bindOnly(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool
     acceptor.open(endpoint.protocol(), error);
     if (!error) keepFromChildren(acceptor.native_handle());
     if (!error) error = allowRestart(acceptor);
-    if (!error && dualStack) acceptor.set_option(asio::ip::v6_only(false), error);
+    if (!error && endpoint.address() == asio::ip::address_v6::any())
+        acceptor.set_option(asio::ip::v6_only(!dualStack), error);
     if (!error) acceptor.bind(endpoint, error);
     return error;
 }
@@ -176,7 +177,9 @@ error_code bind(tcp::acceptor& acceptor, const tcp::endpoint& endpoint, bool dua
     // A probe does not listen, so the firewall does not ask the user about it.
     const auto isTaken = [&](std::string_view address) {
         tcp::acceptor probe(acceptor.get_executor());
-        return bindOnly(probe, {asio::ip::make_address(address), endpoint.port()}, address == "::") ==
+        // An IPv6 address overlaps no IPv4 address, so its probe must not collide with one.
+        const bool coversIpv4 = address == "::" && endpoint.address().is_v4();
+        return bindOnly(probe, {asio::ip::make_address(address), endpoint.port()}, coversIpv4) ==
                asio::error::address_in_use;
     };
     if (kAllowsOverlappingListeners && endpoint.port() != 0 &&
