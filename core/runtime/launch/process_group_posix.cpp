@@ -9,7 +9,6 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/ioctl.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 namespace zk::launch {
@@ -25,9 +24,8 @@ auto joiningGroup(pid_t leader) {
         ::setpgid(0, leader);
         // A prompt on the terminal would stop a background group, so the child gives up the terminal.
         if (const int terminal = ::open("/dev/tty", O_RDWR); terminal >= 0) ::ioctl(terminal, TIOCNOTTY);
-#ifdef SYS_close_range
-        constexpr unsigned kCloseOnExec = 4;
-        if (::syscall(SYS_close_range, 3U, ~0U, kCloseOnExec) == 0) return;
+#ifdef CLOSE_RANGE_CLOEXEC
+        if (::close_range(3, ~0U, CLOSE_RANGE_CLOEXEC) == 0) return;
 #endif
         for (int descriptor = 3; descriptor < limit; ++descriptor)
             ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
