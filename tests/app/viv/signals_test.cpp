@@ -118,7 +118,6 @@ TEST_P(Foreground, ALabIsRecordedWhileItElectsAnotherLeader) {
 }
 
 TEST_P(Foreground, ARecordingContainsTheServersThatAreAddedMeanwhile) {
-    const fs::path folder = fs::temp_directory_path() / ("viv_recording_" + std::to_string(freePort()));
     const std::string lab = (folder / "lab").string(), file = (folder / "members.jsonl").string();
     ASSERT_EQ(runViv({"ensemble", "up", "--detach", "--client-port", "0", "--dir", lab}).status, 0);
     const Ran ran = signalAt({"ensemble", "record", file, "--dir", lab}, "on 3 servers",
@@ -126,7 +125,6 @@ TEST_P(Foreground, ARecordingContainsTheServersThatAreAddedMeanwhile) {
     EXPECT_EQ(ran.status, 0);
     EXPECT_EQ(runViv({"ensemble", "down", "--dir", lab}).status, 0);
     const auto recorded = recording::open(file);
-    fs::remove_all(folder);
     ASSERT_TRUE(recorded) << recorded.error().message();
     EXPECT_EQ(recorded->servers.size(), 3U);
     ASSERT_FALSE(recorded->members.empty());

@@ -289,8 +289,10 @@ TEST(Host, WhoDoesNotReadYetMaySendTheLargestRequest) {
     ASSERT_TRUE(eventually([&] {
         std::promise<bool> answered;
         server.host.status([&](const std::optional<admin::NodeStatus>& status) {
-            answered.set_value(std::any_of(status->connections.begin(), status->connections.end(),
-                                           [](const auto& one) { return one.sent > belowLimit; }));
+            answered.set_value(
+                std::ranges::any_of(status->connections, [](const admin::ConnectionStatus& one) {
+                    return one.sent > belowLimit;
+                }));
         });
         return answered.get_future().get();
     }));
