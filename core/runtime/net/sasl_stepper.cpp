@@ -22,8 +22,14 @@ struct SaslStepper::Step : std::enable_shared_from_this<Step> {
         const std::lock_guard lock(mutex);
         if (loop == nullptr) return;
         loop->post([self = shared_from_this(), result = std::move(result)] {
+            self->releaseLoop(); // The loop may be destroyed as soon as the callback has run.
             if (const Done callback = std::exchange(self->done, nullptr)) callback(result);
         });
+    }
+    // Waits until the background thread has left Loop::post(), and prevents it from using the loop again.
+    void releaseLoop() {
+        const std::lock_guard lock(mutex);
+        loop = nullptr;
     }
 
     std::shared_ptr<sasl::Exchange> exchange;
@@ -31,7 +37,7 @@ struct SaslStepper::Step : std::enable_shared_from_this<Step> {
     Done done;                  // Used only on the loop's thread.
     Workers* workers = nullptr; // Null if the step ran on the loop's thread.
     std::mutex mutex;
-    Loop* loop = nullptr; // Guarded by the mutex. Null after the step has been cancelled.
+    Loop* loop = nullptr; // Guarded by the mutex. Null after releaseLoop().
 };
 
 // A queue of steps, and the detached threads that run them.
@@ -92,8 +98,7 @@ SaslStepper::~SaslStepper() {
     if (!isBusy()) return;
     step_->done = nullptr;
     if (step_->workers != nullptr) step_->workers->remove(step_);
-    const std::lock_guard lock(step_->mutex);
-    step_->loop = nullptr;
+    step_->releaseLoop();
 }
 
 void SaslStepper::step(std::string token, Done done) {
