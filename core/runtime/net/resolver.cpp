@@ -2,7 +2,6 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include <mutex>
 #include <thread>
 #include <utility>
 
@@ -14,29 +13,13 @@ struct Resolver::Answer {
     std::string name;
 };
 
-struct Resolver::Question : std::enable_shared_from_this<Question> {
-    void answer(const Answer& result) {
-        const std::lock_guard lock(mutex);
-        if (loop == nullptr) return;
-        loop->post([self = shared_from_this(), result] {
-            if (const auto callback = std::exchange(self->found, nullptr)) callback(result);
-        });
-    }
-
-    std::mutex mutex;
-    Loop* loop = nullptr;              // Guarded by the mutex. Null after the lookup has been cancelled.
-    std::function<void(Answer)> found; // Used only on the loop's thread.
-};
-
 void Resolver::start(std::function<Answer()> lookUp, std::function<void(Answer)> found) {
     cancel();
-    question_ = std::make_shared<Question>();
-    question_->loop = &loop_;
-    question_->found = std::move(found);
+    pending_ = std::make_shared<PendingResult<Answer>>(loop_, std::move(found));
     try {
-        std::thread([question = question_, work = std::move(lookUp)] { question->answer(work()); }).detach();
+        std::thread([pending = pending_, work = std::move(lookUp)] { pending->deliver(work()); }).detach();
     } catch (const std::system_error& refused) {
-        question_->answer({refused.code(), {}, {}});
+        pending_->deliver({refused.code(), {}, {}});
     }
 }
 
@@ -70,11 +53,7 @@ void Resolver::resolveAddress(const std::string& address, std::function<void(con
 }
 
 void Resolver::cancel() {
-    const auto question = std::exchange(question_, nullptr);
-    if (!question) return;
-    question->found = nullptr;
-    const std::lock_guard lock(question->mutex);
-    question->loop = nullptr;
+    if (const auto pending = std::exchange(pending_, nullptr)) pending->cancel();
 }
 
 } // namespace zk::net

@@ -2,6 +2,7 @@
 // lookup that hangs would delay the others, and the program's exit.
 #pragma once
 
+#include "net/pending_result.h"
 #include "net/sockets.h"
 
 #include <boost/asio/ip/tcp.hpp>
@@ -25,11 +26,10 @@ class Resolver {
 
   private:
     struct Answer;
-    struct Question;
     void start(std::function<Answer()> lookUp, std::function<void(Answer)> found);
 
     Loop& loop_;
-    std::shared_ptr<Question> question_;
+    std::shared_ptr<PendingResult<Answer>> pending_;
 };
 
 } // namespace zk::net

@@ -1,6 +1,7 @@
 #include "net/sasl_stepper.h"
 
 #include "base/assert.h"
+#include "net/pending_result.h"
 
 #include <deque>
 #include <mutex>
@@ -10,34 +11,20 @@
 
 namespace zk::net {
 
-struct SaslStepper::Step : std::enable_shared_from_this<Step> {
+struct SaslStepper::Step : PendingResult<Result<std::optional<std::string>>> {
+    using PendingResult::PendingResult;
+
     void run() {
         try {
-            finish(exchange->step(token));
+            deliver(exchange->step(token));
         } catch (const std::exception& failure) { // It must not end the process from a background thread.
-            finish(Error{sasl::Errc::Rejected, Core::tr("SASL authentication failed: %1", failure.what())});
+            deliver(Error{sasl::Errc::Rejected, Core::tr("SASL authentication failed: %1", failure.what())});
         }
-    }
-    void finish(Result<std::optional<std::string>> result) {
-        const std::lock_guard lock(mutex);
-        if (loop == nullptr) return;
-        loop->post([self = shared_from_this(), result = std::move(result)] {
-            self->releaseLoop(); // The loop may be destroyed as soon as the callback has run.
-            if (const Done callback = std::exchange(self->done, nullptr)) callback(result);
-        });
-    }
-    // Waits until the background thread has left Loop::post(), and prevents it from using the loop again.
-    void releaseLoop() {
-        const std::lock_guard lock(mutex);
-        loop = nullptr;
     }
 
     std::shared_ptr<sasl::Exchange> exchange;
     std::string token;
-    Done done;                  // Used only on the loop's thread.
     Workers* workers = nullptr; // Null if the step ran on the loop's thread.
-    std::mutex mutex;
-    Loop* loop = nullptr; // Guarded by the mutex. Null after releaseLoop().
 };
 
 // A queue of steps, and the detached threads that run them.
@@ -96,27 +83,25 @@ SaslStepper::SaslStepper(Loop& loop, std::shared_ptr<sasl::Exchange> exchange)
 
 SaslStepper::~SaslStepper() {
     if (!isBusy()) return;
-    step_->done = nullptr;
+    step_->cancel();
     if (step_->workers != nullptr) step_->workers->remove(step_);
-    step_->releaseLoop();
 }
 
 void SaslStepper::step(std::string token, Done done) {
     ZK_ASSERT(!isBusy() && done);
-    step_ = std::make_shared<Step>();
+    step_ = std::make_shared<Step>(loop_, std::move(done));
     step_->exchange = exchange_;
     step_->token = std::move(token);
-    step_->done = std::move(done);
-    step_->loop = &loop_;
     if (!exchange_->mayBlock()) return step_->run();
     step_->workers = &Workers::of(*exchange_);
     if (!step_->workers->add(step_))
-        step_->finish(Error{sasl::Errc::Busy,
-                            Core::tr("Too many Kerberos authentications are in progress. Try again later.")});
+        step_->deliver(
+            Error{sasl::Errc::Busy,
+                  Core::tr("Too many Kerberos authentications are in progress. Try again later.")});
 }
 
 bool SaslStepper::isBusy() const {
-    return step_ && step_->done;
+    return step_ && step_->isPending();
 }
 
 const sasl::Exchange& SaslStepper::exchange() const {
