@@ -10706,7 +10706,7 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
 <context>
     <name>HistoryPlotLayout</name>
     <message>
-        <source>election</source>
+        <source>Election</source>
         <translation>选举</translation>
     </message>
     <message>
@@ -17294,7 +17294,7 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
 <context>
     <name>viv::HistoryPlot</name>
     <message>
-        <source>election</source>
+        <source>Election</source>
         <translation>选举</translation>
     </message>
     <message>

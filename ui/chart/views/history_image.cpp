@@ -37,7 +37,7 @@ std::vector<HistoryLegendEntry> historyLegend(const std::vector<zk::health::Char
     for (const zk::health::ChartKey& key : keys)
         add(historyPen(key, theme), fromUtf8(key.name));
     if (hasElections)
-        add(QPen(historyElectionColour(theme), 10, Qt::SolidLine, Qt::FlatCap), HistoryPlot::tr("election"));
+        add(QPen(historyElectionColour(theme), 10, Qt::SolidLine, Qt::FlatCap), HistoryPlot::tr("Election"));
     return entries;
 }
 

@@ -227,7 +227,7 @@ QString HistoryPlot::selectedTimeText() const {
             : historyTimeText(*selected_, format);
     const zk::health::HistoryNote* const note = selectedNote();
     return note == nullptr ? time
-                           : listed({time, data_.lanes.empty() ? tr("election") : fromCore(note->text)});
+                           : listed({time, data_.lanes.empty() ? tr("Election") : fromCore(note->text)});
 }
 
 std::vector<HistoryPlot::Reading> HistoryPlot::readings() const {

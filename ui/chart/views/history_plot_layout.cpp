@@ -219,7 +219,7 @@ bool HistoryPlotLayout::isHighlighted(const zk::health::HistoryNote& note) const
 
 // Returns the text of an election's label. Level 0 is the shortest, and any high level is the whole text.
 QString HistoryPlotLayout::electionText(const zk::health::HistoryNote& note, std::size_t level) const {
-    if (data_.lanes.empty()) return tr("election");
+    if (data_.lanes.empty()) return tr("Election");
     const QString text = fromCore(level < note.shorter.size() ? note.shorter[level] : note.text);
     return data_.canActivate(note) && !isHighlighted(note) ? tr("%1 \u00b7 Replay").arg(text) : text;
 }
