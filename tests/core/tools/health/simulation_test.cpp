@@ -1,6 +1,6 @@
 // Tests the rules against the simulator, which knows the true state. Each seed chooses an ensemble, a limited
 // view of it and a fault. No report may contradict the truth, and the fault must be reported. Set VIV_SEEDS
-// to run more seeds. A few of those fail, because a write loop can go unnoticed behind a load balancer.
+// to run more seeds. A few of those fail behind a load balancer, and CONTRIBUTING.md lists them.
 #include "simulated_monitor.h"
 
 #include <gtest/gtest.h>
