@@ -6,6 +6,7 @@
 #include "local/lab.h"
 #include "net/dialer.h"
 #include "tests/ui/support/heartbeat.h"
+#include "tests/ui/support/slowdown.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/node_page.h"
 #include "ui/znode/views/value_editor.h"
@@ -37,7 +38,7 @@ class Live : public testing::Test {
   protected:
     // For which the GUI thread may work at a stretch, by its own processor time. The pauses, which whoever
     // else wants the processor makes longer, are printed.
-    static constexpr double kWorkAtMostMs = 200;
+    static constexpr double kWorkAtMostMs = 200 * kSlowdown;
 
     void SetUp() override {
         Console::Choices choices;

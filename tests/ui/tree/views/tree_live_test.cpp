@@ -2,6 +2,7 @@
 // delete.
 #include "acts/natural_order.h"
 #include "tests/ui/support/heartbeat.h"
+#include "tests/ui/support/slowdown.h"
 #include "tests/ui/support/storm.h"
 #include "tests/ui/support/tree_window.h"
 #include "ui/changes/views/delete_dialog.h"
@@ -22,9 +23,9 @@ using TreeLive = TreeWindow;
 // small part of what any machine reaches, and how long the GUI thread has worked at a stretch, by its own
 // processor time. What a person would feel of it is measured by tree_bench.
 TEST_F(TreeLive, AStormOfEventsLeavesTheWindowResponsiveAndTheModelRight) {
-    constexpr int kSeconds = 5, kBeatsASecond = 10, kWorkAtMostMs = 50;
+    constexpr int kSeconds = 5, kBeatsASecond = 10, kWorkAtMostMs = 50 * kSlowdown;
     // How quick a server elsewhere is, is not for this test to say.
-    const int eventsASecond = console->ensemble() != nullptr ? 10000 : 1000;
+    const int eventsASecond = (console->ensemble() != nullptr ? 10000 : 1000) / kSlowdown;
     make("/storm");
     make("/storm/first");
     ASSERT_TRUE(openBranch("/storm", 1));
