@@ -211,8 +211,12 @@ class WatchedEnsemble {
             const auto shown = scene.servers.find(server.sid);
             if (shown == scene.servers.end() || shown->second.state != server.state)
                 return name + " has the wrong state.";
-            if (found == statuses.end() || server.observer) continue;
+            if (found == statuses.end()) continue;
             const zk::admin::NodeStatus& status = found->second;
+            // This also ensures that the recording contains the whole election when its steps are checked.
+            if (status.serving && shown->second.phase != zk::ensemble::Phase::Broadcast)
+                return name + " is not shown as serving.";
+            if (server.observer) continue;
             ++running;
             supporters += int(status.serving);
             if (status.state == ServerState::Leading) leader = server.sid;
