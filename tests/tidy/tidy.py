@@ -68,6 +68,11 @@ def blank(text):
     return pattern.sub(empty, text)
 
 
+def code_lines(code):
+    """Returns the number of lines that are not empty in text from blank(). Comments therefore do not count."""
+    return sum(1 for line in code.splitlines() if line.strip())
+
+
 def functions(code):
     """Yields (first line, number of lines, body) of every function body: a brace that follows a parameter list."""
     stack = []
@@ -86,7 +91,7 @@ def functions(code):
             start, is_function = stack.pop()
             if is_function and not any(outer for _, outer in stack):
                 body = code[start:at + 1]
-                yield code.count("\n", 0, start) + 1, body.count("\n") + 1, body
+                yield code.count("\n", 0, start) + 1, code_lines(body), body
         head_start = match.end()
 
 
@@ -148,7 +153,7 @@ class Tree:
         text = file.read_text(encoding="utf-8")
         code = blank(text)
         lines = text.splitlines()
-        if len(lines) > LINES_MAX:
+        if code_lines(code) > LINES_MAX:
             self.say(path, len(lines), f"the file has more than {LINES_MAX} lines")
         if file.suffix == ".h" and not (lines and lines[0].startswith("//")):
             self.say(path, 1, "a header must start with a comment that describes it")

@@ -101,6 +101,10 @@ class Planted(unittest.TestCase):
         self.assertClean("core/protocol/tree/a.cpp", "void f() {\n" + body * 68 + "}\n")
         self.assertFinds("core/protocol/tree/a.cpp", "A::A(int b)\n    : b_(b) {\n" + body * 70 + "}\n", "function")
 
+    def test_blank_lines_and_comments_do_not_count(self):
+        self.assertClean("core/protocol/tree/a.cpp", "// A comment.\nint a;\n\n" * 800)
+        self.assertClean("core/protocol/tree/a.cpp", "void f() {\n" + "    // A step.\n    call();\n\n" * 68 + "}\n")
+
     def test_flat_switch_is_excepted(self):
         cases = "".join(f"    case {n}: return {n};\n" for n in range(90))
         self.assertClean("core/protocol/tree/a.cpp", "int f(int a) {\n    switch (a) {\n" + cases + "    }\n}\n")
