@@ -6,6 +6,7 @@
 #pragma once
 
 #include <vivarium/client.h>
+#include <vivarium/ensemble_settings_map.h>
 #include <vivarium/error.h>
 #include <vivarium/faults.h>
 
@@ -38,7 +39,7 @@ struct EnsembleOptions {
     // Keys of zoo.cfg and their values, for all servers, such as {{"extendedTypesEnabled", "true"}}. The keys
     // for ports, addresses, directories and the list of servers cannot be set. A tickTime here overrides the
     // member above.
-    std::map<std::string, std::string> settings = {};
+    EnsembleSettingsMap settings = {};
 
     static constexpr auto boundMembers() {
         using Self = EnsembleOptions;
