@@ -64,6 +64,8 @@ int act(const EnsembleArguments& arguments, ensemble::Verb verb) {
         askAndWait([&](const auto& done) { (*attached)->act(verb, arguments.operand, done); });
     if (problem.empty() && arguments.wait)
         problem = awaitServing(**attached, kWaitTimeout, arguments.operand);
+    if (startsServer(verb))
+        std::ranges::for_each(ensemble::configurationWarnings((*attached)->view()), printWarning);
     return problem.empty() ? 0 : fail(problem);
 }
 
@@ -88,6 +90,7 @@ int reshape(const EnsembleArguments& arguments, ensemble::Verb verb) {
     const auto view =
         changeLab(arguments, [&](auto& lab, auto done) { lab.act(verb, arguments.operand, done); });
     if (!view) return fail(view.error().message());
+    std::ranges::for_each(ensemble::configurationWarnings(*view), printWarning);
     std::cout << viewText(*view) << connectLines(*view);
     return 0;
 }
@@ -99,7 +102,7 @@ int changeSettings(const EnsembleArguments& arguments) {
                           ? readClientView(arguments.lab.directory)
                           : changeLab(arguments, [&](auto& lab, auto done) { lab.configure(change, done); });
     if (!view) return fail(view.error().message());
-    printWarning(ensemble::exposureWarning(view->setup));
+    printSetupWarnings(arguments, *view);
     std::cout << (arguments.json ? boost::json::serialize(setupJson(*view)) + "\n" : setupText(*view));
     return 0;
 }

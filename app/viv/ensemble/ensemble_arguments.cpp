@@ -63,6 +63,13 @@ ensemble::LabChange requestedChange(const EnsembleArguments& arguments) {
     return change;
 }
 
+void printSetupWarnings(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
+    const ensemble::LabSettings requested = requestedChange(arguments).settings;
+    std::ranges::for_each(ensemble::disabledFeatureWarnings(requested, view.setup.settings), printWarning);
+    std::ranges::for_each(ensemble::configurationWarnings(view), printWarning);
+    printWarning(ensemble::exposureWarning(view.setup));
+}
+
 void printConfigWarnings(const std::string& directory, std::optional<Sid> only) {
     const auto place = lab::SavedLabs(net::portIsFree).placeOf(directory);
     if (!place) return;

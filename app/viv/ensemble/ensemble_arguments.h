@@ -38,6 +38,8 @@ void addSetupOptions(CLI::App& command, EnsembleArguments& arguments);
 // Returns the change that those options request.
 ensemble::LabChange requestedChange(const EnsembleArguments& arguments);
 
+// Prints the warnings about a lab's configuration, after those options have been applied.
+void printSetupWarnings(const EnsembleArguments& arguments, const ensemble::EnsembleView& view);
 // Prints the warnings about the zoo.cfg files in a lab's directory, or only about that of one server.
 void printConfigWarnings(const std::string& directory, std::optional<Sid> only = {});
 // Waits until every running server, or only one server, serves clients. Returns an error message after the

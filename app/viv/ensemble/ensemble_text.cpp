@@ -2,7 +2,9 @@
 
 #include "viv/ensemble/fault_text.h"
 
+#include "base/address.h"
 #include "config/config.h"
+#include "ensemble/lab_settings.h"
 #include "shell/local_time.h"
 
 #include <fmt/chrono.h>
@@ -22,8 +24,10 @@ std::string shownValue(const std::string& key, const std::string& value) {
     return config::isSecret(key) ? "***" : value;
 }
 
-std::string listenText(const ensemble::LabSetup& setup) {
-    return setup.listenAddress.empty() ? "127.0.0.1" : setup.listenAddress;
+// A lab always listens on 127.0.0.1 too.
+std::string listenText(const ensemble::EnsembleView& view) {
+    const std::string address = ensemble::listenAddressOf(view);
+    return address == "127.0.0.1" || isWildcard(address) ? address : address + " and 127.0.0.1";
 }
 
 boost::json::array remoteJson(const ensemble::EnsembleView& view) {
@@ -89,7 +93,7 @@ std::string connectLines(const ensemble::EnsembleView& view) {
 }
 
 std::string setupText(const ensemble::EnsembleView& view) {
-    std::string text = "# The client ports listen on " + listenText(view.setup) + ".\n";
+    std::string text = "# The client ports listen on " + listenText(view) + ".\n";
     if (view.setup.settings.empty()) text += "# All settings have their defaults.\n";
     for (const auto& [key, value] : view.setup.settings)
         text += key + "=" + config::escapeValue(shownValue(key, value)) + "\n";
@@ -100,7 +104,13 @@ boost::json::object setupJson(const ensemble::EnsembleView& view) {
     boost::json::array settings;
     for (const auto& [key, value] : view.setup.settings)
         settings.push_back(boost::json::object{{"key", key}, {"value", shownValue(key, value)}});
-    return {{"listenAddress", listenText(view.setup)}, {"settings", std::move(settings)}};
+
+    std::set<std::string> pending;
+    for (const ensemble::ServerView& server : view.servers)
+        pending.insert(server.pendingKeys.begin(), server.pendingKeys.end());
+    return {{"listenAddress", ensemble::listenAddressOf(view)},
+            {"settings", std::move(settings)},
+            {"pendingKeys", boost::json::array(pending.begin(), pending.end())}};
 }
 
 std::string composeText(const ensemble::EnsembleView& view, std::string_view user) {

@@ -139,6 +139,8 @@ int runDetached(const EnsembleArguments& arguments, const Report& report) {
                 quit.request();
                 return {};
             }
+            for (const Sentence& warning : ensemble::configurationWarnings(ensemble.view()))
+                log->say(trace::Severity::Warning, warning.english());
             watch = std::make_unique<EnsembleWatch>([&log](const trace::Event& event) {
                 log->event(event, "server " + std::to_string(event.server) + ": ");
             });
@@ -169,14 +171,18 @@ ensemble::LabOptions withControlDirectory(ensemble::LabOptions options) {
 
 void printLabNotices(const EnsembleArguments& arguments, const ensemble::EnsembleView& view) {
     std::cerr << sizeMismatchNotice(arguments, view) << movedNotice(arguments, view);
-    printWarning(ensemble::exposureWarning(view.setup));
+    printSetupWarnings(arguments, view);
 }
 
 int printLabStatus(const EnsembleArguments& arguments, bool hasJustStarted) {
     const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
     const ensemble::EnsembleView view = (*attached)->view();
-    if (hasJustStarted) printLabNotices(arguments, view);
+    if (hasJustStarted)
+        printLabNotices(arguments, view);
+    else
+        std::ranges::for_each(ensemble::configurationWarnings(view), printWarning);
+
     if (arguments.json)
         std::cout << boost::json::serialize(viewJson(view)) << "\n";
     else

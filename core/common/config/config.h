@@ -124,6 +124,8 @@ struct ServerConfig : Members {
     PlantedBug plantedBug = PlantedBug::None;
     // If true, the client ports also listen on 127.0.0.1 and ::1, as those of a lab do. Not a key of zoo.cfg.
     bool listensOnLoopback = false;
+    // If true, the server does not start if it would delete TTL znodes. Not a key of zoo.cfg.
+    bool protectsTtlZnodes = false;
     bool quorumListenOnAllIPs = false;
     int electionPortBindRetry =
         3; // how often this server looks for its own name at its start; 0: until it is known

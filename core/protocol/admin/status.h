@@ -89,6 +89,7 @@ struct NodeStatus {
     std::size_t syncedNonVotingFollowers = 0;
     std::string peerState; // "leading - broadcast"; empty: derived from the state, as while serving
     std::map<SessionId, std::set<std::string>> ephemeralsBySession;
+    std::size_t ttlZnodes = 0;
     std::vector<std::pair<std::string, std::string>>
         configuration;                              // conf's lines, key and value, in Apache's order
     std::string ensembleText;                       // the quorum verifier's text; empty: standalone
@@ -122,7 +123,7 @@ struct NodeStatus {
 enum class Part : unsigned {
     Connections = 1,    // connections
     Sessions = 2,       // sessionExpiries, sessionTimeouts
-    Ephemerals = 4,     // ephemeralsBySession
+    Ephemerals = 4,     // ephemeralsBySession, ttlZnodes
     Watches = 8,        // watchesBySession, watchesByPath
     Configuration = 16, // the zoo.cfg, the members, and whom a leader feeds
     Measures = 32,      // counters, summaries, digests

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "server/logged_event.h"
+#include "tree/ttl_znodes.h"
 
 #include <optional>
 
@@ -217,6 +218,7 @@ void TxnHistory::describe(admin::NodeStatus& status, admin::Parts parts) const {
     if (parts.has(admin::Part::Sessions))
         status.sessionTimeouts.insert(tree_->sessions().begin(), tree_->sessions().end());
     if (parts.has(admin::Part::Ephemerals)) status.ephemeralsBySession = tree_->ephemeralsBySession();
+    if (parts.has(admin::Part::Ephemerals)) status.ttlZnodes = tree::countTtlZnodes(*tree_);
 }
 
 void TxnHistory::resetCounts() {

@@ -2,6 +2,7 @@
 
 #include "control/fault_records.h"
 #include "control/field_codec.h"
+#include "ensemble/lab_settings.h"
 
 #include <algorithm>
 
@@ -69,6 +70,11 @@ void visitSetup(auto& archive, auto& setup) {
     archive(setup.settings, setup.listenAddress, setup.remoteHosts, setup.authenticates);
 }
 
+void visitWarnings(auto& archive, auto& view) {
+    archive(view.setup.mixedKeys);
+    archive.each(view.servers, [&](auto& one) { archive(one.pendingKeys, one.warning); });
+}
+
 } // namespace
 
 std::int64_t packLink(const ensemble::Link& link) {
@@ -95,7 +101,8 @@ std::string encodeView(const ensemble::EnsembleView& view) {
                server.silence == Duration(0) && server.configVersion == 0 && server.isMember;
     });
     const bool isSecured = view.clientTls || view.clientSasl;
-    const bool hasSetup = view.setup != ensemble::LabSetup();
+    const bool hasWarnings = !ensemble::configurationWarnings(view).empty();
+    const bool hasSetup = hasWarnings || view.setup != ensemble::LabSetup();
     if (view.cuts.empty() && view.faults.empty() && isPlain && !isSecured && !hasSetup) return bytes;
     out.each(view.servers, [&](const ServerView& one) { out(one.problem); });
     out.each(view.cuts, [&](const ensemble::Link& cut) { out(cut.from, cut.to); });
@@ -108,6 +115,7 @@ std::string encodeView(const ensemble::EnsembleView& view) {
              [&](const ServerView& one) { out(static_cast<std::int64_t>(one.configVersion), one.isMember); });
     if (!view.faults.empty() || hasSetup) out(encodeFaults(view.faults));
     if (hasSetup) visitSetup(out, view.setup);
+    if (hasWarnings) visitWarnings(out, view);
     return bytes;
 }
 
@@ -144,6 +152,7 @@ Result<ensemble::EnsembleView> decodeView(std::string_view bytes) {
         });
     auto faults = in.left() > 0 ? decodeFaults(in.ustring()) : Result<ensemble::Faults>(ensemble::Faults());
     if (in.left() > 0) visitSetup(in, view.setup);
+    if (in.left() > 0) visitWarnings(in, view);
     if (!in.ok() || !faults) return jute::malformed("EnsembleView", in.offset());
     view.faults = std::move(*faults);
     return view;
@@ -174,6 +183,7 @@ std::string encodeStatus(const admin::NodeStatus& status) {
     std::string bytes;
     FieldWriter out(bytes);
     visitStatus(out, status, counters);
+    if (status.ttlZnodes > 0) out(status.ttlZnodes);
     return bytes;
 }
 
@@ -182,6 +192,7 @@ Result<admin::NodeStatus> decodeStatus(std::string_view bytes) {
     admin::NodeStatus status;
     std::map<std::string, std::int64_t> counters;
     visitStatus(in, status, counters);
+    if (in.left() > 0) in(status.ttlZnodes);
     if (!in.ok()) return jute::malformed(Core::tr("the status of a server"), in.offset());
     for (const admin::CounterRow& row : admin::counterRows())
         if (row.absent.empty()) status.counters[row.counter] = counters[std::string(row.name)];

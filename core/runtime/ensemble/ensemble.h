@@ -59,6 +59,9 @@ struct ServerView : Seat {
     std::uint64_t configVersion = 0; // The version of its member list. It is 0 if that is unknown.
     // False if the server is about to join or a client has removed it. `observer` is then true.
     bool isMember = true;
+    // The keys whose values in a lab's zoo.cfg differ from those with which the server is running.
+    std::set<std::string> pendingKeys = {};
+    Sentence warning = {}; // Explains why a running server lacks a configured feature, such as an HTTP port.
 
     bool operator==(const ServerView&) const = default;
 };
@@ -73,7 +76,8 @@ using Links = std::set<Link>;
 // Maps keys of zoo.cfg to their values. See ensemble/lab_settings.h.
 using LabSettings = std::map<std::string, std::string>;
 
-// The configuration that all servers of a lab share.
+// The configuration with which a lab's servers are running, or that of its files if none is running. A change
+// of the settings appears only when all running servers have it, but an open address as long as any has it.
 struct LabSetup {
     LabSettings settings; // Only the settings that differ from those of a new lab.
     // The address on which the client ports are open to other machines. It is empty if they are not.
@@ -81,6 +85,7 @@ struct LabSetup {
     // The addresses at which other machines reach the client ports. A secured lab's certificate covers them.
     std::vector<std::string> remoteHosts;
     bool authenticates = false; // True if the servers refuse clients that do not authenticate.
+    std::set<std::string> mixedKeys = {}; // The settings in which the servers' files differ from each other.
 
     // Returns true if anyone who can reach this machine may use the lab.
     bool isExposed() const { return !listenAddress.empty() && !authenticates; }
@@ -154,8 +159,9 @@ class Ensemble {
     virtual Timeline* timeline() { return nullptr; }
     // Returns null unless this is a lab with real servers. The injector lives as long as the ensemble.
     virtual FaultInjector* faultInjector() { return nullptr; }
-    // Changes the configuration of a lab, and restarts its running servers: one at a time if the quorum
-    // allows that. `done` is called as for act(), or at once with an error if this is not a lab.
+    // Changes the configuration of a lab, and restarts each server that is running with another
+    // configuration than its file's: one at a time if the quorum allows that. `done` is called as for act(),
+    // or at once with an error if this is not a lab.
     virtual void configure(LabChange change, std::function<void(Sentence)> done);
 };
 

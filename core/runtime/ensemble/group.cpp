@@ -105,6 +105,12 @@ std::shared_ptr<Member> Group::find(Sid sid) const {
     return found == members_.end() ? nullptr : *found;
 }
 
+void Group::forEachMember(const std::function<void(const Member&)>& visit) const {
+    const std::lock_guard lock(mutex_);
+    for (const auto& member : members_)
+        visit(*member);
+}
+
 void Group::act(Verb verb, std::int64_t operand, std::function<void(Sentence)> done) {
     if (findLabCommand(verb)->changesLab) return changeLab(verb, operand, std::move(done));
     const Sid sid = operand;

@@ -73,6 +73,9 @@ class Group : public Ensemble {
     // Replaces the members, keeping this order. Members that are not in the new list are destroyed.
     void setMembers(Members members);
     std::shared_ptr<Member> find(Sid sid) const; // Returns null if there is no such member.
+    // Calls `visit` for each member, under the group's lock. Unlike find(), this is safe on a member's own
+    // thread, because it cannot cause the member to be destroyed there.
+    void forEachMember(const std::function<void(const Member&)>& visit) const;
     // Sets the cut links in the view without notifying the members. Used after a simulation is rewound.
     void showCuts(Links cuts);
     // Performs Verb::Advance. It first reads the logs of all stopped servers, whose views may be out of date.

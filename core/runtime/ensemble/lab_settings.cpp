@@ -1,6 +1,8 @@
 #include "ensemble/lab_settings.h"
 
 #include "base/address.h"
+#include "base/characters.h"
+#include "base/join.h"
 #include "base/path.h"
 #include "config/parser.h"
 #include "config/settings.h"
@@ -59,6 +61,70 @@ Sentence exposureWarning(const LabSetup& setup) {
     return Core::tr("This lab listens on %1 without authentication. Anyone who can reach this machine can "
                     "read and change its data.",
                     setup.listenAddress);
+}
+
+std::vector<Sentence> configurationWarnings(const EnsembleView& lab) {
+    std::vector<Sentence> warnings;
+    for (const ServerView& server : lab.servers) {
+        if (server.warning) warnings.push_back(Core::tr("Server %1: %2", server.sid, server.warning));
+        if (!server.pendingKeys.empty())
+            warnings.push_back(Core::tr(
+                "Server %1 has not applied the change to %2. Repeat the change, or restart the server.",
+                server.sid, joinWith(server.pendingKeys, ", ")));
+    }
+
+    if (!lab.setup.mixedKeys.empty())
+        warnings.push_back(Core::tr(
+            "The servers' zoo.cfg files differ in %1. The lab reports the settings of only one server.",
+            joinWith(lab.setup.mixedKeys, ", ")));
+    return warnings;
+}
+
+std::vector<Sentence> disabledFeatureWarnings(const LabSettings& changes, const LabSettings& current) {
+    struct Feature {
+        std::string prefix;     // The keys that configure the feature start with this text.
+        std::string key, value; // This setting enables the feature.
+    };
+    static const Feature kFeatures[] = {
+        {"admin.", "admin.enableServer", "true"},
+        {"audit.", "audit.enable", "true"},
+        {"metricsProvider.", "metricsProvider.className",
+         "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider"}};
+
+    LabSettings result = changes;
+    result.insert(current.begin(), current.end());
+
+    std::vector<Sentence> warnings;
+    for (const Feature& feature : kFeatures) {
+        if (lowered(result[feature.key]) == lowered(feature.value)) continue;
+        for (const auto& [key, value] : changes)
+            if (key.starts_with(feature.prefix) && key != feature.key && !value.empty())
+                warnings.push_back(
+                    Core::tr("%1 has no effect until you also set %2=%3.", key, feature.key, feature.value));
+    }
+    return warnings;
+}
+
+std::string listenAddressOf(const EnsembleView& lab) {
+    if (!lab.setup.listenAddress.empty()) return lab.setup.listenAddress;
+    for (const ServerView& server : lab.servers)
+        if (!server.inferred && isLoopback(server.host)) return normalisedHost(server.host);
+    return "127.0.0.1";
+}
+
+LabChange withShownValues(LabChange edits, const EnsembleView& shown, const EnsembleView& now) {
+    LabSettings values = shown.setup.settings;
+    for (const ServerView& server : now.servers) {
+        for (const std::string& key : server.pendingKeys) {
+            if (key == "clientPortAddress" || key == "secureClientPortAddress")
+                edits.listenAddress = edits.listenAddress.value_or(listenAddressOf(shown));
+            else if (key == "clientPort" || key == "secureClientPort")
+                edits.clientPort = edits.clientPort.value_or(shown.servers.front().clientPort);
+            else if (!isManagedKey(key))
+                edits.settings.emplace(key, values[key]);
+        }
+    }
+    return edits;
 }
 
 } // namespace zk::ensemble

@@ -20,4 +20,16 @@ Result<std::string> parseListenAddress(std::string_view text);
 // Returns a warning if the lab is open to other machines without authentication. Otherwise it is empty.
 Sentence exposureWarning(const LabSetup& setup);
 
+// Returns a warning for each way in which the servers differ from their files or from each other.
+std::vector<Sentence> configurationWarnings(const EnsembleView& lab);
+// Returns a warning for each of the `changes` that has no effect, because it configures a feature that
+// neither they nor the lab's `current` settings enable.
+std::vector<Sentence> disabledFeatureWarnings(const LabSettings& changes, const LabSettings& current);
+
+// Returns the address of the client ports, as in LabChange::listenAddress. It may be a loopback address.
+std::string listenAddressOf(const EnsembleView& lab);
+// Completes the `edits` of a form that displayed `shown`. Each other key that is pending `now` gets its
+// displayed value, so that the change does not also apply a value that the user has not seen.
+LabChange withShownValues(LabChange edits, const EnsembleView& shown, const EnsembleView& now);
+
 } // namespace zk::ensemble

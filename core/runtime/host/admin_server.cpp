@@ -46,15 +46,20 @@ AdminServer::AdminServer(Turn& turn, net::Loop& loop, const config::ServerConfig
     : turn_(turn), config_(config), disk_(disk), compression_(compression) {
     const auto& admin = config.admin;
     if (auto secure = loadTls(); !secure)
-        turn_.log(trace::Severity::Error,
-                  Core::tr("The server will run without the AdminServer, because HTTPS is not available: %1",
-                           secure.error()));
+        report(trace::Severity::Error,
+               Core::tr("The server will run without the AdminServer, because HTTPS is not available: %1",
+                        secure.error()));
     else if (admin.enabled)
         commands_ = open(loop, admin.at, admin.idleTimeout, Core::tr("AdminServer port"),
                          &AdminServer::command, std::move(*secure));
     if (config.prometheus.enabled)
         metrics_ = open(loop, config.prometheus.at, kMetricsIdle, Core::tr("Prometheus metrics port"),
                         &AdminServer::metrics);
+}
+
+void AdminServer::report(trace::Severity severity, const Sentence& problem) {
+    turn_.log(severity, problem);
+    problem_ = problem_ ? Core::tr("%1 %2", problem_, problem) : problem;
 }
 
 Result<net::HttpServer::Secure> AdminServer::loadTls() {
@@ -78,8 +83,8 @@ AdminServer::open(net::Loop& loop, const config::Endpoint& at, Duration idleTime
                   net::HttpServer::Secure secure) {
     auto listener = net::Listener::open(loop, at.host, at.port, 0, purpose);
     if (!listener) {
-        turn_.log(trace::Severity::Warning,
-                  Core::tr("%1 The server will run without this port.", listener.error()));
+        report(trace::Severity::Warning,
+               Core::tr("%1 The server will run without this port.", listener.error()));
         return nullptr;
     }
     turn_.log(trace::Severity::Info, Core::tr("The %1 is %2", purpose, (*listener)->port()));

@@ -15,8 +15,11 @@ class AdminServer {
     // What cannot be opened is warned of, as Apache does, and the server runs without. `disk` outlives this.
     AdminServer(Turn& turn, net::Loop& loop, const config::ServerConfig& config, storage::Disk& disk,
                 storage::Compression compression);
+    // Returns the reason why a configured port is not open, or an empty message.
+    const Sentence& problem() const { return problem_; }
 
   private:
+    void report(trace::Severity severity, const Sentence& problem);
     std::unique_ptr<net::HttpServer>
     open(net::Loop& loop, const config::Endpoint& at, Duration idleTimeout, const Sentence& purpose,
          void (AdminServer::*handle)(const net::HttpRequest&, const net::HttpServer::Answer&),
@@ -33,6 +36,7 @@ class AdminServer {
     storage::Disk& disk_;
     const storage::Compression compression_; // of the snapshots that are written
     std::unique_ptr<net::HttpServer> commands_, metrics_;
+    Sentence problem_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for a snapshot that is being taken
 };
 

@@ -93,7 +93,8 @@ struct Host::Impl : trace::Sink {
                     run->clientPort(),
                     run->secureClientPort(),
                     {},
-                    node.configVersion()};
+                    node.configVersion(),
+                    run->admin().problem()};
         } else {
             next.epoch = view.epoch;
             next.zxid = view.zxid;

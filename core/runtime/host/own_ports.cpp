@@ -30,6 +30,14 @@ void OwnPorts::moveTo(const config::Server& own) {
     rebind();
 }
 
+config::Server OwnPorts::restricted(config::Server own) const {
+    const Port& client = ports_.front();
+    const std::optional<config::Endpoint>& current = client.wanted ? client.wanted : client.bound;
+    if (!current) own.client.reset();
+    if (own.client && isWildcard(own.client->host)) own.client->host = current->host;
+    return own;
+}
+
 // All old ports are closed first, because the new ones may reuse their numbers.
 void OwnPorts::rebind() {
     std::array<std::optional<config::Endpoint>, 3> before;

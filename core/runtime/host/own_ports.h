@@ -29,6 +29,9 @@ class OwnPorts {
 
     // Listens on the addresses of this entry from now on. An observer opens no quorum port.
     void moveTo(const config::Server& own);
+    // Returns the line that a lab's server uses instead of `own`, as lab::assignMembers() records it. A
+    // wildcard address does not widen the client port, and a server that accepts only TLS gets no other port.
+    config::Server restricted(config::Server own) const;
 
   private:
     void rebind();

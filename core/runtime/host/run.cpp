@@ -3,6 +3,7 @@
 #include "host/data_status.h"
 #include "host/log_prefetch.h"
 #include "host/process_status.h"
+#include "lab/ttl_check.h"
 #include "net/clock.h"
 #include "sasl/exchange.h"
 #include "server/recovery.h"
@@ -225,12 +226,16 @@ void Run::trackOwnPorts(const config::Server& self) {
 void Run::setMembers(const std::map<Sid, config::Server>& members) {
     gate_->setMembers(members);
     if (const auto self = members.find(config_.self.value_or(0)); self != members.end())
-        ownPorts_->moveTo(self->second);
+        ownPorts_->moveTo(config_.listensOnLoopback ? ownPorts_->restricted(self->second) : self->second);
 }
 
 Result<void> Run::recover() {
     auto recovered = server::recover(*store_, config_, net::now, startOnThread);
     if (!recovered) return recovered.error();
+    if (const auto safe = lab::checkTtlSetting(*recovered->tree, config_); !safe) {
+        if (config_.protectsTtlZnodes) return safe;
+        recovered->warnings.push_back(safe.error().sentence());
+    }
     node_ = std::make_unique<server::Node>(config_, std::move(*recovered), seed(), sink_);
     if (config_.sasl.login) node_->setDefaultRealm(sasl::defaultRealm());
     node_->onStatus([this](admin::NodeStatus& status, admin::Parts parts) {

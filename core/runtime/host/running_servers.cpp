@@ -51,6 +51,8 @@ std::optional<RunningServer> readRegistration(const fs::path& file) {
 } // namespace
 
 std::vector<RunningServer> runningServers() {
+    if (lab::userFolder().empty()) return {};
+
     std::vector<RunningServer> running;
     std::vector<fs::path> dead;
     std::error_code none;
@@ -73,6 +75,8 @@ std::vector<RunningServer> runningServers() {
 
 ServerRegistration::ServerRegistration(const config::ServerConfig& config, std::uint16_t clientPort,
                                        std::uint16_t secureClientPort, const std::string& mistake) {
+    if (lab::userFolder().empty()) return;
+
     const std::string dataDir = absolutePathOf(config.dataDir);
     ptree tree;
     tree.put("process", processId());

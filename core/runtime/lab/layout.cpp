@@ -2,11 +2,13 @@
 
 #include "base/address.h"
 #include "base/parse.h"
+#include "config/rewrite.h"
 #include "ensemble/lab_settings.h"
 #include "lab/member_list.h"
 #include "lab/relocation.h"
 #include "lab/secured.h"
 #include "lab/setup.h"
+#include "lab/ttl_check.h"
 
 #include <algorithm>
 
@@ -101,6 +103,15 @@ void choosePorts(std::vector<Server>& servers, std::optional<std::uint16_t> clie
     assignMembers(servers, std::move(members));
 }
 
+// Updates the server's zoo.cfg, whose paths refer to the lab in `lab`.
+Result<void> saveConfig(storage::Disk& disk, const Server& server, const std::string& lab) {
+    const auto old = storage::readFile(disk, server.configFile);
+    if (!old && old.error().code != storage::Errc::Missing) return old.error();
+
+    const std::string text = config::rewrite(old ? *old : "", server.config);
+    return storage::replaceFile(disk, server.configFile, withLabDirectory(text, lab));
+}
+
 Error contradiction(Sentence text) {
     return {config::Errc::Contradiction, std::move(text)};
 }
@@ -155,7 +166,7 @@ Result<void> saveServer(storage::Disk& disk, const Server& server) {
     const std::string id = std::to_string(server.sid()) + "\n";
     if (const auto now = storage::readFile(disk, myid); !now || *now != id)
         if (auto written = storage::replaceFile(disk, myid, id); !written) return written;
-    return storage::replaceFile(disk, server.configFile, config::write(server.config));
+    return saveConfig(disk, server, storage::parentOf(server.directory));
 }
 
 std::optional<Sid> sidOfDirectory(std::string_view name) {
@@ -206,8 +217,7 @@ Result<void> moveLayout(storage::Disk& disk, const std::string& at, const std::s
     }
     updateClientPorts(*servers);
     for (const Server& server : *servers)
-        if (auto saved = storage::replaceFile(disk, server.configFile, config::write(server.config)); !saved)
-            return saved;
+        if (auto saved = saveConfig(disk, server, directory); !saved) return saved;
     return {};
 }
 
@@ -252,8 +262,10 @@ Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& d
         before.push_back(config::write(server.config));
     const config::Members members = membersOf(servers);
     choosePorts(servers, clientPort, options, isFree);
-    auto changed = withChange(disk, std::move(servers), change);
+    auto changed = withChange(disk, servers, change);
     if (!changed) return changed.error();
+    if (disablesTtl(servers, *changed))
+        if (auto safe = checkStoredTtlZnodes(disk, *changed); !safe) return safe.error();
     servers = std::move(*changed);
     if (!isNew && membersOf(servers) != members) overrideStoredMembers(disk, servers);
     for (std::size_t index = 0; index < servers.size(); ++index) {

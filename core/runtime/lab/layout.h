@@ -55,8 +55,8 @@ Result<void> moveLayout(storage::Disk& disk, const std::string& at, const std::s
 // Reads the servers that the directory holds, or makes those that the options ask for. What it holds wins
 // over `servers` and `observers`, but not over `settings` and `listenAddress`. Quorum and election ports that
 // another program holds are replaced by free ones; client ports are those asked for, free ones where that is
-// 0. Errors: Missing, where there must be one and is none. It also fails like checkProtection() and
-// withChange().
+// 0. Errors: Missing, where there must be one and is none. It also fails like checkProtection(),
+// withChange() and checkStoredTtlZnodes().
 Result<std::vector<Server>> openLayout(storage::Disk& disk, const std::string& directory,
                                        const ensemble::LabOptions& options, const PortIsFree& isFree);
 

@@ -1,12 +1,37 @@
 #include "lab/relocation.h"
 
+#include "base/parse.h"
 #include "base/path.h"
+#include "base/text_file.h"
 #include "lab/credentials.h"
 #include "lab/layout.h"
+
+#include <algorithm>
 
 namespace zk::lab {
 
 namespace {
+
+constexpr std::string_view kDirectoryRecord = "# vivarium.labDirectory.v1=";
+
+// Returns the directory that withLabDirectory() recorded. It is empty if an older version wrote the file.
+std::string recordedDirectory(storage::Disk& disk, const std::string& file) {
+    const auto bytes = storage::readFile(disk, file);
+    const std::string text = decodeText(bytes ? *bytes : "");
+    for (const std::string_view line : listItems(text, '\n')) {
+        if (!line.starts_with(kDirectoryRecord)) continue;
+        if (const auto record = config::readProperties(line.substr(1), file)) return record->front().value;
+    }
+    return {};
+}
+
+// Returns true if the directory has the configuration of any server.
+bool containsLab(storage::Disk& disk, const std::string& directory) {
+    const auto names = disk.list(directory);
+    return names && std::ranges::any_of(*names, [&](const std::string& name) {
+               return sidOfDirectory(name) && isKnownToExist(disk, directory + "/" + name + "/zoo.cfg");
+           });
+}
 
 // Returns the value of a key in a zoo.cfg, or an empty string.
 std::string settingIn(storage::Disk& disk, const std::string& file, std::string_view key) {
@@ -41,17 +66,21 @@ Relocation::Relocation(storage::Disk& disk, const std::string& serverDirectory)
     : disk_(disk), lab_(storage::parentOf(serverDirectory)),
       server_(serverDirectory.substr(serverDirectory.rfind('/'))) {
     const std::string data = pathText(pathOf(settingIn(disk, serverDirectory + "/zoo.cfg", "dataDir")));
+    const std::string recorded = recordedDirectory(disk, serverDirectory + "/zoo.cfg");
+
     for (std::size_t end = data.rfind('/'); end != std::string::npos && end > 0;
          end = data.rfind('/', end - 1)) {
         const std::string ancestor = data.substr(0, end), rest = data.substr(end);
         if (isSameDirectory(ancestor, lab_)) return;
-        const bool isCopied = isKnownToExist(disk, ancestor + server_ + "/zoo.cfg");
+        const bool isCopied = isSameDirectory(ancestor, recorded) || containsLab(disk, ancestor);
         const bool isMoved = rest.starts_with(server_ + "/") && !isKnownToExist(disk, data) &&
                              isKnownToExist(disk, lab_ + rest);
         if (!isCopied && !isMoved) continue; // The user may have chosen a directory that belongs to no lab.
         former_ = ancestor;
         return;
     }
+
+    if (!isSameDirectory(recorded, lab_)) former_ = recorded;
 }
 
 std::string Relocation::input(const std::string& path) const {
@@ -83,6 +112,15 @@ Result<void> Relocation::apply(config::ServerConfig& config) const {
                                   former_, own, std::string_view(key), config.file)};
     }
     return {};
+}
+
+std::string withLabDirectory(std::string_view text, const std::string& lab) {
+    std::string result = std::string(kDirectoryRecord) + config::escapeValue(lab) + "\n";
+    while (!text.empty()) {
+        const std::string_view line = takeUntil(text, '\n');
+        if (!trimmed(line).starts_with(kDirectoryRecord)) result.append(line).append("\n");
+    }
+    return result;
 }
 
 void rebasePaths(config::ServerConfig& config, const std::string& from, const std::string& to) {

@@ -26,6 +26,10 @@ class Relocation {
     std::string server_; // The last part of the server's directory, such as "/server1".
 };
 
+// Returns the text of a zoo.cfg with a first line that records the lab's directory, instead of any earlier
+// record. It is a comment in the same file as the paths, so that they are always replaced together.
+std::string withLabDirectory(std::string_view text, const std::string& lab);
+
 // Changes each path of the configuration that is inside `from` to the same path inside `to`.
 void rebasePaths(config::ServerConfig& config, const std::string& from, const std::string& to);
 

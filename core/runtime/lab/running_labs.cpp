@@ -21,7 +21,7 @@ std::string registryFolder() {
 Registration::Registration(const Pass& pass)
     : entry_(registryFolder() + "/" + std::string(kEntryPrefix) + newToken()) {
     const auto disk = storage::privateDisk();
-    if (!disk->makeDirectories(entry_)) return;
+    if (userFolder().empty() || !disk->makeDirectories(entry_)) return;
     auto lock = disk->lock(entry_);
     if (!lock) return;
     lock_ = std::move(*lock);
@@ -33,6 +33,7 @@ Registration::~Registration() {
 }
 
 std::vector<Pass> runningLabs() {
+    if (userFolder().empty()) return {};
     const auto disk = storage::privateDisk();
     const auto names = disk->list(registryFolder());
     if (!names) return {};

@@ -158,6 +158,10 @@ SavedLabs::SavedLabs(PortIsFree isFree, std::string home, std::unique_ptr<storag
       disk_(std::move(disk)) {}
 
 Result<std::string> SavedLabs::directoryOf(const std::string& name) const {
+    if (home_.empty())
+        return Error{storage::Errc::Missing,
+                     Core::tr("Cannot locate the saved labs, because this user has no home directory. Set "
+                              "HOME or XDG_DATA_HOME, or specify the lab's directory.")};
     if (name.empty() || name == kFirst) return home_ + "/" + std::string(kFirst);
     if (Sentence fault = nameFault(name); !fault.empty())
         return Error{config::Errc::BadValue, std::move(fault)};
@@ -176,6 +180,7 @@ Result<std::string> SavedLabs::placeOf(const std::string& wanted, const std::str
 
 Result<std::vector<ensemble::SavedLab>> SavedLabs::list() const {
     std::vector<ensemble::SavedLab> labs;
+    if (home_.empty()) return labs;
     const auto add = [&](const std::string& name) {
         const std::string directory = *directoryOf(name);
         std::error_code none;
@@ -265,6 +270,7 @@ Result<std::string> SavedLabs::newPlace(const std::string& name) const {
     if (Sentence fault = nameFault(name); !fault.empty())
         return Error{config::Errc::BadValue, std::move(fault)};
     auto directory = directoryOf(name);
+    if (!directory) return directory;
     std::error_code error;
     const fs::file_status status = fs::symlink_status(pathOf(*directory), error);
     if (fs::exists(status) && !(fs::is_directory(status) && fs::is_empty(pathOf(*directory), error)))

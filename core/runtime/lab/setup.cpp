@@ -2,6 +2,7 @@
 
 #include "base/address.h"
 #include "config/keys.h"
+#include "config/parser.h"
 #include "config/settings.h"
 #include "ensemble/lab_clients.h"
 #include "ensemble/lab_settings.h"
@@ -9,6 +10,7 @@
 #include "lab/secured.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace zk::lab {
 
@@ -91,6 +93,17 @@ std::vector<std::string> publicAddresses(const std::vector<std::string>& interfa
     return ipv4.empty() ? ipv6 : ipv4;
 }
 
+// Returns the keys that have different values, or that only one side has.
+std::set<std::string> differingKeys(const config::Settings& one, const config::Settings& other) {
+    config::Settings lines;
+    std::ranges::set_symmetric_difference(one, other, std::inserter(lines, lines.end()));
+
+    std::set<std::string> keys;
+    for (const auto& [key, value] : lines)
+        keys.insert(key);
+    return keys;
+}
+
 } // namespace
 
 Result<std::vector<Server>> withChange(storage::Disk& disk, std::vector<Server> servers,
@@ -107,30 +120,71 @@ Result<std::vector<Server>> withChange(storage::Disk& disk, std::vector<Server> 
     return servers;
 }
 
-ensemble::LabSetup setupOf(const std::vector<Server>& servers, const std::vector<std::string>& interfaces) {
-    ensemble::LabSetup setup;
-    if (servers.empty()) return setup;
-    setup.settings = config::settingsOf(servers.front().config);
-    for (const auto& [key, value] : defaultLinesOf(servers.front())) {
+ServerSetup::ServerSetup(Server of, const std::vector<std::string>& interfaces)
+    : server(std::move(of)), lines(config::settingsOf(server.config)) {
+    std::erase_if(lines, [](const auto& line) {
+        const std::string& key = line.first;
+        return config::isOfMembers(key) || key == "version" || key == "peerType" ||
+               key == "standaloneEnabled";
+    });
+
+    setup.settings = lines;
+    for (const auto& [key, value] : defaultLinesOf(server)) {
         // A line is omitted if it has a server's default, which may differ from the lab's.
         const auto line = setup.settings.emplace(key, config::findKey(key)->usual).first;
         if (line->second == value || line->second.empty() || isCredentialsPath(line->second))
             setup.settings.erase(line);
     }
     std::erase_if(setup.settings, [](const auto& line) { return ensemble::isManagedKey(line.first); });
-    setup.authenticates = true;
-    for (const Server& server : servers) {
-        const std::string& host = clientEndpoint(server.config).host;
-        if (!isLoopback(host)) setup.listenAddress = host.empty() ? "0.0.0.0" : host;
-        const std::vector<std::string>& schemes = server.config.sasl.enforcedSchemes;
-        // Any client has an ip identity, and can make up a digest identity.
-        const auto isProof = [](const std::string& scheme) { return scheme == "sasl" || scheme == "x509"; };
-        if (schemes.empty() || !std::ranges::all_of(schemes, isProof)) setup.authenticates = false;
+
+    // Any client has an ip identity, and can make up a digest identity.
+    const std::vector<std::string>& schemes = server.config.sasl.enforcedSchemes;
+    const auto isProof = [](const std::string& scheme) { return scheme == "sasl" || scheme == "x509"; };
+    setup.authenticates = !schemes.empty() && std::ranges::all_of(schemes, isProof);
+
+    const std::string& host = clientEndpoint(server.config).host;
+    if (isLoopback(host)) return;
+    setup.listenAddress = host.empty() ? "0.0.0.0" : host;
+    setup.remoteHosts = isWildcard(host) ? publicAddresses(interfaces) : std::vector{host};
+}
+
+std::set<std::string> SetupState::pendingKeys() const {
+    if (!running || running == saved) return {};
+    return differingKeys(running->lines, saved->lines);
+}
+
+ensemble::LabSetup setupOf(const std::vector<SetupState>& servers) {
+    if (servers.empty()) return {};
+
+    // The files describe the settings unless a server has yet to apply them.
+    const auto outdated =
+        std::ranges::find_if(servers, [](const SetupState& one) { return !one.pendingKeys().empty(); });
+    const ensemble::LabSettings& first = servers.front().saved->setup.settings;
+    ensemble::LabSetup lab;
+    lab.settings = outdated == servers.end() ? first : outdated->running->setup.settings;
+
+    lab.authenticates = true;
+    for (const SetupState& server : servers) {
+        const ensemble::LabSetup& own = (server.running ? server.running : server.saved)->setup;
+        lab.authenticates = lab.authenticates && own.authenticates;
+        if (!own.listenAddress.empty() && (lab.listenAddress.empty() || isWildcard(own.listenAddress))) {
+            lab.listenAddress = own.listenAddress;
+            lab.remoteHosts = own.remoteHosts;
+        }
+        lab.mixedKeys.merge(differingKeys(first, server.saved->setup.settings));
     }
-    if (!setup.listenAddress.empty())
-        setup.remoteHosts =
-            isWildcard(setup.listenAddress) ? publicAddresses(interfaces) : std::vector{setup.listenAddress};
-    return setup;
+
+    // Each server has its own HTTP ports.
+    lab.mixedKeys.erase("admin.serverPort");
+    lab.mixedKeys.erase("metricsProvider.httpPort");
+    return lab;
+}
+
+ensemble::LabSetup setupOf(const std::vector<Server>& servers, const std::vector<std::string>& interfaces) {
+    std::vector<SetupState> stopped;
+    for (const Server& server : servers)
+        stopped.push_back({std::make_shared<ServerSetup>(server, interfaces), nullptr});
+    return setupOf(stopped);
 }
 
 Result<void> certifyHosts(storage::Disk& disk, const std::vector<Server>& servers,

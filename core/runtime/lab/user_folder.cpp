@@ -10,7 +10,9 @@ std::string userFolder() {
     };
     if (const std::string data = variable("XDG_DATA_HOME"); !data.empty()) return data + "/vivarium";
     if (const std::string data = variable("LOCALAPPDATA"); !data.empty()) return data + "/vivarium";
-    return variable("HOME") + "/.local/share/vivarium";
+
+    const std::string home = variable("HOME").empty() ? accountHome() : variable("HOME");
+    return home.empty() ? home : home + "/.local/share/vivarium";
 }
 
 } // namespace zk::lab

@@ -52,6 +52,7 @@ ensemble::ServerView ProcessServer::view() const {
     if (process_) { // The child's role and peer ports are those that it started with.
         ensemble::ServerView running = process_->server->view().servers.front();
         view.inferred = running.inferred;
+        view.silence = running.silence;
         static_cast<ensemble::Seat&>(running) = static_cast<const ensemble::Seat&>(view);
         running.isMember = view.isMember;
         running.quorumPort = view.quorumPort;
@@ -181,6 +182,7 @@ void ProcessServer::changed() {
 }
 
 Sentence ProcessServer::launch() {
+    if (const auto loaded = loadForStart(*storage::privateDisk()); !loaded) return loaded.error().sentence();
     const lab::Server server = configured();
     ports_.release(server.config);
     boost::asio::io_context context;

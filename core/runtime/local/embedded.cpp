@@ -58,8 +58,19 @@ ensemble::EnsembleView EmbeddedEnsemble::view() const {
     ensemble::EnsembleView whole = Group::view();
     access_.addTo(whole);
     whole.faults = faults_.active();
+
+    std::vector<lab::SetupState> setups;
+    forEachMember([&](const ensemble::Member& member) {
+        const auto server = std::ranges::find(whole.servers, member.sid(), &ensemble::ServerView::sid);
+        if (server == whole.servers.end()) return;
+        setups.push_back(static_cast<const LabMember&>(member).setupState(server->state));
+        server->pendingKeys = setups.back().pendingKeys();
+    });
+    whole.setup = lab::setupOf(setups);
+
     const std::lock_guard lock(mutex_);
-    whole.setup = setup_;
+    if (whole.setup.listenAddress == certified_.listenAddress)
+        whole.setup.remoteHosts = certified_.remoteHosts;
     if (directoryProblem_)
         for (ensemble::ServerView& server : whole.servers)
             server.problem = directoryProblem_;
@@ -77,6 +88,12 @@ void EmbeddedEnsemble::act(ensemble::Verb verb, std::int64_t operand, std::funct
 void EmbeddedEnsemble::actOnAll(ensemble::Verb verb, std::function<void(Sentence)> done) {
     if (const Sentence problem = checkDirectory()) return post([problem, done] { done(problem); });
     Group::actOnAll(verb, std::move(done));
+}
+
+void EmbeddedEnsemble::actOnLink(ensemble::LinkVerb verb, Sid from, Sid to,
+                                 std::function<void(Sentence)> done) {
+    Group::actOnLink(verb, from, to, std::move(done));
+    rollout_.changed();
 }
 
 void EmbeddedEnsemble::guardDirectory(lab::Pass pass) {
@@ -114,20 +131,21 @@ Sentence EmbeddedEnsemble::checkDirectory() {
 void EmbeddedEnsemble::configure(ensemble::LabChange wanted, std::function<void(Sentence)> done) {
     changes_.post([this, wanted = std::move(wanted), done = std::move(done)] {
         if (rollout_.closed()) return done(Core::tr("The ensemble is shutting down."));
-        const Sentence problem = checkDirectory();
-        done(problem ? problem : change(wanted));
+        if (const Sentence problem = checkDirectory()) return done(problem);
+        const auto changed = change(wanted);
+        done(changed ? Sentence() : changed.error().sentence());
     });
 }
 
 void EmbeddedEnsemble::changeLab(ensemble::Verb verb, std::int64_t operand,
                                  std::function<void(Sentence)> done) {
+    if (verb == ensemble::Verb::MovePorts)
+        return configure({.clientPort = static_cast<std::uint16_t>(operand)}, std::move(done));
     changes_.post([this, verb, operand, done = std::move(done)] {
         if (rollout_.closed()) return done(Core::tr("The ensemble is shutting down."));
         switch (verb) {
         case ensemble::Verb::AddServer: return done(add(operand != 0));
         case ensemble::Verb::RemoveServer: return done(remove(operand));
-        case ensemble::Verb::MovePorts:
-            return done(change({.clientPort = static_cast<std::uint16_t>(operand)}));
         default: ZK_ASSERT(false);
         }
     });
@@ -151,7 +169,7 @@ void EmbeddedEnsemble::take(const Servers& servers) {
     Members members;
     LabFaults::Servers faultTargets;
     for (const lab::Server& server : servers) {
-        auto member = std::static_pointer_cast<LabMember>(find(server.sid()));
+        auto member = labMember(server.sid());
         if (member)
             member->configure(server);
         else if (makeMember_)
@@ -167,8 +185,7 @@ void EmbeddedEnsemble::take(const Servers& servers) {
     ensemble::LabSetup setup = lab::setupOf(servers, net::interfaceAddresses());
     {
         const std::lock_guard lock(mutex_);
-        if (setup.listenAddress == setup_.listenAddress) setup.remoteHosts = setup_.remoteHosts;
-        setup_ = std::move(setup);
+        if (setup.listenAddress != certified_.listenAddress) certified_ = std::move(setup);
         external_.clear();
         for (const config::Server& member : lab::externalMembers(servers))
             external_.push_back(externalView(member));

@@ -29,6 +29,7 @@ class EmbeddedEnsemble : public ensemble::Group {
     ensemble::FaultInjector* faultInjector() override { return &faults_; }
     void act(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override;
     void actOnAll(ensemble::Verb verb, std::function<void(Sentence)> done) override;
+    void actOnLink(ensemble::LinkVerb verb, Sid from, Sid to, std::function<void(Sentence)> done) override;
     void configure(ensemble::LabChange wanted, std::function<void(Sentence)> done) override;
 
     // Makes the lab check its directory regularly, and before each command. If the directory has been
@@ -41,14 +42,22 @@ class EmbeddedEnsemble : public ensemble::Group {
   private:
     void post(std::function<void()> work) override { worker_.post(std::move(work)); }
     void changeLab(ensemble::Verb verb, std::int64_t operand, std::function<void(Sentence)> done) override;
+    std::shared_ptr<LabMember> labMember(Sid sid) const {
+        return std::static_pointer_cast<LabMember>(find(sid));
+    }
     void scheduleFollow();
     void scheduleDirectoryCheck();
 
     // --- On the thread of changes_, which alone changes the members ---
     using Servers = std::vector<lab::Server>;
-    // These two are in embedded_setup.cpp.
-    Sentence change(const ensemble::LabChange& wanted);
-    Sentence restartWith(const Servers& before, const Servers& after);
+    // These are in embedded_setup.cpp.
+    Result<void> change(const ensemble::LabChange& wanted);
+    Result<void> checkClientPorts(const Servers& before, const Servers& after);
+    Result<void> checkTtlZnodes(const Servers& servers);
+    Result<void> applyFiles(const Servers& before, const Servers& after);
+    Result<void> saveFiles(const Servers& before, const Servers& after);
+    Result<void> restoreFiles(const Servers& before, const Servers& after, const std::set<Sid>& failed);
+    Servers runningServers() const;
     Sentence sleeper() const;
     void take(const Servers& servers);
     // These are in embedded_members.cpp. Those that return a Sentence return an error, or an empty message.
@@ -72,7 +81,7 @@ class EmbeddedEnsemble : public ensemble::Group {
     mutable std::mutex mutex_; // Guards the four fields below.
     std::optional<lab::Pass> guarded_;
     Sentence directoryProblem_;
-    ensemble::LabSetup setup_;
+    ensemble::LabSetup certified_; // Has the address and the hosts that a secured lab's certificate covers.
     std::vector<ensemble::ServerView> external_; // The members that have no directory in the lab.
     std::atomic<bool> followScheduled_ = false;
     std::uint64_t followedVersion_ = 0; // The version of the last member list that follow() has handled.

@@ -46,6 +46,8 @@ Sentence EmbeddedEnsemble::record(const config::Members& members) {
     if (!servers) return servers.error().sentence();
     lab::assignMembers(*servers, members);
     const auto saved = lab::saveLayout(*disk_, *servers);
+    for (const lab::Server& server : *servers)
+        if (const auto member = labMember(server.sid())) member->adoptMembers(members);
     take(*servers);
     return saved ? Sentence() : saved.error().sentence();
 }
@@ -80,7 +82,7 @@ Sentence EmbeddedEnsemble::rewrite(const Servers& before, Servers after) {
 
 Result<config::Members> EmbeddedEnsemble::reconfigure(const MemberEdit& edit) {
     const auto password = [this](Sid sid) {
-        const auto member = std::static_pointer_cast<LabMember>(find(sid));
+        const auto member = labMember(sid);
         return member ? member->ownerPassword() : std::string();
     };
     return reconfigureLab(*this, rollout_, password, edit);

@@ -1,7 +1,6 @@
 #include "local/hosted_server.h"
 
 #include "base/assert.h"
-#include "host/config_file.h"
 #include "lab/member_list.h"
 
 namespace zk::local {
@@ -29,11 +28,12 @@ void HostedServer::act(ensemble::Verb verb, Done done) {
 }
 
 void HostedServer::start(Done done) {
-    const auto load = [this, file = configured().configFile] {
-        auto parsed = host::loadConfig(*openDisk(memory_), file);
+    const auto load = [this] {
+        auto parsed = loadForStart(*openDisk(memory_));
         if (!parsed) return parsed;
         parsed->config.keepsHistory = !memory_;
         parsed->config.listensOnLoopback = true;
+        parsed->config.protectsTtlZnodes = true;
         parsed->config.electionWay = election_;
         lab::allowReconfiguration(parsed->config, password_);
         ports_.release(parsed->config);
@@ -57,7 +57,14 @@ void HostedServer::cut(const ensemble::Links& links, Done done) {
 
 ensemble::ServerView HostedServer::view() const {
     const host::HostView host = host_.view();
-    ensemble::ServerView view = lab::viewOf(configured());
+    const lab::SetupState setup = setupState(host.state);
+    ensemble::ServerView view = lab::viewOf(setup.saved->server);
+    if (setup.running) {
+        const ensemble::ServerView running = lab::viewOf(setup.running->server);
+        view.host = running.host;
+        view.silence = running.silence;
+    }
+
     view.state = host.state;
     view.serving = host.serving;
     if (const auto bound = host.clientPort != 0 ? host.clientPort : host.secureClientPort; bound != 0)
@@ -67,6 +74,7 @@ ensemble::ServerView HostedServer::view() const {
     view.zxid = host.zxid;
     view.configVersion = host.configVersion;
     view.problem = host.problem;
+    view.warning = host.warning;
     return view;
 }
 

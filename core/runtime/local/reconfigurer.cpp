@@ -89,14 +89,20 @@ Result<config::Members> reconfigureLab(const ensemble::Ensemble& lab, Rollout& r
                  cause)};
 }
 
-std::optional<config::Members> membersOnServer(ensemble::Ensemble& lab, Sid sid) {
-    const auto text = std::make_shared<std::promise<std::string>>();
-    auto received = text->get_future();
-    lab.status(sid, [text](const std::optional<admin::NodeStatus>& status) {
-        text->set_value(status ? status->ensembleText : std::string());
-    });
+std::optional<admin::NodeStatus> statusOfServer(ensemble::Ensemble& lab, Sid sid) {
+    const auto promise = std::make_shared<std::promise<std::optional<admin::NodeStatus>>>();
+    auto received = promise->get_future();
+    lab.status(sid,
+               [promise](std::optional<admin::NodeStatus> status) { promise->set_value(std::move(status)); });
     if (received.wait_for(kReconfigRequestTimeout) != std::future_status::ready) return std::nullopt;
-    auto members = config::parseMembers(received.get());
+    return received.get();
+}
+
+std::optional<config::Members> membersOnServer(ensemble::Ensemble& lab, Sid sid) {
+    const auto status = statusOfServer(lab, sid);
+    if (!status) return std::nullopt;
+
+    auto members = config::parseMembers(status->ensembleText);
     if (!members || members->servers.empty()) return std::nullopt;
     return std::move(*members);
 }

@@ -20,4 +20,7 @@ Result<config::Members> reconfigureLab(const ensemble::Ensemble& lab, Rollout& r
 // Returns the members that a running server has committed, or nothing if it does not respond.
 std::optional<config::Members> membersOnServer(ensemble::Ensemble& lab, Sid sid);
 
+// Returns the status of a server, or nothing if it is not running or does not respond in time.
+std::optional<admin::NodeStatus> statusOfServer(ensemble::Ensemble& lab, Sid sid);
+
 } // namespace zk::local

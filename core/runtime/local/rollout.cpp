@@ -1,5 +1,6 @@
 #include "local/rollout.h"
 
+#include "ensemble/availability.h"
 #include "ensemble/group.h"
 #include "local/ask_and_wait.h"
 
@@ -47,6 +48,24 @@ Sentence rejoinError(Sid late, const ensemble::Links& cuts) {
                                                      cut.from, cut.to));
     }
     return message;
+}
+
+// Returns the servers that do not serve clients yet, although the cut links allow it.
+std::set<Sid> recoveringServers(const ensemble::EnsembleView& lab) {
+    using Kind = ensemble::Availability::Kind;
+    const Kind availability = ensemble::availabilityOf(lab.servers, lab.cuts).kind;
+    if (availability == Kind::Partitioned) return {};
+
+    std::set<Sid> recovering;
+    for (const ServerView& server : lab.servers)
+        if (ensemble::isAwake(server.state) && !server.serving) recovering.insert(server.sid);
+    if (availability != Kind::Serving) return recovering;
+
+    for (const ensemble::Link& cut : lab.cuts) {
+        recovering.erase(cut.from);
+        recovering.erase(cut.to);
+    }
+    return recovering;
 }
 
 } // namespace
@@ -120,31 +139,49 @@ void Rollout::pause(Duration duration) {
     wakeUp_.wait_for(lock, duration, [this] { return closed_; });
 }
 
-Sentence Rollout::restartServers(std::set<Sid> servers, const Quorum& quorum, bool together) {
+Sentence Rollout::restartServers(const std::set<Sid>& servers, const Quorum& quorum, bool together) {
     std::set<Sid> left = common(servers, running());
-    if (together || !canSpareOne(quorum)) {
+    if (left.empty()) return {};
+
+    // With cut links, a restarted server might never rejoin, and the next one would wait for it in vain.
+    if (together || !canSpareOne(quorum) || !ensemble_.view().cuts.empty()) {
         const Sentence problems = restartTogether(left, [] { return Sentence(); });
-        if (!problems.empty() || !quorum.contains(running())) return problems;
-        return awaitServing(servers);
+        return problems ? problems : awaitRecovery(quorum);
     }
-    while (!left.empty()) {
-        if (Sentence problem = awaitServing(servers); !problem.empty()) return problem;
+
+    for (;;) {
+        if (Sentence problem = awaitRecovery(quorum)) return problem;
+        left = common(left, running());
+        if (left.empty()) return {};
+
         const Sid sid = next(left);
         left.erase(sid);
-        if (Sentence problem = act(Verb::Restart, sid); !problem.empty()) return problem;
+        if (Sentence problem = act(Verb::Restart, sid)) return problem;
     }
-    return awaitServing(servers);
+}
+
+Sentence Rollout::awaitRecovery(const Quorum& quorum) {
+    return awaitNone(
+        [&] { return quorum.contains(running()) ? recoveringServers(ensemble_.view()) : std::set<Sid>(); });
 }
 
 Sentence Rollout::awaitServing(const std::set<Sid>& servers, std::uint64_t configVersion) {
-    std::set<Sid> late;
-    const auto allServe = [&] {
-        late = sidsOf(ensemble_, [&](const ServerView& server) {
+    return awaitNone([&] {
+        return sidsOf(ensemble_, [&](const ServerView& server) {
             return servers.contains(server.sid) && ensemble::isAwake(server.state) &&
                    (!server.serving || server.configVersion < configVersion);
         });
+    });
+}
+
+// Waits until `findLate` returns no servers.
+Sentence Rollout::awaitNone(const std::function<std::set<Sid>()>& findLate) {
+    std::set<Sid> late;
+    const auto allServe = [&] {
+        late = findLate();
         return late.empty();
     };
+
     std::unique_lock lock(mutex_);
     if (wakeUp_.wait_for(lock, rejoinTimeout_, [&] { return closed_ || allServe(); }))
         return closed_ ? Core::tr("The ensemble was shut down before the change finished.") : Sentence();

@@ -293,9 +293,8 @@ TEST_F(Members, ARejoinTimeoutNamesTheCutLinksAndHowToRestoreThem) {
     ASSERT_EQ(link(ensemble, LinkVerb::Cut, 3, 1), "");
     ASSERT_EQ(one(ensemble, Verb::Start, 1), "");
     ASSERT_TRUE(eventually([&] { return ensemble.view().servers.front().state == ServerState::Looking; }));
-    const Quorum voters(std::set<Sid>{1, 2, 3});
     Rollout rollout(ensemble, std::chrono::milliseconds(50));
-    const std::string message = rollout.restartServers(std::set<Sid>{1}, voters).english();
+    const std::string message = rollout.awaitServing({1}).english();
     for (const char* expected : {"Server 1 is still not serving", "from server 2 to server 1 is cut",
                                  "viv ensemble heal 2 1", "viv ensemble heal 3 1"})
         EXPECT_NE(message.find(expected), std::string::npos) << message;
