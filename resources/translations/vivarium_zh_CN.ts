@@ -10050,6 +10050,34 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>%1: this server&apos;s host name %2 resolves to the loopback address %3, so servers on other machines cannot connect to it; correct the entry in the hosts file (/etc/hosts), or add quorumListenOnAllIPs=true</source>
         <translation>%1：本服务器的主机名 %2 被解析为回环地址 %3，其他机器上的服务器无法连接它；请改正 hosts 文件（/etc/hosts）中的条目，或添加 quorumListenOnAllIPs=true</translation>
     </message>
+    <message>
+        <source>Server %1: %2</source>
+        <translation>服务器 %1：%2</translation>
+    </message>
+    <message>
+        <source>Server %1 has not applied the change to %2. Repeat the change, or restart the server.</source>
+        <translation>服务器 %1 尚未应用对 %2 的更改。请重新执行该更改，或重启该服务器。</translation>
+    </message>
+    <message>
+        <source>The servers&apos; zoo.cfg files differ in %1. The lab reports the settings of only one server.</source>
+        <translation>各服务器 zoo.cfg 中的 %1 不一致。实验集群只报告其中一台服务器的设置。</translation>
+    </message>
+    <message>
+        <source>%1 has no effect until you also set %2=%3.</source>
+        <translation>还需设置 %2=%3，%1 才会生效。</translation>
+    </message>
+    <message>
+        <source>Cannot locate the saved labs, because this user has no home directory. Set HOME or XDG_DATA_HOME, or specify the lab&apos;s directory.</source>
+        <translation>当前用户没有主目录，因此找不到已保存的实验集群。请设置 HOME 或 XDG_DATA_HOME，或者指定实验集群的目录。</translation>
+    </message>
+    <message>
+        <source>%1 contains %2 {TTL znode|TTL znodes}, but extendedTypesEnabled is not enabled. A leader or standalone server without this setting deletes all TTL znodes and their descendants. To keep them, set extendedTypesEnabled=true.</source>
+        <translation>%1 中有 %2 个 TTL 节点，但未启用 extendedTypesEnabled。缺少该设置的 Leader 或单机服务器会删除所有 TTL 节点及其后代节点。要保留这些节点，请设置 extendedTypesEnabled=true。</translation>
+    </message>
+    <message>
+        <source>Cannot disable extendedTypesEnabled, because server %1 has %2 {TTL znode|TTL znodes}. The servers would delete all TTL znodes and their descendants. Delete these znodes first, while all servers are running and connected.</source>
+        <translation>无法禁用 extendedTypesEnabled，因为服务器 %1 上有 %2 个 TTL 节点。禁用后，服务器会删除所有 TTL 节点及其后代节点。请先在所有服务器都在运行且相互连通时删除这些节点。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -16743,6 +16771,10 @@ This lab runs in another process.</source>
     <message>
         <source>Open to other machines without authentication</source>
         <translation>已向其他机器开放，且不要求认证</translation>
+    </message>
+    <message>
+        <source>Some settings are not in effect on all servers</source>
+        <translation>部分设置尚未在所有服务器上生效</translation>
     </message>
 </context>
 <context>

@@ -91,6 +91,10 @@ QWidget* EnsemblePanel::makeHead() {
     exposure_->setObjectName(QStringLiteral("labExposure"));
     exposure_->setFont(scaled(font(), 0.88));
     makeProblemText(*exposure_);
+    warnings_ = new QLabel(tr("Some settings are not in effect on all servers"), head);
+    warnings_->setObjectName(QStringLiteral("labWarnings"));
+    warnings_->setFont(exposure_->font());
+    makeProblemText(*warnings_);
     startAll_ = new QPushButton(icon(QStringLiteral("play")), tr("Start all"), head);
     startAll_->setObjectName(QStringLiteral("startAll"));
     connect(startAll_, &QPushButton::clicked, this, [this] {
@@ -111,6 +115,7 @@ QWidget* EnsemblePanel::makeHead() {
     column->addWidget(nameRow_);
     column->addWidget(addressRow_);
     column->addWidget(exposure_);
+    column->addWidget(warnings_);
     column->addWidget(security_, 0, Qt::AlignLeft);
     column->addWidget(startAll_, 0, Qt::AlignLeft);
     return head;
@@ -290,6 +295,12 @@ void EnsemblePanel::refreshHead() {
         shown ? zk::ensemble::exposureWarning(lab_->ensemble()->view().setup) : zk::Sentence();
     exposure_->setToolTip(fromCore(exposure));
     exposure_->setVisible(!exposure.empty());
+    QStringList warnings;
+    if (shown)
+        for (const zk::Sentence& warning : zk::ensemble::configurationWarnings(lab_->ensemble()->view()))
+            warnings += fromCore(warning);
+    warnings_->setToolTip(warnings.join(u'\n'));
+    warnings_->setVisible(!warnings.isEmpty());
     const QuorumStatus::State state = shown ? lab_->quorumStatus().state() : QuorumStatus::State::Serving;
     startAll_->setVisible(state == QuorumStatus::State::Stopped);
     if (!shown) return;

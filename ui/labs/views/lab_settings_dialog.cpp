@@ -1,5 +1,6 @@
 #include "ui/labs/views/lab_settings_dialog.h"
 
+#include "ensemble/lab_settings.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/keyboard.h"
@@ -24,7 +25,7 @@ using zk::ensemble::ServerView;
 
 LabSettingsDialog::LabSettingsDialog(OpenLab& lab, QWidget* parent)
     : QDialog(parent), lab_(&lab), before_(lab.ensemble()->view()), model_(before_),
-      port_(new QSpinBox(this)), listen_(new ListenField(before_.setup.listenAddress, this)),
+      port_(new QSpinBox(this)), listen_(new ListenField(zk::ensemble::listenAddressOf(before_), this)),
       filter_(new QLineEdit(this)), value_(new QLineEdit(this)),
       table_(new Table(tr("Server settings"), {}, this)), ports_(new QLabel(this)),
       description_(new QLabel(this)), status_(new QLabel(this)) {
@@ -136,12 +137,27 @@ void LabSettingsDialog::showCurrent() {
 
 zk::ensemble::LabChange LabSettingsDialog::change() const {
     zk::ensemble::LabChange change{model_.changes()};
-    const std::string& address = before_.setup.listenAddress;
-    if (listen_->address() != (address.empty() ? "127.0.0.1" : address))
+    if (listen_->address() != zk::ensemble::listenAddressOf(before_))
         change.listenAddress = listen_->address();
     if (port_->value() != before_.servers.front().clientPort)
         change.clientPort = std::uint16_t(port_->value());
-    return change;
+    return zk::ensemble::withShownValues(change, before_, currentView());
+}
+
+zk::ensemble::EnsembleView LabSettingsDialog::currentView() const {
+    return lab_ && lab_->ensemble() != nullptr ? lab_->ensemble()->view() : before_;
+}
+
+// Returns the first warning about the edits or the lab, if there is one, and what applying the edits does.
+QString LabSettingsDialog::advice() const {
+    const bool runs = std::ranges::any_of(before_.servers, zk::ensemble::isRunning, &ServerView::state);
+    const QString effect =
+        runs ? tr("Applying changes restarts the running servers, one at a time if the quorum allows it.")
+             : tr("The changes take effect when the servers start.");
+
+    auto warnings = zk::ensemble::disabledFeatureWarnings(model_.changes(), before_.setup.settings);
+    if (warnings.empty()) warnings = zk::ensemble::configurationWarnings(currentView());
+    return warnings.empty() ? effect : fromCore(warnings.front()) + u'\n' + effect;
 }
 
 void LabSettingsDialog::refresh() {
@@ -151,13 +167,12 @@ void LabSettingsDialog::refresh() {
         ports.push_back(wanted.clientPort ? std::uint16_t(*wanted.clientPort + ports.size())
                                           : server.clientPort);
     ports_->setText(tr("Client ports: %1").arg(portsText(ports)));
+
     const QString problem = model_.problem();
-    const bool runs = std::ranges::any_of(before_.servers, zk::ensemble::isRunning, &ServerView::state);
-    status_->setText(
-        isApplying_          ? tr("Applying the changes…")
-        : !problem.isEmpty() ? problem
-        : runs ? tr("Applying changes restarts the running servers, one at a time if the quorum allows it.")
-               : tr("The changes take effect when the servers start."));
+    if (isApplying_)
+        status_->setText(tr("Applying the changes…"));
+    else
+        status_->setText(problem.isEmpty() ? advice() : problem);
     markAsProblem(*status_, !problem.isEmpty());
     apply_->setEnabled(!isApplying_ && problem.isEmpty() && listen_->isValid() &&
                        wanted != zk::ensemble::LabChange());

@@ -30,6 +30,8 @@ class LabSettingsDialog : public QDialog {
     QLayout* makeEditor();
     zk::ensemble::LabChange change() const;
     void showCurrent();
+    zk::ensemble::EnsembleView currentView() const;
+    QString advice() const;
     void refresh();
     void apply();
 

@@ -13,12 +13,17 @@
 
 namespace viv {
 
+static bool isDefaultAddress(const std::string& address) {
+    return address.empty() || address == "127.0.0.1";
+}
+
 ListenField::ListenField(const std::string& address, QWidget* parent)
     : QWidget(parent), open_(new QCheckBox(tr("Admit &containers and other machines on"), this)),
-      address_(new QLineEdit(address.empty() ? QStringLiteral("0.0.0.0") : fromUtf8(address), this)),
+      address_(
+          new QLineEdit(isDefaultAddress(address) ? QStringLiteral("0.0.0.0") : fromUtf8(address), this)),
       note_(new QLabel(this)) {
     open_->setObjectName(QStringLiteral("labIsOpen"));
-    open_->setChecked(!address.empty());
+    open_->setChecked(!isDefaultAddress(address));
     address_->setObjectName(QStringLiteral("listenAddress"));
     address_->setAccessibleName(tr("Address of the client ports"));
     address_->setToolTip(tr("An IP address of this machine, or 0.0.0.0 for all of them"));

@@ -298,6 +298,14 @@ TEST_F(Labs, TheCreateDialogOffersToEnableTtlZnodes) {
     child<QPushButton>("create", dialog)->click();
     ASSERT_TRUE(wait([&] { return dialog == nullptr; }));
     EXPECT_TRUE(exists("/brief"));
+
+    choose("Lab settings");
+    const QPointer settings = shown<LabSettingsDialog>();
+    child<QLineEdit>("settingFilter", settings)->setText(QStringLiteral("extendedTypesEnabled"));
+    child<QPushButton>("resetSetting", settings)->click();
+    const QPointer status = child<QLabel>("settingsStatus", settings);
+    press("applySettings");
+    EXPECT_TRUE(wait([&] { return status && status->text().contains(QStringLiteral("1 TTL znode")); }));
 }
 
 TEST_F(Labs, OnlyRunningLabsThatAreSelectedAreLeftRunning) {
