@@ -1,4 +1,3 @@
-#include "client/multi_reply.h"
 #include "client/session_call.h"
 #include "tree/quota_data.h"
 
@@ -282,14 +281,15 @@ void SessionMachine::sync(std::string path, Callback<void> done) {
                         [](Nothing) { return Result<void>(); });
 }
 
-jute::MultiOp SessionMachine::toWire(const Op& op, OpCode plainCreate) const {
+// A multi must never contain create2. session_multi.cpp explains why.
+jute::MultiOp SessionMachine::toWire(const Op& op) const {
     if (const auto* create = std::get_if<CreateOp>(&op)) {
         const auto flags = static_cast<std::int32_t>(create->mode);
         if (hasLifetime(create->mode))
             return {OpCode::CreateTtl,
                     jute::encode(jute::CreateTtlRequest{toServer(create->path), create->data, create->acl,
                                                         flags, create->ttl.count()})};
-        return {createCode(create->mode, plainCreate),
+        return {createCode(create->mode, OpCode::Create),
                 jute::encode(jute::CreateRequest{toServer(create->path), create->data, create->acl, flags})};
     }
     if (const auto* remove = std::get_if<DeleteOp>(&op))
@@ -301,57 +301,6 @@ jute::MultiOp SessionMachine::toWire(const Op& op, OpCode plainCreate) const {
     const auto& check = std::get<CheckOp>(op);
     return jute::MultiOp{OpCode::Check,
                          jute::encode(jute::CheckVersionRequest{toServer(check.path), check.version})};
-}
-
-void SessionMachine::multi(std::vector<Op> ops, Callback<std::vector<OpOutcome>> done) {
-    std::vector<std::string> gone;
-    std::vector<CreateMode> modes; // of each operation, where it creates
-    for (const Op& op : ops) {
-        if (const auto* const one = std::get_if<DeleteOp>(&op)) gone.push_back(one->path);
-        const auto* const create = std::get_if<CreateOp>(&op);
-        modes.push_back(create != nullptr ? create->mode : CreateMode::Persistent);
-    }
-    Answer answer = [this, modes = std::move(modes), gone = std::move(gone),
-                     done = std::move(done)](const Result<std::string_view>& body) {
-        const auto tell = [&done](Result<std::vector<OpOutcome>> value) {
-            if (done) done(std::move(value));
-        };
-        if (!body) return tell(body.error());
-        auto outcomes = decodeMultiReply(*body, modes.size());
-        if (outcomes) {
-            for (std::size_t index = 0; index < modes.size(); ++index) {
-                OpOutcome& outcome = (*outcomes)[index];
-                if (outcome.path.empty()) continue;
-                outcome.path = toUser(outcome.path);
-                completeStat(outcome.stat, modes[index]);
-                keepEphemeral(outcome.path, outcome.stat);
-            }
-            const bool all = std::all_of(outcomes->begin(), outcomes->end(),
-                                         [](const OpOutcome& each) { return each.err == ErrorCode::Ok; });
-            if (all)
-                for (const std::string& path : gone)
-                    ephemerals_.erase(path);
-        }
-        tell(std::move(outcomes));
-    };
-    const auto bodyWith = [&](OpCode plainCreate) {
-        std::vector<jute::MultiOp> wire;
-        for (const Op& op : ops)
-            wire.push_back(toWire(op, plainCreate));
-        return jute::encodeMulti(wire);
-    };
-    const std::string body = bodyWith(OpCode::Create2);
-    if (auto error = refusalOf(OpCode::Multi, body)) return refuse(std::move(*error), std::move(answer));
-    enqueue(OpCode::Multi, "", body, std::move(answer));
-    for (const Op& op : ops)
-        if (const auto* create = std::get_if<CreateOp>(&op)) {
-            if (hasLifetime(create->mode)) pending_.back().contains = OpCode::CreateTtl;
-            if (create->mode == CreateMode::Container) pending_.back().contains = OpCode::CreateContainer;
-        }
-    adapt(pending_.back());
-    const auto creates = [](const Op& op) { return std::holds_alternative<CreateOp>(op); };
-    if (!mayNeedOlder() || std::none_of(ops.begin(), ops.end(), creates)) return;
-    if (const std::string older = bodyWith(OpCode::Create); older != body) offerOlder(OpCode::Multi, older);
 }
 
 void SessionMachine::addAuth(Identity identity, Callback<void> done) {

@@ -72,9 +72,21 @@ void SessionMachine::connected(Instant now) {
     silentAt_ = now + kSilenceNoted;
 }
 
+// Explains a response that is not a handshake. Since ZooKeeper 3.7, a read-only server refuses a global
+// session with an ordinary reply header (see ReadOnlyRequestProcessor).
+static Sentence handshakeProblem(std::string_view bytes, const Address& server) {
+    const auto header = jute::decode<jute::ReplyHeader>(bytes);
+    if (header && static_cast<ErrorCode>(header->err) == ErrorCode::NotReadOnly)
+        return Core::tr("%1 is read-only because it has no quorum, and refused the session; restore the "
+                        "quorum, or set localSessionsEnabled=true and localSessionsUpgradingEnabled=true "
+                        "on the servers",
+                        toString(server));
+    return Core::tr("%1 does not use the ZooKeeper protocol", toString(server));
+}
+
 bool SessionMachine::welcome(std::string_view bytes) {
     const auto response = jute::decodeConnectResponse(bytes);
-    if (!response) return drop(Core::tr("%1 does not use the ZooKeeper protocol", toString(server_)));
+    if (!response) return drop(handshakeProblem(bytes, server_));
     // ClickHouse Keeper refuses a client with another protocol version, and never resumes a session.
     if (response->protocolVersion != 0)
         return drop(Core::tr("%1 refused the session, probably because its ensemble has no leader",

@@ -125,10 +125,16 @@ class SessionMachine final : public SessionClient, public Schedulable {
     void enqueue(jute::OpCode op, const std::string& subject, std::string_view body, Answer done);
     void refuse(Error error, Answer done);
     void keepEphemeral(const std::string& path, const jute::Stat& stat);
-    jute::MultiOp toWire(const Op& op, jute::OpCode plainCreate) const;
+    jute::MultiOp toWire(const Op& op) const;
     std::optional<Error> refusalOf(jute::OpCode op, std::string_view body = {}) const;
     std::string toServer(const std::string& path) const;
     std::string toUser(std::string_view path) const;
+
+    // Multi requests (session_multi.cpp).
+    struct MultiCall;
+    void multiAnswered(const std::shared_ptr<MultiCall>& call, const Result<std::string_view>& body);
+    // Reads the time of the transaction from a znode that it creates, and then completes the call.
+    void readCreationTime(const std::shared_ptr<MultiCall>& call, const std::string& path);
 
     // Servers that are too old (session_older.cpp). A release is the N of ZooKeeper 3.N.
     std::optional<Error> tooNew(jute::OpCode op) const;
@@ -201,6 +207,7 @@ class SessionMachine final : public SessionClient, public Schedulable {
     Buffer password_ = std::string(jute::kPasswordSize, '\0');
     std::chrono::milliseconds negotiated_{0};
     Zxid lastZxid_;
+    Zxid replyZxid_; // The zxid in the header of the reply that is being processed.
     Sentence lastError_;
     std::optional<Duration> roundTrip_;
     Address server_;              // dialled or connected

@@ -88,7 +88,7 @@ void SessionMachine::noteClosedByServer() {
     std::optional<OpCode> culprit;
     for (std::size_t index = 0; index < awaited_ && !culprit; ++index) {
         const Pending& pending = pending_[index];
-        const OpCode op = pending.older.empty() ? pending.op : OpCode::Create2;
+        const OpCode op = pending.op;
         if (!pending.refusal && !pending.isOlder && isNewer(op) && !supported_.contains(op) &&
             (isRead(op) || !pending.older.empty()) && now_ - pending.sentAt < kSettled)
             culprit = op;
@@ -99,21 +99,19 @@ void SessionMachine::noteClosedByServer() {
         adapt(pending);
 }
 
-// Fills in the Stat that an old server does not return. The reply to a write carries the write's own zxid.
+// Fills in the Stat that a plain create does not return. The reply to a write carries the write's own zxid.
 void SessionMachine::completeStat(jute::Stat& stat, jute::CreateMode mode) const {
     if (stat.czxid != Zxid()) return;
-    stat.czxid = stat.mzxid = stat.pzxid = lastZxid_;
+    stat.czxid = stat.mzxid = stat.pzxid = replyZxid_;
     if (jute::isEphemeral(mode)) stat.ephemeralOwner = session_;
 }
 
 // If the reply shows that the server is too old for the request, returns the minor version that it needs.
 std::optional<int> SessionMachine::releaseLacking(const jute::ReplyHeader& header) const {
-    const auto code = static_cast<ErrorCode>(header.err);
-    if (code != ErrorCode::Unimplemented && code != ErrorCode::MarshallingError) return std::nullopt;
+    if (static_cast<ErrorCode>(header.err) != ErrorCode::Unimplemented) return std::nullopt;
     const auto end = pending_.begin() + static_cast<std::ptrdiff_t>(awaited_);
     const auto asked = std::ranges::find(pending_.begin(), end, header.xid, &Pending::xid);
-    if (asked == end || (code == ErrorCode::MarshallingError) != (asked->op == OpCode::Multi))
-        return std::nullopt;
+    if (asked == end) return std::nullopt;
     if (!asked->older.empty()) return kCreate2Release;
     // A current server also replies Unimplemented, but in order, if extendedTypesEnabled is off.
     if (asked->op == OpCode::CreateTtl && asked == pending_.begin()) return std::nullopt;

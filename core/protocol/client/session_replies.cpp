@@ -119,6 +119,7 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
     if (awaited_ == 0 || pending_.front().xid != header.xid)
         return drop(Core::tr("%1 replied to request %2 out of order", toString(server_), header.xid));
     lastZxid_ = std::max(lastZxid_, header.zxid);
+    replyZxid_ = header.zxid;
     Pending pending = std::move(pending_.front());
     pending_.pop_front();
     --awaited_;
@@ -130,11 +131,9 @@ bool SessionMachine::reply(const jute::ReplyHeader& header, std::string_view bod
     const auto code = static_cast<ErrorCode>(header.err);
     if (header.err == 0) {
         hasCreate2_ = hasCreate2_ || !pending.older.empty();
-        const bool lacksStat = pending.isOlder && pending.op == jute::OpCode::Create2;
+        const bool lacksStat = pending.isOlder;
         pending.done(lacksStat ? std::string(body) + std::string(kStatBytes, '\0') : body);
     } else {
-        // If the server rejects both forms of the request, its version is not the cause.
-        if (pending.isOlder && code == ErrorCode::MarshallingError) lacking_.reset();
         const Sentence why = jute::describe(code);
         pending.done(Error{toErrorCode(code),
                            pending.subject.empty() ? why : Core::tr("%1: %2", pending.subject, why)});

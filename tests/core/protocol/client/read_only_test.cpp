@@ -181,7 +181,9 @@ TEST(QuotaData, IsSentOnlyIfApacheCanParseIt) {
             client.request(OpCode::SetData, jute::encode(jute::SetDataRequest{chroot + path, data, -1}),
                            noteRefusal<std::string>(codes));
         });
-        const std::size_t sent = script.requests().size();
+        auto writes = script.requests();
+        std::erase_if(writes, [](const Request& request) { return request.op == OpCode::Exists; });
+        const std::size_t sent = writes.size();
         EXPECT_EQ(codes, std::vector(7 - sent, ErrorCode::BadArguments));
         return sent;
     };

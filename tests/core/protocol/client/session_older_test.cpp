@@ -115,33 +115,6 @@ TEST_F(OlderServers, ReportTheCzxidInTheReplyHeader) {
     EXPECT_EQ(stat.ephemeralOwner, script.session->status().session);
 }
 
-TEST_F(OlderServers, CreateInAMultiToo) {
-    const auto firstPart = [this] {
-        return static_cast<OpCode>(jute::decode<jute::MultiHeader>(sent.at(0).body)->type);
-    };
-    script.use([&](Client& client) { client.multi({CreateOp{"/a", "x", jute::openAcl()}}, noted()); });
-    ASSERT_EQ(ops(), Ops{OpCode::Multi});
-    EXPECT_EQ(firstPart(), OpCode::Create2);
-    script.refuse(sent[0].xid, ErrorCode::MarshallingError);
-    script.reopen();
-    ASSERT_EQ(ops(), Ops{OpCode::Multi});
-    EXPECT_EQ(firstPart(), OpCode::Create);
-    script.refuse(sent[0].xid, ErrorCode::MarshallingError);
-    EXPECT_EQ(codes, Codes{ErrorCode::MarshallingError}) << "it has no third form";
-}
-
-TEST_F(OlderServers, AreNotAssumedIfBothFormsOfAMultiFail) {
-    script.use([&](Client& client) { client.multi({CreateOp{"/a", "x", jute::openAcl()}}, noted()); });
-    refuse(0, ErrorCode::MarshallingError);
-    script.refuse(script.requests().at(0).xid, ErrorCode::MarshallingError);
-    script.use([&](Client& client) {
-        create(client);
-        client.whoAmI(noted());
-    });
-    EXPECT_EQ(codes, Codes{ErrorCode::MarshallingError});
-    EXPECT_EQ(ops(), (Ops{OpCode::Create2, OpCode::WhoAmI}));
-}
-
 TEST_F(OlderServers, AreNotAssumedIfOnlyTtlIsDisabled) {
     script.use([&](Client& client) {
         client.createTtl("/a", "x", jute::openAcl(), jute::CreateMode::Ttl, 1s, noted());

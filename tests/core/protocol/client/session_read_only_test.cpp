@@ -20,6 +20,18 @@ TEST(SessionReadOnly, TheHandshakeSaysWhetherSuchAServerWillDo) {
     EXPECT_EQ(script.session->status().state, SessionState::Connected);
 }
 
+TEST(SessionReadOnly, ARefusedSessionNamesTheQuorumAndTheSetting) {
+    Script script(reader());
+    script.start();
+    script.connect();
+    script.refuse(0, jute::ErrorCode::NotReadOnly);
+
+    const std::string error = script.session->status().lastError.english();
+    EXPECT_NE(error.find("no quorum"), std::string::npos) << error;
+    EXPECT_NE(error.find("localSessionsEnabled=true"), std::string::npos) << error;
+    EXPECT_EQ(script.dialled.size(), 2U);
+}
+
 TEST(SessionReadOnly, ItAsksTheOthersLessAndLessOftenWhetherTheyTakeWrites) {
     Script script(reader());
     script.start();
