@@ -2,6 +2,8 @@
 
 #include "acts/failure.h"
 
+#include <algorithm>
+
 namespace zk::acts {
 namespace {
 
@@ -47,21 +49,44 @@ void sendAsMultiRead(client::Client& client, const BulkBatch& batch, client::Cal
                      });
 }
 
+bool isCreation(const BulkRequest& request) {
+    return request.write && std::holds_alternative<client::CreateOp>(*request.write);
+}
+
+std::size_t nextBatchSize(const std::deque<BulkRequest>& queue, bool combines) {
+    const BulkRequest& first = queue.front();
+    if (!combines || !first.batchable) return 1;
+
+    const std::size_t most = first.kind == BulkRequest::Kind::Names ? kMaxBatchLists : kMaxBatch.operations;
+    std::size_t size = 1;
+    for (std::size_t bytes = first.load.bytes; size < std::min(most, queue.size()); ++size) {
+        const BulkRequest& next = queue[size];
+        bytes += next.load.bytes;
+        if (next.kind != first.kind || !next.batchable || bytes > kMaxBatch.bytes) break;
+    }
+    return size;
+}
+
 } // namespace
 
 BulkBatch takeBatch(std::deque<BulkRequest>& queue, bool combines) {
-    const BulkRequest::Kind kind = queue.front().kind;
-    std::size_t most = kind == BulkRequest::Kind::Names ? kMaxBatchLists : kMaxBatch.operations;
-    if (!combines || !queue.front().batchable) most = 1;
-    BulkBatch batch;
-    std::size_t bytes = 0;
-    do {
-        bytes += queue.front().load.bytes;
-        batch.push_back(std::move(queue.front()));
-        queue.pop_front();
-    } while (batch.size() < most && !queue.empty() && queue.front().kind == kind && queue.front().batchable &&
-             bytes + queue.front().load.bytes <= kMaxBatch.bytes);
+    const auto end = queue.begin() + static_cast<std::ptrdiff_t>(nextBatchSize(queue, combines));
+    BulkBatch batch(std::make_move_iterator(queue.begin()), std::make_move_iterator(end));
+    queue.erase(queue.begin(), end);
     return batch;
+}
+
+std::optional<jute::OpCode> newerRequestOf(const std::deque<BulkRequest>& queue, bool combines) {
+    const BulkRequest& first = queue.front();
+    const bool isSingle = nextBatchSize(queue, combines) == 1;
+    const bool reads = first.kind == BulkRequest::Kind::Value || first.kind == BulkRequest::Kind::Names;
+    if (reads && !isSingle) return jute::OpCode::MultiRead;
+    if (isCreation(first) && isSingle) return jute::OpCode::Create2;
+    return std::nullopt;
+}
+
+std::size_t requestsOf(const BulkBatch& batch) {
+    return batch.size() > 1 && std::ranges::any_of(batch, isCreation) ? 2 : 1;
 }
 
 void sendBatch(client::Client& client, const BulkBatch& batch, client::Callback<BatchResults> done) {

@@ -44,6 +44,11 @@ inline constexpr std::size_t kMaxBatchLists = 16;
 
 // Removes the first request from the queue. If `combines` is true, those that can share its batch follow.
 BulkBatch takeBatch(std::deque<BulkRequest>& queue, bool combines);
+// Returns the request that takeBatch() would produce, if old servers lack it. Create2 represents all single
+// creates, including those of containers.
+std::optional<jute::OpCode> newerRequestOf(const std::deque<BulkRequest>& queue, bool combines);
+// Returns how many requests the server receives at most. The client adds a read to a multi that creates.
+std::size_t requestsOf(const BulkBatch& batch);
 // Sends a batch, and calls back with one result for each request. The batch must exist until then. If one of
 // several writes fails, none is applied, and the batch fails with RuntimeInconsistency.
 void sendBatch(client::Client& client, const BulkBatch& batch, client::Callback<BatchResults> done);

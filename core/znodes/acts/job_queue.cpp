@@ -52,6 +52,10 @@ const BulkRequest* JobQueue::peek(bool combines) {
     return &ready_.front();
 }
 
+std::optional<jute::OpCode> JobQueue::newerRequest(bool combines) {
+    return newerRequestOf(ready_, combines && mayBatch(ready_.front()));
+}
+
 BulkBatch JobQueue::take(bool combines) {
     ++inFlight_;
     alone_ = travelsAlone(ready_.front());
@@ -100,6 +104,11 @@ void JobQueue::received(BulkBatch& batch, Result<BatchResults> results) {
             complete(batch[index], std::move((*results)[index]));
     }
     if (inFlight_ == 0) requeueRepeated();
+}
+
+void JobQueue::connectionLost() {
+    BulkBatch none;
+    interrupt(none, refusal(jute::ErrorCode::ConnectionLoss, {}), false);
 }
 
 void JobQueue::enqueue(BulkRequest request) {

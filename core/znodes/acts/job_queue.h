@@ -29,10 +29,14 @@ class JobQueue : public BulkClient, public std::enable_shared_from_this<JobQueue
     void start(client::Client& client, std::shared_ptr<const LinkBudget> budget, Job job);
     // Returns the request to send next, and starts steps if there is none. Returns null if the job must wait.
     const BulkRequest* peek(bool combines);
+    // Applies newerRequestOf() to the batch that take() would return.
+    std::optional<jute::OpCode> newerRequest(bool combines);
     // Removes the request that peek() has returned, with those that share its batch.
     BulkBatch take(bool combines);
     // Takes the results of a batch that take() has returned.
     void received(BulkBatch& batch, Result<BatchResults> results);
+    // Interrupts the job, although none of its requests has failed yet.
+    void connectionLost();
     // Returns true if the job has ended or is suspended.
     bool hasEnded(bool combines);
     // Calls Job::ended or Job::suspended, and releases the job's functions.

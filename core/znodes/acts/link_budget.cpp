@@ -13,20 +13,28 @@ void LinkBudget::restart(std::optional<Duration> roundTrip) {
     if (isSlow()) limit_.operations = kMaxRequests; // Each doubling would take a long round trip.
 }
 
+// Each member throttles its clients at globalOutstandingLimit divided by the number of the other voters (see
+// FollowerZooKeeperServer.getGlobalOutstandingLimit). A quarter of that share is left for other clients.
+void LinkBudget::setVoters(std::size_t voters) {
+    constexpr std::size_t kDefaultOutstandingLimit = 1000;
+    const std::size_t share = kDefaultOutstandingLimit / (voters > 2 ? voters - 1 : 1);
+    requestLimit_ = std::clamp<std::size_t>(share * 3 / 4, 1, kMaxRequests);
+}
+
 bool LinkBudget::admits(std::size_t bytes) const {
-    return requests_ < kMaxRequests && inFlight_.operations < limit_.operations &&
+    return requests_ < requestLimit_ && inFlight_.operations < limit_.operations &&
            inFlight_.bytes < (bytes > limit_.bytes ? kMin.bytes : limit_.bytes);
 }
 
-LinkBudget::Ticket LinkBudget::sent(LinkLoad load) {
-    ++requests_;
+LinkBudget::Ticket LinkBudget::sent(LinkLoad load, std::size_t requests) {
+    requests_ += requests;
     inFlight_.operations += load.operations;
     inFlight_.bytes += load.bytes;
-    return {load, delivered_};
+    return {load, delivered_, requests};
 }
 
 void LinkBudget::received(const Ticket& ticket, std::size_t bytes, std::optional<Duration> roundTrip) {
-    --requests_;
+    requests_ -= ticket.requests;
     inFlight_.operations -= ticket.load.operations;
     inFlight_.bytes -= ticket.load.bytes;
     delivered_.operations += ticket.load.operations;

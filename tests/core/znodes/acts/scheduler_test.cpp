@@ -89,6 +89,58 @@ TEST(Scheduling, OperationsShareOneBudgetThatIsSmallForANearbyServer) {
     }
 }
 
+TEST(Scheduling, RequestsStayBelowAMembersShareOfTheOutstandingLimit) {
+    for (const Sid voters : {3, 5, 7}) {
+        sim::WorldOptions options;
+        options.servers = static_cast<decltype(options.servers)>(voters);
+        sim::World world(options);
+        for (Sid sid = 1; sid <= voters; ++sid)
+            world.start(sid);
+        SlowLink link(world);
+        client::Options connection = sim::sessionOptions(world, 30s, 1);
+        connection.connect.chroot = "/zookeeper";
+        sim::SimSession session(link, connection);
+
+        bool ended = false;
+        session.use([&](client::Client& client) {
+            readZnodes(client, std::vector<std::string>(3000, "/"),
+                       {.read = [](std::size_t, const auto& znode) { EXPECT_TRUE(znode); },
+                        .ended = [&ended] { ended = true; }});
+        });
+        std::size_t most = 0;
+        const auto hasEnded = [&] {
+            most = std::max(most, session.status().pending);
+            return ended;
+        };
+        ASSERT_TRUE(world.runUntil(hasEnded, 600s));
+
+        const auto share = static_cast<std::size_t>(1000 / (voters - 1));
+        EXPECT_LT(most, share);
+        EXPECT_GT(most, share * 2 / 3);
+    }
+}
+
+TEST(Scheduling, BatchedCreatesReturnTheStatsThatTheServerHas) {
+    forEachSeed(
+        [](std::uint64_t seed) {
+            RemoteUser user(seed);
+            user.createTree(1 + user.rng.below(5), 1 + user.rng.below(150), user.rng.below(2000));
+            user.perform(user.plan(user.readFor("/app", "/copy")));
+
+            ASSERT_EQ(user.kept->images.size(), user.values("/app").size());
+            for (const Image& image : user.kept->images) {
+                jute::Stat actual;
+                user.asOther([&](client::Client& client) {
+                    client.getData(image.path, {}, [&](const auto& data) { actual = data.value().stat; });
+                });
+                actual.pzxid = actual.czxid; // A znode has no children when it is created.
+                actual.cversion = actual.numChildren = 0;
+                ASSERT_EQ(image.stat, actual) << image.path;
+            }
+        },
+        6);
+}
+
 TEST(Scheduling, TheBudgetGrowsToItsMaximumAndShrinksWhenTheServerSlowsDown) {
     LinkBudget budget;
     const auto exchange = [&](Duration roundTrip) {
