@@ -9891,10 +9891,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请把这些命令加入 keeper_server 部分的 four_letter_word_white_list。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。</translation>
     </message>
     <message>
-        <source>Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin. Anyone who can reach the client port can then send these commands. Alternatively, specify the AdminServer port.</source>
-        <translation>请把这些命令加入 zoo.cfg 的 4lw.commands.whitelist。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。此后，任何能访问客户端端口的人都可以发送这些命令。也可以改为指定 AdminServer 端口。</translation>
-    </message>
-    <message>
         <source>Disk, watch and expiry metrics are missing for %1, and digests were not checked, because mntr is not allowed.</source>
         <translation>%1 不允许 mntr，因此缺少磁盘、监听和会话过期指标，也未检查摘要。</translation>
     </message>
@@ -10077,6 +10073,62 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Cannot disable extendedTypesEnabled, because server %1 has %2 {TTL znode|TTL znodes}. The servers would delete all TTL znodes and their descendants. Delete these znodes first, while all servers are running and connected.</source>
         <translation>无法禁用 extendedTypesEnabled，因为服务器 %1 上有 %2 个 TTL 节点。禁用后，服务器会删除所有 TTL 节点及其后代节点。请先在所有服务器都在运行且相互连通时删除这些节点。</translation>
+    </message>
+    <message>
+        <source>%1 is read-only because it has no quorum, and refused the session; restore the quorum, or set localSessionsEnabled=true and localSessionsUpgradingEnabled=true on the servers</source>
+        <translation>%1 因未达到法定人数而处于只读状态，并拒绝了会话；请恢复法定人数，或在服务器上设置 localSessionsEnabled=true 和 localSessionsUpgradingEnabled=true</translation>
+    </message>
+    <message>
+        <source>Correct the server.N lines so that all servers have the same list. Then restart the corrected servers one at a time, followers first, and wait for each to rejoin. Until then, do not stop the leader, and do not start a retired server.</source>
+        <translation>请改正 server.N 行，使所有服务器的列表相同。然后逐台重启改正过的服务器，先重启 Follower，并等待每台重新加入。在此之前，不要停止 Leader，也不要启动已下线的服务器。</translation>
+    </message>
+    <message>
+        <source>Server %1 has no line server.%2.</source>
+        <translation>服务器 %1 没有 server.%2 这一行。</translation>
+    </message>
+    <message>
+        <source>Server %1 has the line %2.</source>
+        <translation>服务器 %1 的配置行是 %2。</translation>
+    </message>
+    <message>
+        <source>The next election may fail, even if a majority of the servers is running.</source>
+        <translation>即使多数服务器在运行，下一次选举也可能失败。</translation>
+    </message>
+    <message>
+        <source>Server %1 has a different server list than server %2</source>
+        <translation>服务器 %1 的服务器列表与服务器 %2 不同</translation>
+    </message>
+    <message>
+        <source>This list is incomplete for %1, because releases before 3.8 are unsupported and Apache no longer checks them for defects.</source>
+        <translation>对于 %1，此列表并不完整，因为 3.8 之前的版本已停止支持，Apache 不再检查它们的缺陷。</translation>
+    </message>
+    <message>
+        <source>Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are allowed now, because probes may need them. Restart one server at a time, and wait for it to rejoin. Anyone who can reach the client port can then send these commands.</source>
+        <translation>请把这些命令加入 zoo.cfg 的 4lw.commands.whitelist。请保留目前已允许的命令，因为探针可能需要它们。请逐台重启服务器，并等待每台重新加入集群。此后，任何能访问客户端端口的人都可以发送这些命令。</translation>
+    </message>
+    <message>
+        <source>Alternatively, specify the AdminServer port.</source>
+        <translation>也可以改为指定 AdminServer 端口。</translation>
+    </message>
+    <message>
+        <source>Directory sizes are missing for %1.</source>
+        <translation>缺少%1 的目录大小。</translation>
+    </message>
+    <message>
+        <source>Directory sizes require ZooKeeper 3.5.1 or later.</source>
+        <translation>目录大小需要 ZooKeeper 3.5.1 或更高版本。</translation>
+    </message>
+    <message>
+        <source>The server list was not checked for %1, because ZooKeeper 3.4 does not report it.</source>
+        <translation>未检查%1 的服务器列表，因为 ZooKeeper 3.4 不报告该列表。</translation>
+    </message>
+    <message>
+        <source>Before you restart a server, compare the server.N lines in all zoo.cfg files.</source>
+        <translation>重启服务器之前，请比较所有 zoo.cfg 文件中的 server.N 行。</translation>
+    </message>
+    <message>
+        <source>Quorum: yes, but the server lists differ</source>
+        <translation>法定人数：已满足，但服务器列表不一致</translation>
     </message>
 </context>
 <context>

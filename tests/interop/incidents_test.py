@@ -456,6 +456,29 @@ class Proxied(Incidents):
         watch.clears("repeated-elections")
 
 
+class Misconfigured(Incidents):
+    @covers("server-lists-differ")
+    def test_a_retired_server_in_one_list(self):
+        """Only server 3 allows conf, so the other lists come from sessions."""
+        with peers.Ensemble(["apache"] * 3) as self.ensemble:
+            for server in self.ensemble.servers[:2]:
+                server.config.write_text(server.config.read_text().replace(peers.WORDS, ""))
+            stale, line = self.ensemble[1], "server.4=127.0.0.1:{}:{}".format(*peers.free_ports(2))
+            correct = stale.config.read_text()
+            stale.config.write_text(correct + line)
+            self.ensemble.start()
+
+            watch = self.watch()
+            watch.appears("server-lists-differ", line, member=stale.address)
+            once = subprocess.run(health_command(self.ensemble.servers, 20), capture_output=True, text=True)
+            self.assertIn("server lists differ", json.loads(once.stdout)["quorum"]["message"])
+
+            stale.stop()
+            stale.config.write_text(correct)
+            stale.start()
+            watch.until("a tolerated failure", lambda report: report["quorum"]["tolerated"] == 1)
+
+
 class Coverage(unittest.TestCase):
     def test_every_rule_has_an_incident(self):
         """The manual's page is generated from the table of rules."""

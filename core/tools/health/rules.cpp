@@ -34,6 +34,13 @@ const std::vector<Rule> kRules{
      Core::tr("Decide which servers have the correct data. The leader's data can be wrong too. Only if the "
               "correct servers form a quorum, stop the other one, move its version-2 directories aside and "
               "keep them. When the rest have a leader, start it so that it copies the leader's data.")},
+    {"server-lists-differ", Severity::Warning, 0, Page::Commands, checkServerLists,
+     "`conf` or a session (ZooKeeper 3.5 or later)",
+     "Two serving members have different servers, roles or quorum addresses in their `server.N` lines. The "
+     "ensemble is then not reported to tolerate a failure.",
+     Core::tr("Correct the server.N lines so that all servers have the same list. Then restart the corrected "
+              "servers one at a time, followers first, and wait for each to rejoin. Until then, do not stop "
+              "the leader, and do not start a retired server.")},
     {"member-hung", Severity::Warning, 2, Page::None, checkHung, "`srvr`", "A poll of the server times out.",
      Core::tr("Check the machine for a paused process, long garbage collections, swapping or a blocked disk, "
               "and check the network. If the server does not recover and the other voters form a quorum, "

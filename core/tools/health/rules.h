@@ -73,6 +73,7 @@ void checkVisibility(const Situation& situation, Alarm& alarm);
 void checkLogin(const Situation& situation, Alarm& alarm);
 void checkRivalLeaders(const Situation& situation, Alarm& alarm);
 void checkAgreement(const Situation& situation, Alarm& alarm);
+void checkServerLists(const Situation& situation, Alarm& alarm);
 void checkDown(const Situation& situation, Alarm& alarm);
 void checkHung(const Situation& situation, Alarm& alarm);
 void checkLooking(const Situation& situation, Alarm& alarm);

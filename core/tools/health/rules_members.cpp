@@ -47,6 +47,12 @@ Duration timeBehind(const MemberTrend& leader, const Reading& reading) {
     return {};
 }
 
+Sentence describeLine(const MemberTrend& trend, Sid id) {
+    const std::string line = trend.serverList.lineOf(id), name = shortName(trend.member);
+    return line.empty() ? Core::tr("Server %1 has no line server.%2.", name, id)
+                        : Core::tr("Server %1 has the line %2.", name, line);
+}
+
 } // namespace
 
 void checkQuorum(const Situation& situation, Alarm& alarm) {
@@ -145,6 +151,31 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
     }
 }
 
+void checkServerLists(const Situation& situation, Alarm& alarm) {
+    constexpr std::size_t kLinesShown = 3;
+    if (!situation.voting.listsDiffer) {
+        const auto isUnknown = [](const MemberTrend& each) { return each.serverList.empty(); };
+        if (std::ranges::any_of(situation.members, isUnknown)) alarm.withdraw(kEnsemble);
+        return;
+    }
+
+    // The member that differs from most of the others is the likeliest to be wrong.
+    const MemberTrend& outlier =
+        *std::ranges::max_element(situation.members, {}, [&](const MemberTrend& each) {
+            return situation.withOtherServerList(each).size();
+        });
+    const MemberTrend& other = *situation.withOtherServerList(outlier).front();
+    std::vector<Sid> ids = outlier.serverList.differences(other.serverList);
+    ids.resize(std::min(ids.size(), kLinesShown));
+
+    Sentence evidence = Core::tr("The next election may fail, even if a majority of the servers is running.");
+    for (const Sid id : ids)
+        evidence = followedBy(evidence, followedBy(describeLine(outlier, id), describeLine(other, id)));
+    const Sentence title = Core::tr("Server %1 has a different server list than server %2",
+                                    shortName(outlier.member), shortName(other.member));
+    alarm.raise(kEnsemble, title, evidence).member = outlier.member.address;
+}
+
 void checkDown(const Situation& situation, Alarm& alarm) {
     const Voting& voting = situation.voting;
     for (const MemberTrend& each : situation.members) {
@@ -214,7 +245,8 @@ void checkTolerance(const Situation& situation, Alarm& alarm) {
     const Voting& voting = situation.voting;
     const Quorum& quorum = voting.quorum;
     if (!quorum.exists) return alarm.withdraw(kEnsemble);
-    if (!voting.sizeKnown || !voting.settled || quorum.voters < 3 || quorum.tolerated > 0) return;
+    if (!voting.sizeKnown || !voting.settled || quorum.voters < 3 || quorum.serving > voting.majority())
+        return;
     if (voting.exact)
         alarm.raise(
             kEnsemble, Core::tr("One more failure will stop the ensemble"),

@@ -1,5 +1,5 @@
 // The rule about releases of Apache ZooKeeper with known defects. The table comes from Apache's advisories,
-// which the security policy in the repository's root lists, and from the commits that fix the two bugs.
+// which the security policy in the repository's root lists, and from the commits that fix the other bugs.
 #include "base/join.h"
 #include "health/command_risk.h"
 #include "health/rules.h"
@@ -14,6 +14,8 @@ namespace {
 
 // The date of the newest advisory that was considered. Update it, and the rule's remedy, with the table.
 constexpr const char* kDefectListDate = "2026-11-04";
+// Apache's advisories do not state whether they apply to the series before this one.
+constexpr RequestRow::Version kOldestSupported{3, 8, 0};
 
 // A defect that loses or exposes data.
 struct KnownDefect {
@@ -30,11 +32,13 @@ struct KnownDefect {
     }
 };
 
+// A defect starts at the oldest release that is known to have it.
 const std::vector<KnownDefect>& knownDefects() {
     constexpr RequestRow::Version kAnyRelease{3, 0, 0};
     static const std::vector<KnownDefect> table{
         {"ZOOKEEPER-4925", {3, 9, 3}, {{3, 9, 4}}},
         {"ZOOKEEPER-4872", {3, 9, 0}, {{3, 9, 4}}},
+        {"ZOOKEEPER-4785", kOldestSupported, {{3, 8, 5}, {3, 9, 2}}},
         {"CVE-2018-8012", kAnyRelease, {{3, 4, 10}, {3, 5, 4}}},
         {"CVE-2019-0201", kAnyRelease, {{3, 4, 14}, {3, 5, 5}}},
         {"CVE-2023-44981", kAnyRelease, {{3, 7, 2}, {3, 8, 3}, {3, 9, 1}}},
@@ -44,9 +48,9 @@ const std::vector<KnownDefect>& knownDefects() {
         {"CVE-2026-59739", {3, 8, 0}, {{3, 8, 7}, {3, 9, 6}}},
         {"CVE-2026-79993", {3, 8, 0}, {{3, 8, 7}, {3, 9, 6}}},
         {"CVE-2026-100235", kAnyRelease, {{3, 8, 8}, {3, 9, 7}}},
-        {"CVE-2026-100252", {3, 8, 0}, {{3, 8, 8}, {3, 9, 7}}},
+        {"CVE-2026-100252", {3, 5, 10}, {{3, 8, 8}, {3, 9, 7}}},
         {"CVE-2026-100300", kAnyRelease, {{3, 8, 8}, {3, 9, 7}}},
-        {"CVE-2026-115448", {3, 8, 0}, {{3, 8, 8}, {3, 9, 7}}},
+        {"CVE-2026-115448", {3, 5, 10}, {{3, 8, 8}, {3, 9, 7}}},
     };
     return table;
 }
@@ -54,21 +58,30 @@ const std::vector<KnownDefect>& knownDefects() {
 } // namespace
 
 void checkVersions(const Situation& situation, Alarm& alarm) {
-    std::set<std::string> versions;
+    std::set<std::string> versions, unsupported;
     std::vector<std::string> names;
     for (const KnownDefect& defect : knownDefects())
         for (const MemberTrend& each : situation.members) {
-            if (!defect.affects(apacheVersionOf(each.member.product, each.member.version))) continue;
+            const RequestRow::Version version = apacheVersionOf(each.member.product, each.member.version);
+            if (!defect.affects(version)) continue;
+            if (version < kOldestSupported) unsupported.insert(each.member.version);
             versions.insert(each.member.version);
             if (names.empty() || names.back() != defect.name) names.emplace_back(defect.name);
         }
     if (names.empty()) return;
-    alarm.raise(kEnsemble,
-                Core::tr("Apache ZooKeeper %1 has known defects that can lose or expose data",
-                         listText({versions.begin(), versions.end()})),
-                Core::tr("Defects known on %1: %2. Some apply only to certain configurations. Distributions "
-                         "often backport fixes without changing the version number.",
-                         std::string(kDefectListDate), joinWith(names, ", ")));
+
+    Finding& finding = alarm.raise(
+        kEnsemble,
+        Core::tr("Apache ZooKeeper %1 has known defects that can lose or expose data",
+                 listText({versions.begin(), versions.end()})),
+        Core::tr("Defects known on %1: %2. Some apply only to certain configurations. Distributions "
+                 "often backport fixes without changing the version number.",
+                 std::string(kDefectListDate), joinWith(names, ", ")));
+    if (!unsupported.empty())
+        finding.evidence = followedBy(
+            finding.evidence, Core::tr("This list is incomplete for %1, because releases before 3.8 are "
+                                       "unsupported and Apache no longer checks them for defects.",
+                                       listText({unsupported.begin(), unsupported.end()})));
 }
 
 } // namespace zk::health::rules

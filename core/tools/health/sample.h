@@ -83,6 +83,8 @@ struct Sample {
     std::map<std::string, double, std::less<>> metrics;
     // The settings that `conf` last reported, such as serverId, tickTime and maxClientCnxns. May be empty.
     std::map<std::string, std::string, std::less<>> settings;
+    // If `settings` has no server list, this may have the lines of the member's own /zookeeper/config.
+    std::map<std::string, std::string, std::less<>> configuration;
     // The member's clients, without the monitor's own polls. Empty if the server does not report them.
     std::optional<std::vector<ClientConnection>> connections;
 

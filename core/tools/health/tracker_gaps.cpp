@@ -1,4 +1,5 @@
 // Lists the information that the monitor cannot obtain, and how to provide it.
+#include "health/command_risk.h"
 #include "health/rules_wording.h"
 #include "health/tracker_situation.h"
 
@@ -18,6 +19,45 @@ Sentence serversThat(const Situation& situation, Condition condition) {
     return names.size() == 1 ? Core::tr("server %1", names.front()) : Core::tr("servers %1", listText(names));
 }
 
+// Returns true if the member is known to run a release of Apache ZooKeeper before this one.
+bool predates(const MemberTrend& trend, const RequestRow::Version& release) {
+    const RequestRow::Version version = apacheVersionOf(trend.member.product, trend.member.version);
+    return version != RequestRow::Version{} && version < release;
+}
+
+bool lacksDirs(const MemberTrend& trend) {
+    return predates(trend, {3, 5, 1});
+}
+
+// ZooKeeper 3.5 introduced the AdminServer, and the server list in conf and in /zookeeper/config.
+bool isRelease34(const MemberTrend& trend) {
+    return predates(trend, {3, 5, 0});
+}
+
+Sentence whitelistRemedy(const Situation& situation) {
+    const Sentence remedy =
+        Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the commands that are "
+                 "allowed now, because probes may need them. Restart one server at a time, and wait for it "
+                 "to rejoin. Anyone who can reach the client port can then send these commands.");
+    if (std::ranges::any_of(situation.members, isRelease34)) return remedy;
+    return followedBy(remedy, Core::tr("Alternatively, specify the AdminServer port."));
+}
+
+void addUnsupportedCommands(const Situation& situation, std::vector<Gap>& gaps) {
+    if (const auto who = serversThat(situation, lacksDirs))
+        gaps.push_back({Core::tr("Directory sizes are missing for %1.", who),
+                        Core::tr("Directory sizes require ZooKeeper 3.5.1 or later."),
+                        {},
+                        false});
+    if (const auto who = serversThat(situation, isRelease34); who && !situation.voting.standalone)
+        gaps.push_back(
+            {Core::tr("The server list was not checked for %1, because ZooKeeper 3.4 does not report it.",
+                      who),
+             Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files."),
+             {},
+             false});
+}
+
 void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
     const bool keeper = std::ranges::any_of(
         situation.members, [](const auto& each) { return each.member.product == Product::Keeper; });
@@ -29,11 +69,7 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
                                           "keeper_server section. Keep the commands that are allowed now, "
                                           "because probes may need them. Restart one server at a time, and "
                                           "wait for it to rejoin.")
-                               : Core::tr("Add these commands to 4lw.commands.whitelist in zoo.cfg. Keep the "
-                                          "commands that are allowed now, because probes may need them. "
-                                          "Restart one server at a time, and wait for it to rejoin. Anyone "
-                                          "who can reach the client port can then send these commands. "
-                                          "Alternatively, specify the AdminServer port."),
+                               : whitelistRemedy(situation),
                         keeper ? "<four_letter_word_white_list>" + words + "</four_letter_word_white_list>"
                                : "4lw.commands.whitelist=" + words,
                         affectsSessions});
@@ -59,7 +95,8 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
             servingThat([&](const auto& each) { return always(each, each.pollsWithoutClients); }))
         add(Core::tr("Sessions are missing for %1, because cons is not allowed.", who), true);
     if (const auto who = servingThat([](const auto& each) {
-            return each.readings.size() > 2 && (each.settings.empty() || !each.directoryBytes);
+            return each.readings.size() > 2 &&
+                   (each.settings.empty() || (!each.directoryBytes && !lacksDirs(each)));
         }))
         add(Core::tr("Limits or directory sizes are missing for %1, because conf or dirs is not allowed.",
                      who));
@@ -70,6 +107,7 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
 std::vector<Gap> Situation::gaps() const {
     std::vector<Gap> all;
     addRefusedCommands(*this, all);
+    addUnsupportedCommands(*this, all);
     if (const auto who = serversThat(*this, [](const auto& each) {
             return each.member.state != State::Standalone && each.metric("watch_count") &&
                    !each.metric("digest_mismatches_count");

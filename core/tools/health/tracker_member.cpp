@@ -32,8 +32,11 @@ void MemberTrend::take(Sample sample) {
         // Only the figures that all servers have in common are meaningful.
         std::erase_if(sample.metrics, [](const auto& each) { return each.first != "znode_count"; });
         metrics.clear();
-        settings = sample.settings = {};
+        settings = sample.settings = sample.configuration = {};
     }
+    const ServerSettings& lines = sample.configuration.empty() ? sample.settings : sample.configuration;
+    serverList = serves() ? ServerList(lines) : ServerList();
+
     const auto show = [this](Metric figure, std::optional<double> value) {
         member.values[static_cast<std::size_t>(figure)] = value;
     };

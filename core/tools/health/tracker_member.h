@@ -2,6 +2,7 @@
 #pragma once
 
 #include "health/report.h"
+#include "health/server_list.h"
 #include "health/tracker_series.h"
 
 #include <deque>
@@ -68,6 +69,7 @@ class MemberTrend {
     // The latest metrics and settings. A single poll that lacks one does not remove it.
     decltype(Sample::metrics) metrics;
     decltype(Sample::settings) settings;
+    ServerList serverList; // Empty if it is unknown, or if the member is not serving.
     std::size_t pollsWithoutMetrics = 0, pollsWithoutClients = 0, pollsWithUnlisted = 0;
     std::vector<ClientLoad> clients; // The clients are sorted by session.
     // The address with the most connections, and their number.

@@ -116,6 +116,7 @@ Sentence quorumSummary(const Voting& voting) {
     if (voting.loss == Voting::Loss::AmongReachable) return Core::tr("No quorum among the reachable servers");
     if (!quorum.exists) return Core::tr("Quorum: unknown");
     if (voting.standalone) return Core::tr("Standalone server");
+    if (voting.listsDiffer) return Core::tr("Quorum: yes, but the server lists differ");
     if (!voting.sizeKnown) return Core::tr("Quorum: yes, the number of voters is unknown");
     if (!voting.exact)
         return Core::tr("Quorum: at least %1 of %2 {voter|voters}", quorum.serving, quorum.voters);
@@ -206,6 +207,13 @@ bool Situation::mayLeadSilently(const MemberTrend& member) const {
            othersServeDespite(member);
 }
 
+std::vector<const MemberTrend*> Situation::withOtherServerList(const MemberTrend& member) const {
+    std::vector<const MemberTrend*> others;
+    for (const MemberTrend& each : members)
+        if (!member.serverList.differences(each.serverList).empty()) others.push_back(&each);
+    return others;
+}
+
 bool Situation::hidesClients() const {
     if (voting.exact ? voting.seen < voting.quorum.serving : voting.sizeKnown || voting.failed > 0)
         return true;
@@ -274,7 +282,10 @@ void Situation::countVotes() {
         quorum.serving = std::min(result.majority(), quorum.voters);
         result.exact = false;
     }
-    quorum.tolerated = minus(quorum.serving, result.majority());
+
+    result.listsDiffer =
+        std::ranges::any_of(members, [this](const auto& each) { return !withOtherServerList(each).empty(); });
+    quorum.tolerated = result.listsDiffer ? 0 : minus(quorum.serving, result.majority());
     quorum.summary = quorumSummary(result);
     voting = std::move(result);
 }

@@ -19,12 +19,13 @@ struct Voting {
 
     Quorum quorum;
     Loss loss = Loss::None;
-    bool allPolled = false;  // True once every member has been polled.
-    bool sizeKnown = false;  // False if `voters` is only the number of known members.
-    bool settled = false;    // False if some samples are older than the latest change of the voters.
-    bool exact = false;      // False if more voters than `serving` may be serving.
-    bool standalone = false; // True if the only voter is a standalone server.
-    std::size_t seen = 0;    // The voters whose own polls show that they are in the quorum.
+    bool allPolled = false;   // True once every member has been polled.
+    bool sizeKnown = false;   // False if `voters` is only the number of known members.
+    bool settled = false;     // False if some samples are older than the latest change of the voters.
+    bool exact = false;       // False if more voters than `serving` may be serving.
+    bool standalone = false;  // True if the only voter is a standalone server.
+    bool listsDiffer = false; // True if two members run with different server lists.
+    std::size_t seen = 0;     // The voters whose own polls show that they are in the quorum.
     // Counts the polled voters that are not serving, or are unreachable and may be down.
     std::size_t failed = 0;
     std::optional<client::Address>
@@ -67,6 +68,8 @@ struct Situation {
     bool othersServeDespite(const MemberTrend& member) const;
     // Returns true if the member may be a leader with leaderServes=no, which responds like a LOOKING server.
     bool mayLeadSilently(const MemberTrend& member) const;
+    // Returns the members whose server lists differ from that of this member.
+    std::vector<const MemberTrend*> withOtherServerList(const MemberTrend& member) const;
     // Returns true if there may be clients that no member lists.
     bool hidesClients() const;
     // Returns the member as it is reported, which includes what the other members reveal about it.

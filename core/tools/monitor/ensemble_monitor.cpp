@@ -145,9 +145,11 @@ void EnsembleMonitor::updateTargets() {
         const std::string name = client::toString(address);
         if (targets_.contains(name)) return;
         Target& target = targets_[name] = std::move(old[name]);
-        if (!target.poller)
+        if (!target.poller) {
             target.poller =
                 std::make_unique<Poller>(access_, address, options_.adminPort, mayBeShared(address));
+            target.serverList = std::make_unique<ServerListReader>(access_, closing_, address);
+        }
         target.address = address;
         target.isMember = isMember;
         if (!isMember) target.state.reset();
@@ -169,6 +171,7 @@ void EnsembleMonitor::updateSession() {
         roster_.setConfiguration(std::move(servers), source, creator);
         applyPlan();
         configurationKnown();
+        readServerLists();
         survey();
     };
     events.unavailable = [this] {
@@ -217,6 +220,7 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
     const std::string name = client::toString(address);
     Target& source = targets_.at(name);
     source.polled = true;
+    if (full) source.serverList->complete(sample);
     const bool changed = full && std::exchange(source.state, sample.state) != sample.state;
     const bool confirmsProbe = !isPolling() && !source.isMember && sample.zxid;
     // The plan is updated first, so that the tracker never sees one server under two names.
@@ -234,9 +238,20 @@ void EnsembleMonitor::polled(const client::Address& address, bool full, health::
                 target.polled = false;
                 poll(target);
             }
+    readServerLists();
     if (plan_.configured > 0) configurationKnown();
     endDiscoveryIfComplete();
     if (roundOpen_ ? !awaitsMember() : changed) reportBy(net::now());
+}
+
+// The main session must have worked first, so that wrong credentials are not tried on every member.
+void EnsembleMonitor::readServerLists() {
+    const bool hasSession = session_ && session_->id() != 0 && !session_->problem();
+    if (!hasSession || options_.statusOnly || plan_.configured == 0 || plan_.membership.members.size() < 2)
+        return;
+
+    for (const health::MemberInfo& member : plan_.membership.members)
+        if (!member.shared) targets_.at(client::toString(member.address)).serverList->readIfNeeded();
 }
 
 bool EnsembleMonitor::awaitsMember() const {

@@ -5,6 +5,7 @@
 #include "monitor/broadcast.h"
 #include "monitor/own_session.h"
 #include "monitor/poller.h"
+#include "monitor/server_list_reader.h"
 
 namespace zk::monitor {
 
@@ -28,6 +29,7 @@ class EnsembleMonitor {
     struct Target {
         client::Address address;
         std::unique_ptr<Poller> poller;
+        std::unique_ptr<ServerListReader> serverList;
         bool isMember = false;
         bool polled = false;
         std::optional<health::State> state; // This is the state in the last sample sent to the tracker.
@@ -48,6 +50,7 @@ class EnsembleMonitor {
     void tick();
     void poll(Target& target);
     void polled(const client::Address& address, bool full, health::Sample sample, const std::string& ip);
+    void readServerLists();
     bool awaitsMember() const;
     bool isLoginRejected() const;
     void survey();

@@ -19,6 +19,13 @@ constexpr Duration kFirstReopenDelay = std::chrono::milliseconds(250),
 } // namespace
 
 void ClosingSessions::close(std::unique_ptr<net::Transport> transport) {
+    if (!transport) return;
+    bool connected = false;
+    transport->use([&](client::Client& client) {
+        connected = client.status().state == client::SessionState::Connected;
+    });
+    if (!connected) return;
+
     const auto entry = transports_.insert(transports_.end(), std::move(transport));
     (*entry)->close(kCloseTimeout, [this, entry] {
         transports_.erase(entry);
@@ -71,13 +78,7 @@ void OwnSession::close() {
     survey_.reset();
     watching_ = surveying_ = false;
     server_.reset();
-    if (!transport_) return;
-    bool connected = false;
-    transport_->use([&](client::Client& client) {
-        connected = client.status().state == client::SessionState::Connected;
-    });
-    if (connected) closing_.close(std::move(transport_));
-    transport_.reset();
+    closing_.close(std::move(transport_));
 }
 
 void OwnSession::statusChanged(const client::Status& status) {

@@ -14,6 +14,7 @@ namespace zk::monitor {
 // Keeps sessions alive while they are being closed, which takes at most a second.
 class ClosingSessions {
   public:
+    // Closes the session. A transport that is null or not connected is simply discarded.
     void close(std::unique_ptr<net::Transport> transport);
     // Calls `done` as soon as no session is left.
     void whenEmpty(std::function<void()> done);

@@ -29,6 +29,10 @@ class ModelledEnsemble {
                                           {"connection_rejected", 0},
                                           {"digest_mismatches_count", 0}};
         std::vector<ClientConnection> connections;
+        decltype(Sample::settings) serverList{{"server.1", "zk1:2888:3888:participant"},
+                                              {"server.2", "zk2:2888:3888:participant"},
+                                              {"server.3", "zk3:2888:3888:participant"},
+                                              {"version", "0"}};
     };
 
     ModelledEnsemble() {
@@ -139,6 +143,7 @@ class ModelledEnsemble {
             sample.settings = {{"serverId", std::to_string(index + 1)},
                                {"maxClientCnxns", "60"},
                                {"secureClientPort", securePort}};
+            sample.settings.insert(server.serverList.begin(), server.serverList.end());
             if (server.state == State::Leading)
                 sample.metrics["synced_followers"] = static_cast<double>(
                     std::ranges::count(servers, State::Following, &Server::state) + unseenFollowers);

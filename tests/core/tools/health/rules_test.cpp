@@ -59,6 +59,10 @@ const ModelledIncident kModelledIncidents[] = {
     {"members-disagree", Severity::Critical, 1,
      [](Model& m) { m.servers[1].metrics["digest_mismatches_count"] = 4; }, restoreServers,
      "Digest mismatches since it started: 4."},
+    {"server-lists-differ", Severity::Warning, 1, [](Model& m) { m.servers[1].serverList["server.4"] = "zk4:2888:3888"; },
+     restoreServers, "Server 2 has the line server.4=zk4:2888:3888. Server 1 has no line server.4."},
+    {"known-defects", Severity::Info, 1, [](Model& m) { m.servers[0].version = "3.6.3"; }, restoreServers,
+     "This list is incomplete for 3.6.3, because releases before 3.8 are unsupported"},
     {"member-hung", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::NotResponding; },
      restoreServers, "Server 2 (zk2:2181) is not responding."},
     {"member-down", Severity::Warning, 1, [](Model& m) { m.servers[1].state = State::Down; }, restoreServers,
@@ -467,6 +471,9 @@ TEST(Rules, ADefectIsKnownFromItsFirstReleaseToTheFixOfEachSeries) {
         EXPECT_FALSE(names(version, "CVE-2024-23944")) << version;
     for (const char* version : {"3.8.8", "3.9.7", "3.10.0", "4.0.0", "", "3"})
         EXPECT_FALSE(names(version, "")) << version;
+    EXPECT_TRUE(names("3.5.10", "CVE-2026-115448") && names("3.7.2", "CVE-2026-100252"));
+    EXPECT_TRUE(names("3.8.4", "ZOOKEEPER-4785") && names("3.9.1", "ZOOKEEPER-4785"));
+    EXPECT_FALSE(names("3.8.5", "ZOOKEEPER-4785") || names("3.8.0", "incomplete"));
     EXPECT_FALSE(names("3.9.3", "", Product::Vivarium) || names("3.9.3", "", Product::Keeper));
 }
 

@@ -190,6 +190,19 @@ TEST(Tracker, EventsAreBounded) {
     EXPECT_TRUE(model.tracker.report({}, {}).events.empty());
 }
 
+TEST(Tracker, GapsAdviseNothingThatTheReleaseLacks) {
+    ModelledEnsemble model;
+    for (auto& server : model.servers) {
+        server.version = "3.4.13";
+        server.metrics.erase("datadir_size");
+    }
+    EXPECT_EQ(model.poll(3).gaps.at(0).remedy, "Directory sizes require ZooKeeper 3.5.1 or later.");
+
+    model.srvrOnly = true;
+    for (const Gap& gap : model.poll(3).gaps)
+        EXPECT_EQ(gap.remedy.english().find("AdminServer"), std::string::npos);
+}
+
 TEST(Tracker, GapsNameTheServersAndTheSetting) {
     ModelledEnsemble model;
     EXPECT_TRUE(model.poll(3).gaps.empty());

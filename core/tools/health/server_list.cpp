@@ -1,0 +1,84 @@
+#include "health/server_list.h"
+
+#include "base/address.h"
+#include "base/parse.h"
+
+#include <set>
+#include <tuple>
+
+namespace zk::health {
+
+namespace {
+
+// The part of a server.N line that elections depend on.
+struct PeerEntry {
+    bool observer = false, hasWildcard = false;
+    // Each address has either an IP address or a name, and then the ports.
+    std::set<std::tuple<std::optional<IpAddress>, std::string, std::string>> addresses;
+};
+
+// The form is "host:2888:3888|[::1]:2888:3888:participant;0.0.0.0:2181".
+PeerEntry parsePeerEntry(std::string_view value) {
+    PeerEntry entry;
+    std::string_view peer = takeUntil(value, ';');
+    entry.observer = peer.ends_with(":observer");
+    if (entry.observer || peer.ends_with(":participant")) peer = peer.substr(0, peer.rfind(':'));
+
+    while (!peer.empty()) {
+        std::string_view address = takeUntil(peer, '|');
+        const bool bracketed = address.starts_with('[');
+        if (bracketed) address.remove_prefix(1);
+        const std::string_view written = takeUntil(address, bracketed ? ']' : ':');
+        if (bracketed) takeUntil(address, ':');
+
+        const std::string host = normalisedHost(isLoopback(written) && bracketed ? "localhost" : written);
+        const auto ip = parseIpAddress(host);
+        entry.hasWildcard = entry.hasWildcard || isWildcard(host);
+        entry.addresses.emplace(ip, ip ? std::string() : host, address);
+    }
+    return entry;
+}
+
+bool describeSamePeer(const PeerEntry& one, const PeerEntry& other, bool ignoresAddress) {
+    if (one.observer != other.observer) return false;
+    return ignoresAddress || one.hasWildcard || other.hasWildcard || one.addresses == other.addresses;
+}
+
+} // namespace
+
+ServerList::ServerList(const ServerSettings& lines) {
+    const auto version = lines.find("version");
+    if (version == lines.end()) return;
+
+    version_ = version->second;
+    for (const auto& [key, value] : lines) {
+        if (key == "serverId") owner_ = parseInteger<Sid>(value);
+        std::string_view rest = key;
+        if (takeUntil(rest, '.') != "server") continue;
+        if (const auto id = parseInteger<Sid>(rest)) servers_.emplace(*id, value);
+    }
+}
+
+std::string ServerList::lineOf(Sid id) const {
+    const auto found = servers_.find(id);
+    return found == servers_.end() ? std::string() : "server." + std::to_string(id) + '=' + found->second;
+}
+
+std::vector<Sid> ServerList::differences(const ServerList& other) const {
+    const bool reconfigured = version_ != other.version_ && version_ != "0" && other.version_ != "0";
+    if (empty() || other.empty() || reconfigured || servers_ == other.servers_) return {};
+
+    std::vector<Sid> ids;
+    for (const auto& [id, value] : servers_) {
+        const auto found = other.servers_.find(id);
+        const bool isOwner = id == owner_ || id == other.owner_;
+        if (found == other.servers_.end() ||
+            !describeSamePeer(parsePeerEntry(value), parsePeerEntry(found->second), isOwner))
+            ids.push_back(id);
+    }
+    for (const auto& [id, value] : other.servers_)
+        if (!servers_.contains(id)) ids.push_back(id);
+    return ids;
+}
+
+} // namespace zk::health

@@ -1,0 +1,33 @@
+// A ServerList holds the server.N lines that one member runs with, so that they can be compared with those of
+// another member. Members with different lists may be unable to elect a leader, although they follow one now.
+// It is a plain value, and its text comes from a server.
+#pragma once
+
+#include "health/responses.h"
+
+namespace zk::health {
+
+class ServerList {
+  public:
+    ServerList() = default;
+    // Reads the lines of `conf` or /zookeeper/config. Both end with the version. If that is missing, the
+    // response is incomplete and the list is empty. The setting serverId identifies the owner of the list.
+    explicit ServerList(const ServerSettings& lines);
+
+    bool empty() const { return servers_.empty(); }
+    // Returns the line of this server, such as "server.1=zk1:2888:3888:participant", or "" if there is none.
+    std::string lineOf(Sid id) const;
+    // Returns the IDs that only one list has, or whose roles or quorum addresses differ. Client addresses are
+    // ignored, and a wildcard matches every address. The addresses of the two owners are ignored too, because
+    // a server behind NAT listens on another address than the others dial.
+    //
+    // The result is empty if either list is, or if a reconfiguration took place between the two.
+    std::vector<Sid> differences(const ServerList& other) const;
+
+  private:
+    std::map<Sid, std::string> servers_;
+    std::optional<Sid> owner_;
+    std::string version_; // This is "0" for a static configuration.
+};
+
+} // namespace zk::health
