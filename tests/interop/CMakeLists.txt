@@ -29,13 +29,15 @@ zk_program(recipes_client SOURCES recipes_client.cpp DEPENDS net)
 # The diagnosis, the public library and an SSH tunnel, for sasl_client_test.py. It finds the program next to viv.
 zk_program(sasl_client SOURCES sasl_client.cpp ../core/runtime/launch/sshd.cpp DEPENDS examine launch vivarium EXTERNAL GTest::gtest)
 target_include_directories(sasl_client PRIVATE ${PROJECT_SOURCE_DIR})
+# Sends every kind of write for releases_test.py, which finds the program next to viv.
+zk_program(every_write SOURCES every_write.cpp DEPENDS net)
 # Prints past trees for inspect_tree_test.py, which finds the program next to viv.
 zk_program(past_trees SOURCES past_trees.cpp DEPENDS inspect)
 # It is preloaded into Apache's servers, so it is built without the project's options, which may include sanitizers.
 add_library(slow_disk MODULE slow_disk.cpp)
 set_target_properties(slow_disk PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
-set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning older names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input inspect_log mixed znodes differential inspect_check words faults summary lessons)
+set(suites secure_quorum sasl_server sasl_client secure_lab audit incidents health keeper limits inspect_tree histories configuration reconfig returning releases names kazoo tls read_only crowd kazoo_recipes recipes node c_client java_client java_shell shell data bad_input inspect_log mixed znodes differential inspect_check words faults summary lessons)
 if(TARGET vivarium_console)
   list(APPEND suites console)
   set(window_test "WINDOW_TEST=$<TARGET_FILE:window_test>;")
@@ -56,5 +58,8 @@ foreach(suite IN LISTS suites)
 endforeach()
 interop_test(recipes_on_apache recipes INTEROP_SERVERS=apache) # our library's recipes, on servers that are not ours
 set_tests_properties(interop.kazoo interop.java_client interop.mixed PROPERTIES LABELS interop) # ./test runs these.
+add_test(NAME interop.download_releases COMMAND ${PROJECT_SOURCE_DIR}/installers/apache-releases)
+set_tests_properties(interop.download_releases PROPERTIES LABELS "interop;slow" TIMEOUT 1200 COST 200 FIXTURES_SETUP apache_releases)
+set_tests_properties(interop.releases PROPERTIES FIXTURES_REQUIRED apache_releases)
 set_tests_properties(interop.node interop.names PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(interop.crowd PROPERTIES RUN_SERIAL ON) # ten thousand connections take the whole machine

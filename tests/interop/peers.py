@@ -115,10 +115,11 @@ class Server:
         self.log = folder / "server.log"
         self.process = None
         self.environment = {}  # Additional variables for the next start.
+        self.classpath = JAVA_CLASSPATH  # The release of Apache ZooKeeper for the next start.
 
     def command(self):
         if self.kind == "apache":
-            return [*JAVA, "-Xmx256m", "-cp", JAVA_CLASSPATH, "-Dzookeeper.admin.enableServer=false",
+            return [*JAVA, "-Xmx256m", "-cp", self.classpath, "-Dzookeeper.admin.enableServer=false",
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "-Dorg.slf4j.simpleLogger.showDateTime=true",
                     *self.java, "org.apache.zookeeper.server.quorum.QuorumPeerMain", str(self.config)]
         return [VIV, "server", "run", str(self.config)]
