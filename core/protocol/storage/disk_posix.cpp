@@ -6,6 +6,7 @@
 #include "storage/direct_io.h"
 #include "storage/disk.h"
 #include "storage/disk_error.h"
+#include "storage/file_readers.h"
 #include "storage/full_sync_posix.h"
 
 #include <algorithm>
@@ -353,6 +354,12 @@ std::unique_ptr<Disk> systemDisk() {
 
 std::unique_ptr<Disk> privateDisk() {
     return std::make_unique<PosixDisk>(true);
+}
+
+bool isReadableByOthers(const std::string& path) {
+    struct stat status{};
+    if (::stat(path.c_str(), &status) != 0) return false;
+    return status.st_uid != ::geteuid() || (status.st_mode & (S_IRGRP | S_IROTH)) != 0;
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

@@ -5,6 +5,7 @@
 
 #include "storage/disk.h"
 #include "storage/disk_error.h"
+#include "storage/file_readers.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -352,6 +353,10 @@ std::unique_ptr<Disk> systemDisk() {
 // As private as the folder that it is made in: that of a user is.
 std::unique_ptr<Disk> privateDisk() {
     return systemDisk();
+}
+
+bool isReadableByOthers(const std::string& /*path*/) {
+    return false;
 }
 
 std::optional<long> lockOwner(const std::string& directory) {

@@ -4,6 +4,7 @@
 #include "formats/folder.h"
 #include "shell/subtrees.h"
 #include "shell/value_file.h"
+#include "storage/file_readers.h"
 
 #include <boost/json/array.hpp>
 #include <fmt/format.h>
@@ -80,17 +81,21 @@ Result<Outcome> exportToFile(const Task& task, const acts::SubtreeContents& sour
     if (!bytes) return bytes.error();
     Outcome outcome = omissionsOutcome(source);
     const acts::Protection protection = acts::protectionOf(source.znodes);
-    if (protection.unreadable + protection.withDigests > 0)
+    if (protection.unreadable + protection.withDigests > 0) {
         outcome.err += Core::tr("The export contains protected data: %1 {value|values} with restricted read "
                                 "access and %2 {ACL|ACLs} with password digests.\n",
                                 protection.unreadable, protection.withDigests)
                            .english();
+        if (storage::isReadableByOthers(file)) outcome.err += acts::exposedFileWarning(file).english() + "\n";
+    }
     outcome.out = exportSummary(task, source, file, source.znodes.size(), *bytes);
     return outcome;
 }
 
-// Adds the znodes that the folder cannot hold to the omissions of `source`.
-Result<Outcome> exportToFolder(const Task& task, acts::SubtreeContents& source, const std::string& folder) {
+// Adds the znodes that the folder cannot hold to the omissions of `source`. Sets `shared` to the replaced
+// files that other users can read.
+Result<Outcome> exportToFolder(const Task& task, acts::SubtreeContents& source, const std::string& folder,
+                               std::vector<acts::SharedFile>& shared) {
     const bool dryRun = task.command.has("n"), replaces = task.command.has("f");
     bool differs = false;
     const auto mayReplace = [&](const std::string&) {
@@ -99,6 +104,8 @@ Result<Outcome> exportToFolder(const Task& task, acts::SubtreeContents& source, 
     };
     const auto report = formats::writeFolder(folder, source.znodes, {dryRun, mayReplace, task.stopped});
     if (!report) return report.error();
+
+    shared = report->shared;
     source.omissions.insert(source.omissions.end(), report->omissions.begin(), report->omissions.end());
     Outcome outcome = omissionsOutcome(source);
     if (!report->omissions.empty()) outcome.status = kStatusFailed;
@@ -127,15 +134,17 @@ Sentence exportFileProblem(const std::string& file, bool replaces) {
 void readAndExport(const Task& task, const std::string& file) {
     readSubtree(task, task.path, true, [task, file](acts::SubtreeContents read) {
         const auto source = std::make_shared<acts::SubtreeContents>(std::move(read));
+        const auto shared = std::make_shared<std::vector<acts::SharedFile>>();
         offload(
             task,
-            [task, source, file]() -> Result<Outcome> {
-                if (task.command.text("format") == "folder") return exportToFolder(task, *source, file);
+            [task, source, file, shared]() -> Result<Outcome> {
+                if (task.command.text("format") == "folder")
+                    return exportToFolder(task, *source, file, *shared);
                 if (file.empty() && !task.command.has("n")) return exportToOutput(task, source);
                 return exportToFile(task, *source, file);
             },
-            [task, file](Result<Outcome> outcome) {
-                if (outcome) return task.finish(std::move(*outcome));
+            [task, file, shared](Result<Outcome> outcome) {
+                if (outcome) return finishWithExposures(task, std::move(*outcome), *shared);
                 task.fail("File", Core::tr("The export to %1 failed: %2", file, outcome.error()));
             });
     });

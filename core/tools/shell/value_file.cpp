@@ -5,6 +5,7 @@
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "storage/disk.h"
+#include "storage/file_readers.h"
 
 namespace zk::shell {
 
@@ -41,6 +42,23 @@ void runWithValueFile(const Task& task, void (Task::*write)() const) {
         });
 }
 
+void finishWithExposures(const Task& task, Outcome outcome, std::vector<acts::SharedFile> files) {
+    auto warn = [task, outcome = std::move(outcome)](const std::vector<acts::SharedFile>& exposed) mutable {
+        for (const acts::SharedFile& each : exposed)
+            outcome.err += acts::exposedFileWarning(each.file).english() + "\n";
+        task.finish(std::move(outcome));
+    };
+    acts::findExposedFiles(task.client, std::move(files), std::move(warn));
+}
+
+// Writes the file, and returns true if other users can read it. This function blocks.
+static Result<bool> writeValueFile(const std::string& file, const std::string& bytes, bool replaces) {
+    if (const Sentence problem = outputFileProblem(file, replaces)) return Error{Errc::Malformed, problem};
+    if (const auto saved = storage::replaceFile(*storage::privateDisk(), file, bytes); !saved)
+        return Error{saved.error().code, Core::tr("The value was not saved to %1: %2", file, saved.error())};
+    return storage::isReadableByOthers(file);
+}
+
 void saveValueFile(const Task& task, const client::Data& value) {
     const Command& command = task.command;
     if (command.has("b") || command.has("x") || command.has("-decode"))
@@ -56,18 +74,16 @@ void saveValueFile(const Task& task, const client::Data& value) {
     if (!mayUseFiles(task)) return;
     const std::string file = pathText(fileArgument(command.text("file")));
     offload(
-        task,
-        [file, bytes, replaces = command.has("f")] {
-            if (Sentence problem = outputFileProblem(file, replaces)) return problem;
-            const auto saved =
-                storage::replaceFile(*storage::systemDisk(), file, bytes, storage::kPrivateFile);
-            return saved ? Sentence() : Core::tr("The value was not saved to %1: %2", file, saved.error());
-        },
-        [task, file, size = bytes.size(), stat = value.stat](const Sentence& problem) {
-            if (problem) return task.fail("File", problem);
-            task.print(Core::tr("Saved %1 {byte|bytes} to %2", size, file).english() + "\n" +
-                           (task.command.has("s") ? statText(stat) : ""),
-                       {{"path", task.path}, {"file", file}, {"bytes", size}, {"stat", statJson(stat)}});
+        task, [file, bytes, replaces = command.has("f")] { return writeValueFile(file, bytes, replaces); },
+        [task, file, size = bytes.size(), stat = value.stat](const Result<bool>& isShared) {
+            if (!isShared) return task.fail("File", isShared.error().sentence());
+
+            const Outcome outcome = done(
+                Core::tr("Saved %1 {byte|bytes} to %2", size, file).english() + "\n" +
+                    (task.command.has("s") ? statText(stat) : ""),
+                {{"path", task.path}, {"file", file}, {"bytes", size}, {"stat", statJson(stat)}}, task.json);
+            if (!*isShared) return task.finish(outcome);
+            finishWithExposures(task, outcome, {{file, task.path}});
         });
 }
 

@@ -2,6 +2,7 @@
 // client's thread, except for outputFileProblem().
 #pragma once
 
+#include "acts/protection.h"
 #include "shell/task.h"
 
 namespace zk::shell {
@@ -13,6 +14,9 @@ inline constexpr std::uint64_t kValueFileLimit = std::uint64_t{64} << 20;
 void runWithValueFile(const Task& task, void (Task::*write)() const);
 // Writes the value to the file, or prints it if the file is "-", and ends the task.
 void saveValueFile(const Task& task, const client::Data& value);
+
+// Ends the task with this outcome, and with a warning for each of the files that exposes a protected value.
+void finishWithExposures(const Task& task, Outcome outcome, std::vector<acts::SharedFile> files);
 
 // Returns why a command must not write this file, or an empty message. `replaces` is true if -f was given.
 // This function blocks.

@@ -1,8 +1,17 @@
 #include "acts/protection.h"
 
+#include "acts/walk.h"
+
 #include <algorithm>
+#include <set>
 
 namespace zk::acts {
+
+static bool letsEveryoneRead(const std::vector<jute::Acl>& acl) {
+    return std::ranges::any_of(acl, [](const jute::Acl& entry) {
+        return entry.id.scheme == "world" && entry.id.id == "anyone" && (entry.perms & jute::kPermRead) != 0;
+    });
+}
 
 Protection protectionOf(const Images& images) {
     const std::vector<jute::Acl> open = jute::openAcl();
@@ -10,13 +19,40 @@ Protection protectionOf(const Images& images) {
     for (const Image& image : images) {
         if (image.isAbsent() || image.acl == open) continue;
         ++protection.restricted;
-        protection.unreadable += std::ranges::none_of(image.acl, [&](const jute::Acl& entry) {
-            return entry.id == open.front().id && (entry.perms & jute::kPermRead) != 0;
-        });
+        protection.unreadable += !letsEveryoneRead(image.acl);
         protection.withDigests += std::ranges::any_of(
             image.acl, [](const jute::Acl& entry) { return entry.id.scheme == "digest"; });
     }
     return protection;
+}
+
+void findExposedFiles(client::Client& client, std::vector<SharedFile> files,
+                      std::function<void(std::vector<SharedFile>)> done) {
+    if (files.empty()) return done({});
+
+    std::vector<std::string> paths;
+    std::ranges::transform(files, std::back_inserter(paths), &SharedFile::znode);
+    const auto publicZnodes = std::make_shared<std::set<std::string>>();
+    const auto readAcl = [publicZnodes](client::Client& bulk, const std::string& path,
+                                        const client::Callback<void>& next) {
+        bulk.getAcl(path, [publicZnodes, path, next](const Result<client::AclAndStat>& read) {
+            if (read && letsEveryoneRead(read->acl)) publicZnodes->insert(path);
+            next({});
+        });
+    };
+
+    auto report = [publicZnodes, files = std::move(files),
+                   done = std::move(done)](const Result<bool>&) mutable {
+        std::erase_if(files, [&](const SharedFile& each) { return publicZnodes->contains(each.znode); });
+        done(std::move(files));
+    };
+    forEach(client, std::move(paths), {}, readAcl, std::move(report));
+}
+
+Sentence exposedFileWarning(const std::string& file) {
+    return Core::tr("Warning: %1 keeps its owner and mode, which let other users read the protected data in "
+                    "it. If that is not intended, restrict the file's permissions.",
+                    file);
 }
 
 } // namespace zk::acts

@@ -6,6 +6,7 @@
 // The functions block, keep no state and may be called on any thread.
 #pragma once
 
+#include "acts/protection.h"
 #include "formats/subtree_file.h"
 
 namespace zk::formats {
@@ -32,10 +33,11 @@ struct FolderReport {
     std::size_t znodes = 0;                // The number of znodes that the folder now represents.
     std::uint64_t bytes = 0;               // The total size of their values.
     std::vector<acts::Omission> omissions; // The znodes that were not written.
+    std::vector<acts::SharedFile> shared;  // The replaced files that other users can read.
 };
 // Writes a subtree into a folder, which represents the first znode and is created if it is missing. Only this
-// user can read what is written, and nothing is deleted. Fails if the folder cannot be used, or if the
-// operation is stopped. `znodes` must have one root, and be in tree order.
+// user can read new files, replaced files keep their owner and mode, and nothing is deleted. Fails if the
+// folder cannot be used, or if the operation is stopped. `znodes` must have one root, and be in tree order.
 Result<FolderReport> writeFolder(const std::string& folder, const acts::Images& znodes,
                                  const FolderOptions& options);
 

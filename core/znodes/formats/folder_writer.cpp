@@ -5,6 +5,7 @@
 #include "base/text_file.h"
 #include "formats/folder.h"
 #include "storage/disk.h"
+#include "storage/file_readers.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -86,8 +87,7 @@ class FolderWriter {
         // This detects every kind of equivalence: case, Unicode normalisation and short names.
         if (fs::exists(status) && !parents_.back().names.contains(name))
             return Core::tr("the file system treats its name as equal to another name in the same folder.");
-        if (!hasChildren && (znode.bytes || fs::is_regular_file(status)))
-            return addFile(file, valueOf(znode));
+        if (!hasChildren && (znode.bytes || fs::is_regular_file(status))) return addFile(file, znode);
         if (fs::is_symlink(status)) return Core::tr("%1 is a symbolic link.", file);
         if (fs::exists(status) && !fs::is_directory(status))
             return Core::tr("%1 exists, but is not a folder.", file);
@@ -104,10 +104,11 @@ class FolderWriter {
         const std::string name(kFolderValueFile);
         // An existing file must not keep a value that the znode no longer has.
         if (valueOf(znode).empty() && !parents_.back().names.contains(name)) return {};
-        return addFile(parents_.back().prefix + name, valueOf(znode));
+        return addFile(parents_.back().prefix + name, znode);
     }
 
-    Sentence addFile(const std::string& file, std::string_view bytes) {
+    Sentence addFile(const std::string& file, const acts::Image& znode) {
+        const std::string_view bytes = valueOf(znode);
         const fs::file_status status = statusOf(file);
         if (!fs::exists(status)) return createFile(file, bytes);
         if (fs::is_symlink(status)) return Core::tr("%1 is a symbolic link.", file);
@@ -119,10 +120,11 @@ class FolderWriter {
         if (!options_.mayReplace || !options_.mayReplace(file))
             return Core::tr("%1 exists with different contents.", file);
         if (!options_.dryRun)
-            if (const auto done = storage::replaceFile(*disk_, fullName(file), bytes, storage::kPrivateFile);
-                !done)
+            if (const auto done = storage::replaceFile(*disk_, fullName(file), bytes); !done)
                 return done.error().sentence();
         report_.replaced.push_back(file);
+        if (storage::isReadableByOthers(fullName(file)))
+            report_.shared.push_back({fullName(file), znode.path});
         return {};
     }
 

@@ -33,8 +33,8 @@ ExportForm exportFormOf(std::string_view file);
 // Passes an export to `sink` in pieces of whole znodes, so that its text is never in memory as a whole.
 // Returns the number of bytes. If `sink` is null, the bytes are only counted.
 std::uint64_t writeSubtree(const acts::SubtreeContents& branch, ExportForm form, const TextSink& sink);
-// Creates or replaces an export file that only this user can read, and returns its size. If writing fails or
-// is stopped, an existing file is unchanged. This function blocks.
+// Writes an export file, and returns its size. Only this user can read a new file, and a replaced one keeps
+// its owner and mode. If writing fails or is stopped, an existing file is unchanged. This function blocks.
 Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::SubtreeContents& branch,
                                       ExportForm form, const acts::Stopped& stopped = {});
 

@@ -139,7 +139,7 @@ Result<std::uint64_t> saveSubtreeFile(const std::string& file, const acts::Subtr
         });
         return written;
     };
-    const auto saved = storage::replaceFile(*storage::systemDisk(), file, fill, storage::kPrivateFile);
+    const auto saved = storage::replaceFile(*storage::privateDisk(), file, fill);
     if (!saved) return saved.error();
     return size;
 }

@@ -1,6 +1,7 @@
 // Exporting subtrees to a file or a folder, and importing them from one.
 #include "acts/protection.h"
 #include "formats/folder.h"
+#include "storage/file_readers.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/subtree_file.h"
@@ -53,9 +54,10 @@ QString fileKinds() {
 
 // Returns a warning if the export contains values with restricted read access, or ACLs with password digests.
 // Otherwise returns an empty string.
-QString exportWarning(const Images& znodes) {
+QString exportWarning(const Images& znodes, const std::string& file) {
     const Protection protection = protectionOf(znodes);
     if (protection.unreadable + protection.withDigests == 0) return {};
+    if (zk::storage::isReadableByOthers(file)) return fromCore(exposedFileWarning(file));
     return NodeTree::tr("The file contains protected data, so it is readable only by you. Values with "
                         "restricted read access: %1. ACLs with password digests: %2.")
         .arg(countText(protection.unreadable), countText(protection.withDigests));
@@ -64,7 +66,7 @@ QString exportWarning(const Images& znodes) {
 void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const QString& file) {
     readSource(
         tree, {tree.session(), roots}, [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
-            const QString warning = exportWarning(branch->znodes);
+            const QString warning = exportWarning(branch->znodes, file.toStdString());
             const QString report =
                 NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
                     .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));
@@ -114,10 +116,13 @@ void performDownload(NodeTree& tree, const QString& folder,
 }
 
 void showDownloadPreview(NodeTree& tree, const QString& folder,
-                         const std::shared_ptr<const SubtreeContents>& branch, const FolderReport& preview) {
+                         const std::shared_ptr<const SubtreeContents>& branch, const FolderReport& preview,
+                         const std::vector<SharedFile>& exposed) {
     std::vector<PathListDialog::Row> rows;
     const zk::Sentence replaced = zk::Core::tr("Replaces a file with different contents"),
                        created = zk::Core::tr("New file");
+    for (const SharedFile& each : exposed)
+        rows.push_back({each.znode, zk::Core::tr("Protected, but other users can read its file")});
     for (const std::string& file : preview.replaced)
         rows.push_back({file, replaced});
     std::ranges::move(PathListDialog::rowsOf(preview.omissions), std::back_inserter(rows));
@@ -131,6 +136,9 @@ void showDownloadPreview(NodeTree& tree, const QString& folder,
                  countText(preview.unchanged),
                  countText(preview.omissions.size() + branch->omissions.size()));
     if (!preview.replaced.empty()) text += u'\n' + NodeTree::tr("Replacing a file cannot be undone.");
+    if (!exposed.empty())
+        text += u'\n' + NodeTree::tr("Warning: Replaced files keep their owner and mode, which will let "
+                                     "other users read protected values.");
     auto* dialog = new PathListDialog(NodeTree::tr("Download %1?").arg(rootsText(branch->roots)), text,
                                       std::move(rows), &tree);
     dialog->addChoice(
@@ -139,6 +147,19 @@ void showDownloadPreview(NodeTree& tree, const QString& folder,
             : NodeTree::tr("&Download and replace %Ln files", nullptr, int(preview.replaced.size())),
         "download", preview.replaced.empty(), [=, &tree] { performDownload(tree, folder, branch, preview); });
     dialog->open();
+}
+
+// A download reads no ACLs, so the preview first reads those of the values that other users could read.
+void previewDownload(NodeTree& tree, Session* session, const QString& folder,
+                     const std::shared_ptr<const SubtreeContents>& branch, const FolderReport& preview) {
+    const auto show = [=, &tree](const std::vector<SharedFile>& exposed) {
+        showDownloadPreview(tree, folder, branch, preview, exposed);
+    };
+    if (preview.shared.empty() || session == nullptr) return show(preview.shared);
+
+    session->use([files = preview.shared, back = guarded(&tree, show)](zk::client::Client& client) {
+        findExposedFiles(client, files, back);
+    });
 }
 
 // The contents of an export file or a folder.
@@ -245,10 +266,11 @@ void NodeTree::askToDownload() {
 
 void NodeTree::downloadTo(const QString& folder, const std::string& path) {
     readSource(*this, {session_, {path}, SourceRequest::Acls::Ignored},
-               [this, folder](const std::shared_ptr<const SubtreeContents>& branch) {
+               [this, folder,
+                source = QPointer<Session>(session_)](const std::shared_ptr<const SubtreeContents>& branch) {
                    runFolderWriter(*this, folder, branch, {true, [](const std::string&) { return true; }},
                                    [=, this](const FolderReport& report) {
-                                       showDownloadPreview(*this, folder, branch, report);
+                                       previewDownload(*this, source, folder, branch, report);
                                    });
                });
 }

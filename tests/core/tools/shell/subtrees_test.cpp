@@ -310,14 +310,39 @@ TEST_F(ShellSubtrees, ExportProtectsExistingFiles) {
     EXPECT_EQ(type("export -f /app " + file("a")).status, kStatusOk);
     EXPECT_EQ(contents("a.tmp"), "also mine");
     EXPECT_EQ(std::distance(fs::directory_iterator(folder), fs::directory_iterator()), 2);
-#ifndef _WIN32
-    EXPECT_EQ(fs::status(folder / "a").permissions(), fs::perms::owner_read | fs::perms::owner_write);
-#endif
     EXPECT_NE(type("export -f /app " + file("")).err.find("not a regular file"), std::string::npos);
     EXPECT_EQ(type("export /app " + file("missing/a")).status, kStatusFailed);
     client.refusals["/app/config"] = jute::ErrorCode::NoAuth;
     EXPECT_EQ(type("export /app").status, kStatusFailed) << "an incomplete backup is a failure";
 }
+
+#ifndef _WIN32
+TEST_F(ShellSubtrees, AReplacedFileKeepsItsModeAndWarnsIfThatExposesAValue) {
+    const fs::path target = folder / "value";
+    put("/one", "");
+    for (const std::string& command :
+         {"get /one/value -f -file " + file("value"), "export -f /one " + file("value"),
+          "export -f -format folder /one " + file("")}) {
+        for (const bool isProtected : {false, true}) {
+            SCOPED_TRACE(command);
+            put("/one/value", "fresh").acl = isProtected ? restricted : jute::openAcl();
+            fs::remove(target);
+            EXPECT_EQ(type(command).err.find("Warning"), std::string::npos);
+            EXPECT_EQ(fs::status(target).permissions(), fs::perms(0600));
+
+            for (const int mode : {0600, 0640, 0755}) {
+                std::ofstream(target) << "old";
+                fs::permissions(target, fs::perms(mode));
+                const Outcome outcome = type(command);
+                EXPECT_EQ(outcome.status, kStatusOk);
+                EXPECT_NE(contents("value").find("fresh"), std::string::npos);
+                EXPECT_EQ(fs::status(target).permissions(), fs::perms(mode));
+                EXPECT_EQ(outcome.err.find("Warning") != std::string::npos, isProtected && mode != 0600);
+            }
+        }
+    }
+}
+#endif
 
 TEST_F(ShellSubtrees, WithoutABackgroundThreadNoFileIsUsed) {
     type("export /app " + file("a"));

@@ -149,11 +149,16 @@ TEST_F(Plans, AnExportIsPrivateAndWarnsAboutProtectedData) {
     dialer.inZooKeeper(
         [](FakeZooKeeper& keeper) { keeper.find("/app/b")->acl = {{31, {"digest", "ann:hash"}}}; });
     const QString file = writeExport({});
-    ASSERT_TRUE(QFile::setPermissions(file, QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
+    ASSERT_TRUE(QFile::remove(file));
     ASSERT_TRUE(go("/app"));
     tree().exportTo(file);
     ASSERT_TRUE(notifies("Values with restricted read access: 1. ACLs with password digests: 1."));
     EXPECT_FALSE(QFile::permissions(file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+
+    ASSERT_TRUE(QFile::setPermissions(file, QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
+    tree().exportTo(file);
+    ASSERT_TRUE(notifies("let other users read the protected data"));
+    EXPECT_TRUE(QFile::permissions(file).testFlag(QFile::ReadOther));
 }
 
 } // namespace

@@ -282,6 +282,23 @@ TEST_F(Moves, ADownloadKeepsAFileThatAppearedAfterThePreview) {
     EXPECT_EQ(file.size(), 0);
 }
 
+TEST_F(Moves, ADownloadWarnsBeforeItExposesAProtectedValue) {
+    make("/app/config/key", "secret", zk::jute::CreateMode::Persistent,
+         {{zk::jute::kPermAll, {"ip", "127.0.0.1"}}});
+    for (const char* name : {"db", "key"}) {
+        QFile file(folder.filePath(QLatin1String(name)));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        ASSERT_TRUE(file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
+    }
+
+    tree().downloadTo(folder.path(), "/app/config");
+    ASSERT_NE(shown<PathListDialog>(), nullptr);
+    const QAbstractItemModel* rows = shown<PathListDialog>()->findChild<QTreeView*>()->model();
+    EXPECT_EQ(rows->index(0, 0).data().toString(), QStringLiteral("/app/config/key"));
+    EXPECT_TRUE(rows->index(0, 1).data().toString().startsWith(QLatin1String("Protected")));
+    EXPECT_FALSE(rows->index(1, 1).data().toString().startsWith(QLatin1String("Protected")));
+}
+
 TEST_F(Moves, APasteOffersValuesOnlyAndReportsErrorsInItsOwnTab) {
     make("/app/public", "three", zk::jute::CreateMode::Persistent,
          {{zk::jute::kPermAll, {"digest", "admin:hash"}}, {zk::jute::kPermRead, {"world", "anyone"}}});
