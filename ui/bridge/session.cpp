@@ -34,11 +34,17 @@ struct Session::Asking {
 Session::Session(zk::ensemble::Dialer& dialer, zk::client::Options options, Begins begins, QObject* parent)
     : QObject(parent), dialer_(dialer), options_(std::move(options)) {
     writer_ = std::make_shared<zk::acts::ResolvingClient>(
-        guarded(this, [this](std::vector<std::string> waiting, const std::vector<std::string>& unresolved) {
-            unknownWrites_ = std::move(waiting);
-            unresolvedWrites_.insert(unresolvedWrites_.begin(), unresolved.begin(), unresolved.end());
-            Q_EMIT unknownWritesChanged();
-        }));
+        zk::acts::Evidence::MatchingState,
+        guarded(this,
+                [this](std::vector<std::string> waiting, const std::vector<std::string>& unresolved) {
+                    unknownWrites_ = std::move(waiting);
+                    unresolvedWrites_.insert(unresolvedWrites_.begin(), unresolved.begin(), unresolved.end());
+                    Q_EMIT unknownWritesChanged();
+                }),
+        [] {
+            return std::chrono::duration_cast<zk::Duration>(
+                std::chrono::steady_clock::now().time_since_epoch());
+        });
     connect(&poll_, &QTimer::timeout, this, &Session::poll);
     tell_.setSingleShot(true);
     tell_.setInterval(kStatusEveryMs);

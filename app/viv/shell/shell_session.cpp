@@ -29,7 +29,15 @@ void onInterrupt(int number) {
     std::signal(number, SIG_DFL);
 }
 
-// Runs a command through `writer`, so that it reports the true result of a write whose response is lost.
+// Scripts use create, delete and conditional writes to find out which of several clients came first.
+acts::Evidence evidenceFor(const shell::Command& command) {
+    const shell::Verb verb = command.spec->verb;
+    const bool competes =
+        verb == shell::Verb::Create || verb == shell::Verb::Delete || command.number("v", -1) != -1;
+    return competes ? acts::Evidence::Proof : acts::Evidence::MatchingState;
+}
+
+// Runs a command through `writer`, which checks a write whose response is lost.
 void runResolvingWrite(const shell::Runner& runner, const std::shared_ptr<acts::ResolvingClient>& writer,
                        const shell::Command& command, const shell::Finish& finish) {
     client::Client& client = runner.client;
@@ -144,9 +152,10 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
         update([&](Running& state) { state.work = std::move(work), state.then = std::move(then); });
     };
     if (shell::writesZnodes(command.spec->verb) && !command.has("R"))
-        running->writer = std::make_shared<acts::ResolvingClient>([update](const auto& waiting, const auto&) {
-            if (!waiting.empty()) update([](Running& state) { state.checksWrite = true; });
-        });
+        running->writer = std::make_shared<acts::ResolvingClient>(
+            evidenceFor(command), [update](const auto& waiting, const auto&) {
+                if (!waiting.empty()) update([](Running& state) { state.checksWrite = true; });
+            });
     connection_->use([=, watched = watched_](client::Client& client) {
         running->first = client.lastRequest() + 1;
         const shell::Runner runner{client, json, watched, stopped, environment};

@@ -41,7 +41,7 @@ Outcome requestFailed(const Error& error, const std::string& path, bool json) {
 void Task::fail(const Error& cause) const {
     Error error = acts::explainOversizedWrite(cause, path, writtenBytes(command));
     // Scripts expect ConnectionLoss for a lost write, even if it is known not to have been applied.
-    if (writesZnodes(command.spec->verb) && error.code == acts::notApplied().code)
+    if (acts::isNotApplied(error))
         error.code = client::toErrorCode(jute::ErrorCode::ConnectionLoss);
     finish(requestFailed(error, path, json));
 }

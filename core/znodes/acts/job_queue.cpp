@@ -245,7 +245,7 @@ void JobQueue::release(Held held) {
     BulkRequest& request = held.request;
     if (std::exchange(request.isLost, false)) {
         if (!held.verdict) return complete(request, refusal(jute::ErrorCode::ConnectionLoss, {}));
-        const auto& outcomes = held.verdict->result;
+        const auto outcomes = resultOf(*held.verdict, Evidence::MatchingState);
         if (outcomes) return complete(request, responseToWrite(request, outcomes->front()));
         if (isInDoubt(outcomes.error())) return complete(request, outcomes.error());
     }

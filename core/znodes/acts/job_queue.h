@@ -3,9 +3,10 @@
 //
 // A job that sets Job::suspended outlives its connection and its session. After a lost connection, the queue
 // keeps all requests in their order, and calls none of their callbacks. When the job is resumed, it first
-// checks each write whose response was lost (lost_write.h). A write that was applied then succeeds, one that
-// was not applied is sent again, and one whose result remains unknown fails with an error for which
-// isInDoubt() is true. A lost multi request is not checked, and always fails with such an error.
+// checks each write whose response was lost (lost_write.h). A write whose state matches then succeeds,
+// because the purpose of a bulk operation is that state. A write that was not applied is sent again, and one
+// whose result remains unknown fails with an error for which isInDoubt() is true. A lost multi request is not
+// checked, and always fails with such an error.
 //
 // Use it on the client's thread only.
 #pragma once

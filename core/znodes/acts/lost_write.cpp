@@ -3,9 +3,12 @@
 #include "acts/failure.h"
 #include "acts/image.h"
 #include "acts/overwrite.h"
+#include "base/error_category.h"
 #include "tree/path.h"
+#include "tree/quota.h"
 
 #include <algorithm>
+#include <span>
 
 namespace zk::acts {
 namespace {
@@ -15,7 +18,22 @@ bool hasAuthEntry(const std::vector<jute::Acl>& acl) {
     return std::ranges::any_of(acl, [](const jute::Acl& entry) { return entry.id.scheme == "auth"; });
 }
 
-// Examines the operations one after the other. A multi is atomic, so one operation can decide for all.
+Sentence matchingStateText(const client::Op& op, const std::string& path) {
+    if (std::holds_alternative<client::CreateOp>(op))
+        return Core::tr("the connection was lost. %1 now exists with the requested value, but another client "
+                        "may have created it. Check it before you continue.",
+                        path);
+    if (std::holds_alternative<client::DeleteOp>(op))
+        return Core::tr("the connection was lost. %1 does not exist now, but another client may have deleted "
+                        "it. Check this before you continue.",
+                        path);
+    return Core::tr("the connection was lost. %1 has changed as requested, but another client may have made "
+                    "that change. Check it before you continue.",
+                    path);
+}
+
+// Examines the operations one after the other. A multi is atomic, so proof for or against one operation
+// decides for all. Its state matches only if that of every operation does.
 class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
   public:
     LostWriteCheck(client::Client& client, LostWrite write, OnVerdict done)
@@ -69,13 +87,15 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
         const Sentence why = Core::tr("the connection was lost, and the check afterwards failed (%1). Check "
                                       "the znode before you try again.",
                                       error);
-        done_({refusal(jute::ErrorCode::ConnectionLoss, why),
+        done_({WriteVerdict::Kind::Unknown,
+               {},
+               why,
                isInDoubt(error) || client::is(error, jute::ErrorCode::SessionExpired)});
     }
 
-    void reject() { done_(WriteVerdict{notApplied()}); }
-    void confirm(const std::string& path, const jute::Stat& stat) {
-        confirmed_ = true;
+    void reject() { done_({WriteVerdict::Kind::NotApplied}); }
+    void confirmCreation(const client::CreateOp& op, const std::string& path, const jute::Stat& stat) {
+        proven_ = proven_ || jute::isEphemeral(op.mode); // isAsCreated() has compared the owner.
         proceed(path, stat);
     }
     void doubt(const std::string& path, bool exists) {
@@ -89,17 +109,31 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
         outcomes_.push_back({jute::ErrorCode::Ok, path, stat});
         checkNext();
     }
+    // Returns true if a later operation of the multi replaces the result of this one.
+    bool isSuperseded(std::size_t index) const {
+        const client::Op& op = write_.ops[index];
+        const auto* const creation = std::get_if<client::CreateOp>(&op);
+        if (creation != nullptr && jute::isSequential(creation->mode)) return false;
+        return std::ranges::any_of(std::span(write_.ops).subspan(index + 1), [&op](const client::Op& later) {
+            return pathOfOp(later) == pathOfOp(op) && !std::holds_alternative<client::CheckOp>(later);
+        });
+    }
     void checkNext() {
-        if (outcomes_.size() < write_.ops.size())
-            return std::visit([this](const auto& op) { this->check(op); }, write_.ops[outcomes_.size()]);
-        if (confirmed_ || doubt_.empty()) return done_(WriteVerdict{std::move(outcomes_)});
-        done_(WriteVerdict{refusal(jute::ErrorCode::ConnectionLoss, doubt_)});
+        if (const std::size_t next = outcomes_.size(); next < write_.ops.size()) {
+            if (isSuperseded(next)) return proceed(pathOfOp(write_.ops[next]), {});
+            return std::visit([this](const auto& op) { this->check(op); }, write_.ops[next]);
+        }
+
+        if (proven_) return done_({WriteVerdict::Kind::Applied, std::move(outcomes_)});
+        if (doubt_) return done_({WriteVerdict::Kind::Unknown, {}, doubt_});
+        const Sentence finding = matchingStateText(write_.ops.front(), outcomes_.front().path);
+        done_({WriteVerdict::Kind::StateMatches, std::move(outcomes_), finding});
     }
 
     // Decides for a value or an ACL, which the write would have changed from the version `expected`.
     void judge(const std::string& path, const jute::Stat& stat, std::int32_t version, std::int32_t expected,
                bool matches) {
-        if (matches && (expected < 0 ? version > 0 : version == expected + 1)) return confirm(path, stat);
+        if (matches && (expected < 0 ? version > 0 : version == expected + 1)) return proceed(path, stat);
         if (stat.czxid > write_.seen) return doubt(path, true);
         if (expected >= 0 && version <= expected) return reject();
         // The server expands "auth" entries, so an ACL that differs does not prove anything.
@@ -124,11 +158,10 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
         const auto lockedOut = [this, &op] {
             jute::Stat stat;
             stat.aversion = op.version + 1;
-            confirm(op.path, stat);
+            proceed(op.path, stat);
         };
         client_.getAcl(op.path, handle<client::AclAndStat>(compare, lockedOut));
     }
-    // A missing znode does not confirm the other operations of a multi, because anybody may have deleted it.
     void check(const client::DeleteOp& op) {
         const auto compare = [this, &op](const std::optional<jute::Stat>& now) {
             if (now && now->czxid <= write_.seen) return reject();
@@ -152,6 +185,9 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
             if (now == nullptr)
                 return checkParent(op.path, [this, &op](std::int32_t) { doubt(op.path, false); });
             if (now->czxid <= write_.seen) return reject();
+            // The server fills in a quota's usage as soon as its znode has been created.
+            if (tree::isReserved(op.path) && tree::nameOf(op.path) == tree::kQuotaStats)
+                return proceed(op.path, *now);
             if (!matches || !isAsCreated(op, *now)) return doubt(op.path, true);
             compareCreatedAcl(op, *now);
         });
@@ -162,7 +198,7 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
                            if (now == nullptr) return doubt(op.path, false);
                            if (!looksLikeAcl(now->acl, op.acl) && !hasAuthEntry(op.acl))
                                return doubt(op.path, true);
-                           confirm(op.path, stat);
+                           confirmCreation(op, op.path, stat);
                        }));
     }
     bool isAsCreated(const client::CreateOp& op, const jute::Stat& stat) const {
@@ -201,7 +237,7 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
     void compareSibling(const client::CreateOp& op, std::size_t index) {
         if (index == siblings_.size()) {
             if (matches_.size() != 1) return doubtSequential(op);
-            return confirm(matches_.front().path, matches_.front().stat);
+            return confirmCreation(op, matches_.front().path, matches_.front().stat);
         }
         if (index == kMaxComparedSiblings) return doubtSequential(op);
         client_.getData(siblings_[index], {},
@@ -223,7 +259,7 @@ class LostWriteCheck : public std::enable_shared_from_this<LostWriteCheck> {
     const LostWrite write_;
     const OnVerdict done_;
     std::vector<client::OpOutcome> outcomes_;
-    bool confirmed_ = false;
+    bool proven_ = false;
     Sentence doubt_;
     std::vector<std::string> siblings_;
     std::vector<client::Created> matches_;
@@ -235,9 +271,28 @@ void checkLostWrite(client::Client& client, LostWrite write, OnVerdict done) {
     std::make_shared<LostWriteCheck>(client, std::move(write), std::move(done))->start();
 }
 
+Result<std::vector<client::OpOutcome>> resultOf(const WriteVerdict& verdict, Evidence required) {
+    switch (verdict.kind) {
+    case WriteVerdict::Kind::Applied: return verdict.outcomes;
+    case WriteVerdict::Kind::NotApplied: return notApplied();
+    case WriteVerdict::Kind::StateMatches:
+        if (required == Evidence::MatchingState) return verdict.outcomes;
+        break;
+    case WriteVerdict::Kind::Unknown: break;
+    }
+    return refusal(jute::ErrorCode::ConnectionLoss, verdict.finding);
+}
+
 Error notApplied() {
-    return refusal(jute::ErrorCode::OperationTimeout,
-                   Core::tr("the connection was lost, and the server did not apply the request. Try again."));
+    constexpr auto describe = [](int) {
+        return Core::tr("the connection was lost, and the server did not apply the request. Try again.");
+    };
+    static const ErrorCategory category("zk.lost_write", describe);
+    return {boost::system::error_code(1, category), describe(1)};
+}
+
+bool isNotApplied(const Error& error) {
+    return error.code == notApplied().code;
 }
 
 const std::string& pathOfOp(const client::Op& op) {

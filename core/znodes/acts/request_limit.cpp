@@ -16,8 +16,7 @@ Sentence oversizedValueText(std::size_t valueBytes) {
 }
 
 Error explainOversizedWrite(Error error, std::string_view path, std::size_t valueBytes) {
-    const bool wasLost =
-        client::is(error, jute::ErrorCode::ConnectionLoss) || error.code == notApplied().code;
+    const bool wasLost = client::is(error, jute::ErrorCode::ConnectionLoss) || isNotApplied(error);
     if (wasLost && exceedsDefaultLimit(path, valueBytes)) error.detail = oversizedValueText(valueBytes);
     return error;
 }

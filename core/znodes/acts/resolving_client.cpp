@@ -37,10 +37,14 @@ ResolvingClient::Done<T> ResolvingClient::afterWrite(LostWrite write, Done<T> do
     const client::Status now = status();
     write.seen = now.lastZxid;
     write.session = now.session;
-    return [self = shared_from_this(), write = std::move(write), done = std::move(done)](Result<T> result) {
+    return [self = shared_from_this(), timeout = now.timeout, write = std::move(write),
+            done = std::move(done)](Result<T> result) {
         if (self->session_ == nullptr) return;
         if (result || !isInDoubt(result.error()) || write.ops.empty()) return done(std::move(result));
-        self->unknown_.push_back({write, [done](const auto& outcomes) { done(responseFrom<T>(outcomes)); }});
+
+        Unknown lost{write, [done](const auto& outcomes) { done(responseFrom<T>(outcomes)); }};
+        if (self->now_) lost.timesOutAt = self->now_() + std::max(timeout, self->status().timeout);
+        self->unknown_.push_back(std::move(lost));
         self->reportUnknown();
         if (self->unknown_.size() == 1) self->checkOldest();
     };
@@ -61,6 +65,12 @@ void ResolvingClient::giveUp() {
                                    "unknown. Check the znode before you try again.")));
 }
 
+// A session that is replaced before its timeout may still exist on a server that has stalled. Apache's leader
+// accepts that server's writes for a local session without a check (LeaderSessionTracker.checkSession).
+bool ResolvingClient::mayStillArrive(const Unknown& lost) const {
+    return now_ && status().session != lost.write.session && now_() < lost.timesOutAt;
+}
+
 // The requests wait in the session until it has reconnected.
 void ResolvingClient::checkOldest() {
     if (unknown_.empty()) return;
@@ -69,12 +79,20 @@ void ResolvingClient::checkOldest() {
         if (verdict.interrupted && session_->status().state == client::SessionState::Expired)
             return; // See attach().
         if (verdict.interrupted && ++unknown_.front().checks < kMaxChecks) return checkOldest();
+
         Unknown ended = std::move(unknown_.front());
         unknown_.erase(unknown_.begin());
-        const bool unresolved = !verdict.result && isInDoubt(verdict.result.error());
+        auto result = resultOf(verdict, required_);
+        if (verdict.kind == WriteVerdict::Kind::NotApplied && mayStillArrive(ended))
+            result = refusal(
+                jute::ErrorCode::ConnectionLoss,
+                Core::tr("the connection was lost. The request has not been applied so far, but the previous "
+                         "server may still forward it. Check the znode before you try again."));
+
+        const bool unresolved = !result && isInDoubt(result.error());
         reportUnknown(unresolved ? ended.write.ops : std::vector<client::Op>());
         checkOldest();
-        ended.done(verdict.result);
+        ended.done(std::move(result));
     };
     checkLostWrite(*session_, unknown_.front().write, checked);
 }

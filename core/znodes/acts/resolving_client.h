@@ -1,6 +1,5 @@
-// A write is applied, rejected or unknown. ResolvingClient turns unknown results into one of the other two:
-// if a response is lost, it checks the write after reconnecting (lost_write.h), and only then calls the
-// write's callback. It outlives sessions, so this also works after an expiry.
+// If the response to a write is lost, ResolvingClient checks the write after reconnecting (lost_write.h), and
+// only then calls the write's callback. It outlives sessions, so this also works after an expiry.
 //
 // isInDoubt() is true for an error only if a write was sent and its result cannot be determined. Use this
 // client only for writes and the reads that prepare them; if such a read is lost, it fails with notApplied().
@@ -24,7 +23,13 @@ class ResolvingClient : public client::ForwardingClient,
     using OnUnknown =
         std::function<void(std::vector<std::string> waiting, std::vector<std::string> unresolved)>;
 
-    explicit ResolvingClient(OnUnknown unknownChanged) : unknownChanged_(std::move(unknownChanged)) {}
+    // Returns the time of a monotonic clock.
+    using Now = std::function<Duration()>;
+
+    // A lost write succeeds only with the `required` evidence. `now` may be null if the session is never
+    // replaced.
+    ResolvingClient(Evidence required, OnUnknown unknownChanged, Now now = {})
+        : required_(required), unknownChanged_(std::move(unknownChanged)), now_(std::move(now)) {}
     // Sends all requests, including the waiting checks, through this session from now on. Call it before the
     // previous session is destroyed. If `session` is null, no callback is called any more.
     void attach(client::Client* session);
@@ -51,6 +56,7 @@ class ResolvingClient : public client::ForwardingClient,
     struct Unknown {
         LostWrite write;
         Done<std::vector<client::OpOutcome>> done;
+        Duration timesOutAt{}; // One session timeout after the connection was lost.
         int checks = 0;
     };
     client::Client& target() const override { return *session_; }
@@ -59,9 +65,12 @@ class ResolvingClient : public client::ForwardingClient,
     template <class T>
     Done<T> afterWrite(LostWrite write, Done<T> done);
     void checkOldest();
+    bool mayStillArrive(const Unknown& lost) const;
     void reportUnknown(const std::vector<client::Op>& unresolved = {}) const;
 
+    const Evidence required_;
     const OnUnknown unknownChanged_;
+    const Now now_;
     client::Client* session_ = nullptr;
     std::vector<Unknown> unknown_;
     int check_ = 0; // Identifies the current check. The results of earlier ones are ignored.

@@ -8,9 +8,11 @@
 namespace zk::viv {
 namespace {
 
-// Loses every create request or its response. It also acts as the dialer of its one session.
+// Loses every create, set and delete request or its response. It also acts as the dialer of its one session.
 class LossyServer : public acts::FakeClient, public ensemble::Dialer {
   public:
+    static constexpr SessionId kSession = 7;
+    SessionId owner = kSession; // The owner of new ephemeral znodes.
     bool applies = true;
     client::SessionState afterLoss = client::SessionState::Connected;
 
@@ -26,6 +28,7 @@ class LossyServer : public acts::FakeClient, public ensemble::Dialer {
             client::Client& client;
         };
         report_ = std::move(report);
+        status_.session = kSession;
         status_.state = client::SessionState::Connected;
         report_(status_);
         return std::make_shared<Direct>(*this);
@@ -39,10 +42,20 @@ class LossyServer : public acts::FakeClient, public ensemble::Dialer {
     }
     void create(std::string path, Buffer data, std::vector<jute::Acl> acl, jute::CreateMode mode,
                 client::Callback<client::Created> done) override {
-        if (applies) FakeClient::create(std::move(path), std::move(data), std::move(acl), mode, [](auto) {});
-        status_.state = afterLoss;
-        report_(status_);
-        done(error(jute::ErrorCode::ConnectionLoss));
+        if (applies) FakeClient::create(path, std::move(data), std::move(acl), mode, [](auto) {});
+        if (jute::isEphemeral(mode)) znodes[path].stat.ephemeralOwner = owner;
+        done(loseConnection());
+    }
+    void setData(std::string path, Buffer data, std::int32_t version,
+                 client::Callback<jute::Stat> done) override {
+        FakeClient::setData(path, std::move(data), version, [](auto) {});
+        znodes[path].stat.mzxid = Zxid(2);
+        done(loseConnection());
+    }
+    void remove(std::string path, std::int32_t version, client::Callback<void> done) override {
+        FakeClient::remove(std::move(path), version, [](auto) {});
+        znodes["/"].stat.pzxid = Zxid(2);
+        done(loseConnection());
     }
     void sync(std::string path, client::Callback<void> done) override {
         if (status_.state == client::SessionState::Connected)
@@ -50,13 +63,42 @@ class LossyServer : public acts::FakeClient, public ensemble::Dialer {
     }
 
   private:
+    Error loseConnection() {
+        status_.state = afterLoss;
+        report_(status_);
+        return error(jute::ErrorCode::ConnectionLoss);
+    }
+
     client::Status status_;
     std::function<void(const client::Status&)> report_;
 };
 
-TEST(LostWrites, AnAppliedWriteSucceeds) {
+TEST(LostWrites, AMatchingStateIsNotEnoughIfClientsCompete) {
+    const std::vector<std::string> commands[] = {
+        {"create", "/lock"}, {"delete", "/a"}, {"set", "-v", "0", "/a", "42"}};
+    for (const auto& words : commands) {
+        LossyServer server;
+        server.znodes["/a"].data = "41";
+        const shell::Outcome outcome = server.run(words);
+        EXPECT_EQ(outcome.status, shell::kStatusFailed) << words[0];
+        EXPECT_TRUE(outcome.err.starts_with("KeeperErrorCode = ConnectionLoss for /")) << outcome.err;
+        EXPECT_NE(outcome.err.find("another client may have"), std::string::npos) << outcome.err;
+    }
+}
+
+TEST(LostWrites, AMatchingStateIsEnoughForAnUnconditionalSet) {
     LossyServer server;
-    const shell::Outcome outcome = server.run({"create", "/a", "x"});
+    server.znodes["/a"].data = "41";
+    EXPECT_EQ(server.run({"set", "/a", "42"}).status, shell::kStatusOk);
+}
+
+TEST(LostWrites, TheOwnerOfAnEphemeralZnodeIsProof) {
+    LossyServer rival;
+    rival.owner = LossyServer::kSession + 1;
+    EXPECT_EQ(rival.run({"create", "-e", "/a", "x"}).status, shell::kStatusFailed);
+
+    LossyServer server;
+    const shell::Outcome outcome = server.run({"create", "-e", "/a", "x"});
     EXPECT_EQ(outcome.status, shell::kStatusOk);
     EXPECT_EQ(outcome.out, "Created /a\n");
     EXPECT_EQ(server.log.size(), 1U) << "the write is not repeated";

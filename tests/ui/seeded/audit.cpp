@@ -128,7 +128,7 @@ void Audit::readMessages() {
     if (message.contains(QLatin1String("unknown"), Qt::CaseInsensitive)) reportedUnknown_ = true;
 }
 
-// A result may remain unknown only if a later write has destroyed the evidence.
+// A result may remain unknown only if a later write has destroyed the evidence for a part of its transaction.
 void Audit::checkAllWritesWereReported() {
     for (auto write = server_.log.begin(); write != server_.log.end(); ++write) {
         if (!write->byConsole || write->reported) continue;
@@ -139,8 +139,11 @@ void Audit::checkAllWritesWereReported() {
         };
         if (!write->before && server_.outages > 0 && std::any_of(write + 1, server_.log.end(), repeats))
             continue;
-        const bool overwritten =
-            std::ranges::count(write + 1, server_.log.end(), write->path, &LoggedWrite::path) > 0;
+        bool overwritten = false;
+        for (auto part = server_.log.begin(); part != server_.log.end(); ++part)
+            if (part == write || (write->multi && part->multi == write->multi))
+                overwritten |=
+                    std::ranges::count(part + 1, server_.log.end(), part->path, &LoggedWrite::path) > 0;
         if (!overwritten || !(reportedUnknown_ || desktop_.find("unknownWrites") != nullptr))
             throw Violation("Unreported write", describeWrite(*write));
     }

@@ -94,11 +94,16 @@ void RemoteServer::record(bool byConsole, const zk::jute::TxnBody& body) {
     if (const auto* created = std::get_if<CreateTxn>(&body)) add(created->path, created->data.value_or(""));
     if (const auto* set = std::get_if<SetDataTxn>(&body)) add(set->path, set->data.value_or(""));
     if (const auto* deleted = std::get_if<DeleteTxn>(&body)) add(deleted->path, std::nullopt);
-    if (const auto* multi = std::get_if<MultiTxn>(&body))
-        for (const SubTxn& part : multi->txns) {
-            Reader in(*part.body);
-            record(byConsole, decodeTxnBody(static_cast<OpCode>(part.type), in).value());
-        }
+
+    const auto* multi = std::get_if<MultiTxn>(&body);
+    if (multi == nullptr) return;
+    const std::size_t first = log.size();
+    for (const SubTxn& part : multi->txns) {
+        Reader in(*part.body);
+        record(byConsole, decodeTxnBody(static_cast<OpCode>(part.type), in).value());
+    }
+    for (std::size_t index = first; index < log.size(); ++index)
+        log[index].multi = first;
 }
 
 void RemoteServer::loseNextWrite(Loss loss, zk::Duration outage) {

@@ -13,7 +13,8 @@ struct LoggedWrite {
     bool byConsole = false;
     std::string path;
     std::optional<std::string> before, after;
-    bool reported = false; // True once the console has reported this write to the user.
+    bool reported = false;                 // True once the console has reported this write to the user.
+    std::optional<std::size_t> multi = {}; // For a part of a multi, the index of the first part in the log.
 };
 
 class RemoteServer : private zk::sim::ClientSide {

@@ -13,8 +13,8 @@ using zk::client::Data;
 // If the read of the previous state was lost or cancelled, the write is not sent. It could not be undone.
 template <class T>
 static bool wasInterrupted(const zk::Result<T>& read) {
-    return !read && (read.error().code == notApplied().code ||
-                     read.error().code == boost::system::errc::operation_canceled);
+    return !read &&
+           (isNotApplied(read.error()) || read.error().code == boost::system::errc::operation_canceled);
 }
 
 RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {

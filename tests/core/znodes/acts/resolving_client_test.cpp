@@ -1,4 +1,5 @@
 // Interrupts random writes to a simulated ensemble, and compares the reported results with the servers' logs.
+#include "acts/failure.h"
 #include "acts/overwrite.h"
 #include "acts/resolving_client.h"
 #include "jute/txn.h"
@@ -14,9 +15,12 @@ using namespace std::chrono_literals;
 class InterruptedWriter {
   public:
     enum class Outcome { Applied, Rejected, Unknown };
-    static constexpr int kKinds = 7;
+    static constexpr int kKinds = 9, kEphemeralCreate = 6, kMulti = 8;
 
-    explicit InterruptedWriter(std::uint64_t seed) : world(optionsFor(seed)), other(world, clientOptions()) {
+    explicit InterruptedWriter(std::uint64_t seed, Evidence required = Evidence::MatchingState)
+        : world(optionsFor(seed)), other(world, clientOptions()) {
+        writer = std::make_shared<ResolvingClient>(
+            required, [](const auto&...) {}, [this] { return world.scheduler().now().time_since_epoch(); });
         for (const Sid sid : world.servers())
             if (!world.isUp(sid)) world.start(sid);
         openSession();
@@ -37,27 +41,31 @@ class InterruptedWriter {
     ~InterruptedWriter() { writer->attach(nullptr); }
 
     void write(int kind) {
-        using enum jute::CreateMode;
         const auto done = [this](const auto& result) {
             if (result)
                 outcome = Outcome::Applied;
             else
                 outcome = isInDoubt(result.error()) ? Outcome::Unknown : Outcome::Rejected;
         };
-        session->use([&](client::Client&) {
-            const auto open = jute::openAcl();
-            switch (kind) {
-            case 0: return writer->setData("/p/a", "new", 0, done);
-            case 1: return writer->setData("/p/a", "new", -1, done);
-            case 2: return writer->create("/p/c", "new", open, Persistent, done);
-            case 3: return writer->create("/p/s-", "new", open, PersistentSequential, done);
-            case 4: return writer->remove("/p/a", 0, done);
-            case 5: return writer->setAcl("/p/a", {{19, {"world", "anyone"}}}, 0, done);
-            default:
-                return writer->multi({client::SetDataOp{"/p/a", "new", 0}, client::DeleteOp{"/p/b", 0}},
-                                     done);
-            }
-        });
+        session->use([&](client::Client&) { send(*writer, kind, done); });
+    }
+    template <class Done>
+    static void send(client::Client& client, int kind, const Done& done) {
+        using enum jute::CreateMode;
+        const auto open = jute::openAcl();
+        switch (kind) {
+        case 0: return client.setData("/p/a", "new", 0, done);
+        case 1: return client.setData("/p/a", "new", -1, done);
+        case 2: return client.create("/p/c", "new", open, Persistent, done);
+        case 3: return client.create("/p/s-", "new", open, PersistentSequential, done);
+        case 4: return client.remove("/p/a", 0, done);
+        case 5: return client.setAcl("/p/a", {{19, {"world", "anyone"}}}, 0, done);
+        case kEphemeralCreate: return client.create("/p/c", "new", open, Ephemeral, done);
+        case 7:
+            return client.multi({client::DeleteOp{"/p/a", 0}, client::CreateOp{"/p/a", "new", open}}, done);
+        default:
+            return client.multi({client::SetDataOp{"/p/a", "new", 0}, client::DeleteOp{"/p/b", 0}}, done);
+        }
     }
     void interfere(Rng& random) {
         other.use([&](client::Client& client) {
@@ -67,6 +75,11 @@ class InterruptedWriter {
             if (random.chance(0.5)) client.remove("/p/c", -1, ignore);
             client.create("/p/s-", "other", jute::openAcl(), jute::CreateMode::PersistentSequential, ignore);
         });
+    }
+    void openSession() {
+        auto next = std::make_unique<sim::SimSession>(world, clientOptions());
+        next->use([this](client::Client& client) { writer->attach(&client); });
+        session = std::move(next);
     }
     void reconnect() {
         session->mend();
@@ -79,7 +92,7 @@ class InterruptedWriter {
     sim::World world;
     sim::SimSession other;
     std::unique_ptr<sim::SimSession> session;
-    std::shared_ptr<ResolvingClient> writer = std::make_shared<ResolvingClient>([](const auto&...) {});
+    std::shared_ptr<ResolvingClient> writer;
     std::set<Zxid> logged;
     std::optional<Outcome> outcome;
 
@@ -90,11 +103,6 @@ class InterruptedWriter {
         return options;
     }
     client::Options clientOptions() const { return sim::sessionOptions(world, 4s, 1); }
-    void openSession() {
-        auto next = std::make_unique<sim::SimSession>(world, clientOptions());
-        next->use([this](client::Client& client) { writer->attach(&client); });
-        session = std::move(next);
-    }
 };
 
 TEST(ResolvingClient, ReportsWhatTheServersLogged) {
@@ -110,13 +118,13 @@ TEST(ResolvingClient, ReportsWhatTheServersLogged) {
         run.session->cut();
         const bool interferes = random.chance(0.5);
         if (interferes) run.interfere(random);
-        run.world.runFor(random.chance(0.5) ? 0s : 7s);
+        run.world.runFor(random.chance(0.5) ? 10ms * static_cast<int>(random.below(4)) : 7000ms);
         run.reconnect();
         run.world.runFor(1s);
         ASSERT_TRUE(run.outcome);
         EXPECT_LE(run.logged.size(), 1U);
         if (run.outcome == Outcome::Unknown) {
-            EXPECT_TRUE(interferes);
+            EXPECT_TRUE(interferes || kind == InterruptedWriter::kEphemeralCreate); // It may have expired.
         } else {
             EXPECT_EQ(run.outcome == Outcome::Applied, !run.logged.empty());
         }
@@ -125,6 +133,72 @@ TEST(ResolvingClient, ReportsWhatTheServersLogged) {
     for (int kind = 0; kind < InterruptedWriter::kKinds; ++kind)
         EXPECT_TRUE(seen.contains({kind, Outcome::Applied}) && seen.contains({kind, Outcome::Rejected}))
             << kind;
+}
+
+TEST(ResolvingClient, ARivalsIdenticalWriteIsNotProof) {
+    using Outcome = InterruptedWriter::Outcome;
+    std::set<int> proven;
+    for (std::uint64_t seed = 1; seed <= 135; ++seed) {
+        SCOPED_TRACE(seed);
+        Rng random(seed);
+        InterruptedWriter run(seed, Evidence::Proof);
+        const int kind = int(seed % InterruptedWriter::kKinds);
+        if (random.chance(0.6))
+            run.other.use(
+                [kind](auto& client) { InterruptedWriter::send(client, kind, [](const auto&) {}); });
+        run.world.runFor(1ms * static_cast<int>(random.below(20)));
+
+        if (random.chance(0.3)) run.session->cut();
+        run.write(kind);
+        run.session->cut();
+        run.world.runFor(50ms);
+        run.reconnect();
+        run.world.runFor(1s);
+
+        ASSERT_TRUE(run.outcome);
+        if (run.outcome == Outcome::Unknown) continue;
+        EXPECT_EQ(run.outcome == Outcome::Applied, !run.logged.empty());
+        if (run.outcome == Outcome::Applied) proven.insert(kind);
+    }
+    EXPECT_EQ(proven, std::set{InterruptedWriter::kEphemeralCreate});
+}
+
+TEST(ResolvingClient, AMultiDoesNotSucceedIfOnlyAPartOfItMatches) {
+    InterruptedWriter run(1);
+    run.session->cut();
+    run.write(InterruptedWriter::kMulti);
+    run.other.use([](client::Client& client) {
+        const auto ignore = [](const auto&) {};
+        client.setData("/p/a", "new", 0, ignore);
+        client.remove("/p/b", 0, ignore);
+        client.create("/p/b", "again", jute::openAcl(), jute::CreateMode::Persistent, ignore);
+    });
+    run.world.runFor(200ms);
+    run.reconnect();
+
+    EXPECT_TRUE(run.logged.empty());
+    EXPECT_EQ(run.outcome, InterruptedWriter::Outcome::Unknown);
+}
+
+TEST(ResolvingClient, AWriteMayStillArriveIfItsSessionIsReplacedBeforeTheTimeout) {
+    for (const bool isEarly : {true, false}) {
+        InterruptedWriter run(1);
+        run.session->cut();
+        run.write(0);
+        run.session->mend(); // The client notices the loss.
+        run.session->cut();
+        run.world.runFor(isEarly ? 100ms : 9s);
+        run.openSession();
+        run.world.runFor(1s);
+
+        using enum InterruptedWriter::Outcome;
+        EXPECT_EQ(run.outcome, isEarly ? Unknown : Rejected);
+    }
+}
+
+TEST(ResolvingClient, NotAppliedHasItsOwnErrorCode) {
+    EXPECT_FALSE(isUnverifiable(notApplied()));
+    EXPECT_FALSE(isNotApplied(unverifiableWrite()));
 }
 
 TEST(ResolvingClient, LockingRefusesAWriteThatWaitsForTheConnection) {
