@@ -15,6 +15,8 @@
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
+#include <set>
+
 namespace zk::viv {
 
 namespace {
@@ -27,6 +29,7 @@ struct PastArguments : InspectArguments {
     std::string file, format; // The options of export.
     bool stat = false, recursive = false;
     std::size_t limit = 100;
+    bool hasLimit = false; // True if --limit was given.
 };
 
 std::vector<jute::Acl> printableAcl(std::vector<jute::Acl> acl) {
@@ -58,13 +61,21 @@ boost::json::object pastStateJson(const PastTree& past, const std::string& path)
 }
 
 boost::json::object deletionJson(const inspect::Deletion& deletion) {
-    return {{"path", deletion.path},
-            {"zxid", hex(deletion.zxid)},
-            {"time", inspect::isoTime(deletion.time)},
-            {"session", hex(deletion.session)},
-            {"znodes", deletion.znodes},
-            {"lastIntact", hex(deletion.lastIntact)},
-            {"ephemeral", deletion.ephemeral}};
+    boost::json::object out{{"path", deletion.path},
+                            {"zxid", hex(deletion.zxid)},
+                            {"time", inspect::isoTime(deletion.time)},
+                            {"session", hex(deletion.session)},
+                            {"znodes", deletion.znodes},
+                            {"lastIntact", hex(deletion.lastIntact)},
+                            {"ephemeral", deletion.ephemeral}};
+    if (const auto& root = deletion.deletedWith)
+        out["deletedWith"] = boost::json::object{{"path", root->path}, {"znodes", root->znodes}};
+    return out;
+}
+
+// Returns a sentence that names the root of the recursive delete.
+std::string deletedWithText(const std::string& path, const inspect::Deletion::Ancestor& root) {
+    return fmt::format("{} was deleted with {} ({} znodes).", path, root.path, root.znodes);
 }
 
 // Reports that the znode does not exist, and how to get it if it was deleted. Returns the exit status.
@@ -79,6 +90,7 @@ int reportMissingZnode(const PastArguments& arguments, const PastTree& past) {
                                "was before the deletion.",
                                inspect::isoTime(found.time), hex(found.zxid), hex(found.session),
                                hex(found.lastIntact));
+        if (found.deletedWith) message += " " + deletedWithText(found.path, *found.deletedWith);
         out["deletion"] = deletionJson(found);
     } else {
         message +=
@@ -164,6 +176,16 @@ Result<void> checkPastExportFile(const std::string& file) {
                  Sentence::data(file + " already exists. Choose another name, or delete it.")};
 }
 
+void warnOfMissingZnodes(const PastTree& past, const std::string& path) {
+    const auto fuller = inspect::findFullerTree(past, path, terminalProgress());
+    if (!fuller) return warnInspection(fuller.error().sentence());
+    if (!*fuller) return;
+
+    warnInspection(Sentence::data(fmt::format("{} To export the earlier tree, use --at {}.",
+                                              inspect::missingZnodesWarning(**fuller, path).english(),
+                                              hex((*fuller)->zxid))));
+}
+
 int exportPastSubtree(const PastArguments& arguments, const PastTree& past, const tree::Znode& /*znode*/) {
     const auto branch = past.subtree(arguments.path, terminalProgress());
     if (!branch) return failInspection(branch.error());
@@ -171,6 +193,8 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
         return fail(arguments.path +
                     " is an ephemeral znode, which cannot be exported. Use viv inspect get to "
                     "read its value.");
+    warnOfMissingZnodes(past, arguments.path);
+
     const bool toFile = !arguments.file.empty();
     const bool asJson = !arguments.format.empty() ? arguments.format == "json"
                         : toFile                  ? arguments.file.ends_with(".json")
@@ -186,7 +210,7 @@ int exportPastSubtree(const PastArguments& arguments, const PastTree& past, cons
     if (!size) return failInspection(size.error());
     if (*size > formats::kSubtreeFileLimit)
         std::cerr << "Warning: The export is too large for import. Export smaller subtrees instead.\n";
-    if (!toFile) return std::cout.flush() ? 0 : fail("The export could not be written to standard output.");
+    if (!toFile) return 0;
     if (const auto counts = acts::protectionOf(branch->znodes); counts.unreadable + counts.withDigests > 0)
         std::cerr << Core::tr("The export contains protected data: %1 {value|values} with restricted read "
                               "access and %2 {ACL|ACLs} with password digests.",
@@ -303,8 +327,13 @@ int inspectHistory(const PastArguments& arguments) {
 int inspectDeleted(const PastArguments& arguments) {
     const auto directory = openInspected(arguments);
     if (!directory) return failInspection(directory.error());
-    const auto found = inspect::findDeleted(**directory, arguments.text, arguments.limit, terminalProgress());
+
+    const inspect::DeletionLimits limits{arguments.limit,
+                                         arguments.hasLimit ? 0 : inspect::kNotableDeletions};
+    auto found = inspect::findDeleted(**directory, arguments.text, limits, terminalProgress());
     if (!found) return failInspection(found.error());
+    std::ranges::stable_sort(*found, std::greater(), &inspect::Deletion::zxid);
+
     if (found->empty()) std::cerr << "The logs contain no matching deletion.\n";
     for (const inspect::Deletion& deletion : *found) {
         boost::json::object out = deletionJson(deletion);
@@ -318,8 +347,15 @@ int inspectDeleted(const PastArguments& arguments) {
                 Core::tr("%1 {znode|znodes}", deletion.znodes).english(),
                 deletion.ephemeral ? ", ephemeral" : "", deletion.recreated ? ", created again" : "");
     }
-    if (found->size() == arguments.limit)
-        std::cerr << "There may be older deletions. Use --limit to see more.\n";
+
+    std::set<std::pair<Zxid, std::string>> roots;
+    for (const inspect::Deletion& deletion : *found) {
+        const auto& root = deletion.deletedWith;
+        if (root && !arguments.json && roots.emplace(deletion.lastIntact, root->path).second)
+            std::cerr << deletedWithText(deletion.path, *root) << "\n";
+    }
+    if (found->size() >= arguments.limit)
+        std::cerr << "There may be other deletions. Use --limit to see more.\n";
     return 0;
 }
 
@@ -339,6 +375,7 @@ void addPastPathOptions(CLI::App& command, PastArguments& arguments, const std::
 void addPastLimitOption(CLI::App& command, PastArguments& arguments, const std::string& description) {
     command.add_option("--limit", arguments.limit, description)
         ->check(CLI::Range(1, 1'000'000))
+        ->each([&arguments](const std::string&) { arguments.hasLimit = true; })
         ->capture_default_str();
 }
 

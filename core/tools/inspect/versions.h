@@ -40,26 +40,58 @@ struct VersionLimits {
 Result<Versions> versionsOf(const DataDirectory& directory, const std::string& path,
                             VersionLimits limits = {}, const OnProgress& progress = {});
 
+// The deletion of a znode and its descendants.
 struct Deletion {
     std::string path;
     Zxid zxid;
     WallTime time;
     SessionId session = 0;
     std::size_t znodes = 1; // The count includes the descendants that were deleted with the znode.
-    // The last zxid at which the subtree was still complete. A recursive delete takes many transactions.
+    // The last zxid before the whole deletion, which takes many transactions if it is recursive.
     Zxid lastIntact;
     bool ephemeral = false; // True if the znode is known to have been deleted with its session.
     bool recreated = false; // True if the path was created again later.
+
+    struct Ancestor {
+        std::string path;
+        std::size_t znodes = 0;
+    };
+    // The root of the recursive delete that included this znode, unless that is the znode itself.
+    std::optional<Ancestor> deletedWith = {};
+    std::size_t olderSiblings = 0; // See DeletionLimits::collapsesSiblings.
 };
-// Returns the latest deletions whose path contains `text`, ignoring case, newest first. Znodes that were
-// deleted along with a matching ancestor are not listed separately. A descendant counts as deleted along with
-// it if the same session deleted it, with pauses of at most 10 seconds and no other write to the subtree.
-// Logs from before 3.6 do not name the ephemeral znodes of a closed session, so those are not found.
+// Selects the deletions that findDeleted() returns.
+struct DeletionLimits {
+    std::size_t latest = 0; // The number of newest deletions.
+    // The number of deletions that are listed whatever their age: exact matches of a name or path, followed
+    // by the largest subtrees.
+    std::size_t notable = 0;
+    // If true, the newest of a parent's sequential znodes represents the others, and counts them.
+    bool collapsesSiblings = false;
+};
+// The value of DeletionLimits::notable that the programs use.
+inline constexpr std::size_t kNotableDeletions = 20;
+// Returns the deletions whose path contains `text`, ignoring case: the notable ones, and then the others,
+// newest first. Znodes that were deleted along with a matching ancestor are not listed separately;
+// deletion_search.h has the rules. Logs from before 3.6 do not name the ephemeral znodes of a closed session,
+// so those are not found.
 Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::string_view text,
-                                          std::size_t limit, const OnProgress& progress = {});
+                                          DeletionLimits limits, const OnProgress& progress = {});
 // Returns the deletion of the znode, if that is the last thing that happened to it up to `zxid`.
 Result<std::optional<Deletion>> deletionBefore(const DataDirectory& directory, const std::string& path,
                                                Zxid zxid, const OnProgress& progress = {});
+
+// An earlier state of a subtree, with znodes that a past tree lacks.
+struct FullerTree {
+    Zxid zxid;
+    std::size_t missing = 0; // The number of its znodes that the past tree lacks.
+};
+// Returns an earlier state if the subtree lost znodes in the ten minutes before `past`, which may therefore
+// be in the middle of a deletion. It ignores expired znodes, and the ordinary turnover of queues and locks.
+Result<std::optional<FullerTree>> findFullerTree(const PastTree& past, const std::string& path,
+                                                 const OnProgress& progress = {});
+// Returns the warning to show before that subtree is restored.
+Sentence missingZnodesWarning(const FullerTree& fuller, const std::string& path);
 
 // Describes what happened to the znodes of a past tree between its zxid and the end of the logs. A znode that
 // was deleted and created again counts as changed, and one that was created and deleted again is ignored.

@@ -1,134 +1,167 @@
-// Finds deleted subtrees. The logs are searched backwards, so the root of a recursive delete is found before
-// its descendants.
+// Selects the deletions that a user is looking for, and the state from which to restore them.
 #include "base/characters.h"
+#include "inspect/deletion_search.h"
 #include "inspect/moment.h"
 #include "inspect/operations.h"
-#include "inspect/past_changes.h"
-#include "inspect/past_replay.h"
-#include "inspect/versions.h"
+#include "inspect/txn_index.h"
 
-#include <boost/unordered/unordered_flat_set.hpp>
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
 
 namespace zk::inspect {
 
 namespace {
 
-constexpr std::int64_t kLongestDeletePauseMs = 10'000;
-constexpr Position kDeletionSearchStep = 16'384; // The number of transactions that are read at a time.
-
-// Times in a damaged log can be arbitrary, so they are not subtracted as signed numbers.
-bool exceedsDeletePause(WallTime earlier, WallTime later) {
-    const auto pauseMs = static_cast<std::uint64_t>(later.ms) - static_cast<std::uint64_t>(earlier.ms);
-    return earlier.ms < later.ms && pauseMs > kLongestDeletePauseMs;
+// The logs do not record the create mode, so the name is the only evidence.
+bool looksSequential(std::string_view path) {
+    constexpr std::size_t kDigits = 10;
+    return path.size() - path.find_last_not_of("0123456789") > kDigits;
 }
 
-class DeletionSearch {
+// Keeps the deletions that the limits select. It receives them in any order.
+class DeletionList {
   public:
-    // If `matches` is true for a path, it must also be true for its descendants.
-    DeletionSearch(const DataDirectory& directory, std::function<bool(std::string_view path)> matches,
-                   std::size_t limit)
-        : directory_(directory), matches_(std::move(matches)), limit_(limit) {}
+    // `text` is in lower case.
+    DeletionList(const std::string& text, DeletionLimits limits)
+        : exactEnding_(text.starts_with('/') ? text : "/" + text), limits_(limits) {}
 
-    // Searches the transactions before `end`.
-    Result<std::vector<Deletion>> run(Position end, const OnProgress& progress) {
-        Progress state{Core::tr("Searching for deleted znodes"), 0, end};
-        const OnProgress forward = [&](const Progress&) { return !progress || progress(state); };
-        std::vector<Event> events;
-        const auto take = [&](Position, const jute::Txn& txn) {
-            forEachZnodeChange(txn, [&](const ZnodeChange& change) {
-                if (matches_(change.path))
-                    events.push_back({txn.header, change.kind, std::string(change.path), change.ephemeral});
-            });
-            return true;
-        };
-        while (end > 0 && !isFinished(directory_.timeAt(end - 1))) {
-            const Position first = end - std::min(end, kDeletionSearchStep);
-            if (!forward(state)) return cancelled();
-            if (const auto scanned = directory_.scan(first, end, take, forward); !scanned)
-                return scanned.error();
-            for (; !events.empty(); events.pop_back())
-                examine(events.back());
-            state.done += end - first;
-            end = first;
+    void add(Deletion deletion) {
+        const bool isExact = lowered(deletion.path).ends_with(exactEnding_);
+        if (isExact || deletion.znodes > 1) {
+            notable_.emplace(std::tuple(isExact, deletion.znodes, keyOf(deletion)), deletion);
+            if (notable_.size() > limits_.notable) notable_.erase(std::prev(notable_.end()));
+        } else if (limits_.collapsesSiblings && looksSequential(deletion.path)) {
+            return collapse(std::move(deletion));
         }
-        return std::move(found_);
+        addToLatest(std::move(deletion));
+    }
+
+    std::vector<Deletion> finish() {
+        for (auto& [parent, newest] : siblings_)
+            addToLatest(std::move(newest));
+
+        std::vector<Deletion> list;
+        for (auto& [rank, deletion] : notable_) {
+            latest_.erase(keyOf(deletion));
+            list.push_back(std::move(deletion));
+        }
+        for (auto& [key, deletion] : latest_)
+            list.push_back(std::move(deletion));
+        return list;
     }
 
   private:
-    struct Event {
-        jute::TxnHeader header;
-        ZnodeChange::Kind kind = ZnodeChange::Kind::Delete;
-        std::string path;
-        bool ephemeral = false;
-    };
-    // A deletion to which earlier deletions of descendants can still be added.
-    struct Open {
-        std::size_t index = 0; // The index in found_.
-        WallTime earliest;
-    };
+    using Key = std::pair<Zxid, std::string>;
+    static Key keyOf(const Deletion& deletion) { return {deletion.zxid, deletion.path}; }
 
-    bool isFinished(WallTime now) {
-        std::erase_if(open_,
-                      [now](const auto& entry) { return exceedsDeletePause(now, entry.second.earliest); });
-        return found_.size() >= limit_ && open_.empty();
+    void addToLatest(Deletion deletion) {
+        const Key key = keyOf(deletion);
+        latest_.emplace(key, std::move(deletion));
+        if (latest_.size() > limits_.latest) latest_.erase(std::prev(latest_.end()));
     }
 
-    void examine(const Event& event) {
-        const WallTime time{event.header.timeMs};
-        const std::size_t hash = std::hash<std::string>()(event.path);
-        const bool absorbed = applyToAncestors(event);
-        if (event.kind == ZnodeChange::Kind::Create) {
-            open_.erase(event.path);
-            if (found_.size() < limit_) created_.insert(hash);
+    // The siblings in a recursive delete are kept apart from those that the application has deleted.
+    void collapse(Deletion deletion) {
+        const Key parent(deletion.deletedWith ? deletion.lastIntact : Zxid(), tree::parentOf(deletion.path));
+        const auto [entry, isFirst] = siblings_.try_emplace(parent, deletion);
+        if (isFirst) return;
+
+        Deletion& newest = entry->second;
+        deletion.olderSiblings = ++newest.olderSiblings;
+        if (deletion.zxid > newest.zxid) newest = std::move(deletion);
+    }
+
+    const std::string exactEnding_;
+    const DeletionLimits limits_;
+    std::map<std::tuple<bool, std::size_t, Key>, Deletion, std::greater<>> notable_;
+    std::map<Key, Deletion, std::greater<>> latest_;
+    std::map<Key, Deletion> siblings_;
+};
+
+// Returns the position after the last transaction that may have deleted the znode or one of its ancestors.
+Position endOfDeletions(const DataDirectory& directory, std::string_view path) {
+    const TxnIndex& index = directory.index();
+    Position end = 0;
+    for (; path.size() > 1; path = tree::parentOf(path))
+        for (const Position position : directory.candidatesFor(path))
+            if (index.countApplied(index[position], OpKind::Delete) > 0) end = std::max(end, position + 1);
+    return end;
+}
+
+// Receives the changes to a subtree before a past tree, newest first, and finds the state in which it had the
+// most znodes that the past tree lacks.
+class FullerTreeSearch {
+  public:
+    explicit FullerTreeSearch(const PastTree& past) : past_(past) {}
+    const std::optional<FullerTree>& result() const { return fullest_; }
+
+    void examine(const LoggedChange& change) {
+        const bool isSequential = looksSequential(change.path);
+        if (change.kind == ZnodeChange::Kind::Create) {
+            consumed_.erase(change.path);
+            lost_.erase(change.path);
+            if (isSequential) --shrinkage_;
         }
-        if (event.kind != ZnodeChange::Kind::Delete || absorbed || found_.size() >= limit_) return;
-        open_[event.path] = {found_.size(), time};
-        found_.push_back({event.path, event.header.zxid, time, event.header.clientId, 1,
-                          zxidBefore(directory_, event.header.zxid), event.ephemeral,
-                          created_.contains(hash)});
-    }
+        if (change.kind != ZnodeChange::Kind::Delete || change.expired ||
+            past_.tree().find(change.path) != nullptr)
+            return;
 
-    // Adds a deletion to that of an ancestor and returns true, if it belongs to it. Any other write shows
-    // that the session was not yet deleting the subtree.
-    bool applyToAncestors(const Event& event) {
-        const WallTime time{event.header.timeMs};
-        for (std::string_view path = event.path; path.size() > 1 && !open_.empty();
-             path = tree::parentOf(path)) {
-            const auto open = open_.find(path);
-            if (open == open_.end() || found_[open->second.index].session != event.header.clientId) continue;
-            if (event.kind != ZnodeChange::Kind::Delete || path == event.path ||
-                exceedsDeletePause(time, open->second.earliest)) {
-                open_.erase(open);
-                continue;
-            }
-            Deletion& deletion = found_[open->second.index];
-            ++deletion.znodes;
-            deletion.lastIntact = zxidBefore(directory_, event.header.zxid);
-            open->second.earliest = time;
-            return true;
+        if (!isSequential) deleters_.insert(change.session);
+        if (deleters_.contains(change.session)) {
+            lost_.insert(change.path);
+        } else {
+            consumed_.insert(change.path);
+            ++shrinkage_;
         }
-        return false;
+
+        // Another session's deletions must exceed the usual variation in the length of a queue.
+        const std::int64_t margin = change.session == firstDeleter_ ? 0 : kOrdinaryShrinkage;
+        if (lost_.size() <= mostLost_ && shrinkage_ <= mostShrinkage_ + margin) return;
+
+        firstDeleter_ = change.session;
+        mostLost_ = std::max(mostLost_, lost_.size());
+        mostShrinkage_ = std::max(mostShrinkage_, shrinkage_);
+        fullest_ = FullerTree{zxidBefore(*past_.directory(), change.zxid), lost_.size() + consumed_.size()};
     }
 
-    const DataDirectory& directory_;
-    const std::function<bool(std::string_view path)> matches_;
-    const std::size_t limit_;
-    std::vector<Deletion> found_;
-    std::map<std::string, Open, std::less<>> open_;
-    boost::unordered_flat_set<std::size_t> created_; // The hashes of the paths that were created later.
+  private:
+    static constexpr std::int64_t kOrdinaryShrinkage = 9;
+
+    const PastTree& past_;
+    std::set<SessionId> deleters_; // The sessions that have deleted other than sequential znodes.
+    // The missing znodes that those sessions have deleted, and those that queues and locks may have consumed.
+    std::set<std::string> lost_, consumed_;
+    std::size_t mostLost_ = 0;
+    // The number of consumed znodes minus the number of produced ones.
+    std::int64_t shrinkage_ = 0, mostShrinkage_ = 0;
+    std::optional<FullerTree> fullest_;
+    std::optional<SessionId> firstDeleter_; // The session whose deletion directly follows `fullest_`.
 };
 
 } // namespace
 
 Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::string_view text,
-                                          std::size_t limit, const OnProgress& progress) {
+                                          DeletionLimits limits, const OnProgress& progress) {
     Filter filter;
     filter.words.emplace_back(text);
     if (const auto possible = checkCanMatch(filter); !possible) return possible.error();
-    const auto matches = [wanted = lowered(text)](std::string_view path) {
+
+    const std::string wanted = lowered(text);
+    DeletionList list(wanted, limits);
+    DeletionQuery query;
+    query.matches = [&wanted](std::string_view path) {
         return lowered(path).find(wanted) != std::string::npos;
     };
-    return DeletionSearch(directory, matches, limit).run(directory.size(), progress);
+    query.take = [&list](Deletion deletion) {
+        list.add(std::move(deletion));
+        return true;
+    };
+
+    if (const auto searched = searchDeletions(directory, directory.size(), query, progress); !searched)
+        return searched.error();
+    return list.finish();
 }
 
 Result<std::optional<Deletion>> deletionBefore(const DataDirectory& directory, const std::string& path,
@@ -142,13 +175,51 @@ Result<std::optional<Deletion>> deletionBefore(const DataDirectory& directory, c
     const Version& last = versions->list.back();
     if (last.change != Version::Change::Deleted && last.change != Version::Change::Expired)
         return std::optional<Deletion>();
+
     Deletion deletion{path, last.zxid, last.time, last.session, 1, zxidBefore(directory, last.zxid)};
     deletion.ephemeral = last.ephemeral && last.change == Version::Change::Expired;
-    if (last.ephemeral) return std::optional(deletion); // It had no descendants.
-    const auto matches = [&path](std::string_view other) { return tree::isAtOrBelow(other, path); };
-    const auto found = DeletionSearch(directory, matches, 1).run(directory.countUpTo(last.zxid), progress);
-    if (!found) return found.error();
-    return std::optional(!found->empty() && found->front().path == path ? found->front() : deletion);
+    if (deletion.ephemeral) return std::optional(deletion); // It was not part of a recursive delete.
+
+    DeletionQuery query;
+    query.matches = [&path](std::string_view other) { return tree::isAtOrBelow(other, path); };
+    query.take = [&deletion](const Deletion& found) {
+        if (found.path != deletion.path || found.zxid < deletion.zxid || found.lastIntact >= deletion.zxid)
+            return true;
+        deletion.znodes = found.znodes;
+        deletion.lastIntact = found.lastIntact;
+        deletion.deletedWith = found.deletedWith;
+        return false;
+    };
+
+    const Position end = std::max(directory.countUpTo(last.zxid), endOfDeletions(directory, path));
+    if (const auto searched = searchDeletions(directory, end, query, progress); !searched)
+        return searched.error();
+    return std::optional(deletion);
+}
+
+Result<std::optional<FullerTree>> findFullerTree(const PastTree& past, const std::string& path,
+                                                 const OnProgress& progress) {
+    const DataDirectory& directory = *past.directory();
+    const Position end = directory.countUpTo(past.zxid());
+    if (end == 0) return std::optional<FullerTree>();
+
+    const std::int64_t sinceMs = TxnIndex::plausibleTime(directory.timeAt(end - 1).ms) - kLongestRetryPauseMs;
+    FullerTreeSearch search(past);
+    const auto examine = [&](const LoggedChange& change) {
+        if (change.timeMs < sinceMs) return false;
+        if (tree::isAtOrBelow(change.path, path) && !tree::isReserved(change.path)) search.examine(change);
+        return true;
+    };
+
+    if (const auto scanned = scanBackwards(directory, end, examine, progress); !scanned)
+        return scanned.error();
+    return search.result();
+}
+
+Sentence missingZnodesWarning(const FullerTree& fuller, const std::string& path) {
+    return Core::tr(
+        "%1 may be incomplete: %2 {znode was|znodes were} deleted from it shortly before this moment.", path,
+        fuller.missing);
 }
 
 } // namespace zk::inspect

@@ -31,6 +31,7 @@ void directoryScreens(Tour& tour) {
     files.createSession();
     for (const char* path : {"/app", "/app/flags", "/app/flags/search", "/app/flags/wallet"})
         files.create(tour.word(path), tour.word("on"));
+    files.remove(tour.word("/app/flags/wallet")); // The restore warns about this.
     const zk::Zxid intact = files.createEphemeral(tour.word("/app/flags/editor"));
     files.remove(tour.word("/app/flags/search"));
     const std::string renamed = files.folder() + "/" + tour.word("backup");
@@ -48,6 +49,7 @@ void directoryScreens(Tour& tour) {
     tour.closeDialogs();
     Q_EMIT pages.restoreRequested(tour.word("/app/flags"));
     auto* restore = tour.dialog<RestoreDialog>();
+    ASSERT_TRUE(tour.wait([&] { return tour.child<QPushButton>("submitForm", restore)->isEnabled(); }));
     tour.look("directory-restore", *restore);
     tour.press("submitForm", restore);
     auto* plan = tour.dialog<WriteDialog>();

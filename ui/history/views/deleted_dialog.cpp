@@ -23,13 +23,29 @@ namespace {
 constexpr int kDeletedSearchPauseMs = 250;
 enum DeletedColumn { DeletedPath, DeletedCount, DeletedTime, DeletedSession, DeletedClient, DeletedNote };
 
+QString deletionDetails(const zk::inspect::Deletion& deletion) {
+    QStringList details;
+    if (deletion.olderSiblings > 0)
+        details +=
+            DeletedDialog::tr("latest of %1 sequential znodes").arg(countText(deletion.olderSiblings + 1));
+    if (const auto& root = deletion.deletedWith)
+        details += DeletedDialog::tr("deleted with %1 (%2 znodes)")
+                       .arg(singleLineText(root->path), countText(root->znodes));
+
+    if (deletion.ephemeral)
+        details += DeletedDialog::tr("ephemeral");
+    else if (deletion.recreated)
+        details += DeletedDialog::tr("created again later");
+    return listed(details);
+}
+
 } // namespace
 
 DeletedDialog::DeletedDialog(OpenDirectory& directory, const QString& text, QWidget* parent)
     : QDialog(parent), open_(directory), text_(new QLineEdit(text, this)) {
     setWindowTitle(tr("Find deleted znodes"));
     setAttribute(Qt::WA_DeleteOnClose);
-    resize(860, 420);
+    resize(1040, 420);
     text_->setObjectName(QStringLiteral("deletedName"));
     text_->setAccessibleName(tr("Part of the name or path"));
     text_->setPlaceholderText(text_->accessibleName());
@@ -94,7 +110,8 @@ void DeletedDialog::search() {
     task_.start(
         [files = open_.directory(),
          text = text_->text().trimmed().toStdString()](const zk::inspect::OnProgress& report) {
-            return zk::inspect::findDeleted(*files, text, kMaxResults, report);
+            return zk::inspect::findDeleted(*files, text, {kMaxResults, zk::inspect::kNotableDeletions, true},
+                                            report);
         },
         [this](zk::Result<std::vector<zk::inspect::Deletion>> found) {
             display(found ? std::move(*found) : std::vector<zk::inspect::Deletion>());
@@ -109,9 +126,7 @@ void DeletedDialog::display(std::vector<zk::inspect::Deletion> deletions) {
     deletions_ = std::move(deletions);
     rows_->removeRows(0, rows_->rowCount());
     for (const zk::inspect::Deletion& deletion : deletions_) {
-        const QString note = deletion.ephemeral   ? tr("ephemeral")
-                             : deletion.recreated ? tr("created again later")
-                                                  : QString();
+        const QString note = deletionDetails(deletion);
         QList<QStandardItem*> cells;
         for (const QString& text : {singleLineText(deletion.path), countText(deletion.znodes),
                                     shortTimeText(*open_.directory(), deletion.time),
@@ -125,8 +140,7 @@ void DeletedDialog::display(std::vector<zk::inspect::Deletion> deletions) {
     showClients();
     list_->setCurrentIndex(rows_->index(0, 0));
     count_->setText(deletions_.size() >= kMaxResults
-                        ? tr("Only the latest %1 deletions are listed. Type more of the name.")
-                              .arg(countText(kMaxResults))
+                        ? tr("Only exact matches and the largest and latest deletions are listed.")
                         : tr("%Ln deletions", nullptr, int(deletions_.size())));
 }
 
@@ -146,6 +160,7 @@ void DeletedDialog::showClients() {
         list_->resizeColumnToContents(column);
         list_->setColumnWidth(column, list_->columnWidth(column) + 2); // The measured width is rounded down.
     }
+    list_->setColumnWidth(DeletedNote, std::min(list_->columnWidth(DeletedNote), width() / 3));
 }
 
 // While the list belongs to an earlier text, Enter must not choose from it.
@@ -170,7 +185,9 @@ void DeletedDialog::done(int result) {
     const auto deletion =
         result == Accepted && row >= 0 ? std::optional(deletions_[std::size_t(row)]) : std::nullopt;
     QDialog::done(result);
-    if (deletion) Q_EMIT chosen(deletion->lastIntact, deletion->path);
+    if (deletion)
+        Q_EMIT chosen(deletion->lastIntact,
+                      deletion->deletedWith ? deletion->deletedWith->path : deletion->path);
 }
 
 } // namespace viv

@@ -1,5 +1,5 @@
-// DeletedDialog finds deleted znodes by name, and lets the user choose one. It starts with the most recent
-// deletions, and searches in the background while the user types. GUI thread only.
+// DeletedDialog finds deleted znodes by name, and lets the user choose one. It starts with the largest and
+// the most recent deletions, and searches in the background while the user types. GUI thread only.
 #pragma once
 
 #include <QDialog>
@@ -31,7 +31,7 @@ class DeletedDialog : public QDialog {
     void done(int result) override;
 
   Q_SIGNALS:
-    // Emitted after the dialog has closed, with the last zxid at which the subtree was complete.
+    // Emitted after the dialog has closed, with the root of the whole deletion and the last zxid before it.
     void chosen(zk::Zxid lastIntact, const std::string& path);
 
   protected:

@@ -11,8 +11,10 @@
 #include "ui/tree/views/transfer.h"
 
 #include <QComboBox>
+#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -88,7 +90,35 @@ RestoreDialog::RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, 
     });
     connect(target_, &QLineEdit::textChanged, this, &RestoreDialog::validate);
     connect(&tabs_, &ConnectionTabs::currentChanged, this, &RestoreDialog::listConnections);
+
+    completenessCheck_.start(
+        [past = tree_, root = path_](const zk::inspect::OnProgress& report) {
+            return findFullerTree(*past, root, report);
+        },
+        [this](const zk::Result<std::optional<zk::inspect::FullerTree>>& fuller) {
+            if (!fuller) showProblem(fromCore(fuller.error().sentence()));
+            if (fuller && *fuller) offerFullerTree(**fuller);
+            validate();
+        });
     listConnections();
+}
+
+void RestoreDialog::offerFullerTree(const zk::inspect::FullerTree& fuller) {
+    missingWarning_ = fromCore(missingZnodesWarning(fuller, path_));
+    auto* warning = new QLabel(missingWarning_, this);
+    warning->setObjectName(QStringLiteral("missingZnodes"));
+    warning->setTextFormat(Qt::PlainText);
+    makeProblemText(*warning);
+    form().addRow(warning);
+
+    QPushButton* const earlier =
+        buttons().addButton(tr("Show the &earlier tree"), QDialogButtonBox::ActionRole);
+    earlier->setObjectName(QStringLiteral("showEarlierTree"));
+    earlier->setAutoDefault(false);
+    connect(earlier, &QPushButton::clicked, this, [this, zxid = fuller.zxid] {
+        reject();
+        Q_EMIT treeRequested(zxid);
+    });
 }
 
 RestoreDialog::~RestoreDialog() {
@@ -153,7 +183,7 @@ void RestoreDialog::validate() {
         fault.isEmpty() && hasChroot
             ? tr("The path is relative to the chroot %1.").arg(fromUtf8(session->options().connect.chroot))
             : fault);
-    setReady(obstacle.isEmpty() && fault.isEmpty());
+    setReady(obstacle.isEmpty() && fault.isEmpty() && !completenessCheck_.isRunning());
 }
 
 void RestoreDialog::submit() {
@@ -173,7 +203,7 @@ void RestoreDialog::showPlanFor(SubtreeContents branch) {
     plan.source =
         tr("%1 at %2: %3")
             .arg(fromUtf8(tree_->directory()->files().name), zxidText(tree_->zxid()), fromUtf8(path_));
-    plan.warning = inexactTreeWarning(*tree_);
+    plan.warning = oneAfterTheOther({inexactTreeWarning(*tree_), missingWarning_});
     plan.requiresTypedName = browser->tree().isCareful();
     accept();
     tabs_.bringToFront(browser->session()); // The window offers to undo only the changes of that connection.

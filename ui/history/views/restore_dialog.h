@@ -5,7 +5,7 @@
 #include <QDialog>
 #include <QPointer>
 
-#include "inspect/past_tree.h"
+#include "inspect/versions.h"
 #include "ui/connections/models/connections.h"
 #include "ui/history/views/directory_form.h"
 
@@ -34,11 +34,14 @@ class RestoreDialog : public DirectoryForm {
     // selects the connection when its tab appears.
     void openRequested(const viv::Connection& connection);
     void connectRequested();
+    // Emitted after the dialog has closed, if the user wants the earlier tree that has the missing znodes.
+    void treeRequested(zk::Zxid zxid);
 
   protected:
     void submit() override;
 
   private:
+    void offerFullerTree(const zk::inspect::FullerTree& fuller);
     void listConnections();
     Browser* chosenBrowser() const;
     void showConnection();
@@ -57,6 +60,8 @@ class RestoreDialog : public DirectoryForm {
     LockButton* lock_;
     QLineEdit* target_;
     QLabel *connectionNote_ = nullptr, *targetNote_ = nullptr;
+    BackgroundTask completenessCheck_;
+    QString missingWarning_; // It is empty unless znodes were deleted shortly before the tree's moment.
 };
 
 } // namespace viv

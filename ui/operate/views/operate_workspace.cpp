@@ -323,6 +323,7 @@ void OperateWorkspace::askToRestore(const OpenDirectory& directory, const std::s
         [this](Session* session, const std::string& target) { Q_EMIT znodeRequested(session, target); },
         this);
     restore_ = dialog;
+    connect(dialog, &RestoreDialog::treeRequested, &directory, &OpenDirectory::goTo);
     connect(dialog, &RestoreDialog::openRequested, this, &OperateWorkspace::openRequested);
     connect(dialog, &RestoreDialog::connectRequested, this, &OperateWorkspace::connectRequested);
     dialog->open();

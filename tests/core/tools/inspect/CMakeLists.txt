@@ -2,7 +2,7 @@ zk_test(inspect
   SOURCES
     directory_test.cpp moment_test.cpp operations_test.cpp
 
-    past_tree_test.cpp versions_test.cpp
+    deletion_search_test.cpp past_tree_test.cpp versions_test.cpp
 
     check_test.cpp diverge_test.cpp
   DEPENDS inspect)

@@ -93,7 +93,7 @@ TEST_F(OperationTable, RefusesAFilterThatCannotMatch) {
         EXPECT_FALSE(parseFilter(text, *directory)) << text;
     EXPECT_EQ(matching("path:/apple op:error,delete"), RowTexts{"5 delete /apple"});
     EXPECT_EQ(matching("app/ op:create"), RowTexts{"4 create /app/Lock"});
-    EXPECT_FALSE(findDeleted(*directory, "//app", 10));
+    EXPECT_FALSE(findDeleted(*directory, "//app", {10}));
 }
 
 TEST_F(OperationTable, ATimeInAFilterNeedsNoQuotationMarks) {
@@ -131,7 +131,7 @@ TEST_F(OperationTable, MarksAFailedMultiAsRolledBack) {
     EXPECT_EQ(timelineOf(*directory, 1).bars.at(0).deletes, 2u);
     EXPECT_EQ(timelineOf(*directory, 2).bars.at(1).deletes, 0u);
     EXPECT_TRUE(findBursts(*directory).value().empty());
-    EXPECT_EQ(findDeleted(*directory, "/app", 10).value().size(), 2u);
+    EXPECT_EQ(findDeleted(*directory, "/app", {10}).value().size(), 2u);
     EXPECT_EQ(versionsOf(*directory, "/app", {}).value().list.back().zxid, Zxid(1, 5));
 }
 

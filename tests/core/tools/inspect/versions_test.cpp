@@ -111,7 +111,7 @@ TEST(DeletedZnodes, ARecursiveDeleteIsOneResult) {
     const Zxid deleted = builder.remove("/App");
     builder.create("/App");
     const auto directory = builder.open();
-    const std::vector<Deletion> found = findDeleted(*directory, "aPP", 10).value();
+    const std::vector<Deletion> found = findDeleted(*directory, "aPP", {10}).value();
     ASSERT_EQ(found.size(), 2U);
     EXPECT_EQ(found[0].path, "/App");
     EXPECT_EQ(found[0].zxid, deleted);
@@ -120,11 +120,11 @@ TEST(DeletedZnodes, ARecursiveDeleteIsOneResult) {
     EXPECT_TRUE(found[0].recreated);
     EXPECT_EQ(found[1].path, "/App/early");
     EXPECT_FALSE(found[1].recreated);
-    EXPECT_EQ(findDeleted(*directory, "", 1).value().at(0).znodes, 4U);
-    EXPECT_EQ(findDeleted(*directory, "p/a", 10).value().at(0).znodes, 2U);
-    EXPECT_TRUE(findDeleted(*directory, "apple", 10).value().empty());
+    EXPECT_EQ(findDeleted(*directory, "", {1}).value().at(0).znodes, 4U);
+    EXPECT_EQ(findDeleted(*directory, "p/a", {10}).value().at(0).znodes, 2U);
+    EXPECT_TRUE(findDeleted(*directory, "apple", {10}).value().empty());
     EXPECT_EQ(deletionBefore(*directory, "/App", deleted).value().value().lastIntact, intact);
-    EXPECT_TRUE(isCancelled(findDeleted(*directory, "", 1, [](const Progress&) { return false; }).error()));
+    EXPECT_TRUE(isCancelled(findDeleted(*directory, "", {1}, [](const Progress&) { return false; }).error()));
 }
 
 TEST(DeletedZnodes, ALongPauseSeparatesDeletions) {
@@ -133,7 +133,7 @@ TEST(DeletedZnodes, ALongPauseSeparatesDeletions) {
     builder.create("/a/b");
     builder.remove("/a/b");
     builder.advance(60'000).remove("/a");
-    EXPECT_EQ(findDeleted(*builder.open(), "", 10).value().size(), 2U);
+    EXPECT_EQ(findDeleted(*builder.open(), "", {10}).value().size(), 2U);
 }
 
 TEST(LaterChangeMarks, DescribeTheDifferenceFromTheEndOfTheLogs) {

@@ -124,6 +124,18 @@ TEST_F(DirectoryWindow, ADeletedSubtreeIsFoundRestoredAndUndone) {
     EXPECT_TRUE(exists("/app"));
 }
 
+TEST_F(DirectoryWindow, ARestoreFromTheMiddleOfADeletionOffersTheEarlierTree) {
+    DirectoryBuilder files;
+    files.create("/shop");
+    const zk::Zxid intact = files.create("/shop/prices");
+    ASSERT_TRUE(openAt(files, files.remove("/shop/prices")));
+
+    askToRestore("/shop");
+    ASSERT_TRUE(shows("missingZnodes", "1 znode was deleted"));
+    press("showEarlierTree");
+    EXPECT_EQ(directory().zxid(), intact);
+}
+
 TEST_F(DirectoryWindow, ARestoreObeysTheLockTheChrootAndProductionAndWarnsOfGaps) {
     DirectoryBuilder files;
     files.create("/shop");

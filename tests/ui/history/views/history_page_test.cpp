@@ -119,6 +119,27 @@ TEST_F(HistoryPageTest, AMissingSubtreeIsFoundByNameAndOfferedForRestore) {
     EXPECT_FALSE(restore.isEnabled()) << "it is ephemeral";
 }
 
+TEST_F(HistoryPageTest, AChildLeadsToTheWholeDeletionDespiteLaterWork) {
+    for (int number = 0; number <= int(DeletedDialog::kMaxResults); ++number) {
+        const std::string job = zk::tree::sequential("/jobs/db-", number);
+        files.create(job);
+        files.remove(job);
+    }
+    show();
+
+    page->findDeleted(QStringLiteral("db"));
+    auto& choose = child<QPushButton>("showBeforeDeletion");
+    ASSERT_TRUE(wait([&] { return choose.isEnabled(); }));
+    const QAbstractItemModel& rows = *child<Table>("deletions").model();
+    ASSERT_EQ(rows.rowCount(), 2);
+    EXPECT_EQ(rows.index(0, rows.columnCount() - 1).data().toString().toStdString(),
+              "deleted with /app/config (8 znodes)");
+    savePicture(child<DeletedDialog>(), "deleted-with");
+
+    choose.click();
+    EXPECT_TRUE(reaches(intact, "/app/config"));
+}
+
 TEST_F(HistoryPageTest, TheTimelineChoosesMomentsAndItsLabelsNeverOverlap) {
     for (int each = 0; each < 6; ++each) {
         files.setData("/jobs", "x");
