@@ -10,6 +10,7 @@
 #include "launch/serve_for_parent.h"
 #include "net/open_files.h"
 
+#include <cstdio>
 #include <exception>
 #include <iostream>
 #include <string>
@@ -47,9 +48,7 @@ std::string faultText(const CLI::App* program, const CLI::Error& error) {
     return name + kind + unknown.front() + ". Run " + name + " --help for usage.\n";
 }
 
-} // namespace
-
-int main(int count, char** arguments) {
+int runCommandLine(int count, char** arguments) {
     if (count > 2 && arguments[1] == std::string_view("container-entry-point"))
         return zk::viv::container::runEntryPoint(arguments + 2);
     zk::net::raiseOpenFileLimit();
@@ -88,4 +87,21 @@ int main(int count, char** arguments) {
         std::cerr << "viv: " << error.what() << "\n";
         return 1;
     }
+}
+
+// Returns false if any write to standard output has failed, including that of the text that is still
+// buffered.
+bool flushStandardOutput() {
+    return std::cout.flush() && std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
+}
+
+} // namespace
+
+int main(int count, char** arguments) {
+    const int status = runCommandLine(count, arguments);
+    if (flushStandardOutput()) return status;
+
+    std::cerr << "viv: The output is incomplete, because standard output could not be written. Check its "
+                 "destination and the free disk space.\n";
+    return status == 0 ? 1 : status;
 }

@@ -12,6 +12,12 @@ struct Terminals {
 };
 Terminals terminals();
 
+// Returns true if standard input and standard error are terminals, so that the user can answer a question.
+bool canAskUser();
+// Returns true if a user started this program directly, and not through a script. Windows cannot distinguish
+// the two, so the result is always false there.
+bool wasStartedByHand();
+
 // Switches the terminal to UTF-8 output until the program exits. Only Windows needs this.
 void printUtf8();
 

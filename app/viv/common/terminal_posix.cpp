@@ -10,6 +10,15 @@ Terminals terminals() {
     return {::isatty(STDOUT_FILENO) != 0, ::isatty(STDERR_FILENO) != 0};
 }
 
+bool canAskUser() {
+    return ::isatty(STDIN_FILENO) != 0 && terminals().err;
+}
+
+// An interactive shell gives each command its own process group. The commands of a script share the script's.
+bool wasStartedByHand() {
+    return ::getpgrp() == ::getpid();
+}
+
 void printUtf8() {}
 
 // If standard input is redirected, the prompt uses /dev/tty.

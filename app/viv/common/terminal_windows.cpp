@@ -15,6 +15,14 @@ Terminals terminals() {
     return {_isatty(_fileno(stdout)) != 0, _isatty(_fileno(stderr)) != 0};
 }
 
+bool canAskUser() {
+    return _isatty(_fileno(stdin)) != 0 && terminals().err;
+}
+
+bool wasStartedByHand() {
+    return false;
+}
+
 void printUtf8() {
     if (!terminals().out) _setmode(_fileno(stdout), _O_BINARY); // Preserves the line endings of values.
     static const UINT usual = GetConsoleOutputCP();

@@ -167,7 +167,7 @@ int runHealth(const HealthArguments& arguments) {
             continue;
         std::cout << (arguments.json ? healthJson(*report) : (printed ? "\n" : "") + healthText(*report))
                   << std::flush;
-        if (!std::cout) return fail("Cannot write to standard output.");
+        if (!std::cout) return 1; // main() prints the error.
         // The first report is saved even with --watch, so that an unwritable file is noticed at once.
         if (!std::exchange(printed, true) && !save()) return 1;
         if (arguments.watch) continue;

@@ -132,6 +132,7 @@ int inspectLog(const InspectLogArguments& arguments) {
     const bool toFile = !terminals().out && std::ftell(stdout) >= 0;
     const auto written =
         (*selection)->write(std::cout, format, toFile ? terminalProgress() : inspect::OnProgress());
+    if (!std::cout) return 1; // main() prints the error.
     return written ? 0 : failInspection(written.error());
 }
 

@@ -6,12 +6,15 @@
 #include "viv/common/tls_arguments.h"
 #include "viv/shell/shell_loop.h"
 
+#include "base/characters.h"
+#include "base/parse.h"
 #include "examine/queries.h"
 #include "launch/containers.h"
 #include "launch/value_decoder.h"
 #include "monitor/service.h"
 #include "net/dialer.h"
 
+#include <cstdio>
 #include <cstdlib>
 #include <iostream>
 #include <random>
@@ -64,6 +67,27 @@ Sentence whyNoServer(const client::ConnectString& connect, const std::optional<T
     return {};
 }
 
+// Decides whether `deleteall /` may run. Apache's zkCli.sh fails because it cannot delete /zookeeper, which
+// does not exist below a chroot.
+Result<void> permitRootDeletion(const client::ConnectString& connect, bool asksUser) {
+    const auto refused = make_error_code(boost::system::errc::operation_not_permitted);
+    if (std::getenv("VIV_AS_ZKCLI") != nullptr && connect.chroot.empty())
+        return Error{refused, Sentence::data("zkCli.sh cannot delete the root (/), so nothing was deleted. "
+                                             "Check the path. To delete every znode, use viv shell.")};
+    if (!asksUser) return {};
+
+    std::cerr << "Delete all znodes of " << toString(connect.servers) << connect.chroot
+              << "? This cannot be undone. [y/N] ";
+    std::string line;
+    std::getline(std::cin, line);
+    std::cin.clear(); // Ctrl+D declines, and the shell continues.
+    std::clearerr(stdin);
+
+    const std::string response = lowered(trimmed(line));
+    if (response == "y" || response == "yes") return {};
+    return Error{refused, Sentence::data("Nothing was deleted.")};
+}
+
 int runShell(const ShellArguments& arguments, const std::vector<std::string>& words) {
     auto options = toOptions(arguments);
     if (!options) {
@@ -99,6 +123,8 @@ int runShell(const ShellArguments& arguments, const std::vector<std::string>& wo
         [tls = options->tls](const client::ConnectString& connect) { return whyNoServer(connect, tls); });
     loop.setMonitors([] { return monitor::makeService(launch::makeContainerTunnels()); });
     loop.setDecoder(launch::consoleDecoder());
+    const bool asksUser = canAskUser() && (words.empty() || wasStartedByHand());
+    loop.setRootGuard([asksUser](const auto& connect) { return permitRootDeletion(connect, asksUser); });
     if (!words.empty()) return loop.runWords(words);
     const auto reader =
         makeTerminalReader([&loop](const std::string& line) { return loop.complete(line); }, historyFile());

@@ -54,13 +54,17 @@ void Printer::print(const std::string& out, const std::string& err) {
     write(err_, err, terminals_.err);
 }
 
-bool Printer::printStream(const shell::Outcome::Stream& stream) {
+void Printer::printStream(const shell::Outcome::Stream& stream) {
     const std::lock_guard lock(mutex_);
     stream([this](std::string_view piece) {
         write(out_, std::string(piece), terminals_.out);
         return out_.good();
     });
-    return out_.good();
+}
+
+bool Printer::hasLostOutput() {
+    const std::lock_guard lock(mutex_);
+    return !out_.good();
 }
 
 void Printer::say(const std::string& text) {
@@ -103,10 +107,7 @@ void ShellLoop::open() {
 
 int ShellLoop::tell(shell::Outcome outcome) {
     if (scriptLine_ > 0) addLineNumber(outcome, scriptLine_);
-    if (outcome.stream && !printer_.printStream(outcome.stream)) {
-        outcome.status = shell::kStatusFailed;
-        outcome.err += "The output is incomplete, because standard output could not be written.\n";
-    }
+    if (outcome.stream) printer_.printStream(outcome.stream);
     printer_.print(outcome.out, outcome.err);
     return outcome.status;
 }
@@ -161,6 +162,13 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
         return tell(shell::notConnected(
             Core::tr("Not connected: the session is closed. Use \"connect\" to open a new session."),
             json_ || command.has("json")));
+
+    const bool deletesRoot = command.spec->verb == shell::Verb::DeleteAll && command.arguments[0] == "/";
+    if (deletesRoot && rootGuard_ && !options_.readOnly) {
+        if (const auto allowed = rootGuard_(options_.connect); !allowed)
+            return tell(shell::requestFailed(allowed.error(), "/", json_ || command.has("json")));
+    }
+
     session_->setDecoder(decode_);
     shell::Outcome outcome = session_->run(command);
     const client::Status status = session_->status();
@@ -168,7 +176,11 @@ int ShellLoop::carryOut(const shell::Interpreter::Step& step) {
                         (status.state == client::SessionState::Connecting && status.session != 0);
     if (outcome.status != shell::kStatusOk && isLost && readsLines_ && !json_ && !command.has("json"))
         outcome.err += "Use \"connect\" to open a new session.\n";
-    return tell(std::move(outcome));
+
+    // The program fails with 1 if its output is lost, but for diff that would mean that the subtrees differ.
+    const int result = tell(std::move(outcome));
+    const bool hasCompared = command.spec->verb == shell::Verb::Diff && result <= shell::kStatusDifferent;
+    return hasCompared && printer_.hasLostOutput() ? shell::kStatusNotCompared : result;
 }
 
 shell::Outcome ShellLoop::askServers(const shell::Command& command) {

@@ -19,8 +19,10 @@ class Printer {
     Printer(std::ostream& out, std::ostream& err, Terminals terminals = {})
         : out_(out), err_(err), terminals_(terminals) {}
     void print(const std::string& out, const std::string& err = {});
-    // Prints a long output, without events between its pieces. Returns false if it could not be written.
-    bool printStream(const shell::Outcome::Stream& stream);
+    // Prints a long output, without events between its pieces.
+    void printStream(const shell::Outcome::Stream& stream);
+    // Returns true if any output could not be written.
+    bool hasLostOutput();
     // What comes by itself, in the middle of a line that is being typed.
     void interrupt(const std::string& text);
     // Likewise, for a person only: nothing is printed where no terminal is read.
@@ -52,6 +54,9 @@ class ShellLoop {
     void setMonitors(MakeMonitors make) { makeMonitors_ = std::move(make); }
     // Sets the decoder of `get --decode`. See shell::Environment::decode.
     void setDecoder(shell::Decode decode) { decode_ = std::move(decode); }
+    // Sets the function that is called before `deleteall /`. If it returns an error, nothing is deleted.
+    using RootGuard = std::function<Result<void>(const client::ConnectString& connect)>;
+    void setRootGuard(RootGuard guard) { rootGuard_ = std::move(guard); }
 
     // One command; its exit status.
     int runWords(const std::vector<std::string>& words);
@@ -79,6 +84,7 @@ class ShellLoop {
     std::unique_ptr<ShellSession> session_; // null: closed
     MakeMonitors makeMonitors_;
     shell::Decode decode_;
+    RootGuard rootGuard_;
     std::unique_ptr<health::MonitorService> monitors_;
     std::unique_ptr<health::Monitor> monitor_; // It is kept between commands, to remember the members.
     std::size_t scriptLine_ = 0;               // The number of the script's line that is running, or 0.

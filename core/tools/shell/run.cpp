@@ -41,8 +41,7 @@ Outcome requestFailed(const Error& error, const std::string& path, bool json) {
 void Task::fail(const Error& cause) const {
     Error error = acts::explainOversizedWrite(cause, path, writtenBytes(command));
     // Scripts expect ConnectionLoss for a lost write, even if it is known not to have been applied.
-    if (acts::isNotApplied(error))
-        error.code = client::toErrorCode(jute::ErrorCode::ConnectionLoss);
+    if (acts::isNotApplied(error)) error.code = client::toErrorCode(jute::ErrorCode::ConnectionLoss);
     finish(requestFailed(error, path, json));
 }
 
@@ -156,10 +155,15 @@ void Task::remove() const {
 void Task::removeAll() const {
     const std::int64_t batch = command.number("b", std::numeric_limits<std::int32_t>::max());
     if (batch < 1) return misuse(Core::tr("-b argument must be greater than 0"));
-    acts::deleteSubtree(client, path, static_cast<std::size_t>(batch), stopped,
-                        answer<std::size_t>([](const Task& task, std::size_t count) {
-                            task.print("", {{"path", task.path}, {"deleted", count}});
-                        }));
+    acts::deleteSubtree(
+        client, path, static_cast<std::size_t>(batch), stopped,
+        answer<std::size_t>([](const Task& task, std::size_t count) {
+            Outcome outcome = done("", {{"path", task.path}, {"deleted", count}}, task.json);
+            if (task.path == "/")
+                outcome.err =
+                    Core::tr("Deleted %1 {znode|znodes} below the root (/).", count).english() + "\n";
+            task.finish(std::move(outcome));
+        }));
 }
 
 void Task::getAcl() const {

@@ -86,12 +86,10 @@ TEST(ShellLoop, AnInvalidLineIsReportedWithItsNumberAndCause) {
     EXPECT_TRUE(json.out.str().ends_with(",\"line\":2}\n"));
 }
 
-TEST(ShellLoop, AnExportFailsIfItsOutputCannotBeWritten) {
+TEST(ShellLoop, AnExportIsStreamedToTheOutput) {
     Room room;
     EXPECT_EQ(room.type({"create /a", "export /a"}), shell::kStatusOk);
     EXPECT_TRUE(room.out.str().ends_with("/a\n# end of export\n"));
-    room.out.setstate(std::ios::badbit);
-    EXPECT_EQ(room.type({"export /a"}), shell::kStatusFailed);
 }
 
 TEST(ShellLoop, QuitEndsIt) {

@@ -1,0 +1,110 @@
+// Tests viv as scripts call it: with redirected output, through zkCli.sh, and with or without a terminal.
+#include "server_fixture.h"
+
+#include <fcntl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <iterator>
+
+namespace zk::viv {
+namespace {
+
+class Scripts : public ServerCommands {
+  protected:
+    void SetUp() override {
+        ASSERT_EQ(start(standalone("zoo")).status, 0);
+        ASSERT_EQ(runScript("viv shell -server $ZK create -p /app/config value").status, 0);
+    }
+
+    // Runs a script in the test's folder, with the server's address in $ZK. Returns its status and errors.
+    Ran runScript(const std::string& script) {
+        const Variable path("PATH", fs::path(VIV_PROGRAM).parent_path().string() + ":" + std::getenv("PATH"));
+        const Variable server("ZK", "127.0.0.1:" + std::to_string(port));
+        const Variable userHome("HOME", folder.string());
+        write("script", script + "\nexit $?\n");
+        const int status = std::system("cd && bash script < /dev/null > out 2> err");
+
+        std::ifstream err(folder / "err");
+        return {WEXITSTATUS(status), {}, {std::istreambuf_iterator<char>(err), {}}};
+    }
+
+    // Runs a command with a terminal as its input and error output, and returns its status.
+    int runOnTerminal(const std::string& command, const std::string& typed) {
+        const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);
+        EXPECT_TRUE(terminal >= 0 && ::grantpt(terminal) == 0 && ::unlockpt(terminal) == 0);
+        const std::string name = ::ptsname(terminal);
+        const int device = ::open(name.c_str(), O_RDWR | O_NOCTTY);
+        EXPECT_EQ(::write(terminal, typed.data(), typed.size()), std::ssize(typed));
+
+        const int status = runScript(command + " < " + name + " 2> " + name).status;
+        ::close(device);
+        ::close(terminal);
+        return status;
+    }
+
+    bool hasConfig() { return runScript("viv shell -server $ZK stat /app/config").status == 0; }
+};
+
+TEST_F(Scripts, EveryCommandFailsIfItsOutputCannotBeWritten) {
+    const std::pair<std::string, int> commands[] = {{"--version", 1},
+                                                    {"shell -server $ZK get /app/config -file -", 1},
+                                                    {"shell -server $ZK <<< 'ls /'", 1},
+                                                    {"shell -server $ZK export /app", 1},
+                                                    {"shell -server $ZK diff /app /app/config", 2},
+                                                    {"inspect get zoo /app/config", 1},
+                                                    {"inspect log zoo", 1},
+                                                    {"inspect export zoo /app", 1},
+                                                    {"server check zoo.cfg", 1}};
+    for (const auto& [command, status] : commands) {
+        const Ran ran = runScript("viv " + command + " 1< /dev/null"); // The output is open only for reading.
+        EXPECT_EQ(ran.status, status) << command;
+        EXPECT_TRUE(has(ran.err, "standard output could not be written")) << command << ": " << ran.err;
+    }
+    EXPECT_EQ(runScript("viv shell -server $ZK set /app silent 1< /dev/null").status, 0);
+}
+
+TEST_F(Scripts, DeletingTheRootPrintsTheCount) {
+    const Ran ran = runScript("viv shell -server $ZK deleteall /");
+    EXPECT_EQ(ran.status, 0);
+    EXPECT_EQ(ran.err, "Deleted 2 znodes below the root (/).\n");
+}
+
+TEST_F(Scripts, ZkCliRefusesToDeleteTheRootUnlessItIsAChroot) {
+    const std::string zkCli = "'" VIV_TESTS_DIR "/../installers/zookeeper/bin/zkCli.sh' -server $ZK";
+    EXPECT_EQ(runScript(zkCli + " deleteall /").status, 1);
+    EXPECT_EQ(runScript(zkCli + " <<< 'deleteall / -b 5'").status, 1);
+    EXPECT_TRUE(hasConfig());
+
+    EXPECT_EQ(runScript(zkCli + "/app deleteall /").status, 0);
+    EXPECT_FALSE(hasConfig());
+}
+
+TEST_F(Scripts, AUserMustConfirmTheDeletionOfTheRoot) {
+    // With -m, Bash starts the command as an interactive shell does.
+    const std::string byHand = "set -m; viv shell -server $ZK deleteall /";
+    for (const char* response : {"\n", "no\n", "\x04"})
+        EXPECT_EQ(runOnTerminal(byHand, response), 1);
+    runOnTerminal("viv shell -server $ZK", "deleteall /\nn\nquit\n");
+    EXPECT_TRUE(hasConfig());
+
+    EXPECT_EQ(runOnTerminal(byHand, "y\n"), 0);
+    EXPECT_FALSE(hasConfig());
+}
+
+TEST_F(Scripts, AScriptOnATerminalIsNotAskedToConfirm) {
+    EXPECT_EQ(runOnTerminal("viv shell -server $ZK deleteall /", "n\n"), 0);
+    EXPECT_FALSE(hasConfig());
+}
+
+TEST_F(Scripts, InspectNamesTheWholeDeletionAndWarnsOfAPartialExport) {
+    runScript("viv shell -server $ZK delete /app/config");
+    EXPECT_TRUE(has(runScript("viv inspect export zoo /app").err, "1 znode was deleted"));
+
+    runScript("viv shell -server $ZK <<< $'create /app/queue\\ndeleteall /app'");
+    EXPECT_TRUE(has(runScript("viv inspect deleted zoo queue").err, "deleted with /app (2 znodes)"));
+    expectDocumentedFields(runViv({"inspect", "deleted", data("zoo"), "queue", "--json"}).out);
+}
+
+} // namespace
+} // namespace zk::viv
