@@ -10130,6 +10130,38 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Quorum: yes, but the server lists differ</source>
         <translation>法定人数：已满足，但服务器列表不一致</translation>
     </message>
+    <message>
+        <source>%1 may be incomplete: %2 {znode was|znodes were} deleted from it shortly before this moment.</source>
+        <translation>%1 可能不完整：在此时刻之前不久，其中有 %2 个节点被删除。</translation>
+    </message>
+    <message>
+        <source>Deleted %1 {znode|znodes} below the root (/).</source>
+        <translation>已删除根节点（/）下的 %1 个节点。</translation>
+    </message>
+    <message>
+        <source>the connection was lost. %1 now exists with the requested value, but another client may have created it. Check it before you continue.</source>
+        <translation>连接已中断。%1 现已存在，且值与请求的一致，但它可能是其他客户端创建的。请先检查再继续。</translation>
+    </message>
+    <message>
+        <source>the connection was lost. %1 does not exist now, but another client may have deleted it. Check this before you continue.</source>
+        <translation>连接已中断。%1 现已不存在，但它可能是其他客户端删除的。请先确认再继续。</translation>
+    </message>
+    <message>
+        <source>the connection was lost. %1 has changed as requested, but another client may have made that change. Check it before you continue.</source>
+        <translation>连接已中断。%1 已按请求更改，但该更改可能来自其他客户端。请先检查再继续。</translation>
+    </message>
+    <message>
+        <source>Warning: %1 keeps its owner and mode, which let other users read the protected data in it. If that is not intended, restrict the file&apos;s permissions.</source>
+        <translation>警告：%1 保留了原有的所有者和权限，因此其他用户可以读取其中受保护的数据。如果这不是您的本意，请收紧该文件的权限。</translation>
+    </message>
+    <message>
+        <source>the connection was lost. The request has not been applied so far, but the previous server may still forward it. Check the znode before you try again.</source>
+        <translation>连接已中断。请求目前尚未生效，但之前的服务器仍可能转发它。请先检查节点再重试。</translation>
+    </message>
+    <message>
+        <source>Protected, but other users can read its file</source>
+        <translation>受保护，但其他用户可以读取它的文件</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -15995,15 +16027,23 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <source>created again later</source>
         <translation>之后被重新创建</translation>
     </message>
-    <message>
-        <source>Only the latest %1 deletions are listed. Type more of the name.</source>
-        <translation>仅列出最近的 %1 次删除。请输入更完整的名称。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln deletions</source>
         <translation>
             <numerusform>%Ln 次删除</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>latest of %1 sequential znodes</source>
+        <translation>%1 个顺序节点中的最后一个</translation>
+    </message>
+    <message>
+        <source>deleted with %1 (%2 znodes)</source>
+        <translation>随 %1 一起删除（%2 个节点）</translation>
+    </message>
+    <message>
+        <source>Only exact matches and the largest and latest deletions are listed.</source>
+        <translation>仅列出完全匹配、规模最大和最近的删除。</translation>
     </message>
 </context>
 <context>
@@ -20380,6 +20420,10 @@ Uses Qt %1.</source>
             <numerusform>跳过 %Ln 个节点(&amp;S)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Warning: Replaced files keep their owner and mode, which will let other users read protected values.</source>
+        <translation>警告：被替换的文件会保留原有的所有者和权限，其他用户将能读取受保护的值。</translation>
+    </message>
 </context>
 <context>
     <name>viv::NoteLine</name>
@@ -22026,6 +22070,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>%1 at %2: %3</source>
         <translation>%1（%2）：%3</translation>
+    </message>
+    <message>
+        <source>Show the &amp;earlier tree</source>
+        <translation>显示更早的节点树(&amp;E)</translation>
     </message>
 </context>
 <context>
