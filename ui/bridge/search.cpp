@@ -1,6 +1,7 @@
 #include "ui/bridge/search.h"
 
 #include "acts/names.h"
+#include "formats/escapes.h"
 #include "formats/znode_text.h"
 #include "summary/secrets.h"
 #include "ui/bridge/progress.h"
@@ -24,10 +25,21 @@ bool hasMatch(std::string_view text, const QRegularExpression& expression) {
     return expression.match(fromUtf8(text.substr(0, zk::acts::Search::kOfAValue))).hasMatch();
 }
 
+bool hasValueMatch(std::string_view value, const QRegularExpression& expression) {
+    return zk::formats::matchesValue(value.substr(0, zk::acts::Search::kOfAValue),
+                                     [&](std::string_view form) { return hasMatch(form, expression); });
+}
+
 std::string excerptOf(std::string_view masked, const QRegularExpression& expression) {
-    const QString text = fromUtf8(masked);
-    const QRegularExpressionMatch match = expression.match(text);
-    if (!match.hasMatch()) return std::string(zk::summary::kMask); // The match is in a secret.
+    QString text;
+    QRegularExpressionMatch match;
+    const bool isVisible = zk::formats::matchesValue(masked, [&](std::string_view form) {
+        text = fromUtf8(form);
+        match = expression.match(text);
+        return match.hasMatch();
+    });
+    if (!isVisible) return std::string(zk::summary::kMask); // The match is in a secret.
+
     const qsizetype from = std::max<qsizetype>(0, match.capturedStart() - kAround);
     const qsizetype length =
         std::min<qsizetype>(match.capturedLength(), 4 * kAround) + match.capturedStart() - from + kAround;
@@ -37,10 +49,10 @@ std::string excerptOf(std::string_view masked, const QRegularExpression& express
 // Searches the displayed text, and then the stored bytes. Plain text is decoded only if it matches.
 std::optional<std::string> valueExcerpt(const Search::Query& query, const QRegularExpression& expression,
                                         const std::string& path, const std::string& bytes) {
-    const bool isInBytes = hasMatch(bytes, expression);
+    const bool isInBytes = hasValueMatch(bytes, expression);
     if (!isInBytes && zk::formats::isPlainText(bytes)) return {};
     const zk::summary::DisplayText text = query.display(path, bytes);
-    if (hasMatch(text.revealed, expression)) return excerptOf(text.masked, expression);
+    if (hasValueMatch(text.revealed, expression)) return excerptOf(text.masked, expression);
     if (!isInBytes) return {};
     return excerptOf(text.hasSecret() ? text.masked : zk::summary::withoutSecrets(bytes), expression);
 }

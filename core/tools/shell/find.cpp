@@ -3,6 +3,7 @@
 #include "acts/names.h"
 #include "acts/znode_kind.h"
 #include "base/parse.h"
+#include "formats/escapes.h"
 #include "formats/packing.h"
 #include "shell/pattern.h"
 #include "shell/print.h"
@@ -29,16 +30,27 @@ struct FindQuery {
     std::int64_t minDepth = 0, maxDepth = 0;
 };
 
-// Returns a matcher that also accepts the decoded form of a percent-encoded name or path.
-Matcher withDecodedNames(const Matcher& matcher) {
-    return [matcher](std::string_view name) {
+// Returns a matcher that tests each form of a text that `anyForm` supplies, until one matches or fails.
+template <class AnyForm>
+Matcher matcherOfForms(const Matcher& matcher, AnyForm anyForm) {
+    return [matcher, anyForm](std::string_view text) {
         Result<bool> result = false;
-        acts::matchesName(name, [&](std::string_view form) {
+        anyForm(text, [&](std::string_view form) {
             result = matcher(form);
             return !result || *result;
         });
         return result;
     };
+}
+
+// Returns a matcher that also accepts the decoded form of a percent-encoded name or path.
+Matcher withDecodedNames(const Matcher& matcher) {
+    return matcherOfForms(matcher, [](auto name, const auto& test) { acts::matchesName(name, test); });
+}
+
+// Returns a matcher that also accepts the text that a value's escape sequences represent.
+Matcher withUnescapedValues(const Matcher& matcher) {
+    return matcherOfForms(matcher, [](auto value, const auto& test) { formats::matchesValue(value, test); });
 }
 
 // Returns the text of an encoded value, or else its decompressed bytes, or else nothing. `decode` may be
@@ -96,14 +108,14 @@ Sentence parseFindQuery(const Command& command, FindQuery& query) {
         if (option == "name" || option == "iname") {
             query.name.push_back(withDecodedNames(globMatcher(text, ignoreCase || option == "iname")));
         } else if (option == "value") {
-            query.value.push_back(substringMatcher(text, ignoreCase));
+            query.value.push_back(withUnescapedValues(substringMatcher(text, ignoreCase)));
         } else if (option == "regex" || option == "grep") {
             const auto matcher = regexMatcher(text, ignoreCase);
             if (!matcher) return matcher.error().sentence();
             if (option == "regex")
                 query.path.push_back(withDecodedNames(*matcher));
             else
-                query.value.push_back(*matcher);
+                query.value.push_back(withUnescapedValues(*matcher));
         } else if (option == "ephemeral") {
             query.stat.emplace_back(acts::isEphemeral);
         } else if (option == "owner") {

@@ -3,6 +3,7 @@
 #include "base/encoding.h"
 #include "base/error_category.h"
 #include "base/parse.h"
+#include "summary/secrets.h"
 
 #include <algorithm>
 #include <limits>
@@ -285,10 +286,17 @@ Result<Command> withCheckedArguments(Command command) {
     if ((spec.verb == Verb::Create || spec.verb == Verb::Set) && arguments.size() > 1 &&
         encodingProblem(arguments[1]))
         command.notice = Core::tr("Warning: The data is not valid UTF-8. Its bytes are used unchanged.");
+    if (writesMask(command))
+        command.notice = Core::tr("Warning: The data contains the mask *** in place of a secret.");
     return command;
 }
 
 } // namespace
+
+bool writesMask(const Command& command) {
+    const bool writes = command.spec->verb == Verb::Create || command.spec->verb == Verb::Set;
+    return writes && command.arguments.size() > 1 && summary::firstMaskedLine(command.arguments[1]);
+}
 
 const boost::system::error_category& grammarCategory() {
     static const ErrorCategory category("shell", [](int value) {

@@ -113,6 +113,9 @@ struct Command {
     }
 };
 
+// Returns true for a `create` or `set` whose data argument has the mask *** in place of a secret.
+bool writesMask(const Command& command);
+
 enum class GrammarErrc { UnknownCommand = 1, Usage = 2 };
 const boost::system::error_category& grammarCategory();
 inline boost::system::error_code make_error_code(GrammarErrc code) {

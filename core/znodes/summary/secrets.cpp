@@ -4,6 +4,7 @@
 #include "base/bytes.h"
 #include "base/characters.h"
 #include "base/parse.h"
+#include "formats/escapes.h"
 
 #include <algorithm>
 #include <span>
@@ -66,12 +67,17 @@ bool isSecretName(std::string_view name) {
            !isOneOf(lastWordOf(name), kHarmlessEndings);
 }
 
+// The byte offsets of a secret.
+struct SecretRange {
+    std::size_t start, end;
+};
+
 // Finds the secrets in a text, in time that is proportional to its length.
 class SecretScanner {
   public:
     explicit SecretScanner(std::string_view text) : text_(text) {}
 
-    std::string masked() {
+    std::vector<SecretRange> scan() {
         for (std::size_t at = 0; at < text_.size();) {
             std::size_t end = at;
             while (end < text_.size() && isSettingCharacter(text_[end]))
@@ -80,9 +86,9 @@ class SecretScanner {
                 afterWord(at, end);
             else if (text_[at] == '<' || text_[at] == '>')
                 afterAngleBracket(at);
-            at = std::max({end, at + 1, copied_});
+            at = std::max({end, at + 1, secrets_.empty() ? 0 : secrets_.back().end});
         }
-        return out_.append(text_.substr(copied_));
+        return std::move(secrets_);
     }
 
   private:
@@ -94,14 +100,7 @@ class SecretScanner {
         return text_.substr(bounded(at)).starts_with(part);
     }
 
-    // Masks each line of the range separately.
-    void mask(std::size_t start, std::size_t end) {
-        out_ += text_.substr(copied_, start - copied_);
-        for (const std::string_view line : splitAt(text_.substr(start, end - start), '\n'))
-            out_.append(line.empty() ? "" : kMask).push_back('\n');
-        out_.pop_back();
-        copied_ = end;
-    }
+    void mask(std::size_t start, std::size_t end) { secrets_.push_back({start, end}); }
 
     void afterAngleBracket(std::size_t at) {
         if (inSecretTag_ && text_[at] == '>' && text_[at - 1] != '/') maskElementText(at + 1);
@@ -187,7 +186,7 @@ class SecretScanner {
         for (const std::string_view quote : {"\"", "'", "\\\""})
             if (has(start, quote))
                 return mask(start + quote.size(), endOfQuoted(start + quote.size(), quote));
-        std::size_t end = bounded(text_.find_first_of(stops, start));
+        std::size_t end = endOfUnquoted(start, stops);
         const std::string_view value = text_.substr(start, end - start);
         if (isFlagValue(value)) return;
         if (has(start, "{") || has(start, "[")) end = std::max(end, endOfBrackets(start));
@@ -195,9 +194,21 @@ class SecretScanner {
         mask(start, end);
     }
 
+    // In a properties file, a value continues after a line that ends in an unescaped backslash.
+    std::size_t endOfUnquoted(std::size_t at, std::string_view stops) const {
+        for (; at < text_.size() && stops.find(text_[at]) == std::string_view::npos; ++at) {
+            if (has(at, "\\\r\n"))
+                at += 2;
+            else if (has(at, "\\\n") || has(at, "\\\\"))
+                ++at;
+        }
+        return at;
+    }
+
+    // YAML and SQL escape an apostrophe by doubling it.
     std::size_t endOfQuoted(std::size_t at, std::string_view quote) const {
-        while (at < text_.size() && !has(at, quote))
-            at += text_[at] == '\\' ? 2 : 1;
+        while (at < text_.size() && (!has(at, quote) || has(at, "''")))
+            at += text_[at] == '\\' || has(at, "''") ? 2 : 1;
         return bounded(at);
     }
 
@@ -223,13 +234,51 @@ class SecretScanner {
     }
 
     const std::string_view text_;
-    std::string out_;
-    std::size_t copied_ = 0;                   // The length of the text that out_ already represents.
+    std::vector<SecretRange> secrets_;
     std::string_view previous_;                // The previous word.
     bool inTag_ = false, inSecretTag_ = false; // These describe the XML start tag that is being read.
     bool namesElement_ = false; // True if the next word is the element's name or its name attribute.
     bool sawLoginModule_ = false;
 };
+
+// Returns the ranges that are secrets in the text as it is, or unescaped up to `levels` times. The format of
+// the text is unknown, so a range counts if it is a secret in any of these forms.
+std::vector<SecretRange> findSecrets(std::string_view text, int levels) {
+    std::vector<SecretRange> secrets = SecretScanner(text).scan();
+    if (levels == 0) return secrets;
+
+    for (const formats::UnescapedText& form : formats::unescapedForms(text))
+        for (const auto& [start, end] : findSecrets(form.text(), levels - 1))
+            secrets.push_back({form.sourceOffset(start), form.sourceOffset(end)});
+    return secrets;
+}
+
+// Sorts the ranges, and joins those that overlap or touch.
+std::vector<SecretRange> joinedRanges(std::vector<SecretRange> ranges) {
+    std::ranges::sort(ranges, {}, &SecretRange::start);
+    std::vector<SecretRange> joined;
+    for (const SecretRange& range : ranges) {
+        if (joined.empty() || range.start > joined.back().end)
+            joined.push_back(range);
+        else
+            joined.back().end = std::max(joined.back().end, range.end);
+    }
+    return joined;
+}
+
+// Masks each line of a secret separately.
+std::string withoutEscapedSecrets(std::string_view text) {
+    std::string result;
+    std::size_t copied = 0;
+    for (const auto& [start, end] : joinedRanges(findSecrets(text, formats::kMaxEscapeLevels))) {
+        result += text.substr(copied, start - copied);
+        for (const std::string_view line : splitAt(text.substr(start, end - start), '\n'))
+            result.append(line.empty() ? "" : kMask).push_back('\n');
+        result.pop_back();
+        copied = end;
+    }
+    return result.append(text.substr(copied));
+}
 
 // Dubbo encodes a URL to use it as a name, and its parameters may be encoded URLs too.
 std::string withoutEncodedSecrets(std::string_view line) {
@@ -237,7 +286,7 @@ std::string withoutEncodedSecrets(std::string_view line) {
     for (int level = 0; level < 2 && decoded.find('%') != std::string::npos; ++level) {
         decoded = urlDecoded(decoded);
         std::ranges::replace(decoded, '\n', ' ');
-        if (std::string masked = SecretScanner(decoded).masked(); masked != decoded)
+        if (std::string masked = withoutEscapedSecrets(decoded); masked != decoded)
             result = decoded = std::move(masked);
     }
     return result;
@@ -246,12 +295,35 @@ std::string withoutEncodedSecrets(std::string_view line) {
 } // namespace
 
 std::string withoutSecrets(std::string_view text) {
-    std::string masked = SecretScanner(text).masked(), result;
+    std::string masked = withoutEscapedSecrets(text), result;
     if (masked.find('%') == std::string::npos) return masked;
     for (const std::string_view line : splitAt(masked, '\n'))
         result.append(withoutEncodedSecrets(line)).push_back('\n');
     result.pop_back();
     return result;
+}
+
+// Each mask gets a marker in its middle. If masking then removes a marker, that mask is in a secret.
+std::optional<std::size_t> firstMaskedLine(std::string_view text) {
+    if (text.find(kMask) == std::string_view::npos) return {};
+    if (trimmed(text) == kMask) return 1 + std::ranges::count(text.substr(0, text.find(kMask)), '\n');
+
+    constexpr char marker = '\1';
+    std::string marked(text);
+    std::erase(marked, marker);
+    for (std::size_t at = marked.find(kMask); at != std::string::npos;) {
+        const std::size_t end = std::min(marked.find_first_not_of('*', at), marked.size());
+        if (end - at == kMask.size()) marked[at + 1] = marker;
+        at = marked.find(kMask, end);
+    }
+
+    const std::string masked = withoutSecrets(marked);
+    std::string_view before = marked, after = masked;
+    for (std::size_t line = 1; !before.empty(); ++line) {
+        const auto markers = std::ranges::count(takeUntil(before, '\n'), marker);
+        if (std::ranges::count(takeUntil(after, '\n'), marker) < markers) return line;
+    }
+    return {};
 }
 
 bool isSecretZnode(std::string_view path) {

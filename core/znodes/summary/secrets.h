@@ -1,6 +1,7 @@
 // Hides credentials in the text of summaries and values. The functions may be called on any thread.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -13,7 +14,12 @@ inline constexpr std::string_view kMask = "***";
 // a name such as "ssl.key.password" or "accessKey", in JSON, XML, YAML, properties, JAAS and protobuf text.
 // The lines keep their numbers. If a secret is in URL-encoded text, its line is decoded. Text without a
 // secret is returned unchanged. The result is only for display, and must never be written to a znode.
+// Secrets are also recognised through escape sequences (formats/escapes.h), which remain in the other text.
 std::string withoutSecrets(std::string_view text);
+
+// Returns the number, from 1, of the first line that has kMask in place of a secret or as the whole text.
+// Such text was probably copied from a masked value. Returns nothing if there is no such line.
+std::optional<std::size_t> firstMaskedLine(std::string_view text);
 
 // Returns true if the znode has the name of a secret, as /config/db.password has. Its whole value is then a
 // secret, unless it is a flag.

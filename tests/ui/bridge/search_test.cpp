@@ -59,6 +59,19 @@ TEST_F(SearchTest, FindsNamesOrValues) {
     EXPECT_TRUE(look(query).empty());
 }
 
+TEST_F(SearchTest, FindsEscapedTextAndMasksItsSecrets) {
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        std::string path = "/app/json";
+        keeper.create(path, R"("\u8ba2\u5355?token\u003dp\u0026n")", zk::jute::CreateMode::Persistent, 0,
+                      nullptr);
+    });
+    Search::Query query = forText("token=p");
+    query.values = true;
+    EXPECT_EQ(look(query), std::vector<std::string>{"/app/json ***"});
+    query.text = QStringLiteral("订单");
+    EXPECT_EQ(look(query), std::vector<std::string>{"/app/json \"订单?token=***&n\""});
+}
+
 TEST_F(SearchTest, StopsAtEachOfItsLimits) {
     Search::Query query = forText("a");
     query.values = true;

@@ -68,6 +68,18 @@ TEST_F(ShellSubtrees, DuAddsUpSubtrees) {
     EXPECT_EQ(type("du").status, kStatusFailed);
 }
 
+TEST_F(ShellSubtrees, FindMatchesEscapedValues) {
+    put("/app/json", R"({"name":"\u8ba2\u5355","url":"http:\/\/db"})");
+    for (const char* tests : {"-value 订单", "-value u8ba2 -grep 'http://d.'"})
+        EXPECT_EQ(type(std::string("find /app ") + tests).out, "/app/json\n") << tests;
+}
+
+TEST_F(ShellSubtrees, WritingAMaskSucceedsWithAWarning) {
+    const Outcome outcome = type("set /app password=***");
+    EXPECT_EQ(outcome.status, kStatusOk);
+    EXPECT_EQ(outcome.err, "Warning: The data contains the mask *** in place of a secret.\n");
+}
+
 TEST_F(ShellSubtrees, FindAppliesAllTests) {
     const std::pair<const char*, const char*> cases[] = {
         {"", "/app\n/app/config\n/app/config/big\n/app/lock-1\n"},
