@@ -86,6 +86,7 @@ void NodeTree::connectModel() {
     connect(model_, &TreeModel::revealStarted, this, [this](const std::string& path) {
         // Without a current row, the view would open the root when it gets the focus.
         if (!view_->currentIndex().isValid()) moveCursor(model_->index(0, 0));
+        if (model_->marked() > 0) model_->clearMarks(); // Commands must apply to the znode that is opened.
         open(path);
     });
     connect(model_, &TreeModel::revealed, this, [this](const QModelIndex& index) {
@@ -97,10 +98,11 @@ void NodeTree::connectModel() {
     connect(model_, &QAbstractItemModel::rowsInserted, this, [this] {
         if (currentPath().empty()) moveCursor(model_->indexOf(openPath_));
     });
-    for (const auto signal : {&QTreeView::pressed, &QTreeView::activated})
-        connect(view_, signal, this, [this] {
-            if (currentPath().empty()) onCurrent();
-        });
+    // Enter does not open the current row here. That row is not highlighted, and after a deletion it may be
+    // the parent, which the next Del would delete.
+    connect(view_, &QTreeView::pressed, this, [this] {
+        if (currentPath().empty()) onCurrent();
+    });
 }
 
 QWidget* NodeTree::makeHead() {
@@ -226,6 +228,13 @@ void NodeTree::moveCursor(const QModelIndex& row) {
     if (row.isValid()) view_->setCurrentIndex(row);
 }
 
+// Opens the znode of a valid row, and keeps the marks.
+void NodeTree::openRow(const QModelIndex& row) {
+    moveCursor(row);
+    view_->scrollTo(row);
+    onCurrent();
+}
+
 void NodeTree::onCurrent() {
     if (movingCursor_ || !view_->currentIndex().isValid()) return enable();
     model_->cancelReveal();
@@ -340,8 +349,7 @@ bool NodeTree::eventFilter(QObject* watched, QEvent* event) {
     case Qt::Key_Down:
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        if (const QModelIndex first = model_->index(0, 0, filtered_); first.isValid())
-            model_->reveal(model_->pathOf(first));
+        if (const QModelIndex first = model_->index(0, 0, filtered_); first.isValid()) openRow(first);
         view_->setFocus();
         return true;
     default: return false;

@@ -116,6 +116,7 @@ class NodeTree : public QWidget {
     void onCurrent();
     void open(const std::string& path);
     void moveCursor(const QModelIndex& row);
+    void openRow(const QModelIndex& row);
     void onStatus();
     void onRearranged(const QModelIndex& branch);
     void onAnnounced(const std::string& path, int names, qint64 bytes);
@@ -123,7 +124,9 @@ class NodeTree : public QWidget {
     void onDenied(const std::string& path);
     void endFilter();
     void showMatches();
-    PreviewDialog* preview(PreviewDialog* dialog, bool goes);
+    PreviewDialog* preview(PreviewDialog* dialog);
+    std::vector<std::string> survivingNeighbours(const std::vector<std::string>& deleted) const;
+    bool areMarksOutOfView() const;
     std::string belowChroot(const std::string& path) const;
     bool mayGo(const std::string& path) const; // it is neither the root nor the servers'
     std::vector<std::string> chosenToGo() const;

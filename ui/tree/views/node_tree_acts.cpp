@@ -73,7 +73,33 @@ void NodeTree::create() {
 
 PreviewDialog* NodeTree::confirmDelete(const std::vector<std::string>& paths, int undoes) {
     const auto asks = careful_ ? DeleteDialog::Asks::ForTheName : DeleteDialog::Asks::Once;
-    return preview(new DeleteDialog(*session_, paths, asks, this, undoes), true);
+    auto* dialog = new DeleteDialog(*session_, paths, asks, this, undoes);
+
+    // The dialog is accepted only if everything was deleted. The parent is never selected instead of a
+    // sibling, because a repeated Del would then delete much more.
+    connect(dialog, &QDialog::accepted, this, [this, neighbours = survivingNeighbours(dialog->roots())] {
+        for (const std::string& path : neighbours)
+            if (const QModelIndex row = model_->indexOf(path); row.isValid()) return openRow(row);
+    });
+    return preview(dialog);
+}
+
+// If the open znode is in one of the deleted subtrees, returns the next and the previous sibling of that
+// subtree which remain in the tree.
+std::vector<std::string> NodeTree::survivingNeighbours(const std::vector<std::string>& deleted) const {
+    const auto root = std::ranges::find_if(
+        deleted, [this](const std::string& path) { return zk::tree::isAtOrBelow(openPath_, path); });
+    if (root == deleted.end()) return {};
+
+    const std::set<std::string_view> skipped(deleted.begin(), deleted.end());
+    std::vector<std::string> neighbours;
+    for (const int direction : {1, -1}) {
+        QModelIndex row = model_->indexOf(*root);
+        while (row.isValid() && skipped.contains(model_->pathOf(row)))
+            row = row.siblingAtRow(row.row() + direction);
+        if (row.isValid()) neighbours.push_back(model_->pathOf(row));
+    }
+    return neighbours;
 }
 
 void NodeTree::confirmUndo(int id) {
@@ -82,18 +108,15 @@ void NodeTree::confirmUndo(int id) {
     if (change->kind == Journal::Kind::Restore || change->kind == Journal::Kind::Create)
         confirmDelete(change->roots, id);
     else
-        preview(new UndoDialog(*session_, id, *change, this, careful_), false);
+        preview(new UndoDialog(*session_, id, *change, this, careful_));
 }
 
-// Afterwards the branches above are read again; where the znodes go, their parent becomes current.
-PreviewDialog* NodeTree::preview(PreviewDialog* dialog, bool goes) {
-    connect(dialog, &PreviewDialog::worked, this, [this, goes, paths = dialog->roots()] {
+// Opens the dialog, and reloads the parents of its subtrees when the operation ends.
+PreviewDialog* NodeTree::preview(PreviewDialog* dialog) {
+    connect(dialog, &PreviewDialog::worked, this, [this, paths = dialog->roots()] {
         std::set<std::string> parents;
-        for (const std::string& path : paths) {
+        for (const std::string& path : paths)
             parents.emplace(zk::tree::parentOf(path));
-            if (goes && zk::tree::isAtOrBelow(openPath_, path))
-                model_->reveal(std::string(zk::tree::parentOf(path)));
-        }
         for (const std::string& parent : parents)
             model_->refresh(model_->indexOf(parent));
     });
@@ -101,8 +124,23 @@ PreviewDialog* NodeTree::preview(PreviewDialog* dialog, bool goes) {
     return dialog;
 }
 
+// Returns true if there are marks, but neither the open znode nor any row on screen has one.
+bool NodeTree::areMarksOutOfView() const {
+    const auto isMarked = [](const QModelIndex& row) { return row.data(TreeModel::MarkedRole).toBool(); };
+    if (model_->marked() == 0 || isMarked(model_->indexOf(openPath_))) return false;
+
+    for (QModelIndex row = view_->indexAt({1, 1}); row.isValid(); row = view_->indexBelow(row)) {
+        if (view_->visualRect(row).top() >= view_->viewport()->height()) break;
+        if (isMarked(row)) return false;
+    }
+    return true;
+}
+
 void NodeTree::remove() {
     if (!remove_->isEnabled()) return;
+    if (areMarksOutOfView())
+        return Q_EMIT missing(tr("Nothing was deleted, because the marked znodes are not on screen. In the "
+                                 "Znode menu, choose “Delete the marked znodes” or “Unmark all”."));
     if (const auto paths = chosenToGo(); !paths.empty()) confirmDelete(paths);
 }
 
@@ -110,7 +148,7 @@ void NodeTree::removeMarked() {
     if (!session_ || session_->readOnly()) return;
     if (model_->marked() == 0)
         return Q_EMIT missing(tr("No znodes are marked. Mark some first with Ctrl+click or the Znode menu."));
-    remove();
+    if (const auto paths = chosenToGo(); !paths.empty()) confirmDelete(paths);
 }
 
 void NodeTree::refresh() {

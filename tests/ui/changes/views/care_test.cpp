@@ -99,10 +99,9 @@ TEST_F(Care, ACommitThatIsNotConfirmedWritesNothing) {
 TEST_F(Care, SeveralZnodesWantTheirNumber) {
     for (const char* path : {"/a", "/b", "/b/x", "/b/y"})
         make(path);
-    for (const char* path : {"/a", "/b"}) {
-        ASSERT_TRUE(go(path));
-        tree().toggleMark();
-    }
+    ASSERT_TRUE(go("/b"));
+    for (const char* path : {"/a", "/b"})
+        tree().model().setMarked(tree().model().indexOf(path), true);
     tree().removeMarked();
     auto* preview = shown<DeleteDialog>();
     expectAskedFor(preview, "delete", "Type the number of znodes, 4, to confirm", "4");

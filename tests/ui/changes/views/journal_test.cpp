@@ -295,7 +295,7 @@ TEST_F(JournalWindow, MarkedZnodesComeBackTogetherAndGoAgain) {
         create(path, "value", zk::jute::openAcl());
     ASSERT_TRUE(go("/app/a"));
     tree().toggleMark();
-    ASSERT_TRUE(go("/app/b"));
+    ASSERT_EQ(tree().currentPath(), "/app/b");
     tree().toggleMark();
     tree().removeMarked();
     ASSERT_TRUE(pressIn(dialog<DeleteDialog>(), "delete"));
