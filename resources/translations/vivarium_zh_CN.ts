@@ -10162,6 +10162,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Protected, but other users can read its file</source>
         <translation>受保护，但其他用户可以读取它的文件</translation>
     </message>
+    <message>
+        <source>Warning: The data contains the mask *** in place of a secret.</source>
+        <translation>警告：数据中敏感信息的位置上是掩码 ***。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -11195,6 +11199,25 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The log of server %1 is empty.</source>
         <translation>服务器 %1 的日志为空。</translation>
+    </message>
+</context>
+<context>
+    <name>MaskWarning</name>
+    <message>
+        <source>Line %1 contains the mask *** in place of a secret. Applications would read these three asterisks.
+
+If you copied this text from a masked value, click “Reveal secrets” there and copy it again.</source>
+        <translation>第 %1 行中，敏感信息的位置上是掩码 ***。应用将读到这三个星号。
+
+如果这段文本复制自被遮盖的值，请在那里单击“显示敏感信息”，然后重新复制。</translation>
+    </message>
+    <message>
+        <source>Use *** as the secret</source>
+        <translation>仍然使用 ***</translation>
+    </message>
+    <message>
+        <source>The copied text has *** in place of its secrets.</source>
+        <translation>复制的文本中，敏感信息已替换为 ***。</translation>
     </message>
 </context>
 <context>
@@ -12855,6 +12878,14 @@ The rest of the value cannot be shown. %1</source>
         <source>The id of user “%1” appears to contain a password instead of its hash. Storing it would expose the password and grant no access. Click “Hash password”.</source>
         <translation>用户“%1”的 ID 中似乎是密码而不是其哈希值。这样保存会泄露密码，且不会授予任何权限。请点击“计算密码哈希”。</translation>
     </message>
+    <message>
+        <source>%1 (password entered last)</source>
+        <translation>%1（最后输入的密码）</translation>
+    </message>
+    <message>
+        <source>%1 (earlier password %2)</source>
+        <translation>%1（较早的密码 %2）</translation>
+    </message>
 </context>
 <context>
     <name>viv::AclPage</name>
@@ -13460,10 +13491,6 @@ The rest of the value cannot be shown. %1</source>
         </translation>
     </message>
     <message>
-        <source>Nothing was undone, because your last change is still being written. Try again when it has finished.</source>
-        <translation>上一项更改仍在写入，因此没有撤销任何内容。请在写入完成后重试。</translation>
-    </message>
-    <message>
         <source>Show or hide the zxid chart</source>
         <translation>显示或隐藏 zxid 图表</translation>
     </message>
@@ -13501,6 +13528,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Show changes</source>
         <translation>显示更改</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because your last change is still being written. Try again when it has finished.</source>
+        <translation>上一项更改仍在写入，因此没有撤销任何内容。请在写入完成后重试。</translation>
     </message>
 </context>
 <context>
@@ -15963,6 +15994,10 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <translation>
             <numerusform>选中的 %Ln 个节点</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Undo the creation of %1?</source>
+        <translation>要撤销 %1 的创建吗？</translation>
     </message>
 </context>
 <context>
@@ -20067,6 +20102,10 @@ Uses Qt %1.</source>
         <source>Recreate this znode?</source>
         <translation>要重新创建此节点吗？</translation>
     </message>
+    <message>
+        <source>The unsaved edit of %1 has no step to undo. Save or discard it.</source>
+        <translation>%1 的未保存编辑没有可撤销的步骤。请保存或放弃该编辑。</translation>
+    </message>
 </context>
 <context>
     <name>viv::NodeTree</name>
@@ -20423,6 +20462,10 @@ Uses Qt %1.</source>
     <message>
         <source>Warning: Replaced files keep their owner and mode, which will let other users read protected values.</source>
         <translation>警告：被替换的文件会保留原有的所有者和权限，其他用户将能读取受保护的值。</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted, because the marked znodes are not on screen. In the Znode menu, choose “Delete the marked znodes” or “Unmark all”.</source>
+        <translation>已标记的节点不在屏幕上，因此没有删除任何内容。请在“节点”菜单中选择“删除已标记的节点”或“全部取消标记”。</translation>
     </message>
 </context>
 <context>
@@ -23288,6 +23331,10 @@ Double-click for details</source>
     <message>
         <source>The result is unknown. It will be checked after reconnecting, and the change will appear in the Changes panel if it was applied.</source>
         <translation>结果未知。重新连接后将进行核对；如果更改已生效，它会出现在“更改”面板中。</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the value contains the mask *** in place of a secret. Enter the command again to write it.</source>
+        <translation>值中敏感信息的位置上是掩码 ***，因此没有写入。再次输入该命令即可写入。</translation>
     </message>
 </context>
 <context>

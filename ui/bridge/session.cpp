@@ -268,9 +268,8 @@ void Session::authenticate(const zk::client::Identity& identity, QObject* receiv
 }
 
 void Session::noteIdentity(const zk::client::Identity& identity) {
-    if (std::find(options_.identities.begin(), options_.identities.end(), identity) ==
-        options_.identities.end())
-        options_.identities.push_back(identity);
+    std::erase(options_.identities, identity); // The ACL editor shows which password was entered last.
+    options_.identities.push_back(identity);
     Q_EMIT identified();
 }
 

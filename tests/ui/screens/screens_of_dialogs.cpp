@@ -7,6 +7,7 @@
 #include "ui/changes/views/acl_below_dialog.h"
 #include "ui/changes/views/commit_dialog.h"
 #include "ui/changes/views/delete_dialog.h"
+#include "ui/changes/views/mask_warning.h"
 #include "ui/changes/views/remainder_dialog.h"
 #include "ui/changes/views/undo_dialog.h"
 #include "ui/changes/views/write_confirmation.h"
@@ -229,7 +230,7 @@ void undoing(Tour& tour) {
     Journal& journal = Journal::of(tour.session());
     journal.deleted({tour.word("/old"), tour.word("/app")}, images.size(), images);
     int id = 1; // of the first change of several znodes
-    while (!journal.bulk(id))
+    while (!journal.bulk(id) || !journal.bulk(id)->before)
         ++id;
     (new UndoDialog(tour.session(), id, *journal.bulk(id), &tour.window()))->open();
     auto* undo = tour.dialog<UndoDialog>();
@@ -258,6 +259,9 @@ void committing(Tour& tour) {
         NodePage::tr("Save your changes to this value?"), NodePage::tr("Save value"), [] {},
         TextChange{"3000", "15000"});
     tour.look("save-production", *tour.dialog<QDialog>("confirmation"));
+    tour.closeDialogs();
+    confirmIfMasked(tour.window(), tour.session(), tour.word("/old/config"), "password=***", [] {});
+    tour.look("save-mask", *tour.dialog<QDialog>("confirmation"));
     tour.session().setLabel(name, false);
     pending.clear();
 }

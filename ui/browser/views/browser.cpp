@@ -216,6 +216,34 @@ void Browser::follow(Settings& settings) {
     connect(&settings, &Settings::changed, this, take);
 }
 
+// A write that is in flight has no entry yet, so the change before it would be undone instead.
+bool Browser::refuseUndoWhileWriting() {
+    const bool isWriting = std::ranges::any_of(ZnodeEdits::of(*session_).modified(), &ZnodeEdit::isWriting) ||
+                           PendingChanges::of(*session_).underWay() || !session_->unknownWrites().empty();
+    if (isWriting)
+        say(tr("Nothing was undone, because your last change is still being written. Try again when it has "
+               "finished."));
+    return isWriting;
+}
+
+void Browser::undo() {
+    if (!session_ || page_->undoVisibleEdit() || refuseUndoWhileWriting()) return;
+
+    Journal& journal = Journal::of(*session_);
+    const int row = journal.newest();
+    if (row >= 0 && page_->showsResultOf(journal.changeAt(row)))
+        journal.undo(row);
+    else
+        journal.undoAfterAsking(row);
+}
+
+void Browser::undoLatestChange() {
+    if (!session_ || refuseUndoWhileWriting()) return;
+
+    Journal& journal = Journal::of(*session_);
+    journal.undo(journal.newest());
+}
+
 Notice* Browser::say(const QString& sentence) {
     Notice* notice = notices_.say(sentence, session_)->until(this, &Browser::done);
     if (!session_) return notice;

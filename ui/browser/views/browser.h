@@ -49,6 +49,12 @@ class Browser : public QWidget {
     std::vector<std::string> unsavedPaths() const;
     // Until something succeeds here, or it can do more than it could.
     Notice* say(const QString& sentence);
+    // Runs the Undo command. It undoes a step of the unsaved edit on screen, or else the latest saved change.
+    // If that change is not on screen, it asks first.
+    void undo();
+    // Undoes the latest saved change, even if it is not on screen. Use it for a control that names the
+    // change.
+    void undoLatestChange();
 
   Q_SIGNALS:
     void opened(const std::string& path);
@@ -57,6 +63,7 @@ class Browser : public QWidget {
     void done(const QString& sentence, bool undoable);
 
   private:
+    bool refuseUndoWhileWriting();
     void judgeCare();
     void followDrafts();
     void labelSession();

@@ -57,10 +57,14 @@ class Journal : public TableModel {
     // previewAsked() follows. On production, and for a change that was loaded from disk, every other undo
     // emits confirmationRequested() instead.
     void undo(int row);
+    // Like undo(), but always requests a preview or a confirmation first.
+    void undoAfterAsking(int row);
     // Undoes a change for which confirmationRequested() was emitted.
     void undoConfirmed(int id);
     // Returns the change with this id, or null if it is no longer listed.
     const zk::undo::Change* change(int id) const { return find(id); }
+    // Returns the change in this row, which must exist.
+    const zk::undo::Change& changeAt(int row) const { return entries_[std::size_t(row)]; }
     // From now on the same holds for a creation, whose undoing deletes.
     void setCareful(bool careful) { careful_ = careful; }
     std::size_t imageBytes() const { return imageBytes_; }
@@ -150,7 +154,8 @@ class Journal : public TableModel {
     const Entry* findNamed(const std::string& name) const;
     std::string nameOfCopyAt(const std::vector<std::string>& roots) const;
     int rowOf(int id) const;
-    void startUndo(int row, bool confirmed);
+    enum class Confirmation { IfNeeded, Required, Given };
+    void startUndo(int row, Confirmation confirmation);
     void offerToUndoCopy(const std::string& name);
     void trim();
     void keep(Entry& entry, std::shared_ptr<Images> images); // null: lets them go

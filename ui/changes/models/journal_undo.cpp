@@ -51,19 +51,24 @@ QString Journal::whyNot(int row) const {
 }
 
 void Journal::undo(int row) {
-    startUndo(row, false);
+    startUndo(row, Confirmation::IfNeeded);
+}
+
+void Journal::undoAfterAsking(int row) {
+    startUndo(row, Confirmation::Required);
 }
 
 void Journal::undoConfirmed(int id) {
-    startUndo(rowOf(id), true);
+    startUndo(rowOf(id), Confirmation::Given);
 }
 
-void Journal::startUndo(int row, bool confirmed) {
+void Journal::startUndo(int row, Confirmation confirmation) {
     if (const QString why = whyNot(row); !why.isEmpty()) return Q_EMIT refused(why);
     Entry& entry = entries_[std::size_t(row)];
-    const bool previewed = bulk(entry.id).has_value();
+    const bool asks = confirmation == Confirmation::Required || entry.loaded;
+    const bool previewed = entry.kind == Kind::Create ? asks || careful_ : bulk(entry.id).has_value();
     if (previewed && entry.kind != Kind::Create) return Q_EMIT previewAsked(entry.id);
-    if (!previewed && !confirmed && (session_.isProduction() || entry.loaded))
+    if (!previewed && confirmation != Confirmation::Given && (asks || session_.isProduction()))
         return Q_EMIT confirmationRequested(entry.id);
     entry.stage = Stage::InProgress;
     show(entry);
@@ -77,9 +82,8 @@ void Journal::startUndo(int row, bool confirmed) {
 
 std::optional<Journal::Bulk> Journal::bulk(int id) const {
     const Entry* entry = find(id);
-    const bool previewed =
-        entry != nullptr && (entry->count > 1 || entry->kind == Kind::Restore || entry->kind == Kind::Write ||
-                             ((careful_ || entry->loaded) && entry->kind == Kind::Create));
+    const bool previewed = entry != nullptr && (entry->count > 1 || entry->kind == Kind::Restore ||
+                                                entry->kind == Kind::Write || entry->kind == Kind::Create);
     return previewed ? std::optional(Bulk{entry->kind, entry->roots, entry->before}) : std::nullopt;
 }
 

@@ -5,6 +5,8 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/journal.h"
 
+#include <QPushButton>
+
 #include <algorithm>
 
 namespace viv {
@@ -27,6 +29,7 @@ BulkAct actFor(Session& session, const std::vector<std::string>& paths, DeleteDi
     act.heading = paths.size() == 1 ? fromUtf8(paths.front())
                                     : DeleteDialog::tr("%Ln selected znodes", nullptr, int(paths.size()));
     act.title = DeleteDialog::tr("Delete %1?").arg(act.heading);
+    if (undoes != 0) act.title = DeleteDialog::tr("Undo the creation of %1?").arg(act.heading);
     act.careful = asks == DeleteDialog::Asks::ForTheName;
     act.button = "delete";
     act.buttonText = [](int count) { return DeleteDialog::tr("&Delete %Ln znodes", nullptr, count); };
@@ -85,7 +88,10 @@ QString exactDeletionScript(const Images& znodes) {
 
 DeleteDialog::DeleteDialog(Session& session, const std::vector<std::string>& paths, Asks asks,
                            QWidget* parent, int undoes)
-    : PreviewDialog(session, paths, {}, actFor(session, paths, asks, undoes), parent) {}
+    : PreviewDialog(session, paths, {}, actFor(session, paths, asks, undoes), parent) {
+    // A stray Ctrl+Z followed by Enter must not delete.
+    if (undoes != 0) findChild<QPushButton*>(QStringLiteral("delete"))->setDefault(false);
+}
 
 DeleteDialog::DeleteDialog(Session& session, Asks asks, const std::shared_ptr<const Images>& znodes,
                            QWidget* parent)

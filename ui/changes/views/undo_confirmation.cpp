@@ -12,6 +12,8 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include <algorithm>
+
 namespace viv {
 namespace {
 
@@ -33,7 +35,14 @@ void openUndoConfirmation(Session& session, int id, const DisplayText& now, cons
     Journal& journal = Journal::of(session);
     const zk::undo::Change* change = journal.change(id);
     if (change == nullptr) return;
-    const QString question = undoQuestion(change->kind).arg(session.describe(rootsText(change->roots)));
+
+    // On a slow link, the key may be pressed again before the first dialog has opened.
+    const auto others = parent->findChildren<DiffDialog*>(Qt::FindDirectChildrenOnly);
+    if (std::ranges::any_of(others, &QWidget::isVisible)) return;
+
+    // After a partial deletion, the one znode to restore need not be the selected one.
+    const QString path = change->before ? fromUtf8(change->before->front().path) : rootsText(change->roots);
+    const QString question = undoQuestion(change->kind).arg(session.describe(path));
     auto* dialog = new DiffDialog(question, now, restored, UndoConfirmation::tr("&Undo the change"), parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     auto* heading = new QLabel(question, dialog);

@@ -57,6 +57,22 @@ void addWriteTarget(QDialog& dialog, const Session& session, const std::string& 
     static_cast<QVBoxLayout*>(dialog.layout())->insertWidget(0, target);
 }
 
+void openWriteWarning(QWidget& parent, const Session& session, const std::string& path,
+                      const QString& warning, const QString& action, std::function<void()> write) {
+    QDialog* dialog = makeConfirmation(parent, warning, action, std::move(write));
+    addWriteTarget(*dialog, session, path);
+
+    auto* const confirm = dialog->findChild<QPushButton*>(QStringLiteral("confirmAction"));
+    confirm->setProperty("danger", true);
+    makePrimary(*confirm); // This applies the property.
+    QPushButton* const cancel = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Cancel);
+    cancel->setDefault(true);
+    cancel->setFocus();
+
+    dialog->resize(480, dialog->heightForWidth(480));
+    dialog->open();
+}
+
 QWidget* makeChangeView(const TextChange& change, QWidget* parent) {
     auto* lines = new CodeEditor(DiffDialog::tr("Changes, line by line"), parent);
     lines->setReadOnly(true);

@@ -25,6 +25,10 @@ QDialog* openConfirmation(QWidget& parent, const QString& question, const QStrin
 // Does nothing if the connection has no name.
 void addWriteTarget(QDialog& dialog, const Session& session, const std::string& path);
 
+// Opens a warning about a write. The button labelled `action` calls `write`; Enter and Escape cancel.
+void openWriteWarning(QWidget& parent, const Session& session, const std::string& path,
+                      const QString& warning, const QString& action, std::function<void()> write);
+
 // The old and the new state of what a write changes, as text.
 struct TextChange {
     DisplayText before, after;

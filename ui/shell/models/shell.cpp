@@ -182,6 +182,13 @@ void Shell::begin(const zk::shell::Command& command) {
             Kind::Note,
             tr("This command can stall a busy server of %1. Enter it again to confirm.").arg(name_));
     }
+    if (zk::shell::writesMask(command) && !session_->readOnly()) {
+        confirmed_ = line_; // It stays confirmed, because `set` may first display the current value.
+        if (!again)
+            return Q_EMIT printed(Kind::Note,
+                                  tr("Nothing was written, because the value contains the mask *** "
+                                     "in place of a secret. Enter the command again to write it."));
+    }
     setBusy(true);
     if (zk::shell::isSubtreeCommand(verb)) return runOnSubtree(command);
     if (session_->readOnly() || !path) return run(command);

@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/changes/models/recording_client.h"
+#include "ui/changes/views/mask_warning.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
@@ -108,8 +109,8 @@ QWidget* CreateDialog::makeButtons() {
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(QKeySequence(Qt::CTRL | key), this), &QShortcut::activated, create_,
                 &QPushButton::click);
-    connect(create_, &QPushButton::clicked, this, [this] { submit(&CreateDialog::create); });
-    connect(keep_, &QPushButton::clicked, this, [this] { submit(&CreateDialog::keep); });
+    connect(create_, &QPushButton::clicked, this, [this] { confirm(&CreateDialog::create); });
+    connect(keep_, &QPushButton::clicked, this, [this] { confirm(&CreateDialog::keep); });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     return buttons;
 }
@@ -170,6 +171,13 @@ void CreateDialog::showInheritedAcl() {
         if (!acl || parent != aclParent_) return; // submit() tries again and reports the error.
         inheritedAcl_ = *acl;
         acl_->setItemText(0, tr("Same as the parent: %1").arg(aclText(*acl)));
+    });
+}
+
+void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp&)) {
+    if (!session_) return reject();
+    confirmIfMasked(*this, *session_, path(), *op().data, [this, then] {
+        if (!submitted_) submit(then);
     });
 }
 

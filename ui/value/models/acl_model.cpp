@@ -200,17 +200,31 @@ std::int32_t permissionsOf(const std::vector<zk::jute::Acl>& acl,
     return may;
 }
 
-std::optional<zk::jute::Id> ownIdentity(const std::vector<zk::jute::Id>& identities) {
-    for (const char* scheme : {"sasl", "digest", "x509"})
-        for (const zk::jute::Id& identity : identities)
-            if (identity.scheme == scheme) return identity;
-    return std::nullopt;
+std::vector<OwnIdentity> ownIdentities(const std::vector<zk::jute::Id>& identities) {
+    std::vector<OwnIdentity> own;
+    QStringList users;
+    for (auto id = identities.rbegin(); id != identities.rend(); ++id) {
+        const bool namesUser = id->scheme == "sasl" || id->scheme == "digest" || id->scheme == "x509";
+        if (!namesUser || std::ranges::count(own, *id, &OwnIdentity::id) > 0) continue;
+        users += fromUtf8(id->scheme + ":" + zk::tree::userName(*id));
+        own.push_back({*id, users.back()});
+    }
+
+    for (qsizetype at = 0; at < users.size(); ++at) {
+        const QString& user = users.at(at);
+        const qsizetype passwords = users.count(user), number = users.mid(at).count(user);
+        if (passwords == 1) continue;
+        own[std::size_t(at)].label =
+            number == passwords ? AclModel::tr("%1 (password entered last)").arg(user)
+                                : AclModel::tr("%1 (earlier password %2)").arg(user, QString::number(number));
+    }
+    return own;
 }
 
 bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities) {
-    if (const auto own = ownIdentity(identities))
+    if (const auto own = ownIdentities(identities); !own.empty())
         for (zk::jute::Acl& entry : acl)
-            if (entry.id.scheme == "auth") entry.id = *own;
+            if (entry.id.scheme == "auth") entry.id = own.front().id;
     return !zk::tree::permits(acl, zk::jute::kPermAdmin, identities);
 }
 

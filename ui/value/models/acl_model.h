@@ -77,9 +77,14 @@ std::vector<zk::jute::Id> identitiesOf(const std::vector<zk::jute::ClientInfo>& 
 // counts by its user's name.
 std::int32_t permissionsOf(const std::vector<zk::jute::Acl>& acl,
                            const std::vector<zk::jute::Id>& identities);
-// Returns the identity that best names the user in an ACL entry: that of SASL, or else of a digest or a
-// certificate. Returns nothing if the connection has not authenticated.
-std::optional<zk::jute::Id> ownIdentity(const std::vector<zk::jute::Id>& identities);
+// An identity that names the user in an ACL entry. The label distinguishes the passwords of one user.
+struct OwnIdentity {
+    zk::jute::Id id;
+    QString label;
+};
+// Returns the SASL, digest and certificate identities, latest first. `identities` must list the digests in
+// the order in which they were entered. The result is empty if the connection has not authenticated.
+std::vector<OwnIdentity> ownIdentities(const std::vector<zk::jute::Id>& identities);
 // Returns true if a connection with these identities could not change the ACL again after applying it.
 bool locksOut(std::vector<zk::jute::Acl> acl, const std::vector<zk::jute::Id>& identities);
 

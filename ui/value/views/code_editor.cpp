@@ -296,6 +296,11 @@ void CodeEditor::replaceText(std::string_view utf8) {
     changed();
 }
 
+void CodeEditor::undo() {
+    sci_->undo();
+    tellChange();
+}
+
 // As wide as the last line's number.
 void CodeEditor::fitMargin() {
     sci_->setMarginWidth(0, QStringLiteral("0") + QString::number(std::max(sci_->lines(), 10)));

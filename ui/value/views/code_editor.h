@@ -40,6 +40,8 @@ class CodeEditor : public QWidget {
     bool isWhole() const { return text_.empty(); }
     // As an edit that can be undone.
     void replaceText(std::string_view utf8);
+    // Undoes the latest edit, unless the view is read-only.
+    void undo();
     std::string text() const;
     QString toPlainText() const { return QString::fromStdString(text()); }
     void setPlainText(const QString& text) { replaceText(text.toStdString()); }

@@ -175,6 +175,13 @@ bool HexView::move(QKeyEvent* event) {
     return true;
 }
 
+void HexView::undo() {
+    if (readOnly_) return;
+    const std::string before = buffer_.bytes();
+    buffer_.undo();
+    if (buffer_.bytes() != before) changed();
+}
+
 bool HexView::edit(QKeyEvent* event) {
     if (event->matches(QKeySequence::Undo))
         buffer_.undo();

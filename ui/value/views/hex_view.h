@@ -22,6 +22,8 @@ class HexView : public QAbstractScrollArea {
     bool isReadOnly() const { return readOnly_; }
     // "Byte 17 of 348, overwriting": for a note beside it.
     QString place() const;
+    // Undoes the latest edit, unless the view is read-only.
+    void undo();
 
   Q_SIGNALS:
     void edited();

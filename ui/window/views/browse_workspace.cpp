@@ -4,8 +4,7 @@
 #include "ui/browser/views/browser.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/browser/views/empty_lab_bar.h"
-#include "ui/changes/models/journal.h"
-#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/mask_warning.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
@@ -85,6 +84,7 @@ BrowseWorkspace::BrowseWorkspace(MainWindow& window, Settings& settings, Connect
     connectLabs();
     connectConnections();
     followSettings();
+    reportMaskedCopies(*this, [this](const QString& sentence) { done().showMessage(sentence); });
     showWelcomeOrWork();
 }
 
@@ -387,16 +387,7 @@ void BrowseWorkspace::saveTreeAppearance() {
 }
 
 void BrowseWorkspace::undoChange() {
-    if (session() == nullptr) return;
-    // A write that is in flight has no entry yet, so the change before it would be undone instead.
-    if (std::ranges::any_of(ZnodeEdits::of(*session()).modified(), &ZnodeEdit::isWriting) ||
-        PendingChanges::of(*session()).underWay() || !session()->unknownWrites().empty()) {
-        connections_->current().say(tr("Nothing was undone, because your last change is still being written. "
-                                       "Try again when it has finished."));
-        return;
-    }
-    Journal& journal = Journal::of(*session());
-    journal.undo(journal.newest());
+    connections_->current().undoLatestChange();
 }
 
 // --- Commands and search entries ---
@@ -431,10 +422,10 @@ void BrowseWorkspace::addConnectionCommands() {
             [step] { step(-1); });
     set.section = MenuSection::EditChanges;
     set.add("changes.undo", tr("Undo the last change"), "undo", standardKeys(QKeySequence::Undo),
-            [this] { undoChange(); });
+            [this] { connections_->current().undo(); });
     set.section = MenuSection::ZnodeValue;
     set.add("value.save", tr("Save the value"), "save", standardKeys(QKeySequence::Save),
-            [this] { page().save(); });
+            [this] { page().showsActiveEdit() ? page().save() : page().reviewAndSave(); });
     set.enabled = [this] { return page().mayDo("review"); };
     set.add("value.review", tr("Review changes and save…"), nullptr, "Ctrl+Shift+S",
             [this] { page().reviewAndSave(); });

@@ -82,10 +82,7 @@ QLayout* AclPage::makeEntryButtons() {
     me_->setAccessibleDescription(tr("Use the identity of this connection"));
     connect(add_, &QPushButton::clicked, this,
             [this] { addEntry({zk::jute::kPermRead, {"digest", ""}}, AclModel::Scheme); });
-    connect(me_, &QPushButton::clicked, this, [this] {
-        if (const auto own = ownIdentity(identities()))
-            addEntry({zk::jute::kPermAll, *own}, AclModel::Create);
-    });
+    connect(me_, &QPushButton::clicked, this, &AclPage::addOwnIdentity);
     connect(generate_, &QPushButton::clicked, this, &AclPage::generateDigest);
     connect(remove_, &QPushButton::clicked, this, [this] { model_->remove(table_->currentIndex().row()); });
     presets_ = new QToolButton(this);
@@ -128,6 +125,22 @@ void AclPage::addEntry(const Acl& entry, AclModel::Column focus) {
     model_->add(entry);
     table_->setFocus();
     table_->editCell(model_->index(model_->rowCount() - 1, focus));
+}
+
+// Servers accept any digest password, so only the user knows which of several identities is the right one.
+void AclPage::addOwnIdentity() {
+    const auto add = [this, change = currentChange()](const zk::jute::Id& id) {
+        if (shows(change)) addEntry({zk::jute::kPermAll, id}, AclModel::Create);
+    };
+    const std::vector<OwnIdentity> own = ownIdentities(identities());
+    if (own.size() == 1) return add(own.front().id);
+
+    auto* menu = new QMenu(me_);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(me_->accessibleDescription());
+    for (const OwnIdentity& each : own)
+        menu->addAction(withoutKeys(each.label), this, [add, id = each.id] { add(id); });
+    menu->popup(me_->mapToGlobal(QPoint(0, me_->height())));
 }
 
 void AclPage::setSession(Session* session) {
@@ -191,7 +204,25 @@ void AclPage::freeze() {
     enable();
 }
 
+void AclPage::recordStep() {
+    if (!modified())
+        steps_.clear();
+    else if (steps_.empty() || steps_.back() != model_->acl())
+        steps_.push_back(model_->acl());
+}
+
+void AclPage::undo() {
+    table_->setFocus(); // This closes the editor of a cell.
+    if (steps_.empty()) return;
+
+    const QModelIndex cell = table_->currentIndex();
+    steps_.pop_back();
+    model_->setAcl(steps_.empty() ? read_.acl : steps_.back());
+    table_->setCurrentIndex(model_->index(cell.row(), cell.column()));
+}
+
 void AclPage::enable() {
+    recordStep();
     if (session_ && !path_.empty()) ZnodeEdits::of(*session_).setAclDraft(path_, {model_->acl(), read_});
     const bool locked = !session_ || session_->readOnly();
     const bool editable = !locked && !path_.empty();
@@ -229,12 +260,13 @@ std::vector<zk::jute::Id> AclPage::identities() const {
 
 void AclPage::showPermissions() {
     const std::vector<zk::jute::Id> all = identities();
-    me_->setVisible(ownIdentity(all).has_value());
+    me_->setVisible(!ownIdentities(all).empty());
     lockOut_->setVisible(apply_->isEnabled() && locksOut(model_->acl(), all));
     if (!session_ || path_.empty()) return mine_->clear();
     QStringList who;
     for (const zk::jute::Id& identity : all)
         who += fromUtf8(identity.scheme + ":" + zk::tree::userName(identity));
+    who.removeDuplicates();
     mine_->setText(tr("Current permissions of this connection (%1): %2.")
                        .arg(who.isEmpty() ? tr("not authenticated") : who.join(QStringLiteral(", ")),
                             permissionWords(permissionsOf(read_.acl, all))));

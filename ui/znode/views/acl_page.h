@@ -38,6 +38,8 @@ class AclPage : public QWidget {
     bool modified() const { return model_->acl() != read_.acl; }
     // ACLs that were changed and not applied.
     int unsaved() const;
+    // Undoes the latest edit of the table, and gives it the focus. Nothing is written to the server.
+    void undo();
 
   public Q_SLOTS:
     void apply();
@@ -57,6 +59,8 @@ class AclPage : public QWidget {
     void askWho();
     void enable();
     void addEntry(const zk::jute::Acl& entry, AclModel::Column focus);
+    void addOwnIdentity();
+    void recordStep();
     void hashPasswords();
     AclChange currentChange() const;
     // Returns true if the page still shows the connection and the znode of the change.
@@ -79,6 +83,7 @@ class AclPage : public QWidget {
     QLabel *mine_, *problem_, *lockOut_, *readBack_;
     QToolButton* presets_;
     QPushButton *add_, *remove_, *generate_, *apply_, *below_, *discard_, *me_, *hash_;
+    std::vector<std::vector<zk::jute::Acl>> steps_; // The table after each edit that has not been applied.
 };
 
 } // namespace viv

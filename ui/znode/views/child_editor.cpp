@@ -123,6 +123,12 @@ void ChildEditor::submit() {
         Q_EMIT saveRequested(edit_);
 }
 
+void ChildEditor::undo() {
+    if (!field_) return;
+    field_->setFocus();
+    field_->undo();
+}
+
 void ChildEditor::removeField() {
     if (!field_) return;
     if (table_.window()->focusWidget() == field_) table_.setFocus();

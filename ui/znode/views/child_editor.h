@@ -24,6 +24,8 @@ class ChildEditor : public QObject {
     void close();
     // Returns the edit while its field is open, or null.
     ZnodeEdit* edit() const { return field_ ? edit_.data() : nullptr; }
+    // Undoes one step of typing in the field, if it is open, and gives it the focus.
+    void undo();
 
   Q_SIGNALS:
     void saveRequested(viv::ZnodeEdit* edit);

@@ -91,6 +91,12 @@ void ChildrenPage::open(Session* session, const std::string& path) {
     if (isVisible()) model_->reload();
 }
 
+bool ChildrenPage::showsAsCurrent(const std::string& path) const {
+    const QModelIndex row = table_->currentIndex();
+    return row.isValid() && model_->pathAt(row.row()) == path &&
+           table_->viewport()->visibleRegion().intersects(table_->visualRect(row));
+}
+
 void ChildrenPage::startEdit() {
     if (!session_) return;
     if (!table_->currentIndex().isValid())

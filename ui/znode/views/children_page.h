@@ -27,6 +27,8 @@ class ChildrenPage : public QWidget {
     // Returns the edit that is open in the table, or null.
     ZnodeEdit* edit() const { return editor_->edit(); }
     ChildEditor& editor() { return *editor_; }
+    // Returns true if this child is in the current row, and that row is on screen.
+    bool showsAsCurrent(const std::string& path) const;
 
   Q_SIGNALS:
     void openRequested(const std::string& path);

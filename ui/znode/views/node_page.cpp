@@ -212,6 +212,51 @@ ZnodeEdit* NodePage::activeEdit() const {
                                                                                : edit_.data();
 }
 
+bool NodePage::showsActiveEdit() const {
+    if (activeEdit() != edit_) return children_->isVisible();
+    return !shownPath_.empty() && editor_->isVisible();
+}
+
+bool NodePage::undoVisibleEdit() {
+    if (acl_->isVisible() && acl_->modified()) {
+        acl_->undo();
+        return true;
+    }
+
+    const QPointer<ZnodeEdit> edit = activeEdit();
+    if (!edit || !showsActiveEdit() || !edit->modified() || edit->isWriting()) return false;
+
+    const ZnodeEdit::Text before = edit->shown();
+    if (edit == edit_)
+        editor_->undo();
+    else
+        children_->editor().undo();
+    if (edit && edit->shown() == before)
+        Q_EMIT said(tr("The unsaved edit of %1 has no step to undo. Save or discard it.")
+                        .arg(fromUtf8(edit->path())));
+    return true;
+}
+
+bool NodePage::showsResultOf(const zk::undo::Change& change) const {
+    using Kind = zk::undo::Change::Kind;
+    if (!isVisible() || change.roots.size() != 1) return false;
+
+    const std::string& changed = change.roots.front();
+    if (change.kind == Kind::Set && children_->showsAsCurrent(changed)) return true;
+
+    // In an editor, one Ctrl+Z too many must not reach the server.
+    const bool isEditing = tabs_->currentWidget()->isAncestorOf(window()->focusWidget());
+    if (changed != shownPath_ || isEditing) return false;
+
+    switch (change.kind) {
+    case Kind::Create: return true;
+    case Kind::Set: return editor_->isVisible();
+    case Kind::Acl: return acl_->isVisible();
+    case Kind::Quota: return quota_->isVisible();
+    default: return false;
+    }
+}
+
 void NodePage::setSession(Session* session) {
     if (session_) {
         session_->disconnect(this);

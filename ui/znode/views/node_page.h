@@ -11,6 +11,7 @@
 #include "ui/znode/views/quota_page.h"
 #include "ui/znode/views/stat_page.h"
 #include "ui/znode/views/value_editor.h"
+#include "undo/history.h"
 
 class QLabel;
 class QMenu;
@@ -66,6 +67,12 @@ class NodePage : public QWidget {
     ZnodeEdit* edit() { return edit_; } // of the znode that is open; null: none is
     // Returns the edit that saving applies to: that of a child which is edited in place, or else edit().
     ZnodeEdit* activeEdit() const;
+    // Returns true if the value of activeEdit() is on screen.
+    bool showsActiveEdit() const;
+    // Undoes one step of the unsaved value or ACL that is on screen. Returns false if there is no such edit.
+    bool undoVisibleEdit();
+    // Returns true if the user is looking at the result of this saved change, and is not editing it.
+    bool showsResultOf(const zk::undo::Change& change) const;
     ChildrenPage& childrenPage() { return *children_; }
     ValueEditor& editor() { return *editor_; }
     AclPage& aclPage() { return *acl_; }
@@ -89,6 +96,9 @@ class NodePage : public QWidget {
     void recreate();
     void saveEdit(ZnodeEdit* edit);
     void review(ZnodeEdit& edit);
+    void prepareWrite(ZnodeEdit& edit, const std::function<void(const ZnodeEdit::Ready&)>& then);
+    void resolveConflict(ZnodeEdit& edit, ConflictDialog::Choice choice, const zk::client::Data& theirs,
+                         const std::string& merged);
     void confirmAndWrite(ZnodeEdit& edit, bool recreates);
     void makeTabs();
     void makeSaving();

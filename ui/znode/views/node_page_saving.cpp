@@ -6,6 +6,7 @@
 #include "ui/bridge/text.h"
 #include "ui/bridge/write_file.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/views/mask_warning.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/changes/views/write_confirmation.h"
 #include "ui/common/models/settings.h"
@@ -76,8 +77,15 @@ void NodePage::recreate() {
     if (edit_ && edit_->isDeleted()) confirmAndWrite(*edit_, true);
 }
 
+// Encodes the edit and passes it to `then`. If it has a mask in place of a secret, the user must agree first.
+void NodePage::prepareWrite(ZnodeEdit& edit, const std::function<void(const ZnodeEdit::Ready&)>& then) {
+    edit.prepare(this, [this, then, path = edit.path(), text = edit.shown()](const ZnodeEdit::Ready& ready) {
+        if (session_) confirmIfMasked(*this, *session_, path, *text, [then, ready] { then(ready); });
+    });
+}
+
 void NodePage::confirmAndWrite(ZnodeEdit& target, bool recreates) {
-    target.prepare(this, [this, recreates, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
+    prepareWrite(target, [this, recreates, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
         if (!edit || !session_) return;
         const auto write = [edit, ready, recreates] {
             if (edit && recreates) edit->recreate(ready);
@@ -103,7 +111,7 @@ void NodePage::reviewAndSave() {
 }
 
 void NodePage::review(ZnodeEdit& target) {
-    target.prepare(this, [this, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
+    prepareWrite(target, [this, edit = QPointer(&target)](const ZnodeEdit::Ready& ready) {
         if (!edit || (edit != edit_ && edit != children_->edit())) return; // Another znode has been opened.
         showChanges(
             *edit, tr("Changes to %1, version %2").arg(fromUtf8(edit->path())).arg(edit->base().stat.version),
@@ -134,7 +142,7 @@ void NodePage::showChanges(const ZnodeEdit& edit, const QString& title, const zk
 void NodePage::collect() {
     const QPointer<ZnodeEdit> edit = activeEdit();
     if (!edit) return;
-    edit->prepare(this, [this, edit](const ZnodeEdit::Ready& ready) {
+    prepareWrite(*edit, [this, edit](const ZnodeEdit::Ready& ready) {
         if (!edit || edit != activeEdit()) return;
         const auto take = [this, edit, bytes = ready->bytes] {
             if (!edit || edit != activeEdit()) return;
@@ -178,15 +186,27 @@ void NodePage::compare(ZnodeEdit& edit, const ZnodeEdit::Conflict& conflict) {
     dialog->setObjectName(QStringLiteral("conflict"));
     addWriteTarget(*dialog, *session_, edit.path());
     connect(dialog, &ConflictDialog::chosen, &edit,
-            [&edit, dialog, theirs = conflict.theirs](ConflictDialog::Choice choice) {
-                switch (choice) {
-                case ConflictDialog::Choice::Discard: return edit.acceptTheirs(theirs);
-                case ConflictDialog::Choice::TakeMerged: return edit.acceptMerged(theirs, dialog->merged());
-                case ConflictDialog::Choice::SaveMerged: return edit.mergeAndSave(theirs, dialog->merged());
-                case ConflictDialog::Choice::Overwrite: edit.rebase(theirs); return edit.save();
-                }
+            [this, &edit, dialog, theirs = conflict.theirs](ConflictDialog::Choice choice) {
+                resolveConflict(edit, choice, theirs, dialog->merged());
             });
     dialog->open();
+}
+
+void NodePage::resolveConflict(ZnodeEdit& target, ConflictDialog::Choice choice,
+                               const zk::client::Data& theirs, const std::string& merged) {
+    if (choice == ConflictDialog::Choice::Discard) return target.acceptTheirs(theirs);
+    if (choice == ConflictDialog::Choice::TakeMerged) return target.acceptMerged(theirs, merged);
+    if (!session_) return;
+
+    // The user may have pasted a mask while the conflicting write was in flight.
+    const bool merges = choice == ConflictDialog::Choice::SaveMerged;
+    const auto write = [edit = QPointer(&target), merges, theirs, merged] {
+        if (!edit) return;
+        if (merges) return edit->mergeAndSave(theirs, merged);
+        edit->rebase(theirs);
+        edit->save();
+    };
+    confirmIfMasked(*this, *session_, target.path(), merges ? merged : *target.shown(), write);
 }
 
 } // namespace viv

@@ -266,6 +266,12 @@ void ValueEditor::focusValue() {
     stack_->currentWidget()->setFocus();
 }
 
+void ValueEditor::undo() {
+    focusValue();
+    if (reading().face == Face::Text) text_->undo();
+    if (reading().face == Face::Hex) hex_->undo();
+}
+
 QString ValueEditor::note() const {
     return note_->text();
 }

@@ -1,6 +1,6 @@
 // ValueEditor: shows the edit of a znode's value as text, in hex, as a picture or as an outline of Java
 // objects, and tells it what is typed. What cannot be given back exactly is not edited, and a note says why.
-// A value with secrets is masked and read-only until the user reveals them, so the mask is never saved.
+// A value with secrets is masked and read-only until the user reveals them.
 #pragma once
 
 #include <QPointer>
@@ -61,6 +61,8 @@ class ValueEditor : public QWidget {
     void addToBar(QWidget* widget);
     // Moves the keyboard focus to the view that shows the value.
     void focusValue();
+    // Undoes one step of typing. The value gets the focus, so that further undo and redo keys apply to it.
+    void undo();
 
   public Q_SLOTS:
     // Reads the same bytes otherwise, and remembers it.

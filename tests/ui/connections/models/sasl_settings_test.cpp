@@ -150,7 +150,8 @@ TEST_F(SaslSettings, TheAclEditorValidatesNamesAndDetectsALockOut) {
     for (const char* id : {"", "a@b@c", "a/b/c@R"})
         EXPECT_NE(aclFault({kPermAll, {"sasl", id}}).toStdString(), "") << id;
     const std::vector<zk::jute::Id> jo{{"ip", "127.0.0.1"}, {"x509", "CN=jo"}, {"sasl", "jo"}};
-    EXPECT_EQ(ownIdentity(jo)->scheme, "sasl");
+    ASSERT_EQ(ownIdentities(jo).size(), 2U);
+    EXPECT_EQ(ownIdentities(jo).front().label.toStdString(), "sasl:jo");
     EXPECT_FALSE(locksOut({{kPermAll, {"sasl", "jo"}}}, jo));
     EXPECT_FALSE(locksOut({{kPermAll, {"auth", ""}}}, jo));
     EXPECT_TRUE(locksOut({{kPermAll, {"sasl", "jo@EXAMPLE.COM"}}}, jo));

@@ -82,7 +82,7 @@ TEST_F(ShellWindow, WhatACommandChangedCanBeUndone) {
     Journal& journal = Journal::of(*console->session());
     const auto undo = [&] {
         QSignalSpy undone(&journal, &Journal::undone);
-        QTest::keyClick(&tree().view(), Qt::Key_Z, Qt::ControlModifier);
+        console->window().undoChange();
         return wait([&] { return undone.size() == 1; });
     };
     for (const char* command :
