@@ -78,7 +78,8 @@ bool Audit::wasRequested(const LoggedWrite& write) const {
         return (earlier.byConsole || earlier.reported || wasRecreated) && earlier.path == write.path &&
                earlier.before == write.after;
     };
-    if (undoes_ && std::ranges::any_of(server_.log, isUndone)) return true;
+    const bool mayUndo = visibleUndos_.contains(write.path) || isInAnySubtree(write.path, confirmedUndos_);
+    if (mayUndo && std::ranges::any_of(server_.log, isUndone)) return true;
     if (!write.after) return isInAnySubtree(write.path, deletions_);
     const auto composed = values_.find(write.path);
     if (saves_.contains(write.path) && composed != values_.end() && composed->second.contains(*write.after))

@@ -25,7 +25,9 @@ class Audit {
     void requestedSave(const std::string& path) { saves_.insert(path); }
     void requestedDeletion(const std::string& root) { deletions_.insert(root); }
     void requestedCopy(const std::string& destination) { copies_.insert(destination); }
-    void requestedUndo() { undoes_ = true; }
+    // An undo may change a znode that was on screen, or a subtree that the user has confirmed in a dialog.
+    void requestedUndo(const std::string& path) { visibleUndos_.insert(path); }
+    void confirmedUndo(const std::string& root) { confirmedUndos_.insert(root); }
     // Records that the user has given up the text typed for this znode.
     void discarded(const std::string& path);
     void setLocked(bool locked) { locked_ = locked; }
@@ -61,10 +63,10 @@ class Audit {
     const std::size_t firstWrite_;
     std::size_t checked_;
     int lastChange_ = 0, writeRequests_ = 0;
-    bool locked_, undoes_ = false, reportedUnknown_ = false;
+    bool locked_, reportedUnknown_ = false;
     std::map<char, Letter> unsaved_;
     std::map<std::string, std::set<std::string>> values_;
-    std::set<std::string> saves_, deletions_, copies_;
+    std::set<std::string> saves_, deletions_, copies_, visibleUndos_, confirmedUndos_;
     QString message_;
 };
 

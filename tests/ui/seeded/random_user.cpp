@@ -53,13 +53,15 @@ void RandomUser::performAction() {
     if (random_.chance(0.3) || shownPath() == "/") goSomewhere();
     if (desktop_.dialog() != nullptr) return;
     const std::uint64_t choice = random_.below(100);
-    if (choice < 7) return clickInTree();
+    if (choice < 3) return markRows();
+    if (choice < 8) return clickInTree();
     if (choice < 34) return editValue();
     if (choice < 44) return editChild();
     if (choice < 48) return search();
     if (choice < 55) return copyAndPaste();
     disturb(random_.chance(0.6) ? shownPath() : randomPath());
     if (choice < 67) return runAnyCommand();
+    if (choice < 71) return deleteAndWait();
     runCommand(oneOf(std::array{"znode.create", "znode.create", "znode.delete", "znode.delete",
                                 "znode.rename", "changes.undo", "changes.undo", "changes.commit",
                                 "connection.next", "connection.lock"}));
@@ -69,6 +71,8 @@ void RandomUser::goSomewhere() {
     const std::string path = randomPath();
     desktop_.note("Go to " + path);
     desktop_.goTo(path);
+    if (desktop_.dialog() == nullptr && selectedPaths() != std::vector{shownPath()})
+        throw Violation("Hidden target", "keys still apply to " + selectedPaths().front());
     desktop_.runFor(roundTripMs_ * int(random_.below(6)));
 }
 
@@ -108,6 +112,29 @@ void RandomUser::clickInTree() {
     const char* const key = oneOf(std::array{"Right", "Right", "Left", "Up", "Down"});
     desktop_.note("Click " + path + " in the tree, and press " + key);
     desktop_.press(key);
+}
+
+void RandomUser::markRows() {
+    for (std::uint64_t rows = 1 + random_.below(3); rows > 0; --rows)
+        runCommand("marks.toggle");
+}
+
+// A user who repeats Del expects it to apply to the same znode after a failure, and else to a sibling.
+void RandomUser::deleteAndWait() {
+    const std::string path = shownPath();
+    if (selectedPaths() != std::vector{path}) return;
+    runCommand("znode.delete");
+    if (desktop_.find("delete") == nullptr) return;
+
+    const std::size_t writes = desktop_.server().log.size();
+    confirmDialog();
+    desktop_.runFor(200 + 8 * roundTripMs_);
+
+    const std::string next = desktop_.window().tree().openPath();
+    const bool isSibling = next != "/" && zk::tree::parentOf(next) == zk::tree::parentOf(path);
+    const bool hasFailed = desktop_.server().log.size() == writes && desktop_.server().tree().contains(path);
+    if (next != path && (hasFailed || !isSibling))
+        throw Violation("Wrong selection", next + " is selected after Del on " + path);
 }
 
 // The user looks at the keyboard while typing, and stops only for a dialog.
@@ -226,10 +253,11 @@ void RandomUser::runCommand(const std::string& id) {
     commandPath_ = shownPath();
     desktop_.note("Run " + id + " on " +
                   desktop_.session(desktop_.tab()).describe(fromUtf8(commandPath_)).toStdString());
-    // In an editor, the same shortcut would undo the typing.
-    if (id == "changes.undo") desktop_.window().tree().view().setFocus();
+    if (id == "changes.undo" && random_.chance(0.7)) desktop_.window().tree().view().setFocus();
     recordRequest(id);
     if (!desktop_.runCommand(id)) return desktop_.note("    The command is unavailable");
+    if (const ZnodeEdit* edit = desktop_.window().page().activeEdit(); edit && id == "changes.undo")
+        audit().composed(edit->path(), *edit->shown());
     if (id == "connection.lock") audit().setLocked(true);
 }
 
@@ -264,8 +292,32 @@ void RandomUser::recordRequest(const std::string& id) {
             audit().requestedDeletion(page.childrenPage().model().pathAt(row.row()));
     if (id == "znode.rename" || id == "value.collectDeletion") audit().requestedDeletion(shownPath());
     if (id == "znode.paste") audit().requestedCopy(shownPath());
-    if (id == "changes.undo") audit().requestedUndo();
+    if (id == "changes.undo") recordUndo();
     if (id.starts_with("connection.unlock")) audit().setLocked(false);
+}
+
+// A key acts on what the user is looking at. If that is an unsaved edit, Ctrl+Z must not write at all.
+void RandomUser::recordUndo() {
+    NodePage& page = desktop_.window().page();
+    ChildrenPage& children = page.childrenPage();
+    const bool editsChild = children.isVisible() && children.edit() != nullptr && children.edit()->modified();
+    if (editsChild || (page.editor().isVisible() && page.editor().modified()))
+        return audit().discarded(editedPath());
+
+    audit().requestedUndo(shownPath());
+    const QModelIndex child = children.findChild<Table*>()->currentIndex();
+    if (children.isVisible() && child.isValid()) audit().requestedUndo(children.model().pathAt(child.row()));
+}
+
+// Confirming an undo allows it to change the subtree that the dialog names, or any if it lists several.
+void RandomUser::recordConfirmation() {
+    const QString title = desktop_.dialog()->windowTitle();
+    if (!title.startsWith(u"Undo") && !title.startsWith(u"Restore")) return;
+
+    static const QRegularExpression onePath(QStringLiteral("/[^ ]*(?=\\?$)"));
+    const std::string root = onePath.match(title).captured().toStdString();
+    const bool isStaging = desktop_.textOf("heading").find("staging") != std::string::npos;
+    audits_[isStaging ? Desktop::kStaging : Desktop::kProduction].confirmedUndo(root.empty() ? "/" : root);
 }
 
 void RandomUser::answerDialog() {
@@ -316,6 +368,7 @@ void RandomUser::fillCreateDialog() {
 // Waits until the dialog offers its main button, and clicks it. A dialog without one is closed.
 void RandomUser::confirmDialog() {
     const QPointer<QWidget> dialog = desktop_.dialog();
+    if (dialog) recordConfirmation();
     for (int attempt = 0; attempt < 30 && dialog && dialog == desktop_.dialog(); ++attempt) {
         if (auto* field = qobject_cast<QLineEdit*>(desktop_.find("name")); field && field->text().isEmpty()) {
             static const QRegularExpression wanted(QStringLiteral("(?<=\").+(?=\")|\\d+"));
@@ -352,7 +405,7 @@ void RandomUser::finishTab() {
 
     Journal& journal = Journal::of(desktop_.session(desktop_.tab()));
     if (audit().isLocked() && journal.rowCount() > 0) runCommand("connection.unlock60");
-    audit().requestedUndo();
+    audit().confirmedUndo("/");
     for (int id = journal.rowCount(); id > 0; --id) {
         const int row = journal.rowCount() - id;
         if (journal.change(id)->reverts || !journal.whyNot(row).isEmpty()) continue;

@@ -31,6 +31,8 @@ class RandomUser {
     void goSomewhere();
     void copyAndPaste();
     void clickInTree();
+    void markRows();
+    void deleteAndWait();
     void editValue();
     void editChild();
     std::string typeLetters(const std::string& path);
@@ -38,6 +40,8 @@ class RandomUser {
     void runAnyCommand();
     void runCommand(const std::string& id);
     void recordRequest(const std::string& id);
+    void recordUndo();
+    void recordConfirmation();
     void answerDialog();
     void fillCreateDialog();
     void confirmDialog();

@@ -1,5 +1,5 @@
 // Checks what the window shows in particular situations on a slow link, in virtual time.
-#include "tests/ui/seeded/desktop.h"
+#include "tests/ui/seeded/slow_link.h"
 #include "tree/acl.h"
 #include "ui/changes/models/drafts.h"
 #include "ui/changes/models/pending_changes.h"
@@ -13,59 +13,12 @@
 
 #include <gtest/gtest.h>
 
-#include <QDirIterator>
 #include <QPushButton>
 
 namespace viv::test {
 namespace {
 
 using namespace std::chrono_literals;
-
-class SlowLink : public testing::Test {
-  protected:
-    NodePage& page() { return desktop.window().page(); }
-    Session& session() { return desktop.session(desktop.tab()); }
-    const RemoteServer::Tree& stored() { return desktop.server().tree(); }
-    bool noticeHas(const char* text) {
-        return desktop.window().notices().sentence().contains(QLatin1String(text));
-    }
-    void open(const std::string& path) {
-        desktop.goTo(path);
-        desktop.runFor(2000);
-    }
-    void replaceValue(const std::string& path, const std::string& text) {
-        open(path);
-        ASSERT_TRUE(desktop.click(&page().editor().edit()));
-        desktop.press("Ctrl+A");
-        desktop.type(text);
-    }
-    void pressF2On(const std::string& path) {
-        const ChildrenModel& model = page().childrenPage().model();
-        ASSERT_TRUE(
-            desktop.click(*page().childrenPage().findChild<Table*>(), model.index(model.rowOf(path), 0)));
-        desktop.press("F2");
-    }
-    void deleteOnServer(const std::string& path) {
-        desktop.server().changeLater(0ms, path, std::nullopt);
-        desktop.runFor(2000);
-    }
-    bool historyHas(int changes) {
-        return desktop.runUntil([&] { return Journal::of(session()).rowCount() == changes; });
-    }
-    std::string dialogText() {
-        return desktop.dialog() != nullptr ? desktop.dialog()->findChild<CodeEditor*>()->text() : "";
-    }
-    QFileInfoList draftFiles() {
-        QFileInfoList files;
-        for (QDirIterator entry(desktop.folder(), {QStringLiteral("drafts")}, QDir::Files,
-                                QDirIterator::Subdirectories);
-             entry.hasNext();)
-            files += QFileInfo(entry.next());
-        return files;
-    }
-
-    Desktop desktop{1, 150};
-};
 
 TEST_F(SlowLink, TheEditorStaysOnADeletedZnodeAndRecreatesIt) {
     replaceValue("/x/y/z/a", "time");
