@@ -11,7 +11,6 @@
 #include "ui/tree/views/transfer.h"
 
 #include <QComboBox>
-#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -81,6 +80,7 @@ RestoreDialog::RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, 
     connectionNote_ = addNote();
     form().addRow(tr("Destination &path"), target_);
     targetNote_ = addNote();
+    addMissingZnodesRow();
 
     connect(another, &QPushButton::clicked, this, &RestoreDialog::connectRequested);
     connect(connection_, &QComboBox::currentIndexChanged, this, &RestoreDialog::showConnection);
@@ -103,19 +103,28 @@ RestoreDialog::RestoreDialog(std::shared_ptr<const zk::inspect::PastTree> tree, 
     listConnections();
 }
 
-void RestoreDialog::offerFullerTree(const zk::inspect::FullerTree& fuller) {
-    missingWarning_ = fromCore(missingZnodesWarning(fuller, path_));
-    auto* warning = new QLabel(missingWarning_, this);
-    warning->setObjectName(QStringLiteral("missingZnodes"));
-    warning->setTextFormat(Qt::PlainText);
-    makeProblemText(*warning);
-    form().addRow(warning);
+// The hidden widgets are created with the others, so that they have their place in the tab order.
+void RestoreDialog::addMissingZnodesRow() {
+    missing_ = new QLabel(this);
+    missing_->setObjectName(QStringLiteral("missingZnodes"));
+    missing_->setTextFormat(Qt::PlainText);
+    makeProblemText(*missing_);
+    earlier_ = new QPushButton(tr("Show the &earlier tree"), this);
+    earlier_->setObjectName(QStringLiteral("showEarlierTree"));
+    earlier_->setAutoDefault(false);
 
-    QPushButton* const earlier =
-        buttons().addButton(tr("Show the &earlier tree"), QDialogButtonBox::ActionRole);
-    earlier->setObjectName(QStringLiteral("showEarlierTree"));
-    earlier->setAutoDefault(false);
-    connect(earlier, &QPushButton::clicked, this, [this, zxid = fuller.zxid] {
+    auto* row = new QHBoxLayout;
+    row->addWidget(missing_, 1);
+    row->addWidget(earlier_);
+    form().addRow(row);
+    missing_->hide();
+    earlier_->hide();
+}
+
+void RestoreDialog::offerFullerTree(const zk::inspect::FullerTree& fuller) {
+    setNote(*missing_, fromCore(missingZnodesWarning(fuller, path_)));
+    earlier_->show();
+    connect(earlier_, &QPushButton::clicked, this, [this, zxid = fuller.zxid] {
         reject();
         Q_EMIT treeRequested(zxid);
     });
@@ -203,7 +212,7 @@ void RestoreDialog::showPlanFor(SubtreeContents branch) {
     plan.source =
         tr("%1 at %2: %3")
             .arg(fromUtf8(tree_->directory()->files().name), zxidText(tree_->zxid()), fromUtf8(path_));
-    plan.warning = oneAfterTheOther({inexactTreeWarning(*tree_), missingWarning_});
+    plan.warning = oneAfterTheOther({inexactTreeWarning(*tree_), missing_->text()});
     plan.requiresTypedName = browser->tree().isCareful();
     accept();
     tabs_.bringToFront(browser->session()); // The window offers to undo only the changes of that connection.

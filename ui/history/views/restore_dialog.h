@@ -41,6 +41,7 @@ class RestoreDialog : public DirectoryForm {
     void submit() override;
 
   private:
+    void addMissingZnodesRow();
     void offerFullerTree(const zk::inspect::FullerTree& fuller);
     void listConnections();
     Browser* chosenBrowser() const;
@@ -61,7 +62,8 @@ class RestoreDialog : public DirectoryForm {
     QLineEdit* target_;
     QLabel *connectionNote_ = nullptr, *targetNote_ = nullptr;
     BackgroundTask completenessCheck_;
-    QString missingWarning_; // It is empty unless znodes were deleted shortly before the tree's moment.
+    QLabel* missing_ = nullptr; // It is empty unless znodes were deleted shortly before the tree's moment.
+    QPushButton* earlier_ = nullptr;
 };
 
 } // namespace viv
