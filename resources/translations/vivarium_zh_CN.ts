@@ -10166,6 +10166,38 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Warning: The data contains the mask *** in place of a secret.</source>
         <translation>警告：数据中敏感信息的位置上是掩码 ***。</translation>
     </message>
+    <message>
+        <source>its session could not be opened within the session timeout</source>
+        <translation>未能在会话超时内打开它的会话</translation>
+    </message>
+    <message>
+        <source>this server is more than syncLimit behind the leader, so it accepts no clients until it has caught up; check its disk and its network connection</source>
+        <translation>本服务器落后 Leader 超过 syncLimit，在追上之前不接受客户端；请检查它的磁盘和网络连接</translation>
+    </message>
+    <message>
+        <source>this server has caught up with the leader, and accepts clients again</source>
+        <translation>本服务器已追上 Leader，重新开始接受客户端</translation>
+    </message>
+    <message>
+        <source>this server is not taking part in the election, because its disk has not completed earlier writes; check the disk. The server will rejoin when the writes complete</source>
+        <translation>本服务器的磁盘尚未完成之前的写入，因此不参加选举；请检查磁盘。写入完成后，服务器会重新加入</translation>
+    </message>
+    <message>
+        <source>the disk has caught up, so this server joins the election</source>
+        <translation>磁盘已完成积压的写入，本服务器开始参加选举</translation>
+    </message>
+    <message>
+        <source>timed out waiting for the leader&apos;s disk to read the log for the peer</source>
+        <translation>等待 Leader 的磁盘为对端读取日志时超时</translation>
+    </message>
+    <message>
+        <source>this server&apos;s disk is more than syncLimit behind its followers and is blocking writes, so another server should lead</source>
+        <translation>本服务器的磁盘落后 Follower 超过 syncLimit，正在阻塞写入，应由另一台服务器担任 Leader</translation>
+    </message>
+    <message>
+        <source>stopped reading from client %1 until it reads its responses; %2 {byte|bytes} of its requests are waiting. The client should send fewer requests at a time</source>
+        <translation>已暂停读取客户端 %1，直到它读取响应；它还有 %2 字节的请求在等待。该客户端应减少一次发送的请求数</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

@@ -18,6 +18,8 @@ struct BufferLimits {
     std::size_t clientOutput = 4 * kMiB;
     // The unsent output at which a client is disconnected. Only output that cannot wait reaches this limit.
     std::size_t clientUnread = 64 * kMiB;
+    // The input that a server has read ahead from all clients whose responses are waiting to be read.
+    std::size_t readAhead = 64 * kMiB;
     // The uncommitted writes of all clients of one server.
     std::size_t writes = 16 * kMiB;
     // The transactions that wait for the disk although other servers have already committed or sent them.

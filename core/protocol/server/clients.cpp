@@ -20,10 +20,12 @@ void Clients::tick() {
     closeSessionless();
     if (!loginDeadlines_.empty()) closeUnauthenticated();
     if (turnsAwayAt_ <= common_.now) admitEarly();
+    if (renewPausedAt_ <= common_.now) renewPausedSessions();
 }
 
 Instant Clients::wakeAt() const {
-    Instant next = sessionless_.empty() ? kNever : sessionless_.front().first;
+    Instant next = renewPausedAt_;
+    if (!sessionless_.empty()) next = std::min(next, sessionless_.front().first);
     if (!loginDeadlines_.empty()) next = std::min(next, loginDeadlines_.begin()->first);
     return early_.empty() ? next : std::min(next, turnsAwayAt_);
 }
@@ -65,6 +67,10 @@ void Clients::markDirty(ClientLink& link) {
 
 void Clients::pause(Connection& connection) {
     connection.link.paused = true;
+    if (renewPausedAt_ != kNever) return;
+
+    const Duration tick = common_.config.tickTime, shortestTimeout = common_.config.minTimeout();
+    renewPausedAt_ = common_.now + std::clamp(shortestTimeout / 4, tick / 20, tick / 2);
 }
 
 void Clients::resume(Connection& connection) {
@@ -162,7 +168,10 @@ void Clients::close(Connection& connection) {
         pipeline_.giveBackPlace(); // resumeThrottled() had reserved a slot for it.
     watches_.remove(connection.link.id);
     const auto place = bySession_.find(connection.session);
-    if (place != bySession_.end() && place->second == connection.link.id) bySession_.erase(place);
+    if (place != bySession_.end() && place->second == connection.link.id) {
+        bySession_.erase(place);
+        awaitingWrites_.erase(connection.session);
+    }
     connection.link.closing = true;
     markDirty(connection.link);
 }
@@ -338,6 +347,7 @@ void Clients::takeOverSession(Connection& connection) {
     if (Connection* const older = connectionOf(connection.session)) close(*older);
     bySession_[connection.session] = connection.link.id;
     renewedBeforeLogin_.erase(connection.session);
+    connection.followsEarlierWrites = true;
     requests_.reopenSession(connection.session, connection.timeoutMs, connection.link.id);
 }
 

@@ -51,6 +51,8 @@ class Requests {
     virtual void closeReadOnlySession(SessionId session) = 0;
     // Returns the size of the uncommitted writes of this server's clients, including disconnected ones.
     virtual std::size_t writeBytes() const = 0;
+    // Returns true if this server knows of a write of the session that it has not applied yet.
+    virtual bool hasUnappliedWrites(SessionId session) const = 0;
 };
 
 class Clients {
@@ -78,7 +80,7 @@ class Clients {
     void accepted(ClientLink& link);
     void secured(ClientLink& link, const std::string* subject);
     std::size_t received(ClientLink& link, std::string_view bytes);
-    void outputRead(ClientLink& link);
+    void clientActive(ClientLink& link);
     void saslStepped(std::uint64_t id, const Result<std::optional<std::string>>& result);
     void setDefaultRealm(std::string realm) { defaultRealm_ = std::move(realm); }
     void closed(ClientLink& link);
@@ -145,6 +147,10 @@ class Clients {
     // --- clients_flow.cpp: back-pressure ---
     bool admit(Connection& connection, std::string_view payload);
     void admitEarly();
+    bool admitAfterEarlierWrites(Connection& connection, jute::OpCode op);
+    void resumeAfterEarlierWrites(SessionId session);
+    bool hasRoomForWrite(const Connection& connection, std::size_t size) const;
+    void renewPausedSessions();
     bool entersPipeline(const Connection& connection, jute::OpCode op) const;
     // Returns how many more bytes of writes the server accepts now.
     std::size_t writeCapacity() const;
@@ -217,6 +223,8 @@ class Clients {
     Pipeline pipeline_;
     std::deque<std::uint64_t> throttled_; // Connections that wait for room in the pipeline, oldest first.
     std::vector<std::uint64_t> listings_; // Connections whose responses wait for the client to read.
+    std::unordered_set<SessionId> awaitingWrites_; // See admitAfterEarlierWrites().
+    Instant renewPausedAt_ = kNever;
     tree::Watches watches_;
 
     std::string defaultRealm_;

@@ -5,6 +5,9 @@
 // wait for room in the output, but only until a later write of its session is committed, because it must not
 // see that write. A connection is therefore paused as soon as the expected responses of its reads reach the
 // limit.
+//
+// A pause also delays the client's pings, but must not end its session. If the server is the cause, it renews
+// the session itself. If it is waiting for the client to read, the driver reports the client's activity.
 #include "server/clients.h"
 
 #include <algorithm>
@@ -17,14 +20,49 @@ namespace {
 
 // A resumed connection is expected to submit at least this many bytes, which is one read from its socket.
 constexpr std::size_t kResumedBytes = std::size_t{64} * 1024;
+// A small write and the reserve for such writes, as fractions of BufferLimits::writes.
+constexpr std::size_t kSmallWriteDivisor = 4096, kSmallWriteReserveDivisor = 16;
 
 } // namespace
+
+// --- The order of a session's requests ---
+
+// After reconnecting, a client reads to find out whether its last writes succeeded. Its requests therefore
+// wait for those writes. Requests that do not depend on the tree continue, so that the client stays
+// connected.
+bool Clients::admitAfterEarlierWrites(Connection& connection, OpCode op) {
+    if (op == OpCode::Ping || op == OpCode::Auth || op == OpCode::Sasl || op == OpCode::CloseSession)
+        return true;
+
+    connection.followsEarlierWrites = requests_.hasUnappliedWrites(connection.session);
+    if (!connection.followsEarlierWrites) return true;
+
+    awaitingWrites_.insert(connection.session);
+    clientActive(connection.link);
+    pause(connection);
+    return false;
+}
+
+// Called when a transaction of the session has been applied.
+void Clients::resumeAfterEarlierWrites(SessionId session) {
+    if (!awaitingWrites_.contains(session) || requests_.hasUnappliedWrites(session)) return;
+
+    awaitingWrites_.erase(session);
+    resume(*connectionOf(session));
+}
 
 // --- The limits of the server ---
 
 std::size_t Clients::writeCapacity() const {
     const std::size_t limit = common_.config.buffers.writes;
     return limit - std::min(limit, requests_.writeBytes());
+}
+
+// A single small write has a reserve, so that a lock does not wait for all the bulk writes of other clients.
+bool Clients::hasRoomForWrite(const Connection& connection, std::size_t size) const {
+    const std::size_t limit = common_.config.buffers.writes;
+    const bool usesReserve = connection.pending.empty() && size <= limit / kSmallWriteDivisor;
+    return requests_.writeBytes() < limit + (usesReserve ? limit / kSmallWriteReserveDivisor : 0);
 }
 
 // Returns true if the request completes asynchronously, or must wait for one that does.
@@ -48,6 +86,8 @@ bool Clients::admit(Connection& connection, std::string_view payload) {
     jute::Reader header(payload);
     header.i32();
     const auto op = static_cast<OpCode>(header.i32());
+    if (connection.followsEarlierWrites && !admitAfterEarlierWrites(connection, op)) return false;
+
     const bool counted = pipeline_.throttles() && entersPipeline(connection, op);
     const config::RequestThrottle& rules = common_.config.limits.requests;
     if (counted && since && rules.dropStale && rules.staleLatencyCheck &&
@@ -57,7 +97,7 @@ bool Clients::admit(Connection& connection, std::string_view payload) {
         return false;
     }
     const bool hasPlace = !counted || since || (throttled_.empty() && pipeline_.hasRoom());
-    if (hasPlace && (!isWrite(op) || writeCapacity() > 0)) {
+    if (hasPlace && (!isWrite(op) || hasRoomForWrite(connection, payload.size()))) {
         if (since) common_.measures.add(Summary::RequestThrottleQueueTime, common_.now - *since);
         return true;
     }
@@ -66,6 +106,7 @@ bool Clients::admit(Connection& connection, std::string_view payload) {
     throttled_.insert(since ? throttled_.begin() : throttled_.end(), connection.link.id);
     connection.throttledSince = since.value_or(common_.now);
     connection.throttledSize = payload.size();
+    clientActive(connection.link);
     pause(connection);
     return false;
 }
@@ -124,18 +165,42 @@ Pending Clients::dequeue(Connection& connection) {
 // renew its session instead.
 void Clients::resumeIfDrained(Connection& connection) {
     if (connection.stage != Connection::Stage::Open) return;
-    outputRead(connection.link);
+    clientActive(connection.link);
     const bool hasRoom =
         connection.heldBytes() <= common_.config.buffers.clientRequests / 2 &&
         (connection.pending.empty() || (connection.pending.size() <= kResumeAt && !isOverLimit()));
     if (hasRoom && !connection.throttledSince) resume(connection);
 }
 
-void Clients::outputRead(ClientLink& link) {
+void Clients::clientActive(ClientLink& link) {
     const Connection* const connection = find(link.id);
     if (connection != nullptr && connection->stage == Connection::Stage::Open &&
         !connection->mustAuthenticate)
         (void)requests_.touch(connection->session, connection->timeoutMs);
+}
+
+void Clients::renewPausedSessions() {
+    renewPausedAt_ = kNever;
+    for (auto& [id, connection] : connections_) {
+        if (!connection.link.paused || connection.stage == Connection::Stage::Closed) continue;
+
+        // The client has probably given up. Its socket is not being read, and would count against
+        // maxClientCnxns.
+        const bool isAbandoned =
+            connection.stage == Connection::Stage::Opening &&
+            common_.now - connection.lastHeard >= std::chrono::milliseconds(connection.timeoutMs);
+        if (isAbandoned) {
+            refuse(connection, Core::tr("its session could not be opened within the session timeout"));
+            continue;
+        }
+
+        // A SASL step can block without a time limit, which would keep a dead client's locks.
+        const bool isRenewable = connection.session != 0 && !connection.mustAuthenticate &&
+                                 connection.saslState != Connection::SaslState::Stepping;
+        if (isRenewable && !connection.link.waitsForClient(common_.config.buffers.clientOutput))
+            (void)requests_.touch(connection.session, connection.timeoutMs);
+        pause(connection); // This schedules the next renewal.
+    }
 }
 
 // Makes continueListings() return to the connection when its client has read more.

@@ -305,6 +305,7 @@ void Clients::committed(const Origin& origin, const jute::TxnHeader& header, con
     if (probe_ != nullptr) [[unlikely]]
         probeCommit(origin, header, applied);
     notifyWatchers(applied.changes, header.zxid);
+    if (!awaitingWrites_.empty()) resumeAfterEarlierWrites(header.clientId);
     const auto type = static_cast<OpCode>(header.type);
     if (type == OpCode::CreateSession) return sessionOpened(origin, header.clientId);
     const ErrorCode err = headerError(applied);

@@ -33,6 +33,7 @@ struct Common {
     Instant now{}, startedAt{};
     WallTime wall{};
     StoreQueue store;
+    Instant diskBusySince = kNever;    // The start of the disk batch in flight, if there is one.
     Ready ready;                       // The work for the driver after this turn.
     std::unique_ptr<AuditTrail> audit; // Null unless the audit log is enabled.
     Measures measures;

@@ -123,6 +123,7 @@ struct Connection {
     std::vector<jute::Id> identities;
     bool mustAuthenticate = false; // It has no identity of an enforced scheme, so it can only authenticate.
     bool sessionDeferred = false;  // It takes over its session only after it has authenticated.
+    bool followsEarlierWrites = false; // Writes from the session's previous connections may be in flight.
     SaslState saslState = SaslState::AwaitsToken;
     std::int32_t saslXid = 0; // Of the last SASL request.
     std::shared_ptr<sasl::Exchange>

@@ -108,11 +108,11 @@ void Following::linkClosed(LinkId link, const Sentence& why) {
 
 State::Progress Following::pump() {
     zab::LearnerReady ready = learner_.take();
-    common_.ready.wakeAt = std::min(common_.ready.wakeAt, ready.wakeAt);
     if (Sentence invalid = persistAll(ready)) return {.ended = std::move(invalid)};
     if (!ready.sendNow.empty()) port_.send(link_, std::move(ready.sendNow));
     if (!ready.sendAfterSync.empty()) port_.sendAfterSync(link_, std::move(ready.sendAfterSync));
     commitAndSync(ready.committed, ready.syncs);
+    if (serving_ && !ready.failed) serveOnlyRecentData();
     if (ready.established) {
         history_.activateMembers(std::max(history_.lastProcessed(), Zxid(history_.currentEpoch(), 0)));
         serving_ = true;
@@ -127,10 +127,25 @@ State::Progress Following::pump() {
             ready.established, std::move(ready.failed), ready.successor};
 }
 
+// A stale learner keeps following, because the quorum may need its acknowledgements.
+void Following::serveOnlyRecentData() {
+    if (learner_.isStale() && clients_.isServed()) {
+        common_.tracer.log(
+            trace::Severity::Warning,
+            Core::tr("this server is more than syncLimit behind the leader, so it accepts no clients "
+                     "until it has caught up; check its disk and its network connection"));
+        clients_.dropAll();
+    } else if (!learner_.isStale() && !clients_.isServed()) {
+        common_.tracer.log(trace::Severity::Info,
+                           Core::tr("this server has caught up with the leader, and accepts clients again"));
+        clients_.serve(Service::Everybody);
+    }
+}
+
 // --- The disk ---
 
 void Following::endTurn(bool) {
-    learner_.setDiskBehind(common_.store.bytes() >= common_.config.buffers.diskBacklog);
+    learner_.setDisk(common_.diskBusySince, common_.store.bytes() >= common_.config.buffers.diskBacklog);
     if (learner_.isPaused()) common_.ready.pausedLink = link_;
 }
 

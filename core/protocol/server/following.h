@@ -5,6 +5,7 @@
 #include "server/state.h"
 #include "zab/learner.h"
 
+#include <algorithm>
 #include <unordered_map>
 
 namespace zk::server {
@@ -20,7 +21,7 @@ class Following final : public State {
     Following(const StateContext& context, trace::ServerState state, Sid leader, Failures failures);
 
     void tick() override;
-    Instant wakeAt() const override { return dialAt_; }
+    Instant wakeAt() const override { return std::min(dialAt_, learner_.wakeAt()); }
     Progress pump() override;
     void endTurn(bool submitsBatch) override;
     void stored(Performed& performed) override;
@@ -35,6 +36,9 @@ class Following final : public State {
     jute::ErrorCode touch(SessionId session, std::int32_t timeoutMs) override;
     void write(const WriteRequest& request, const Origin& origin) override;
     void sync(const WriteRequest& request, const Origin& origin) override;
+    bool hasUnappliedWrites(SessionId session) const override {
+        return writes_.contains(session) || State::hasUnappliedWrites(session);
+    }
 
     void describe(admin::NodeStatus& status, admin::Parts parts) const override;
 
@@ -58,6 +62,7 @@ class Following final : public State {
 
     zab::LearnerOptions learnerOptions(Failures failures) const;
     void dial();
+    void serveOnlyRecentData();
     // Queues the disk operations. Returns a reason if the leader has sent an invalid transaction.
     Sentence persistAll(zab::LearnerReady& ready);
     void install(Zxid zxid);

@@ -5,6 +5,7 @@
 // transactions are kept for learners that need to catch up.
 #pragma once
 
+#include "base/bytes.h"
 #include "server/common.h"
 #include "server/connection.h"
 #include "server/recovery.h"
@@ -22,6 +23,9 @@ class TxnHistory : public zab::History {
         zab::TxnBytes bytes; // The bytes are known to be decodable.
         Origin origin;
         std::vector<Origin> syncs{}; // On a standalone server, these syncs complete after the transaction.
+
+        // Returns the transaction's session, which is the first field of its header.
+        SessionId session() const { return loadBigEndian<SessionId>(bytes->data()); }
     };
     struct Committed {
         const jute::Txn& txn; // Valid until the next transaction is applied.

@@ -16,6 +16,7 @@ class Leading final : public Proposing {
 
     void tick() override;
     Progress pump() override;
+    void endTurn(bool /*submitsBatch*/) override { leader_.setDisk(common_.diskBusySince); }
     void leave() override;
     void stored(Performed& performed) override;
     Sentence membersChanged() override;

@@ -30,7 +30,7 @@ void Node::Impl::tick(Instant now, WallTime wall) {
 
 Instant Node::Impl::wakeAt() const {
     if (role.isOver()) return kNever;
-    return std::min({common.ready.wakeAt, role.current().wakeAt(), snapshots.wakeAt(), clients.wakeAt()});
+    return std::min({common.ready.wakeAt, role.wakeAt(), snapshots.wakeAt(), clients.wakeAt()});
 }
 
 // Transactions alone may wait for more of them, for flushDelay since the first; whatever else there is goes
@@ -54,6 +54,7 @@ bool Node::Impl::handsBatch() {
     ready.store = common.store.take(static_cast<std::size_t>(common.config.maxBatchSize),
                                     common.config.buffers.diskBatch);
     ready.storeBatch = common.store.batch();
+    common.diskBusySince = common.now;
     common.measures.batchTaken(static_cast<std::size_t>(
         std::count_if(ready.store.begin(), ready.store.end(),
                       [](const StoreDuty& duty) { return std::holds_alternative<AppendTxn>(duty); })));
@@ -93,8 +94,8 @@ void Node::secured(ClientLink& link, const std::string* subject) {
 std::size_t Node::received(ClientLink& link, std::string_view bytes) {
     return impl_->clients.received(link, bytes);
 }
-void Node::outputRead(ClientLink& link) {
-    impl_->clients.outputRead(link);
+void Node::clientActive(ClientLink& link) {
+    impl_->clients.clientActive(link);
 }
 void Node::saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result) {
     impl_->clients.saslStepped(connection, result);

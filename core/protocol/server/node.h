@@ -56,6 +56,11 @@ struct ClientLink {
         false; // set by the driver before accepted(): a TLS handshake comes first; the node clears it
     bool secure = false; // TLS is spoken on it
     SessionId session = 0; // The node sets it when it has accepted the ConnectRequest.
+
+    // Returns true if the node cannot respond further until the client reads. The driver must then keep
+    // reading the socket, even if `paused` is set, because some clients do not read until they have finished
+    // sending.
+    bool waitsForClient(std::size_t outputLimit) const { return listing || out.size() >= outputLimit; }
 };
 
 // Observes client requests, so that a lab can trace them and lose a response. The node calls it on its own
@@ -225,9 +230,9 @@ class Node {
     // early when the link is paused or closing, and while more than kOutputLimit bytes wait in `out`: offer
     // the rest again once the link is resumed, or `out` has been written.
     std::size_t received(ClientLink& link, std::string_view bytes);
-    // Reports that the client has read a part of `out`. This renews its session, because the node does not
-    // read the client's pings while its output is full.
-    void outputRead(ClientLink& link);
+    // Reports that the client has read output, or has sent input that the node cannot take yet. This renews
+    // its session, because the client's pings may be waiting in that input.
+    void clientActive(ClientLink& link);
     // Completes a step from Ready::saslSteps. It does nothing if the connection has been closed.
     void saslStepped(std::uint64_t connection, const Result<std::optional<std::string>>& result);
     // Sets the default Kerberos realm, which the rules for user names refer to. Call it before start().

@@ -39,6 +39,17 @@ void Role::start() {
 void Role::tick() {
     if (election_) election_->tick(common_.now);
     state_->tick();
+
+    if (!abstention_ || common_.now < abstention_->warnAt) return;
+    abstention_->warnAt = kNever;
+    common_.tracer.log(
+        trace::Severity::Warning,
+        Core::tr("this server is not taking part in the election, because its disk has not completed "
+                 "earlier writes; check the disk. The server will rejoin when the writes complete"));
+}
+
+Instant Role::wakeAt() const {
+    return std::min(state_->wakeAt(), abstention_ ? abstention_->warnAt : kNever);
 }
 
 void Role::pump() {
@@ -61,7 +72,7 @@ bool Role::pumpElection() {
             Core::tr("the votes that elected server %1 as leader have changed", election_->vote().leader));
         return true;
     }
-    if (!ready.decided || !isLooking() || history_.isTruncating()) return false;
+    if (!ready.decided || !isLooking() || abstention_) return false;
     takeRole(*ready.decided);
     return true;
 }
@@ -101,15 +112,34 @@ void Role::lookForLeader(Sentence why, std::optional<Sid> successor) {
     ++common_.counters[Counter::LookingCount];
     lookingSince_ = common_.now;
     reportState(ServerState::Looking, std::move(why));
+    if (!successor) return abstainUntilStored();
+
     startElection();
-    if (successor) election_->appoint(*successor);
+    election_->appoint(*successor);
 }
 
 void Role::startElection() {
     propagateMembers();
-    // The last zxid is unknown while the log is being truncated, so the vote has to wait.
-    if (!history_.isTruncating())
-        election_->start(common_.now, history_.lastLogged(), history_.currentEpoch());
+    if (!abstention_) election_->start(common_.now, history_.lastLogged(), history_.currentEpoch());
+}
+
+// This also waits for a truncation, during which the last zxid is unknown.
+void Role::abstainUntilStored() {
+    propagateMembers();
+    abstention_ = Abstention{common_.now + common_.config.tickTime};
+    common_.store.after([this] { endAbstention(); });
+}
+
+void Role::endAbstention() {
+    if (!abstention_) return; // The server has stopped.
+    const Abstention ended = *std::exchange(abstention_, std::nullopt);
+    if (ended.warnAt == kNever)
+        common_.tracer.log(trace::Severity::Info,
+                           Core::tr("the disk has caught up, so this server joins the election"));
+
+    startElection();
+    for (const auto& [from, vote] : ended.votes)
+        election_->receive(common_.now, from, vote);
 }
 
 void Role::takeRole(const election::Decision& decision) {
@@ -154,6 +184,7 @@ void Role::end(ServerState state, Sentence why) {
     leave(false);
     context_.clients.dropAll();
     election_.reset();
+    abstention_.reset();
     state_ = std::make_unique<State>(context_, state);
     context_.clients.serve(Service::Over);
     reportState(state, std::move(why));
@@ -186,9 +217,9 @@ void Role::stored(std::uint64_t batch, Performed performed) {
     if (!checkDiskResult(performed)) return;
     if (performed.snapshotPending) context_.snapshots.backgroundBegun();
     common_.measures.batchStored();
+    common_.diskBusySince = kNever;
     const bool truncated = performed.recovered != nullptr;
-    const bool wasToBeCut = truncated || performed.notTruncated;
-    if (wasToBeCut) {
+    if (truncated || performed.notTruncated) {
         history_.truncationEnded();
         failures_.truncations = truncated ? 0 : failures_.truncations + 1;
     }
@@ -200,7 +231,6 @@ void Role::stored(std::uint64_t batch, Performed performed) {
     common_.store.stored(batch);
     if (isOver()) return;
     if (truncated) common_.store.setDurable(history_.lastLogged());
-    if (wasToBeCut && isLooking()) startElection();
     state_->stored(performed);
     pump(); // A standalone server commits later, in take(), once the next batch has been submitted.
 }
@@ -213,7 +243,10 @@ void Role::electionMessage(Sid from, std::string_view payload) {
     if (notification) {
         adoptMembersFromVote(from, notification->config);
         notePendingFromVote(from, *notification);
-        election_->receive(common_.now, from, *notification);
+        if (!abstention_)
+            election_->receive(common_.now, from, *notification);
+        else if (everyone_.contains(from))
+            abstention_->votes[from] = *notification;
         return;
     }
     common_.tracer.log(trace::Severity::Warning,
@@ -223,6 +256,7 @@ void Role::electionMessage(Sid from, std::string_view payload) {
 void Role::electionUndelivered(Sid to) {
     if (!election_) return;
     election_->unreachable(common_.now, to);
+    if (abstention_) abstention_->votes.erase(to);
     if (isLooking()) common_.members.forgetReportedBy(to);
 }
 

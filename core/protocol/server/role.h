@@ -2,6 +2,10 @@
 // runs the election, which stays active in every state of an ensemble member, because other servers may still
 // ask for its vote.
 //
+// A server joins an election only when its disk has caught up. Until then, it neither votes nor responds to
+// votes, so the others elect a leader as if it had crashed. It must not vote for another server instead,
+// because a shorter log could then win over a committed write that only this server has.
+//
 // The behaviour follows Apache's QuorumPeer. See also "Election port" and "Quorum port" in protocol.md.
 #pragma once
 
@@ -17,6 +21,7 @@ class Role final : public Requests {
 
     void start();
     void tick();
+    Instant wakeAt() const;
     // Performs the actions that the state machines request, until none are left.
     void pump();
     // Called when a batch of disk operations is durable or has failed.
@@ -55,8 +60,16 @@ class Role final : public Requests {
     void sync(const WriteRequest& request, const Origin& origin) override { state_->sync(request, origin); }
     void closeReadOnlySession(SessionId session) override { state_->closeReadOnlySession(session); }
     std::size_t writeBytes() const override { return state_->writeBytes(); }
+    bool hasUnappliedWrites(SessionId session) const override { return state_->hasUnappliedWrites(session); }
 
   private:
+    // The state of a server that waits for its disk before it joins an election.
+    struct Abstention {
+        Instant warnAt = kNever; // It is kNever once the warning has been logged.
+        std::map<Sid, election::Notification>
+            votes{}; // The last vote of each peer, which may not resend it soon.
+    };
+
     bool isLooking() const { return state() == trace::ServerState::Looking; }
     bool isLearner() const {
         return state() == trace::ServerState::Following || state() == trace::ServerState::Observing;
@@ -68,6 +81,8 @@ class Role final : public Requests {
     void leave(bool keepIncoming);
     void lookForLeader(Sentence why, std::optional<Sid> successor = {});
     void startElection();
+    void abstainUntilStored();
+    void endAbstention();
     void takeRole(const election::Decision& decision);
     void serve();
     void end(trace::ServerState state, Sentence why);
@@ -84,6 +99,7 @@ class Role final : public Requests {
     const StateContext context_;
     std::unique_ptr<State> state_;                 // Never null.
     std::unique_ptr<election::Election> election_; // Null if the server is standalone or has stopped.
+    std::optional<Abstention> abstention_;
     // The members as the election and the driver know them.
     std::map<Sid, config::Server> everyone_;
     Quorum quorum_;

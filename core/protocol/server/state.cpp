@@ -1,7 +1,6 @@
 #include "server/state.h"
 
 #include "base/assert.h"
-#include "base/bytes.h"
 #include "server/overloaded.h"
 
 #include <algorithm>
@@ -26,6 +25,11 @@ jute::ErrorCode State::touch(SessionId session, std::int32_t timeoutMs) {
     if (sessions_ == nullptr || !sessions_->touch(session, timeoutMs, common_.now))
         return jute::ErrorCode::SessionExpired;
     return sessions_->check(session, kOwnerSelf);
+}
+
+bool State::hasUnappliedWrites(SessionId session) const {
+    const auto& waiting = history_.waiting();
+    return std::ranges::find(waiting, session, &TxnHistory::Waiting::session) != waiting.end();
 }
 
 void State::describe(admin::NodeStatus& status, admin::Parts parts) const {
@@ -74,7 +78,7 @@ void State::commitAndSync(const std::vector<zab::LogEntry>& committed,
 }
 
 void State::apply(const TxnHistory::Waiting& committed) {
-    clients_.committing(loadBigEndian<SessionId>(committed.bytes->data())); // The header starts with it.
+    clients_.committing(committed.session());
     const auto& [txn, result] = history_.apply(committed, clients_.hasWatches());
     const Origin origin = applied(txn, committed);
     // Before the server serves clients, its tree may be ahead, because an Apache leader's snapshot can

@@ -68,6 +68,7 @@ class State : public Requests {
     void sync(const WriteRequest& /*request*/, const Origin& /*origin*/) override {}
     void closeReadOnlySession(SessionId /*session*/) override {}
     std::size_t writeBytes() const override { return writeBytes_; }
+    bool hasUnappliedWrites(SessionId session) const override;
     // Expires a session before its timeout, if this state decides about expiry.
     virtual void expireSession(SessionId /*session*/) {}
 

@@ -117,6 +117,10 @@ void Leader::Impl::dropSilent() {
     for (const auto& [id, link] : links) {
         if (now >= link.deadline)
             gone.emplace_back(id, Core::tr("timed out waiting for a packet from the peer"));
+        else if (link.logAsked &&
+                 diskBusyFor() >= ticks(options.syncLimit)) // It gets a snapshot when it returns.
+            gone.emplace_back(
+                id, Core::tr("timed out waiting for the leader's disk to read the log for the peer"));
         else if (link.unacknowledged != Zxid() && link.upToDate && !link.logAsked &&
                  now >= link.unacknowledgedSince + ticks(options.syncLimit))
             gone.emplace_back(id, Core::tr("the follower did not acknowledge proposal %1 within syncLimit",
@@ -127,16 +131,6 @@ void Leader::Impl::dropSilent() {
         drop(id, why);
         quorumLoss = before;
     }
-}
-
-// Logs once if commits have been waiting for this server's disk for a whole tick.
-void Leader::Impl::warnOfStalledDisk() {
-    if (unsyncedBytes < options.unsyncedLimit || ++ticksWithoutSync != 2) return;
-    tracer.log(
-        trace::Severity::Warning,
-        Core::tr("writes are waiting because the leader's disk has not logged transaction %1 yet; check "
-                 "the disk, or stop this server so that another one is elected",
-                 hex(unsynced.front().first)));
 }
 
 void Leader::Impl::tick() {
@@ -160,7 +154,7 @@ void Leader::Impl::tick() {
     if (now >= nextCheck) {
         nextCheck = now + options.tick;
         if (phase != Phase::Established) return;
-        warnOfStalledDisk();
+        checkHeldCommits();
         std::set<Sid> alive{options.self};
         for (const auto& [id, link] : links)
             if (link.step != Step::Unknown && !link.observer) alive.insert(link.sid);
@@ -254,13 +248,17 @@ void Leader::epochStored(Instant now) {
 void Leader::synced(Instant now, Zxid upTo) {
     impl_->now = now;
     impl_->durable = std::max(impl_->durable, upTo);
-    impl_->ticksWithoutSync = 0;
+    impl_->batchStored();
     for (auto& left = impl_->unsynced; !left.empty() && left.front().first <= upTo; left.pop_front())
         impl_->unsyncedBytes -= left.front().second;
     if (impl_->phase != Phase::Established) return;
     impl_->tracer.tell(trace::Acknowledged{impl_->options.self, upTo});
     impl_->timeAck(impl_->options.self, impl_->ownTimed, upTo);
     impl_->commitWhatMay();
+}
+
+void Leader::setDisk(Instant busySince) {
+    impl_->diskBusySince = busySince;
 }
 
 void Leader::setMembers(Quorum quorum, std::string config, std::int64_t configVersion) {

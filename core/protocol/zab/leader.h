@@ -144,6 +144,8 @@ class Leader {
     void epochStored(Instant now);
     // Our own log is durable up to and with this zxid.
     void synced(Instant now, Zxid upTo);
+    // Reports when the disk began its current batch, or kNever if it is idle. synced() ends that batch.
+    void setDisk(Instant busySince);
     // The members have changed, or are known to be agreed on: from now on these make a quorum.
     void setMembers(Quorum quorum, std::string config, std::int64_t configVersion);
     // A learner's sync: it is answered when everything proposed so far has been committed.

@@ -51,17 +51,22 @@ void Leader::Impl::timeAck(Sid voter, std::optional<Timed>& awaited, Zxid upTo) 
     awaited.reset();
 }
 
+// Returns the followers that have acknowledged this proposal.
+std::set<Sid> Leader::Impl::followersWith(Zxid zxid) const {
+    std::set<Sid> followers;
+    for (const auto& [id, link] : links)
+        if (!link.observer && link.step == Step::Synced && link.acknowledged >= zxid)
+            followers.insert(link.sid);
+    return followers;
+}
+
 void Leader::Impl::commitWhatMay() {
     while (phase == Phase::Established && !outstanding.empty()) {
         const Zxid head = outstanding.front().zxid;
-        std::set<Sid> have;
-        if (durable >= head)
-            have.insert(options.self);
-        else if (unsyncedBytes >= options.unsyncedLimit)
-            return;
-        for (const auto& [id, link] : links)
-            if (!link.observer && link.step == Step::Synced && link.acknowledged >= head)
-                have.insert(link.sid);
+        if (durable < head && unsyncedBytes >= options.unsyncedLimit) return;
+
+        std::set<Sid> have = followersWith(head);
+        if (durable >= head) have.insert(options.self);
         if (!options.quorum.contains(have)) return;
         commitHead();
     }

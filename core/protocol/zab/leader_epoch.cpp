@@ -47,8 +47,8 @@ void Leader::Impl::offerEpoch(Link& link) {
     std::string version;
     jute::Writer(version).i32(jute::kLearnerProtocol);
     link.step = Step::Offered;
-    appendPacket(link.afterSync.bytes, PacketType::LeaderInfo, newLeaderZxid(), version);
-    tellOf(link.afterSync, {link.sid, PacketType::LeaderInfo, newLeaderZxid()}, tracer);
+    appendPacket(outputOf(link).bytes, PacketType::LeaderInfo, newLeaderZxid(), version);
+    tellOf(outputOf(link), {link.sid, PacketType::LeaderInfo, newLeaderZxid()}, tracer);
 }
 
 void Leader::Impl::checkDiscovery() {
@@ -70,6 +70,7 @@ Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {
     link.last = packet.zxid;
     link.offersTruncation = std::string_view(*packet.data).substr(4).starts_with(kTruncationOffer);
     link.step = Step::EpochTaken;
+    link.deadline = std::max(link.deadline, now + ticks(options.initLimit + options.syncLimit));
     if (phase != Phase::AgreeEpoch) {
         synchroniseWhoMay();
         return {};

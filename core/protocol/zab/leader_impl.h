@@ -95,11 +95,16 @@ struct Leader::Impl {
     void tick();
     void pingAll();
     void dropSilent();
-    void warnOfStalledDisk();
     void enter(Phase phase);
     Duration ticks(int count) const { return options.tick * count; }
     Zxid newLeaderZxid() const { return Zxid(epoch, 0); }
     LeaderReady take();
+
+    // leader_disk.cpp
+    Duration diskBusyFor() const { return now - std::min(now, diskBusySince); }
+    bool isDiskSlow() const;
+    void batchStored();
+    void checkHeldCommits();
 
     // leader_output.cpp
     Output& outputOf(Link& link) const;
@@ -145,6 +150,7 @@ struct Leader::Impl {
     void propose(Zxid zxid, TxnBytes txn);
     Fault acknowledged(Link& link, Zxid zxid);
     void timeAck(Sid voter, std::optional<Timed>& awaited, Zxid upTo);
+    std::set<Sid> followersWith(Zxid zxid) const;
     void commitWhatMay();
     void commitHead();
     Sid activateChange();
@@ -178,7 +184,10 @@ struct Leader::Impl {
     // The zxids and sizes of the transactions that were committed before this server's disk had them.
     std::deque<std::pair<Zxid, std::size_t>> unsynced;
     std::size_t unsyncedBytes = 0;
-    std::int64_t ticksWithoutSync = 0; // Counted while unsyncedBytes is at its limit.
+    Instant diskBusySince = kNever;
+    Duration lastBatchTime{};
+    std::optional<Timed> heldCommit; // A proposal whose commit is waiting only for this server's disk.
+    Instant warnOfDiskAt{};
     Sentence quorumLoss; // The reason to report if the quorum is lost, unless the last follower timed out.
     struct WaitingSync {
         Zxid after;

@@ -108,7 +108,7 @@ void Leader::Impl::synchronise(Link& link) {
                (known || (theirs.counter() == 0 && after != log.end() && after->zxid == theirs.next()))) {
         begin(link, PacketType::Diff, most);
         sendDifference(link, theirs);
-    } else if (theirs < least && theirs > Zxid() && theirs >= history.logBegins()) {
+    } else if (theirs < least && theirs > Zxid() && theirs >= history.logBegins() && !isDiskSlow()) {
         link.step = Step::AskingLog;
         return askLog(link, theirs);
     } else {

@@ -31,9 +31,20 @@ void Learner::Impl::enter(Stage next) {
     stage = next;
 }
 
-Duration Learner::Impl::patience() const {
+// Returns true if the leader's silence can be explained by this server's disk.
+bool Learner::Impl::waitsForDisk() const {
+    return diskBusySince != kNever && (diskBehind || stage != Stage::Serving);
+}
+
+Instant Learner::Impl::deadline() const {
+    if (stage == Stage::Failed || stage == Stage::Rebuilding) return kNever;
+
+    // These are the leader's own timeouts for an acknowledgement.
+    const int diskLimit = options.syncLimit + (stage == Stage::Serving ? 0 : options.initLimit);
+    if (waitsForDisk()) return diskBusySince + options.tick * diskLimit;
+
     const bool settled = stage == Stage::Acknowledged || stage == Stage::Serving;
-    return options.tick * (settled ? options.syncLimit : options.initLimit);
+    return lastHeard + options.tick * (settled ? options.syncLimit : options.initLimit);
 }
 
 void Learner::Impl::consume() {
@@ -94,14 +105,16 @@ void Learner::Impl::broadcast(jute::QuorumPacket& packet) {
         if (data.size() >= kSidBytes) inform(packet.zxid, data.substr(kSidBytes));
         return checkLeader(data);
     case PacketType::Ping:
-        if (stage == Stage::Serving) answerPing(packet.zxid);
-        return;
+        if (stage != Stage::Serving) return;
+        notePing(packet.zxid);
+        return answerPing(packet.zxid);
     case PacketType::Sync:
         if (stage == Stage::Serving) ready.syncs.push_back({ready.committed.size(), 0});
         return;
     case PacketType::Revalidate: {
         const auto reply = jute::decode<jute::RevalidateReply>(data);
         if (!reply) return fail(Core::tr("received invalid data from the leader: %1", reply.error()));
+        if (reply->session == kProbeSession) return probeAnswered();
         ready.revalidated.push_back(*reply);
         return;
     }
@@ -215,9 +228,10 @@ void Learner::closed(Instant now, const Sentence& why) {
 
 void Learner::tick(Instant now) {
     impl_->now = now;
-    if (impl_->stage == Stage::Failed || impl_->stage == Stage::Rebuilding) return;
-    if (now < impl_->lastHeard + impl_->patience()) return;
-    if (impl_->diskBehind)
+    if (now >= impl_->nextProbeAt()) impl_->probe();
+
+    if (now < impl_->deadline()) return;
+    if (impl_->waitsForDisk())
         return impl_->fail(
             Core::tr("timed out waiting for this server's disk to log the leader's proposals"));
     impl_->fail(
@@ -236,18 +250,28 @@ void Learner::installed(Instant now, Result<void> result) {
 
 void Learner::synced(Instant now, Zxid upTo) {
     impl_->now = now;
-    if (impl_->diskBehind) impl_->lastHeard = now;
+    if (impl_->waitsForDisk()) impl_->lastHeard = now;
+    impl_->diskBusySince = kNever;
     for (auto& left = impl_->unsynced; !left.empty() && left.front() <= upTo; left.pop_front())
         impl_->tracer.tell(trace::Acknowledged{impl_->options.self, left.front()});
 }
 
-void Learner::setDiskBehind(bool behind) {
+void Learner::setDisk(Instant busySince, bool behind) {
+    impl_->diskBusySince = busySince;
     impl_->diskBehind = behind;
 }
 
 bool Learner::isPaused() const {
     return impl_->diskBehind ||
            (impl_->stage == Stage::Rebuilding && impl_->in.size() >= impl_->options.inputLimit);
+}
+
+bool Learner::isStale() const {
+    return impl_->stale;
+}
+
+Instant Learner::wakeAt() const {
+    return std::min(impl_->deadline(), std::max(impl_->now, impl_->nextProbeAt()));
 }
 
 std::size_t Learner::forward(const jute::ForwardedRequest& request, const std::vector<jute::Id>& authinfo) {
@@ -280,8 +304,7 @@ Zxid Learner::lastLogged() const {
 LearnerReady Learner::take() {
     LearnerReady out = std::move(impl_->ready);
     impl_->ready = LearnerReady();
-    const bool waits = impl_->stage != Stage::Failed && impl_->stage != Stage::Rebuilding;
-    out.wakeAt = waits ? impl_->lastHeard + impl_->patience() : kNever;
+    out.wakeAt = wakeAt();
     return out;
 }
 

@@ -56,11 +56,17 @@ class Learner {
     void installed(Instant now, Result<void> result);
     // Our log is durable up to and with this zxid.
     void synced(Instant now, Zxid upTo);
-    // Reports whether too many transactions are waiting for the disk.
-    void setDiskBehind(bool behind);
+    // Reports when the disk began its current batch (kNever if it is idle), and whether too many transactions
+    // are waiting for it. This can change wakeAt().
+    void setDisk(Instant busySince, bool behind);
     // Returns true if the link should not be read until the disk has caught up. Meanwhile, the learner times
     // out only if the disk makes no progress.
     bool isPaused() const;
+    // Returns true if the learner has fallen more than syncLimit behind the leader, and has not caught up
+    // yet.
+    bool isStale() const;
+    // Returns the time at which tick() is due.
+    Instant wakeAt() const;
 
     // --- The server's part, once established ---
     // Sends a request to the leader, and returns what its packet counts against a limit in bytes.

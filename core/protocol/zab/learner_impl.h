@@ -24,6 +24,9 @@ enum class Stage {
     Failed,
 };
 
+// No session has this ID, so a request to revalidate it has no effect on the leader.
+inline constexpr SessionId kProbeSession = 0;
+
 struct Learner::Impl {
     Impl(Instant now, LearnerOptions options, Zxid lastLogged, std::int64_t currentEpoch,
          std::int64_t acceptedEpoch, SnapshotSink& sink, trace::Tracer& tracer);
@@ -45,7 +48,14 @@ struct Learner::Impl {
     void send(Output& output, jute::PacketType type, Zxid zxid,
               std::optional<std::string_view> data = std::nullopt);
     void checkLeader(std::string_view named);
-    Duration patience() const;
+    bool waitsForDisk() const;
+    Instant deadline() const;
+
+    // learner_lag.cpp
+    void notePing(Zxid proposed);
+    Instant nextProbeAt() const;
+    void probe();
+    void probeAnswered();
 
     // learner_sync.cpp
     void leaderInfo(const jute::QuorumPacket& packet);
@@ -67,6 +77,11 @@ struct Learner::Impl {
     Zxid rebuildTo;  // what the log ends with once the disk has rebuilt
     std::string in;
     bool diskBehind = false;
+    Instant diskBusySince = kNever;
+    Zxid announced, overdue;    // The leader's last proposal according to its last PING, and the PING before.
+    std::deque<Instant> probes; // The times at which the unanswered probes were sent.
+    Instant lastProbe{};
+    bool stale = false;
     TxnRoom txnRoom;
     std::deque<LogEntry> pending;              // proposed, not committed
     std::vector<LogEntry> early;               // committed before NEWLEADER

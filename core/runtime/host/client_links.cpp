@@ -2,6 +2,7 @@
 
 #include "base/address.h"
 #include "host/delay_line.h"
+#include "host/input_buffer.h"
 #include "net/clock.h"
 #include "net/sasl_stepper.h"
 
@@ -43,11 +44,12 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
         next.came(net::now());
         if (in.empty()) {
             const std::size_t taken = feed(bytes);
-            in.assign(bytes.substr(taken));
+            in.append(bytes.substr(taken));
         } else {
             in.append(bytes);
             takeFromInput();
         }
+        if (!isStalled()) progressed();
         steer();
     }
 
@@ -89,10 +91,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
             stream->closeWhenWritten(kClosePatience);
     }
 
-    void takeFromInput() {
-        in.erase(0, feed(in));
-        if (in.empty()) in.shrink_to_fit();
-    }
+    void takeFromInput() { in.consume(feed(in.bytes())); }
 
     // After the node has seen the input: read on or not, and the bounds.
     void steer() {
@@ -106,11 +105,28 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
                             Core::tr("disconnected client %1: it sent a packet larger than %2 bytes",
                                      hostAndPort(address, port), owner.frameLimit_));
             owner.remove(*this);
-        } else if (paused || outputPaused) {
+        } else if (outputPaused || (paused && listing)) {
+            readAhead();
+        } else if (paused) {
             stream->pause();
         } else {
             stream->resume();
         }
+    }
+
+    // Keeps reading requests that the node cannot take yet; see ClientLink::waitsForClient().
+    void readAhead() {
+        if (in.size() <= owner.frameLimit_ + sizeof(std::int32_t) ||
+            owner.inputBytes_ < owner.readAheadLimit_)
+            return stream->resume();
+
+        stream->pause();
+        if (std::exchange(warnedOfBlockage, true)) return;
+        owner.turn_.log(
+            trace::Severity::Warning,
+            Core::tr("stopped reading from client %1 until it reads its responses; %2 {byte|bytes} of its "
+                     "requests are waiting. The client should send fewer requests at a time",
+                     hostAndPort(address, port), in.size()));
     }
 
     // The node, or the client by reading its answers, lets us go on.
@@ -123,7 +139,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     void drained() override { faulty ? forwardOutput() : outputTaken(); }
 
     void progressed() override {
-        if (paused || outputPaused) owner.turn_.node().outputRead(*this);
+        if (paused || outputPaused) owner.turn_.node().clientActive(*this);
     }
 
     // Returns the size of the node's output that has not left `out` yet.
@@ -153,14 +169,16 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     std::unique_ptr<net::SaslStepper> stepper; // Null unless a SASL step is in progress.
     std::unique_ptr<FaultyPath> faulty;        // Null unless its session has or had faults.
     const WallTime acceptedAt = net::wallNow();
-    std::string in;              // the start of a frame, or frames that wait for the node
+    InputBuffer in{owner.inputBytes_};     // The start of a frame, or frames that wait for the node.
     net::Promptness next{net::kNextAwake}; // of a request behind our answer
-    bool outputPaused = false;   // not read from, because it does not read
+    bool outputPaused = false;             // The node takes no input until the client reads its responses.
+    bool warnedOfBlockage = false;
     bool gone = false;
 };
 
-ClientLinks::ClientLinks(Turn& turn, net::Loop& loop, Doors doors, std::size_t frameLimit)
-    : turn_(turn), loop_(loop), frameLimit_(frameLimit), doors_(std::move(doors)) {}
+ClientLinks::ClientLinks(Turn& turn, net::Loop& loop, Doors doors, const config::ServerConfig& config)
+    : turn_(turn), loop_(loop), frameLimit_(config.jutemaxbuffer), readAheadLimit_(config.buffers.readAhead),
+      doors_(std::move(doors)) {}
 
 ClientLinks::~ClientLinks() = default;
 
@@ -245,6 +263,7 @@ void ClientLinks::written(Connection& connection) {
                            hostAndPort(connection.address, connection.port)));
         remove(connection);
     } else {
+        if (connection.paused) connection.steer(); // It may be waiting for the client now.
         connection.next.await(net::now());
         awakeUntil_ = std::max(awakeUntil_, connection.next.awakeUntil());
     }

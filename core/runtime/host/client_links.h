@@ -23,8 +23,7 @@ class ClientLinks {
         bool unified = false;                    // TLS may be spoken at the plain one too
         std::unique_ptr<net::TlsSource> tls;     // where TLS is spoken
     };
-    // `frameLimit`: the largest frame that the node takes; a connection that owes more than that is closed.
-    ClientLinks(Turn& turn, net::Loop& loop, Doors doors, std::size_t frameLimit);
+    ClientLinks(Turn& turn, net::Loop& loop, Doors doors, const config::ServerConfig& config);
     ~ClientLinks();
 
     void open();
@@ -61,7 +60,8 @@ class ClientLinks {
 
     Turn& turn_;
     net::Loop& loop_;
-    const std::size_t frameLimit_;
+    const std::size_t frameLimit_, readAheadLimit_;
+    std::size_t inputBytes_ = 0; // The buffered input of all connections.
     Doors doors_;
     bool keepAlive_ = false;
     bool hasFaults_ = false; // True if the probe has a plan for any session.

@@ -182,7 +182,8 @@ void QuorumLinks::finish(server::Ready& ready) {
         const auto found = links_.find(id);
         if (found == links_.end()) continue;
         found->second->hungUp = true;
-        found->second->stream->closeWhenWritten(kClosePatience);
+        // A learner that is not reading must notice at once that its sessions are no longer being renewed.
+        found->second->stream->closeWhenWritten(found->second->dialled ? kClosePatience : Duration::zero());
     }
     gone_.clear();
 }

@@ -167,7 +167,7 @@ Result<void> Run::bindClients() {
         if (auto bound = open(*config_.secureClient, Core::tr("secure client port"), doors.secure); !bound)
             return bound;
     doors.unified = config_.portUnification;
-    clients_ = std::make_unique<ClientLinks>(*this, loop_, std::move(doors), config_.jutemaxbuffer);
+    clients_ = std::make_unique<ClientLinks>(*this, loop_, std::move(doors), config_);
     clients_->keepAlive(config_.clientTcpKeepAlive);
     return {};
 }

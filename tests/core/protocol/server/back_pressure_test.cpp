@@ -1,34 +1,12 @@
 // Tests each limit in config::BufferLimits: the queue stops growing, nothing is disconnected, and everything
 // arrives in order afterwards. The simulator's seeds with tiny limits combine them with faults.
-#include "driver.h"
+#include "small_limits.h"
 
 #include "server/reads.h"
 
 namespace zk::server::testing {
 
 namespace {
-
-constexpr std::size_t kValueBytes = 10'000;
-constexpr std::size_t kSmallLimit = 4 * kValueBytes;
-constexpr std::size_t kOverSmallLimit = kSmallLimit + kValueBytes + 1000; // One more item may be accepted.
-constexpr std::size_t kBurst = 50;
-
-void useSmallLimits(config::ServerConfig& config) {
-    config::BufferLimits& limits = config.buffers;
-    limits.clientRequests = limits.writes = limits.diskBacklog = kSmallLimit;
-    limits.committedLog = limits.learnerQueue = kSmallLimit;
-    limits.clientOutput = limits.diskBatch = limits.learnerOutput = kValueBytes;
-}
-
-std::string largeValue(char letter) {
-    std::string value(kValueBytes, letter);
-    return value;
-}
-
-void sendWrites(TestClient& client, std::size_t count = kBurst) {
-    for (std::size_t index = 0; index < count; ++index)
-        client.send(OpCode::SetData, jute::SetDataRequest{"/large", largeValue('w'), -1});
-}
 
 void sendReads(TestClient& client, std::size_t count = kBurst) {
     for (std::size_t index = 0; index < count; ++index)
@@ -129,7 +107,7 @@ TEST_F(ClientBackPressure, ASlowReaderKeepsItsSession) {
     client.reads(false);
     sendReads(client, 2);
     for (int second = 0; second < 30; ++second) { // This is three times the session timeout.
-        world.node().outputRead(client.link());
+        world.node().clientActive(client.link());
         world.pass(std::chrono::seconds(1));
     }
     EXPECT_TRUE(world.node().tree().sessions().contains(client.session));
@@ -181,27 +159,6 @@ TEST_F(DefaultBackPressure, AReadAfterAListingDoesNotSeeALaterWrite) {
     expectResponses(client, 3);
     EXPECT_EQ(valueIn(client.frames[1]), largeValue('a'));
 }
-
-struct PeerBackPressure : ::testing::Test {
-    PeerBackPressure() {
-        EXPECT_TRUE(world.awaitServing(slow) && world.awaitServing(fast));
-        client.emplace(world, leader);
-        EXPECT_TRUE(client->connect());
-        client->create("/large");
-    }
-    void expectCaughtUp() {
-        world.settle();
-        for (const Sid sid : world.servers()) {
-            EXPECT_EQ(world.node(sid).lastZxid(), world.node(leader).lastZxid());
-            EXPECT_EQ(world.node(sid).tree().digest(), world.node(leader).tree().digest());
-        }
-    }
-    bool lostALink() { return world.trace(leader).says<trace::LinkDown>("quorum link"); }
-
-    World world{3, useSmallLimits};
-    const Sid leader = world.awaitLeader(), slow = leader % 3 + 1, fast = slow % 3 + 1;
-    std::optional<TestClient> client;
-};
 
 TEST_F(PeerBackPressure, AFollowerWithASlowDiskCatchesUpFromTheLog) {
     world.server(slow).diskHeld = true;

@@ -20,6 +20,7 @@ class RecordedRequests : public Requests {
     void sync(const WriteRequest& request, const Origin& origin) override { write(request, origin); }
     void closeReadOnlySession(SessionId) override {}
     std::size_t writeBytes() const override { return 0; }
+    bool hasUnappliedWrites(SessionId) const override { return false; }
 
     Clients* clients = nullptr;
     ErrorCode standing = ErrorCode::Ok;

@@ -273,6 +273,7 @@ TEST_F(Members, WhoseLogIsCutGiveUpTheSnapshotThatTheyWrite) {
     }));
 
     loseLeader();
+    world.workDisk(1); // The server votes once its log is durable. Most of the snapshot is still unwritten.
     EXPECT_TRUE(elects({3}));
     said.clear();
     zab::appendPacket(said, jute::PacketType::LeaderInfo, Zxid(2, 0), std::string("\0\1\0\0", 4));

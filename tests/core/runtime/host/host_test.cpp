@@ -306,6 +306,57 @@ TEST(Host, WhoDoesNotReadYetMaySendTheLargestRequest) {
     EXPECT_EQ(get(session, "/a")->bytes->size(), server.config.jutemaxbuffer - 22);
 }
 
+// Opens a session, and returns 40 reads and then 40 writes of a large value, which exceed the socket buffers.
+std::string largeReadsThenWrites(Raw& raw) {
+    std::string handshake;
+    jute::Writer(handshake).bytes(
+        encode(jute::ConnectRequest{0, Zxid(), 30'000, 0, std::string(16, '\0'), false}));
+    raw.send(handshake);
+
+    const std::string value(1'000'000, 'x');
+    std::string requests = requestOf(1, jute::OpCode::Create,
+                                     jute::encode(jute::CreateRequest{"/big", value, jute::openAcl(), 0}));
+    for (int xid = 2; xid < 42; ++xid)
+        requests += requestOf(xid, jute::OpCode::GetData, jute::encode(jute::ReadRequest{"/big", false}));
+    for (int xid = 42; xid < 82; ++xid)
+        requests +=
+            requestOf(xid, jute::OpCode::SetData, jute::encode(jute::SetDataRequest{"/big", value, -1}));
+    return requests + requestOf(82, jute::OpCode::CloseSession, "");
+}
+
+TEST(Host, ReadsAheadForAClientThatSendsEverythingFirst) {
+    Directory directory;
+    Server server(standalone(directory));
+    ASSERT_EQ(server.start(), "");
+    Raw raw(server.port());
+
+    ASSERT_TRUE(raw.sendDeaf(largeReadsThenWrites(raw)));
+    raw.readOn();
+    ASSERT_TRUE(raw.closed());
+
+    BlockingSession session(optionsFor({server.port()}));
+    EXPECT_EQ(get(session, "/big")->stat.version, 40);
+}
+
+TEST(Host, WarnsAtTheLimitOfReadingAheadAndContinuesLater) {
+    Directory directory;
+    Server server(standalone(directory));
+    server.config.buffers.readAhead = 2'000'000;
+    ASSERT_EQ(server.start(), "");
+    Raw raw(server.port());
+
+    const std::string requests = largeReadsThenWrites(raw);
+    constexpr std::size_t firstPart = 3'010'000; // This exceeds the create and the limit only slightly.
+    ASSERT_TRUE(raw.sendDeaf(requests.substr(0, firstPart)));
+    EXPECT_TRUE(server.record.says<trace::Log>("stopped reading from client"));
+
+    raw.send(requests.substr(firstPart));
+    raw.readOn();
+    ASSERT_TRUE(raw.closed());
+    BlockingSession session(optionsFor({server.port()}));
+    EXPECT_EQ(get(session, "/big")->stat.version, 40);
+}
+
 TEST(Host, AFailingDiskTakesDownItsServerOnly) {
     Directory directory, other;
     Server healthy(standalone(other));
