@@ -138,6 +138,10 @@ class LeaderStage : zab::History {
         for (const zab::Send& send : ready.sendNow)
             leader_->writable(send.link);
         (void)leader_->learners();
+        if (ready.storesEpoch) {
+            leader_->epochStored(now_);
+            pump();
+        }
         if (durable == Zxid()) return;
         leader_->synced(now_, durable);
         pump();

@@ -85,14 +85,12 @@ State::Progress Leading::pump() {
         persist(duty);
         if (std::holds_alternative<zab::SetAcceptedEpoch>(duty)) assignFirstVersion();
     }
-    if (ready.agreedEpoch)
+    if (ready.storesEpoch)
         common_.store.after([this, &port = port_, term = port_.term()] {
             if (term == port.term()) leader_.epochStored(common_.now); // Otherwise this object is gone.
         });
     for (zab::Send& one : ready.sendNow)
         port_.send(one.link, std::move(one.output));
-    for (zab::Send& one : ready.sendAfterSync)
-        port_.sendAfterSync(one.link, std::move(one.output));
     recordMetrics(ready);
     for (const zab::MissedAsk& wanted : ready.missed)
         readMissed(wanted);

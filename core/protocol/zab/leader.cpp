@@ -105,7 +105,8 @@ Fault Leader::Impl::handle(Link& link, jute::QuorumPacket& packet) {
 // A PING overtakes the queue, because the response renews the sessions of the learner's clients.
 void Leader::Impl::pingAll() {
     for (auto& [id, link] : links) {
-        if (link.upToDate)
+        const bool waitsForOurDisk = storingEpoch && link.step == Step::Synced;
+        if (link.upToDate || waitsForOurDisk)
             write(link, PacketType::Ping, lastProposed);
         else if (link.step == Step::Synced)
             send(link, PacketType::Ping, lastProposed);
@@ -169,8 +170,7 @@ void Leader::Impl::tick() {
 LeaderReady Leader::Impl::take() {
     for (auto& [id, link] : links) {
         if (!link.now.empty()) ready.sendNow.push_back({id, std::move(link.now)});
-        if (!link.afterSync.empty()) ready.sendAfterSync.push_back({id, std::move(link.afterSync)});
-        link.now = link.afterSync = {};
+        link.now = {};
     }
     // The learners hang up first. Otherwise, a reset connection could discard the packet that names the
     // successor.
@@ -242,7 +242,7 @@ void Leader::proposeChange(Instant now, Zxid zxid, TxnBytes txn, MemberChange ch
 
 void Leader::epochStored(Instant now) {
     impl_->now = now;
-    impl_->checkEstablished();
+    impl_->epochStored();
 }
 
 void Leader::synced(Instant now, Zxid upTo) {

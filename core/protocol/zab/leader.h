@@ -91,7 +91,7 @@ struct TimedAck {
 
 struct LeaderReady {
     std::vector<Persist> persist;
-    std::vector<Send> sendNow, sendAfterSync;
+    std::vector<Send> sendNow;
     std::vector<LogEntry> committed;         // apply, in order
     std::vector<Forwarded> requests;         // of learners' clients, `sync` among them, in order per learner
     std::vector<RevalidateAsk> revalidate;   // answer each with revalidated()
@@ -101,7 +101,7 @@ struct LeaderReady {
     std::vector<SyncBegun> syncsBegun;
     std::vector<TimedAck> timedAcks;
     std::vector<MissedAsk> missed;           // answer each with missed()
-    std::optional<std::int64_t> agreedEpoch; // set once: a quorum has taken this epoch
+    bool storesEpoch = false;                // If true, call epochStored() when `persist` is durable.
     bool established = false;                // set once: serve clients from now on
     Sentence steppedDown;                    // not empty: why; look for a leader again
     std::optional<Sid> successor;            // Set with steppedDown if this leader has named the next one.
@@ -139,8 +139,8 @@ class Leader {
     // that hands over commits nothing after the change. It is no longer established, and steps down once its
     // learners have disconnected, or after half a tick.
     void proposeChange(Instant now, Zxid zxid, TxnBytes txn, MemberChange change);
-    // Reports that the epoch in `agreedEpoch` is durable. A leader that is a quorum by itself is established
-    // only then, because another leader could reuse the epoch after a power failure.
+    // Reports that the accepted or current epoch is durable. The leader stores each one while its learners
+    // do, but begins the next phase only afterwards, because it counts itself in that phase's quorum.
     void epochStored(Instant now);
     // Our own log is durable up to and with this zxid.
     void synced(Instant now, Zxid upTo);

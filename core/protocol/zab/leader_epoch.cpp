@@ -47,20 +47,32 @@ void Leader::Impl::offerEpoch(Link& link) {
     std::string version;
     jute::Writer(version).i32(jute::kLearnerProtocol);
     link.step = Step::Offered;
-    appendPacket(outputOf(link).bytes, PacketType::LeaderInfo, newLeaderZxid(), version);
-    tellOf(outputOf(link), {link.sid, PacketType::LeaderInfo, newLeaderZxid()}, tracer);
+    appendPacket(link.now.bytes, PacketType::LeaderInfo, newLeaderZxid(), version);
+    tellOf(link.now, {link.sid, PacketType::LeaderInfo, newLeaderZxid()}, tracer);
+}
+
+void Leader::Impl::storeEpoch(Persist duty) {
+    ready.persist.push_back(std::move(duty));
+    ready.storesEpoch = storingEpoch = true;
+}
+
+void Leader::Impl::epochStored() {
+    storingEpoch = false;
+    if (phase != Phase::Synchronise) return checkAgreement();
+
+    synchroniseWhoMay();
+    checkEstablished();
 }
 
 void Leader::Impl::checkDiscovery() {
     if (phase != Phase::Discovery || !options.quorum.contains(announcedBy)) return;
     ++epoch;
-    ready.persist.push_back(SetAcceptedEpoch{epoch});
+    storeEpoch(SetAcceptedEpoch{epoch});
     enter(Phase::AgreeEpoch);
     tracer.tell(trace::EpochProposed{epoch});
     takenBy.insert(options.self);
     for (auto& [id, link] : links)
         if (link.step == Step::Announced) offerEpoch(link);
-    checkAgreement();
 }
 
 Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {
@@ -97,9 +109,8 @@ Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {
 }
 
 void Leader::Impl::checkAgreement() {
-    if (phase != Phase::AgreeEpoch || !options.quorum.contains(takenBy)) return;
-    ready.persist.push_back(SetCurrentEpoch{epoch});
-    ready.agreedEpoch = epoch;
+    if (phase != Phase::AgreeEpoch || storingEpoch || !options.quorum.contains(takenBy)) return;
+    storeEpoch(SetCurrentEpoch{epoch});
     lastProposed = newLeaderZxid();
     lastCommitted = newLeaderZxid();
     enter(Phase::Synchronise);
@@ -126,7 +137,7 @@ Fault Leader::Impl::newLeaderAcknowledged(Link& link) {
 }
 
 void Leader::Impl::checkEstablished() {
-    if (phase != Phase::Synchronise || !options.quorum.contains(acknowledgedBy)) return;
+    if (phase != Phase::Synchronise || storingEpoch || !options.quorum.contains(acknowledgedBy)) return;
     enter(Phase::Established);
     nextCheck = now + options.tick;
     ready.established = true;

@@ -2,8 +2,8 @@
 // (discovery and the quorums of the handshake), leader_sync.cpp (bringing a learner to our history),
 // leader_broadcast.cpp, and leader_output.cpp (the queue of each link).
 //
-// Order on a link: until the leader is established nothing but the handshake is sent, and it goes out after
-// the sync of the epochs. What follows NEWLEADER is held back until the learner's ACK, and then goes out
+// Order on a link: until the leader is established nothing but the handshake is sent.
+// What follows NEWLEADER is held back until the learner's ACK, and then goes out
 // behind UPTODATE: so nothing ever overtakes NEWLEADER, and no COMMIT reaches a learner between the two,
 // where Apache 3.8.0 stumbles over it (ZOOKEEPER-4394). Behind a SNAP stream everything waits until the
 // stream has ended.
@@ -52,7 +52,7 @@ using Queued = std::variant<QueuedPacket, LogRange>;
 struct Link {
     LinkId id = 0;
     std::string in;                           // received and not yet a whole packet
-    Output now, afterSync;                    // to be given out with the next take()
+    Output now;                               // to be given out with the next take()
     std::size_t unsent = 0;                   // The bytes encoded since the socket last accepted everything.
     std::deque<Queued> queue;                 // What follows those bytes, in order.
     std::size_t queuedBytes = 0;              // The memory that `queue` uses.
@@ -107,7 +107,6 @@ struct Leader::Impl {
     void checkHeldCommits();
 
     // leader_output.cpp
-    Output& outputOf(Link& link) const;
     bool mayWrite(const Link& link) const;
     // Encodes a packet at once, ahead of everything in the link's queue.
     void write(Link& link, jute::PacketType type, Zxid zxid, const TxnBytes* data = nullptr);
@@ -129,6 +128,8 @@ struct Leader::Impl {
     Fault epochTaken(Link& link, const jute::QuorumPacket& packet);
     Fault newLeaderAcknowledged(Link& link);
     void offerEpoch(Link& link);
+    void storeEpoch(Persist duty);
+    void epochStored();
     void checkDiscovery();
     void checkAgreement();
     void checkEstablished();
@@ -170,6 +171,7 @@ struct Leader::Impl {
     Instant phaseEnds = kNever;
     Instant nextPing, nextCheck;
     std::int64_t epoch = 0; // the new one, once a quorum has announced itself; before: the greatest accepted
+    bool storingEpoch = false;
     std::set<Sid> announcedBy, takenBy, acknowledgedBy;
     std::set<Sid> ahead; // whose history is newer than ours
     std::map<LinkId, Link> links;
@@ -186,8 +188,7 @@ struct Leader::Impl {
     std::size_t unsyncedBytes = 0;
     Instant diskBusySince = kNever;
     Duration lastBatchTime{};
-    std::optional<Timed> heldCommit; // A proposal whose commit is waiting only for this server's disk.
-    Instant warnOfDiskAt{};
+    Instant blockingSince = kNever; // When this server's slow disk began to delay commits.
     Sentence quorumLoss; // The reason to report if the quorum is lost, unless the last follower timed out.
     struct WaitingSync {
         Zxid after;

@@ -35,10 +35,6 @@ void enqueue(Link& link, Queued item) {
 
 } // namespace
 
-Output& Leader::Impl::outputOf(Link& link) const {
-    return phase == Phase::Established || link.step == Step::Synced ? link.now : link.afterSync;
-}
-
 bool Leader::Impl::mayWrite(const Link& link) const {
     return !link.snapshot && !link.holding && link.unsent < options.outputLimit;
 }
@@ -47,7 +43,7 @@ void Leader::Impl::write(Link& link, PacketType type, Zxid zxid, const TxnBytes*
     ++link.packetsSent;
     if (zxid > Zxid()) link.lastSent = zxid;
     if (type == PacketType::NewLeader) link.holding = true;
-    Output& output = outputOf(link);
+    Output& output = link.now;
     const std::size_t before = output.bytes.size();
     appendPacket(output.bytes, type, zxid, data != nullptr ? std::optional(**data) : std::nullopt);
     link.unsent += output.bytes.size() - before;
@@ -115,7 +111,7 @@ void Leader::Impl::pump(Link& link) {
 }
 
 void Leader::Impl::pumpSnapshot(Link& link) {
-    std::string& out = outputOf(link).bytes;
+    std::string& out = link.now.bytes;
     const std::size_t before = out.size();
     while (link.snapshot && out.size() - before < kSnapshotPiece) {
         if (link.snapshot->next(out)) continue;
@@ -155,8 +151,7 @@ void Leader::Impl::logRead(Link& link, const std::vector<LogEntry>& entries) {
                     Core::tr("the leader's log does not contain all the transactions that the peer needs"));
     link.fromLog.assign(entries.begin(), entries.end());
     link.unacknowledgedSince = now; // The follower was waiting for this server's disk.
-    // Otherwise writable() follows. Earlier output may still be in sendAfterSync, and must not be overtaken.
-    if (link.unsent == 0) pump(link);
+    if (link.unsent == 0) pump(link); // Otherwise writable() follows.
 }
 
 } // namespace zk::zab

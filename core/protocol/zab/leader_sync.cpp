@@ -53,13 +53,13 @@ void Leader::Impl::synchroniseWhoMay() {
     const auto completesQuorum = [this](const Link& link) {
         std::set<Sid> withIt = acknowledgedBy;
         if (!link.observer) withIt.insert(link.sid);
-        return options.quorum.contains(withIt);
+        return !storingEpoch && options.quorum.contains(withIt);
     };
     for (auto& [id, link] : links)
         if (link.step == Step::EpochTaken &&
             (phase == Phase::Established || link.last <= last || completesQuorum(link)))
             synchronise(link);
-    if (phase == Phase::Synchronise) truncateOneIfNeeded();
+    if (phase == Phase::Synchronise && !storingEpoch) truncateOneIfNeeded();
 }
 
 // If the quorum needs several of the waiting learners, all but the last get a TRUNC, one after the other, as

@@ -80,7 +80,7 @@ struct Learner::Impl {
     Instant diskBusySince = kNever;
     Zxid announced, overdue;    // The leader's last proposal according to its last PING, and the PING before.
     std::deque<Instant> probes; // The times at which the unanswered probes were sent.
-    Instant lastProbe{};
+    Instant lastProbe{}, lastPing{};
     bool stale = false;
     TxnRoom txnRoom;
     std::deque<LogEntry> pending;              // proposed, not committed

@@ -17,12 +17,15 @@ constexpr int kProbesPerTick = 4;
 } // namespace
 
 void Learner::Impl::notePing(Zxid proposed) {
+    lastPing = now;
     overdue = announced;
     if (proposed.counter() != 0) announced = proposed; // The first zxid of an epoch is not a transaction.
 }
 
 Instant Learner::Impl::nextProbeAt() const {
-    const bool mayBeBehind = diskBehind || overdue > lastLogged || !probes.empty();
+    // The leader sends two PINGs per tick. If other data arrives instead, they are queued behind it.
+    const bool isPingLate = lastHeard - lastPing > options.tick * 3 / 4;
+    const bool mayBeBehind = diskBehind || isPingLate || overdue > lastLogged || !probes.empty();
     return stage == Stage::Serving && mayBeBehind ? lastProbe + options.tick / kProbesPerTick : kNever;
 }
 

@@ -109,6 +109,7 @@ void Learner::Impl::newLeader(const jute::QuorumPacket& packet) {
 void Learner::Impl::upToDate() {
     send(ready.sendAfterSync, PacketType::Ack, Zxid(epoch, 0));
     ready.established = true;
+    lastPing = now;
     tracer.tell(trace::SyncFinished{options.self, lastLogged});
     enter(Stage::Serving);
 }

@@ -124,7 +124,7 @@ TEST(SlowDisk, TheFirstElectionSucceedsIfAllDisksAreSlow) {
     for (const Sid sid : world.servers())
         world.start(sid);
 
-    world.runFor(seconds(120));
+    world.runFor(seconds(2 * 14 + 1)); // All servers store each of the two epochs at the same time.
     for (const Sid sid : world.servers()) {
         EXPECT_TRUE(world.node(sid)->serving());
         EXPECT_EQ(world.node(sid)->epoch(), 1);
@@ -274,9 +274,13 @@ TEST_F(SlowPeerDisk, ALeaderThatBlocksCommitsStepsDown) {
 
 TEST_F(SlowPeerDisk, ALeaderThatDelaysCommitsStepsDown) {
     world.server(leader).diskHeld = true;
-    sendWrites(*client);
+    sendWrites(*client, 4);
 
-    crawl(leader, *client, 4);
+    for (int batch = 0; batch < 4; ++batch) { // Each write waits for only one batch.
+        sendWrites(*client, 1);
+        crawl(leader, *client, 1);
+    }
+    EXPECT_FALSE(keptItsLeader());
     EXPECT_TRUE(acceptsWrites(world, fast));
 }
 

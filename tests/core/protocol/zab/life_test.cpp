@@ -78,6 +78,23 @@ TEST(Life, ASilentLearnerIsDroppedAfterSyncLimitAndASilentLeaderLeft) {
     EXPECT_NE(mute->take().failed.english().find("timed out waiting for a packet"), std::string::npos);
 }
 
+TEST(Life, ALearnerReportsItsSessionsWhileALargeProposalDelaysThePings) {
+    World world({1, 2, 3});
+    world.lead(3);
+    world.join(1);
+    world.settle();
+    Learner& learner = *world[1].learner;
+    learner.touch(77, 4000);
+    std::string proposal;
+    appendPacket(proposal, jute::PacketType::Proposal, Zxid(1, 1), std::string(1000, 'x'));
+
+    learner.received(world.now + kTick, proposal.substr(0, 100));
+    learner.tick(world.now + kTick);
+    world.settle();
+    ASSERT_EQ(world[3].touched.size(), 1U);
+    EXPECT_EQ(world[3].touched.front().session, 77);
+}
+
 TEST(Life, AnAckOfNewLeaderIsKnownByItsZxidAndTheLearnersSecondOneIsIgnored) {
     World world({1, 2, 3});
     world.lead(3);
@@ -146,17 +163,18 @@ TEST(Life, ANewerConnectionOfTheSameServerReplacesTheOlderOne) {
     EXPECT_EQ(leader.learners()[0].link, 2u);
 }
 
-TEST(Life, TheAcceptedEpochIsDurableBeforeItIsOfferedAndTheCurrentOneBeforeNewLeader) {
+TEST(Life, TheLeaderStoresEachEpochWithItsLearnersAndBeforeTheNextPhase) {
     World world({1, 2, 3});
     world[3].slowDisk = true;
     world.lead(3);
     world.join(1);
-    world.settle();
-    EXPECT_EQ(world[1].acceptedEpoch, 0) << "LEADERINFO must wait for the leader's disk";
-    world.finishBatch(world[3]);
+    world.join(2);
     world.settle();
     EXPECT_EQ(world[1].acceptedEpoch, 1);
-    EXPECT_EQ(world[1].currentEpoch, 0) << "NEWLEADER must wait for the leader's disk";
+    EXPECT_EQ(world[1].currentEpoch, 0) << "NEWLEADER must wait for the leader's accepted epoch";
+    world.finishBatch(world[3]);
+    world.settle();
+    EXPECT_EQ(world[1].currentEpoch, 1);
     EXPECT_FALSE(world[3].established);
     world.finishBatch(world[3]);
     world.settle();

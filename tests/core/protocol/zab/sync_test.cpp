@@ -26,10 +26,12 @@ std::string answer(std::vector<Zxid> log, Zxid theirs, std::string_view afterEpo
                  std::string(4, '\0').append(afterEpoch)); // epoch 0: never ahead of the leader
     leader.accepted(world.now, 1);
     leader.received(world.now, 1, in);
+    leader.epochStored(world.now); // The accepted epoch.
+    leader.epochStored(world.now); // The current epoch.
     std::string out, said;
     const auto take = [&] {
         LeaderReady ready = leader.take();
-        for (const Send& send : ready.sendAfterSync)
+        for (const Send& send : ready.sendNow)
             out += send.output.bytes;
         return std::move(ready.missed);
     };
@@ -92,9 +94,8 @@ void commitsWhileJoining(std::vector<Zxid> log, Zxid theirs, const std::string& 
     constexpr LinkId joiner = 77;
     const auto takenFor = [&] {
         std::string out;
-        for (LeaderReady ready = leader.take(); const auto* sends : {&ready.sendAfterSync, &ready.sendNow})
-            for (const Send& send : *sends)
-                if (send.link == joiner) out += send.output.bytes;
+        for (const Send& send : leader.take().sendNow)
+            if (send.link == joiner) out += send.output.bytes;
         return words(out);
     };
     std::string in;
@@ -128,9 +129,10 @@ struct LearnersAhead : testing::Test {
         std::string in;
         appendPacket(in, type, zxid, data);
         leader.received(world.now, link, in);
-        for (LeaderReady ready = leader.take(); const auto* sends : {&ready.sendAfterSync, &ready.sendNow})
-            for (const Send& send : *sends)
-                sent[send.link] += send.output.bytes;
+        const LeaderReady ready = leader.take();
+        for (const Send& send : ready.sendNow)
+            sent[send.link] += send.output.bytes;
+        if (ready.storesEpoch) leader.epochStored(world.now);
     }
     LearnersAhead() {
         world[5].log = run(1, 3);

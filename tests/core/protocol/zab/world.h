@@ -279,8 +279,8 @@ inline bool World::takeLeader(Server& server) {
         server.apply(entry);
     for (Send& send : ready.sendNow)
         sendOut(server, send);
-    bool work = !ready.persist.empty() || !ready.sendAfterSync.empty();
-    if (work) server.disk.push_back({std::move(ready.persist), std::move(ready.sendAfterSync)});
+    bool work = !ready.persist.empty();
+    if (work) server.disk.push_back({std::move(ready.persist), {}});
     work |= !ready.requests.empty() || !ready.revalidate.empty();
     for (const LinkId link : ready.close) {
         closedByLeader.insert(link);
@@ -359,6 +359,7 @@ inline void World::finishBatch(Server& server) {
             installed = true;
         } else if (const auto* accepted = std::get_if<SetAcceptedEpoch>(&duty)) {
             server.acceptedEpoch = accepted->epoch;
+            if (server.leader && server.leader->epoch() == accepted->epoch) server.leader->epochStored(now);
         } else if (const auto* current = std::get_if<SetCurrentEpoch>(&duty)) {
             server.currentEpoch = current->epoch;
             if (server.leader && server.leader->epoch() == current->epoch) server.leader->epochStored(now);
