@@ -1,5 +1,8 @@
 #include "sim/checkers.h"
 
+#include "sim/guarantees.h"
+
+#include <algorithm>
 #include <utility>
 
 namespace zk::sim {
@@ -37,6 +40,7 @@ Checkers::Checkers(World& world) : world_(world) {
     for (const Promise& promise : promises())
         checkers_.push_back(promise.checker());
     world.onAppend([this](Sid sid, Zxid zxid, const std::string& txn) {
+        if (recorder_) recorder_->appended(zxid, txn);
         for (const auto& checker : checkers_)
             checker->appended(sid, zxid, txn);
     });
@@ -46,7 +50,13 @@ Checkers::Checkers(World& world) : world_(world) {
     });
 }
 
+RunHistory& Checkers::recordHistory() {
+    recorder_ = std::make_unique<HistoryRecorder>(world_);
+    return recorder_->history();
+}
+
 void Checkers::event(const trace::Event& event) {
+    if (recorder_) recorder_->event(event);
     for (const auto& checker : checkers_)
         checker->event(event, world_);
 }
@@ -61,6 +71,13 @@ Violations Checkers::violations() const {
     for (std::size_t index = 0; index < checkers_.size(); ++index)
         for (const std::string& violation : checkers_[index]->violations())
             all.push_back(std::string(promises()[index].name) + ": " + violation);
+    if (!recorder_ || !world_.faults().empty()) return all; // A fault leaves the history incomplete.
+
+    for (const Guarantee& guarantee : guarantees()) {
+        const Violations found = guarantee.check(recorder_->history());
+        for (std::size_t index = 0; index < std::min(found.size(), kViolations); ++index)
+            all.push_back(std::string(guarantee.name) + ": " + found[index]);
+    }
     return all;
 }
 

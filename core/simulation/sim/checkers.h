@@ -5,6 +5,7 @@
 #pragma once
 
 #include "sim/client_observer.h"
+#include "sim/history_recorder.h"
 #include "sim/world.h"
 
 #include <memory>
@@ -49,6 +50,10 @@ class Checkers : public ClientObserver {
     // Listens to what the servers append and do. Their events are handed to event().
     explicit Checkers(World& world);
 
+    // Starts recording a history, so that violations() also checks sim/guarantees.h. Call it before any
+    // server starts.
+    RunHistory& recordHistory();
+
     void event(const trace::Event& event);
     void calm();
     // Each begins with the name of the promise that is broken.
@@ -60,7 +65,8 @@ class Checkers : public ClientObserver {
     void puzzled(int client, const std::string& by) override;
 
   private:
-    const World& world_;
+    World& world_;
+    std::unique_ptr<HistoryRecorder> recorder_;
     std::vector<std::unique_ptr<Checker>> checkers_; // of promises(), in that order
 };
 

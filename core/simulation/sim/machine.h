@@ -35,8 +35,20 @@ struct World::Machine : trace::Sink {
     std::uint64_t batchNumber = 0;                          // of that one, or of the last
     bool diskHeld = false;                                  // the disk does nothing unless by workDisk()
     server::LinkId pausedLink = 0;                          // The server does not read from this link.
+    Duration diskDelay{};                                   // See World::setDiskDelay().
+    Instant delayedSince = kNever;                          // When the batch would normally have completed.
     Instant wakeAt = kNever;
     std::uint64_t nextLink = 1ULL << 63;
+};
+
+// The kernel's buffers for a client connection. Sizes are in bytes.
+struct ClientSocket {
+    std::size_t capacity = 0;
+    std::size_t inFlight = 0; // Sent by the client, but not yet in `input`.
+    std::string input;        // Not yet read by the server. Any excess over the capacity blocks the client.
+    std::size_t unread = 0;   // Written by the server, but not yet read by the client.
+    bool full = false;        // True while the server waits for the socket to become writable.
+    bool closedByClient = false;
 };
 
 struct World::ClientPipe {
@@ -46,6 +58,7 @@ struct World::ClientPipe {
     server::ClientLink link;
     std::string inbox; // reached the server and not taken by it yet
     Instant lastToServer{}, lastToClient{};
+    std::optional<ClientSocket> socket; // If it is empty, the buffers are unlimited.
     bool reads = true;
     bool gone = false; // the server's side is over
 };

@@ -1,5 +1,7 @@
 #include "sim/nemesis.h"
 
+#include "sim/machine.h"
+
 #include <iterator>
 
 namespace zk::sim {
@@ -43,7 +45,21 @@ void Nemesis::act() {
         &Nemesis::partition,   &Nemesis::cutOneWay,   &Nemesis::cutOneWay,     &Nemesis::loseVotes,
         &Nemesis::changeClock, &Nemesis::dropClients, &Nemesis::changeMembers, &Nemesis::changeMembers,
     };
-    (this->*kActs[rng_.below(std::size(kActs))])();
+    const Act chosen = kActs[rng_.below(std::size(kActs))];
+    // A server whose clock is set back can reuse a session ID, which a RunHistory could not tell apart.
+    if (options_.slowsDisks && (chosen == &Nemesis::changeClock || rng_.chance(0.3))) return slowDisks();
+    (this->*chosen)();
+}
+
+void Nemesis::runDiskEpisode() {
+    slowDisks();
+    world_.runFor(milliseconds(rng_.chance(0.2) ? 0 : rng_.below(3000)));
+
+    static constexpr void (Nemesis::* kFaults[])() = {
+        &Nemesis::restart,   &Nemesis::restart,   &Nemesis::restart,    &Nemesis::crash,
+        &Nemesis::failPower, &Nemesis::partition, &Nemesis::dropClients};
+    if (rng_.chance(0.6)) (this->*kFaults[rng_.below(std::size(kFaults))])();
+    world_.runFor(milliseconds(rng_.chance(0.3) ? rng_.below(5000) : 14'000 + rng_.below(8000)));
 }
 
 void Nemesis::disruptSoon() {
@@ -67,6 +83,7 @@ void Nemesis::mend() {
         if (!world_.isUp(sid) && rng_.chance(0.1)) crashStarting(sid);
         if (!world_.isUp(sid) && rng_.chance(0.6)) world_.start(sid);
         if (world_.isPaused(sid) && rng_.chance(0.6)) world_.resume(sid);
+        if (options_.slowsDisks && rng_.chance(0.3)) setDiskDelay(sid, Duration::zero());
     }
     if (world_.network().isPartitioned() && rng_.chance(0.6)) {
         tell("all network links are restored");
@@ -118,6 +135,47 @@ void Nemesis::failDisk() {
     if (!world_.isUp(sid)) return;
     tell("the disk of server " + std::to_string(sid) + " is about to fail");
     world_.failDisk(sid);
+}
+
+// Affects one disk, two disks, or all of them equally. Most delays are shorter than syncLimit.
+void Nemesis::slowDisks() {
+    const auto anyDelay = [this](double hangs) -> Duration {
+        if (rng_.chance(hangs)) return kHungDisk;
+        return milliseconds(100 + rng_.below(rng_.chance(0.8) ? 1700 : 5000));
+    };
+
+    if (rng_.chance(0.25)) {
+        const Duration delay = anyDelay(0.1);
+        for (const Sid sid : growth_.members())
+            setDiskDelay(sid, delay);
+        return;
+    }
+
+    for (int count = rng_.chance(0.75) ? 1 : 2; count > 0; --count) {
+        const Sid sid = victim();
+        setDiskDelay(sid, anyDelay(0.5));
+    }
+}
+
+void Nemesis::setDiskDelay(Sid sid, Duration delay) {
+    if (world_.machine(sid).diskDelay == delay) return;
+
+    const std::string disk = "the disk of server " + std::to_string(sid);
+    if (delay == kHungDisk)
+        tell(disk + " hangs");
+    else if (delay == Duration::zero())
+        tell(disk + " recovers");
+    else
+        tell(disk + " needs " + std::to_string(delay / milliseconds(1)) + " ms longer for each sync");
+    world_.setDiskDelay(sid, delay);
+}
+
+void Nemesis::restart() {
+    const Sid sid = victim();
+    tell("server " + std::to_string(sid) + " is killed and restarted");
+    world_.kill(sid);
+    world_.start(sid);
+    ++crashes_;
 }
 
 void Nemesis::pause() {
@@ -182,6 +240,8 @@ void Nemesis::makePeace() {
     world_.network().heal();
     for (const Sid sid : growth_.members())
         world_.mendDisk(sid);
+    for (const Sid sid : world_.servers())
+        setDiskDelay(sid, Duration::zero());
     growth_.finish();
     for (const Sid sid : growth_.members()) {
         world_.resume(sid);

@@ -13,6 +13,7 @@ namespace zk::sim {
 struct NemesisOptions {
     Duration pauseMin = std::chrono::milliseconds(200),
              pauseMax = std::chrono::milliseconds(1800); // between two acts
+    bool slowsDisks = false; // Adds slow and hung disks, and omits clock changes.
 };
 
 class Nemesis {
@@ -21,6 +22,9 @@ class Nemesis {
     Nemesis(World& world, NemesisOptions options, Rng rng, std::function<void(const std::string&)> tell = {});
 
     void start();
+    // An alternative to start(). It makes disks slow or hung, may inject one more fault, and runs the world
+    // for long enough to show whether the ensemble works around them. It repairs nothing.
+    void runDiskEpisode();
     // May inject an additional fault within the next few milliseconds, and repair it soon afterwards. A
     // reconfiguration is so short that the regular faults would rarely interrupt one.
     void disruptSoon();
@@ -42,6 +46,9 @@ class Nemesis {
     void kill();
     void failPower();
     void failDisk();
+    void slowDisks();
+    void setDiskDelay(Sid sid, Duration delay);
+    void restart();
     void pause();
     void partition();
     void cutOneWay();

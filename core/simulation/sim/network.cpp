@@ -88,10 +88,28 @@ void Network::send(Sid from, std::uint64_t link, std::string bytes) {
     const auto found = pipes_.find({from, link});
     if (found == pipes_.end()) return; // it has just broken; the node learns of it by closed()
     const auto [pipe, end] = found->second;
+    if (!pipe->ends[1 - end].open && !at(from).isReading(from, link)) return writeToClosedPeer(pipe, end);
     if (!options_.bandwidthTo.contains(pipe->ends[1 - end].sid))
         return push(pipe, 1 - end, {std::move(bytes), false});
     for (std::size_t offset = 0; offset < bytes.size(); offset += kSegmentBytes)
         push(pipe, 1 - end, {bytes.substr(offset, kSegmentBytes), false});
+}
+
+// A server that is not reading does not see the end of the stream. As in TCP, its first write causes a reset,
+// and a later write fails.
+void Network::writeToClosedPeer(const PipePtr& pipe, int from) {
+    End& writer = pipe->ends[from];
+    if (isCutOff(writer.sid, pipe->ends[1 - from].sid)) return;
+
+    writer.resetAt = std::min(writer.resetAt, scheduler_.now() + 2 * delay());
+    if (scheduler_.now() < writer.resetAt) return;
+
+    scheduler_.after(Duration(0), [this, pipe, from] {
+        End& failed = pipe->ends[from];
+        if (!std::exchange(failed.open, false)) return;
+        pipes_.erase({failed.sid, failed.link});
+        at(failed.sid).closed(failed.sid, failed.link, Core::tr("the connection was reset"));
+    });
 }
 
 void Network::readOn() {

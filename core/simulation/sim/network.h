@@ -90,6 +90,8 @@ class Network {
     void setCuts(Cuts cuts);
     void heal() { setCuts({}); }
     bool isPartitioned() const { return !cuts_.empty(); }
+    const Cuts& cuts() const { return cuts_; }
+    bool losesVotes() const { return options_.electionLoss > 0; }
     // Every message, those that are lost included.
     void onFlight(std::function<void(const Flight&)> listener) { flights_ = std::move(listener); }
     void setElectionLoss(double chance) { options_.electionLoss = chance; }
@@ -118,6 +120,7 @@ class Network {
         std::uint64_t link = 0;
         bool open = false;
         Direction inbound;
+        Instant resetAt = kNever; // From then on, its writes fail because the peer has closed the connection.
     };
     struct Pipe {
         End ends[2];
@@ -138,6 +141,7 @@ class Network {
     }
     void tell(Flight flight);
     void push(const PipePtr& pipe, int to, Chunk chunk);
+    void writeToClosedPeer(const PipePtr& pipe, int from);
     void pump(const PipePtr& pipe, int to);
     void deliverElection(Sid from, Sid to, std::string payload);
     void connectElection(Sid from, Sid to);

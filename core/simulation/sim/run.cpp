@@ -1,5 +1,6 @@
 #include "sim/run.h"
 
+#include "sim/applications.h"
 #include "sim/checkers.h"
 #include "sim/nemesis.h"
 #include "sim/reader.h"
@@ -18,8 +19,8 @@ namespace zk::sim {
 
 namespace {
 
-bool hasTinyLimits(std::uint64_t seed) {
-    return seed % 13 == 6 || seed % 13 == 12;
+bool hasTinyLimits(std::uint64_t seed, const Scenario& scenario) {
+    return scenario.applications.empty() && (seed % 13 == 6 || seed % 13 == 12);
 }
 
 // Makes each queue hold at most a few large values, and gives the servers different bandwidths.
@@ -41,7 +42,7 @@ void applyTinyLimits(WorldOptions& world) {
         world.network.bandwidthTo[sid] = rng.chance(0.4) ? 60'000 : 2'000'000;
 }
 
-WorldOptions worldOf(const RunOptions& options) {
+WorldOptions worldOf(const RunOptions& options, const Scenario& scenario) {
     WorldOptions world;
     world.seed = options.seed;
     if (options.seed % 8 == 5) world.servers = 5;
@@ -57,7 +58,15 @@ WorldOptions worldOf(const RunOptions& options) {
     world.configure = [kind = options.seed % 11](config::ServerConfig& config) {
         config.offersTruncation = kind >= 6 || (kind >= 3 && config.self.value_or(1) % 2 == 0);
     };
-    if (hasTinyLimits(options.seed)) applyTinyLimits(world);
+    if (scenario.faults != Scenario::Faults::Mixed) {
+        world.servers = scenario.servers;
+        world.observers = scenario.observers;
+        world.spares = world.joiners = 0;
+        world.readOnlyMode = false;
+        world.network.electionLoss = 0;
+    }
+    world.buffers = scenario.buffers;
+    if (hasTinyLimits(options.seed, scenario)) applyTinyLimits(world);
     if (options.shape) options.shape(world);
     return world;
 }
@@ -107,25 +116,32 @@ void print(Instant at, const std::string& what) {
 // Who uses the ensemble.
 class Users {
   public:
-    Users(World& world, ClientObserver& witness, const RunOptions& options, bool readOnly, Rng& rng) {
-        for (int number = 0; number < options.clients; ++number)
+    Users(World& world, Checkers& witness, const RunOptions& options, const Scenario& scenario, Rng& rng)
+        : world_(world), scenario_(scenario) {
+        if (!scenario.applications.empty()) history_ = &witness.recordHistory();
+        for (int number = 0; history_ == nullptr && number < options.clients; ++number)
             clients_.push_back(std::make_unique<SimClient>(
                 world, witness, number, options.clients, rng.fork(),
-                hasTinyLimits(options.seed) && number < SimClient::kHeavyClients));
-        for (int number = 0; readOnly && number < kReaders; ++number)
+                hasTinyLimits(options.seed, scenario) && number < SimClient::kHeavyClients));
+        for (int number = 0; world.options().readOnlyMode && number < kReaders; ++number)
             readers_.push_back(std::make_unique<SimReader>(world, number, rng.fork()));
     }
     // Adds an operator who reconfigures the ensemble.
     void addReconfigurer(World& world, Rng rng, std::function<void(const std::string&)> onRequest) {
         reconfigurer_.emplace(world, rng, std::move(onRequest)).start();
     }
-    void start() {
+    void start(Rng& rng) {
+        if (history_ != nullptr)
+            applications_ = startApplications(world_, *history_, scenario_.applications, rng.fork());
         for (const auto& client : clients_)
             client->start();
         for (const auto& reader : readers_)
             reader->start();
     }
     void stop() {
+        if (history_ != nullptr) history_->clientsStoppedAt = world_.scheduler().now();
+        for (const auto& application : applications_)
+            application->stop();
         for (const auto& client : clients_)
             client->stop();
         for (const auto& reader : readers_)
@@ -144,6 +160,10 @@ class Users {
         return done || !world.faults().empty() ? "" : "requests were not answered within a minute";
     }
     void report(const World& world, bool recovered, Outcome& outcome) const {
+        if (history_ != nullptr)
+            history_->forEachCall([&outcome](const ClientConnection&, const Call& call) {
+                if (call.isWrite() && call.succeeded()) ++outcome.acknowledged;
+            });
         for (const auto& client : clients_)
             outcome.acknowledged += client->writes();
         for (const auto& reader : readers_) {
@@ -158,6 +178,10 @@ class Users {
     }
 
   private:
+    World& world_;
+    const Scenario& scenario_;
+    RunHistory* history_ = nullptr; // It is null unless the scenario has applications.
+    std::vector<std::unique_ptr<Application>> applications_;
     std::vector<std::unique_ptr<SimClient>> clients_;
     std::vector<std::unique_ptr<SimReader>> readers_;
     std::optional<Reconfigurer> reconfigurer_;
@@ -172,13 +196,24 @@ void checkProgress(World& world, Users& users, std::string& lostLink, Outcome& o
         if (!violation.empty()) outcome.violations.push_back("load alone causes no outage: " + violation);
 }
 
+void injectFaults(World& world, Nemesis& nemesis, const Scenario& scenario, Duration mixedFor) {
+    switch (scenario.faults) {
+    case Scenario::Faults::DiskEpisode: return nemesis.runDiskEpisode();
+    case Scenario::Faults::Scripted: return scenario.script(world);
+    case Scenario::Faults::Mixed:
+        nemesis.start();
+        return world.runFor(mixedFor * (world.options().readOnlyMode ? kLastingFactor : 1));
+    }
+}
+
 } // namespace
 
 Outcome run(const RunOptions& options) {
     Outcome outcome;
     outcome.seed = options.seed;
     Rng rng(options.seed ^ 0x5EED);
-    const WorldOptions shape = worldOf(options);
+    const Scenario scenario = options.scenario.value_or(scenarioOf(options.seed));
+    const WorldOptions shape = worldOf(options, scenario);
     World world(shape);
     if (options.prepare) options.prepare(world);
     Checkers checkers(world);
@@ -204,19 +239,20 @@ Outcome run(const RunOptions& options) {
         if (options.tell) print(world.scheduler().now(), "--- " + what);
     };
 
+    Users users(world, checkers, options, scenario, rng);
     for (const Sid sid : world.servers())
         if (!world.spares().contains(sid)) world.start(sid);
-    Users users(world, checkers, options, shape.readOnlyMode, rng);
-    users.start();
-    Nemesis nemesis(world, shape.readOnlyMode ? kLasting : NemesisOptions(), rng.fork(), tellAct);
+    users.start(rng);
+    NemesisOptions faults = shape.readOnlyMode ? kLasting : NemesisOptions();
+    faults.slowsDisks = !scenario.applications.empty();
+    Nemesis nemesis(world, faults, rng.fork(), tellAct);
     if (shape.joiners > 0)
         users.addReconfigurer(world, rng.fork(), [&](const std::string& command) {
             tellAct(command);
             nemesis.disruptSoon();
         });
     world.runFor(std::chrono::seconds(2));
-    nemesis.start();
-    world.runFor(options.trouble * (shape.readOnlyMode ? kLastingFactor : 1));
+    injectFaults(world, nemesis, scenario, options.trouble);
     nemesis.makePeace();
     world.runFor(std::chrono::seconds(2));
     users.stop();
@@ -224,7 +260,7 @@ Outcome run(const RunOptions& options) {
         return world.runUntil([&] { return isCalm(world); }, std::chrono::seconds(120));
     };
     bool recovered = recovers();
-    if (recovered && hasTinyLimits(options.seed)) {
+    if (recovered && hasTinyLimits(options.seed, scenario)) {
         checkProgress(world, users, lostLink, outcome);
         recovered = recovers();
     }

@@ -2,6 +2,7 @@
 // it to every promise.
 #pragma once
 
+#include "sim/scenario.h"
 #include "sim/world.h"
 
 #include <functional>
@@ -19,6 +20,7 @@ struct RunOptions {
     // For tests that put a bug in: the last word on the World's options, and on the World before it starts.
     std::function<void(WorldOptions&)> shape = {};
     std::function<void(World&)> prepare = {};
+    std::optional<Scenario> scenario = {}; // Overrides the scenario of the seed.
 };
 
 struct Outcome {
@@ -34,6 +36,7 @@ struct Outcome {
 // three that serve readers while they have no quorum: then what goes wrong lasts longer. A quarter of the
 // seeds have five servers whose membership changes through reconfig requests. In two seeds of thirteen, the
 // queues have tiny limits, the bandwidth is limited, and two clients are heavy (see sim/workload.h).
+// About half of the seeds run applications on slow disks instead (see sim/scenario.h).
 Outcome run(const RunOptions& options);
 
 } // namespace zk::sim

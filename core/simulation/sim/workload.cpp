@@ -19,12 +19,6 @@ constexpr Duration kHeavyThinkTime = milliseconds(400);
 constexpr Duration kReadTimePerByte = std::chrono::microseconds(5); // Of a heavy client.
 constexpr std::uint64_t kLongestPipeline = 40;
 
-std::string frame(const std::string& payload) {
-    std::string bytes;
-    jute::Writer(bytes).bytes(payload);
-    return bytes;
-}
-
 bool isWrite(OpCode op) {
     return op != OpCode::GetData && op != OpCode::Exists && op != OpCode::Sync;
 }
@@ -88,7 +82,7 @@ void SimClient::connect() {
     request.sessionId = session_;
     request.password = password_;
     request.readOnly = false;
-    world_.sendClient(connection_, frame(jute::encode(request)));
+    world_.sendClient(connection_, withLength(jute::encode(request)));
     next(kAnswerWait, &SimClient::leave);
 }
 
@@ -109,7 +103,7 @@ void SimClient::leave() {
 void SimClient::ping() {
     if (stopped_) return;
     const jute::RequestHeader header{jute::kXidPing, static_cast<std::int32_t>(OpCode::Ping)};
-    if (greeted_ && connection_ != 0) world_.sendClient(connection_, frame(jute::encode(header)));
+    if (greeted_ && connection_ != 0) world_.sendClient(connection_, withLength(jute::encode(header)));
     world_.scheduler().after(kSession / 8, [this] { ping(); });
 }
 
@@ -160,7 +154,7 @@ void SimClient::handshake(std::string_view payload) {
     if (!watched_.empty()) {
         const jute::SetWatchesRequest watches{lastZxid_, {watched_.begin(), watched_.end()}, {}, {}};
         const jute::RequestHeader header{jute::kXidSetWatches, static_cast<std::int32_t>(OpCode::SetWatches)};
-        outbox_ = frame(jute::encode(header) + jute::encode(watches));
+        outbox_ = withLength(jute::encode(header) + jute::encode(watches));
     }
     ask();
 }
@@ -204,7 +198,7 @@ void SimClient::put(OpCode op, const std::string& path, const std::string& body,
     const bool own = path == path_ || path.starts_with(path_ + "/"); // /client1 has nothing of /client10
     asked_.push_back({++xid_, op, path, sent_, watch, own});
     const jute::RequestHeader header{xid_, static_cast<std::int32_t>(op)};
-    outbox_ += frame(jute::encode(header) + body);
+    outbox_ += withLength(jute::encode(header) + body);
 }
 
 void SimClient::create(const std::string& name, CreateMode mode) {

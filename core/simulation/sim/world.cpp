@@ -127,7 +127,7 @@ Result<void> World::boot(Sid sid) {
     at.store = std::move(*store);
     ++at.life;
     at.paused = false;
-    at.wakeAt = kNever;
+    at.wakeAt = at.delayedSince = kNever;
     if (at.config.servers.contains(sid)) at.addresses[sid] = at.config.servers.at(sid);
     at.node = std::make_unique<server::Node>(at.config, std::move(*recovered), rng_.next(), at);
     turn(sid, [this, &at](server::Node& node) { node.start(scheduler_.now(), wallOf(at)); });
@@ -313,8 +313,27 @@ void World::performStore(Machine& at, server::Ready& ready) {
     const auto span = static_cast<std::uint64_t>((options_.syncMax - options_.syncMin).count());
     const Duration needed = options_.syncMin + Duration(static_cast<std::int64_t>(rng_.below(span + 1)));
     scheduler_.after(needed, [this, sid = at.sid, life = at.life] {
-        if (const Machine& then = machine(sid); then.life == life && !then.diskHeld) workDisk(sid);
+        Machine& then = machine(sid);
+        if (then.life != life || then.diskHeld) return;
+        then.delayedSince = scheduler_.now();
+        awaitSlowDisk(then);
     });
+}
+
+void World::setDiskDelay(Sid sid, Duration delay) {
+    machine(sid).diskDelay = delay;
+    awaitSlowDisk(machine(sid));
+}
+
+// Completes the delayed batch, if there is one, as soon as the disk's current delay has passed.
+void World::awaitSlowDisk(Machine& at) {
+    if (at.delayedSince == kNever) return;
+
+    const Instant due = at.delayedSince + at.diskDelay;
+    if (due > scheduler_.now()) return scheduler_.at(due, [this, &at] { awaitSlowDisk(at); });
+
+    at.delayedSince = kNever;
+    workDisk(at.sid);
 }
 
 // A frozen process does not work on its disk either.

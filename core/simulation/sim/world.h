@@ -22,6 +22,8 @@
 namespace zk::sim {
 
 inline constexpr int kMostServers = 99; // of an ensemble that somebody asks for
+// The delay of a disk that does not respond. It is longer than any run.
+inline constexpr Duration kHungDisk = std::chrono::hours(24);
 
 struct WorldOptions {
     int servers = 3, observers = 0; // 0: one that stands alone, with the id 1
@@ -59,6 +61,8 @@ using ClientId = std::uint64_t; // of a connection; 0: none
 // The payload of the first frame of what a client has received, which goes from there; null where it is not
 // whole yet.
 std::optional<std::string> takeFrame(std::string& received);
+// Returns the payload with its length in front, as it is sent on a client connection.
+std::string withLength(std::string_view payload);
 
 // Where simulated clients live: in a World, or with somebody who writes down what they do to it.
 class ClientSide {
@@ -101,6 +105,9 @@ class World : public ClientSide, private NetworkEnds {
     void failDisk(Sid sid);
     // Takes back a failure that is still ahead.
     void mendDisk(Sid sid);
+    // Makes each batch of the server's disk take this much longer, including the batch in progress. The delay
+    // outlasts a restart, but does not apply to reading the disk at startup.
+    void setDiskDelay(Sid sid, Duration delay);
     // From now on its calendar is wrong by so much.
     void setClockError(Sid sid, std::chrono::milliseconds error);
     // The voters that its zoo.cfg lists: from its next start on.
@@ -138,6 +145,15 @@ class World : public ClientSide, private NetworkEnds {
     // The server's side of an open connection.
     server::ClientLink& clientLink(ClientId client);
 
+    // --- Socket buffers ---
+    // Limits a new connection's buffers to `capacity` bytes in each direction. The server then also notices
+    // closeClient() only when it reads or writes. The next two functions need such a connection.
+    void limitSocket(ClientId client, std::size_t capacity);
+    // Returns true if the client has sent more than the server and the buffer have accepted.
+    bool isSendBlocked(ClientId client) const;
+    // Frees the buffer space of bytes that were passed to ClientEnd::onBytes.
+    void consumeOutput(ClientId client, std::size_t bytes);
+
     // --- Time ---
     Scheduler& scheduler() override { return scheduler_; }
     void runFor(Duration duration);
@@ -173,6 +189,7 @@ class World : public ClientSide, private NetworkEnds {
     void perform(Machine& machine, server::Ready ready);
     void updateAddresses(Machine& machine, server::Ready& ready);
     void performStore(Machine& machine, server::Ready& ready);
+    void awaitSlowDisk(Machine& machine);
     void performClients(Machine& machine, server::Ready& ready);
     void wake(Machine& machine, Instant when);
     void offerClientBytes(ClientId client);
@@ -181,6 +198,12 @@ class World : public ClientSide, private NetworkEnds {
     void tellClosed(const ClientPipe& pipe);
     void endClient(ClientId client);
     void forgetClients(Sid sid);
+
+    bool isInputHeld(const ClientPipe& pipe) const;
+    bool readsSocket(const ClientPipe& pipe) const;
+    void readSocket(ClientPipe& pipe, server::Node& node);
+    std::string writeSocket(ClientPipe& pipe);
+    void closeSocket(const ClientPipe& pipe);
 
     std::uint64_t accepted(Sid at, Sid from) override;
     bool isReading(Sid at, std::uint64_t link) const override;

@@ -17,6 +17,12 @@ std::optional<std::string> takeFrame(std::string& received) {
     return payload;
 }
 
+std::string withLength(std::string_view payload) {
+    std::string bytes;
+    jute::Writer(bytes).bytes(payload);
+    return bytes;
+}
+
 ClientId World::connectClient(Sid sid, ClientEnd end) {
     return connectClient(sid, std::move(end), "127.0.0.1");
 }
@@ -43,13 +49,16 @@ ClientId World::connectClient(Sid sid, ClientEnd end, std::string address) {
 void World::sendClient(ClientId client, std::string bytes) {
     const auto found = clients_.find(client);
     if (found == clients_.end()) return;
+    if (found->second->socket) found->second->socket->inFlight += bytes.size();
     Instant& last = found->second->lastToServer;
     last = std::max(last, scheduler_.now() + options_.clientDelay);
     scheduler_.at(last, [this, client, bytes = std::move(bytes)]() mutable {
         const auto then = clients_.find(client);
         if (then == clients_.end()) return;
+        std::optional<ClientSocket>& socket = then->second->socket;
+        if (socket) socket->inFlight -= bytes.size();
         if (clientTamper_) clientTamper_(Way::ToServer, client, bytes);
-        then->second->inbox += bytes;
+        (socket ? socket->input : then->second->inbox) += bytes;
         offerClientBytes(client);
     });
 }
@@ -58,7 +67,10 @@ void World::offerClientBytes(ClientId client) {
     const auto found = clients_.find(client);
     if (found == clients_.end()) return;
     turn(found->second->sid, [this, client](server::Node& node) {
-        if (const auto then = clients_.find(client); then != clients_.end()) hear(*then->second, node);
+        const auto then = clients_.find(client);
+        if (then == clients_.end()) return;
+        hear(*then->second, node);
+        if (then->second->socket) readSocket(*then->second, node);
     });
 }
 
@@ -92,6 +104,8 @@ server::ClientLink& World::clientLink(ClientId client) {
 
 void World::closeClient(ClientId client) {
     clientEnds_.erase(client);
+    const auto found = clients_.find(client);
+    if (found != clients_.end() && found->second->socket) return closeSocket(*found->second);
     endClient(client);
 }
 
@@ -135,8 +149,9 @@ void World::takeWritten(ClientPipe& pipe) {
     if (pipe.gone) return; // a connection that is broken, of which the server has not heard yet
     if (!link.out.empty()) {
         if (clientTamper_) clientTamper_(Way::ToClient, link.id, link.out);
+        std::string written = pipe.socket ? writeSocket(pipe) : std::exchange(link.out, {});
         pipe.lastToClient = std::max(pipe.lastToClient, scheduler_.now() + options_.clientDelay);
-        scheduler_.at(pipe.lastToClient, [this, id = pipe.id, bytes = std::exchange(link.out, {})] {
+        scheduler_.at(pipe.lastToClient, [this, id = pipe.id, bytes = std::move(written)] {
             const auto end = clientEnds_.find(id);
             if (end == clientEnds_.end()) return;
             if (const auto told = end->second.onBytes) told(bytes); // a copy: it may close its end
@@ -144,7 +159,7 @@ void World::takeWritten(ClientPipe& pipe) {
     }
     if (link.closing)
         endClient(link.id);
-    else if (!pipe.inbox.empty() || link.listing)
+    else if (!pipe.inbox.empty() || link.listing || (pipe.socket && !pipe.socket->input.empty()))
         scheduler_.after(Duration(0), [this, id = link.id] { offerClientBytes(id); });
 }
 

@@ -1,1 +1,1 @@
-zk_test(sim SOURCES sim_ensemble_test.cpp rewindable_world_test.cpp world_test.cpp seeds_test.cpp checkers_test.cpp planted_test.cpp scheduler_test.cpp network_test.cpp messages_test.cpp transcript_test.cpp scene_log_test.cpp truncation_test.cpp DEPENDS sim)
+zk_test(sim SOURCES sim_ensemble_test.cpp rewindable_world_test.cpp world_test.cpp seeds_test.cpp checkers_test.cpp planted_test.cpp guarantees_test.cpp slow_disks_test.cpp scheduler_test.cpp network_test.cpp messages_test.cpp transcript_test.cpp scene_log_test.cpp truncation_test.cpp DEPENDS sim)

@@ -6,6 +6,7 @@
 #include "sim/checkers.h"
 #include "sim/run.h"
 #include "tests/core/simulation/sim/front_disk.h"
+#include "tests/core/simulation/sim/tampering.h"
 
 #include <gtest/gtest.h>
 
@@ -160,35 +161,11 @@ void changeProposedMembers(RunOptions& options) {
 
 // --- Bugs between a server and its clients ---
 
-using Frames = std::vector<std::string>;
-
 // Has the frames of each turn changed that go this way.
 void tamper(RunOptions& options, World::Way way, std::function<void(Frames&)> change) {
     options.prepare = [way, change = std::move(change)](World& world) {
-        world.tamperWithClients([way, change](World::Way its, ClientId, std::string& bytes) {
-            if (its != way) return;
-            Frames frames;
-            while (const auto frame = takeFrame(bytes))
-                frames.push_back(*frame);
-            change(frames);
-            std::string rest = std::exchange(bytes, {});
-            jute::Writer out(bytes);
-            for (const std::string& frame : frames)
-                out.bytes(frame);
-            bytes += rest;
-        });
+        tamperWithFrames(world, way, change);
     };
-}
-
-std::int32_t numberAt(const std::string& frame, std::size_t offset) {
-    return frame.size() < offset + 4 ? 0 : loadBigEndian<std::int32_t>(frame.data() + offset);
-}
-// The xid of a request or an answer; 0 for a handshake.
-std::int32_t xidOf(const std::string& frame) {
-    return numberAt(frame, 0);
-}
-bool asks(const std::string& frame, OpCode op) {
-    return xidOf(frame) > 0 && numberAt(frame, 4) == static_cast<std::int32_t>(op);
 }
 
 // Now and then a server gives an answer that it has given before.
@@ -330,6 +307,7 @@ TEST_P(Planted, IsCaught) {
     for (std::uint64_t seed = 1; seed <= kTries; ++seed) {
         RunOptions options;
         options.seed = seed;
+        options.scenario = Scenario();
         bug.plant(options);
         for (const std::string& violation : run(options).violations) {
             if (violation.starts_with(bug.promise)) return;
@@ -348,6 +326,7 @@ TEST(Ports, BreakNothingByThemselves) {
         for (std::uint64_t seed = 1; seed <= 8; ++seed) { // an ensemble of each shape
             RunOptions options;
             options.seed = seed;
+            options.scenario = Scenario();
             options.shape = [](WorldOptions& world) {
                 world.losesUnsynced = true;
                 world.disk = [](Sid, storage::Disk& disk) { return std::make_unique<FrontDisk>(disk); };

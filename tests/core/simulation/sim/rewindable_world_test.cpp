@@ -14,8 +14,8 @@ using trace::ServerState;
 using namespace std::chrono_literals;
 
 // An ensemble with clients and a record of all its events.
-struct Scenario {
-    explicit Scenario(WorldOptions options = {})
+struct RewindScenario {
+    explicit RewindScenario(WorldOptions options = {})
         : world(options, [this](const trace::Event& event) {
               events.push_back(std::to_string(event.at.time_since_epoch().count()) + " " +
                                std::to_string(event.server) + " " + sentence(event).english());
@@ -52,7 +52,7 @@ void create(SimSession& session, const std::string& path) {
 }
 
 // The crashes, client requests and cut links that follow the time to which the tests rewind.
-void trouble(Scenario& story) {
+void trouble(RewindScenario& story) {
     story.runTo(10s);
     (void)story.world.act(Verb::Crash, 1);
     story.runTo(14s);
@@ -66,7 +66,7 @@ void trouble(Scenario& story) {
 TEST(RewindableWorld, GoesBackToWhatWasAndOnAsItWent) {
     WorldOptions options;
     options.servers = 5;
-    Scenario story(options);
+    RewindScenario story(options);
     story.startAll();
     story.runTo(2s);
     auto first = story.connect(), second = story.connect();
@@ -93,7 +93,7 @@ TEST(RewindableWorld, GoesBackToWhatWasAndOnAsItWent) {
 }
 
 TEST(RewindableWorld, TakesAnotherCourseAfterAnotherAct) {
-    Scenario story;
+    RewindScenario story;
     story.startAll();
     story.runTo(5s);
     const Sid leader = story.leader();
@@ -125,7 +125,7 @@ TEST(RewindableWorld, CrashesAServerThatBreaksAPromiseAndGoesOnWithTheOthers) {
         if (sid == 1) return std::make_unique<BrokenDisk>(disk);
         return nullptr;
     };
-    Scenario story(options);
+    RewindScenario story(options);
     story.startAll();
     story.runTo(20s);
     const ensemble::ServerView& fallen = story.world.servers().front();
@@ -142,7 +142,7 @@ TEST(RewindableWorld, StopsAServerWithAllThatItAccepted) {
     WorldOptions options;
     options.servers = 1;
     options.syncMin = options.syncMax = 2s;
-    Scenario story(options);
+    RewindScenario story(options);
     story.startAll();
     const auto session = story.connect();
     story.runTo(10s);
