@@ -115,11 +115,7 @@ void shortenTtls(World& world) {
 // --- Sessions ---
 
 void expireAllSessions(World& world) {
-    world.turn(awaitServingLeader(world), [](server::Node& node) {
-        const auto sessions = node.tree().sessions();
-        for (const auto& [session, timeout] : sessions)
-            node.expireSession(session);
-    });
+    expireSessionsOn(world, awaitServingLeader(world));
 }
 
 void expireSessionsAtFailover(World& world) {
@@ -196,6 +192,12 @@ void electOnlyIfAllServersRun(World& world) {
     });
 }
 
+void disableReadAhead(config::ServerConfig& config) {
+    config.buffers = scaledLimits();
+    config.buffers.readAhead = 0;
+    config.jutemaxbuffer = 2100; // A connection may always read one packet of this size ahead.
+}
+
 struct DeliberateBug {
     std::string_view name;
     Violations (*check)(const RunHistory&); // The check that must detect it.
@@ -245,7 +247,7 @@ constexpr DeliberateBug kDeliberateBugs[] = {
      [](config::ServerConfig& config) { config.syncLimit = 2; }},
     {"ServeWithoutALeader", checkTimeliness, Kind::Idle, [](World& world) { world.network().partition({1}); },
      [](config::ServerConfig& config) { config.syncLimit = 100; }},
-    {"DropClients", checkConnectionsWithoutFaults, Kind::Idle, [](World& world) { world.dropClients(1); }},
+    {"NoReadAhead", checkConnectionsWithoutFaults, Kind::BlockingSender, nullptr, disableReadAhead},
 };
 
 RunOptions runWith(const DeliberateBug& bug, std::uint64_t seed) {

@@ -28,6 +28,14 @@ inline void killAndRestart(World& world, Sid sid) {
     world.start(sid);
 }
 
+inline void expireSessionsOn(World& world, Sid leader) {
+    world.turn(leader, [](server::Node& node) {
+        const auto sessions = node.tree().sessions();
+        for (const auto& [session, timeout] : sessions)
+            node.expireSession(session);
+    });
+}
+
 inline void delayAllDisks(World& world, Duration delay) {
     for (const Sid sid : world.servers())
         world.setDiskDelay(sid, delay);

@@ -108,6 +108,18 @@ TEST_F(Stalls, ASlowReaderKeepsItsSession) {
     expectGuaranteesDuring([](World& world) { world.runFor(12s); });
 }
 
+// The idle clients' sessions expire at once, and they keep trying to open new ones.
+TEST_F(Stalls, RetriedHandshakesStayWithinTheMemoryLimit) {
+    scenario.servers = 0;
+    scenario.buffers = scaledLimits();
+    add({Kind::Idle, 10, 1200ms});
+    expectGuaranteesDuring([](World& world) {
+        world.setDiskDelay(1, kHungDisk);
+        expireSessionsOn(world, 1);
+        world.runFor(20s);
+    });
+}
+
 TEST_F(Stalls, EquallySlowDisksCauseNoElection) {
     addBulkWriters(0);
     for (const int servers : {0, 3, 5}) {
