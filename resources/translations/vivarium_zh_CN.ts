@@ -10167,6 +10167,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>警告：数据中敏感信息的位置上是掩码 ***。</translation>
     </message>
     <message>
+        <source>too many writes are waiting to be committed; check the disks</source>
+        <translation>等待提交的写入过多；请检查磁盘</translation>
+    </message>
+    <message>
         <source>its session could not be opened within the session timeout</source>
         <translation>未能在会话超时内打开它的会话</translation>
     </message>

@@ -291,6 +291,8 @@ void Clients::connect(Connection& connection, std::string_view payload) {
     common_.measures[Summary::ConnectionTokenDeficit].add(tokens_.deficit());
     if (service_ == Service::Readers && !request->readOnly.value_or(false))
         return refuse(connection, Core::tr("this server has no quorum and accepts only read-only clients"));
+    if (request->sessionId == 0 && !hasRoomForSession())
+        return refuse(connection, Core::tr("too many writes are waiting to be committed; check the disks"));
     const tree::DataTree& tree = history_.tree();
     // A server that serves in an epoch has all earlier transactions. An Apache leader reports the epoch's
     // first zxid to clients before anything is written in that epoch.

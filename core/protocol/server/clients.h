@@ -150,6 +150,7 @@ class Clients {
     bool admitAfterEarlierWrites(Connection& connection, jute::OpCode op);
     void resumeAfterEarlierWrites(SessionId session);
     bool hasRoomForWrite(const Connection& connection, std::size_t size) const;
+    bool hasRoomForSession() const;
     void renewPausedSessions();
     bool entersPipeline(const Connection& connection, jute::OpCode op) const;
     // Returns how many more bytes of writes the server accepts now.

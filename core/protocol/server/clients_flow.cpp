@@ -65,6 +65,14 @@ bool Clients::hasRoomForWrite(const Connection& connection, std::size_t size) co
     return requests_.writeBytes() < limit + (usesReserve ? limit / kSmallWriteReserveDivisor : 0);
 }
 
+// A new session does not wait for other writes, so retried handshakes would accumulate while nothing is
+// committed. Other writes cannot reach this limit, even if jute.maxbuffer has been raised.
+bool Clients::hasRoomForSession() const {
+    const std::size_t largest = common_.config.jutemaxbuffer;
+    const std::size_t oversize = largest - std::min(largest, config::BufferLimits::kMiB);
+    return requests_.writeBytes() <= common_.config.buffers.writes * 3 / 2 + oversize;
+}
+
 // Returns true if the request completes asynchronously, or must wait for one that does.
 bool Clients::entersPipeline(const Connection& connection, OpCode op) const {
     if (service_ == Service::Readers) return false;
