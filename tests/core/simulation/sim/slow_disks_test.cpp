@@ -108,14 +108,16 @@ TEST_F(Stalls, ASlowReaderKeepsItsSession) {
     expectGuaranteesDuring([](World& world) { world.runFor(12s); });
 }
 
-// The idle clients' sessions expire at once, and they keep trying to open new ones.
+// The idle clients' sessions expire during the pause, and they keep trying to open new ones.
 TEST_F(Stalls, RetriedHandshakesStayWithinTheMemoryLimit) {
     scenario.servers = 0;
     scenario.buffers = scaledLimits();
     add({Kind::Idle, 10, 1200ms});
     expectGuaranteesDuring([](World& world) {
         world.setDiskDelay(1, kHungDisk);
-        expireSessionsOn(world, 1);
+        world.pause(1);
+        world.runFor(2s);
+        world.resume(1);
         world.runFor(20s);
     });
 }
