@@ -34,7 +34,7 @@ Fault Leader::Impl::announced(Link& link, const jute::QuorumPacket& packet) {
     tracer.tell(trace::LinkUp{link.sid, trace::Port::Quorum});
     tellOf({link.sid, static_cast<PacketType>(packet.type), packet.zxid}, tracer);
     if (phase != Phase::Discovery) {
-        offerEpoch(link);
+        offerEpochToWaiting();
         return {};
     }
     epoch = std::max(epoch, packet.zxid.epoch());
@@ -51,6 +51,16 @@ void Leader::Impl::offerEpoch(Link& link) {
     tellOf(link.now, {link.sid, PacketType::LeaderInfo, newLeaderZxid()}, tracer);
 }
 
+// No later leader can choose less than the epoch after the current one, so that epoch is offered at once. A
+// higher one is stored first. Otherwise, a crash could leave one learner with an epoch above the next
+// leader's, and that learner could not join.
+void Leader::Impl::offerEpochToWaiting() {
+    if (phase == Phase::AgreeEpoch && storingEpoch && epoch > currentEpoch + 1) return;
+
+    for (auto& [id, link] : links)
+        if (link.step == Step::Announced) offerEpoch(link);
+}
+
 void Leader::Impl::storeEpoch(Persist duty) {
     ready.persist.push_back(std::move(duty));
     ready.storesEpoch = storingEpoch = true;
@@ -58,6 +68,7 @@ void Leader::Impl::storeEpoch(Persist duty) {
 
 void Leader::Impl::epochStored() {
     storingEpoch = false;
+    offerEpochToWaiting();
     if (phase != Phase::Synchronise) return checkAgreement();
 
     synchroniseWhoMay();
@@ -71,8 +82,7 @@ void Leader::Impl::checkDiscovery() {
     enter(Phase::AgreeEpoch);
     tracer.tell(trace::EpochProposed{epoch});
     takenBy.insert(options.self);
-    for (auto& [id, link] : links)
-        if (link.step == Step::Announced) offerEpoch(link);
+    offerEpochToWaiting();
 }
 
 Fault Leader::Impl::epochTaken(Link& link, const jute::QuorumPacket& packet) {

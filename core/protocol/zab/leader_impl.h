@@ -128,6 +128,7 @@ struct Leader::Impl {
     Fault epochTaken(Link& link, const jute::QuorumPacket& packet);
     Fault newLeaderAcknowledged(Link& link);
     void offerEpoch(Link& link);
+    void offerEpochToWaiting();
     void storeEpoch(Persist duty);
     void epochStored();
     void checkDiscovery();

@@ -150,7 +150,7 @@ void Leader::Impl::logRead(Link& link, const std::vector<LogEntry>& entries) {
         return drop(link.id,
                     Core::tr("the leader's log does not contain all the transactions that the peer needs"));
     link.fromLog.assign(entries.begin(), entries.end());
-    link.unacknowledgedSince = now; // The follower was waiting for this server's disk.
+    link.unacknowledgedSince = now;   // The follower was waiting for this server's disk.
     if (link.unsent == 0) pump(link); // Otherwise writable() follows.
 }
 

@@ -182,6 +182,20 @@ TEST(Life, TheLeaderStoresEachEpochWithItsLearnersAndBeforeTheNextPhase) {
     EXPECT_TRUE(world[3].established);
 }
 
+TEST(Life, AfterAFailedElectionTheEpochIsDurableBeforeItIsOffered) {
+    World world({1, 2, 3});
+    world[1].acceptedEpoch = 1;
+    world[3].slowDisk = true;
+    world.lead(3);
+    world.join(1);
+    world.settle();
+    EXPECT_EQ(world[1].acceptedEpoch, 1);
+
+    world.finishBatch(world[3]);
+    world.settle();
+    EXPECT_EQ(world[1].acceptedEpoch, 2);
+}
+
 // It may be one that can never be elected, or whose votes do not get through.
 TEST(Life, ALearnerThatIsAheadIsSentAwayWhileTheOthersAreEnough) {
     for (const bool othersToo : {false, true}) {
