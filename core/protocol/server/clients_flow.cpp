@@ -204,10 +204,13 @@ void Clients::renewPausedSessions() {
 
         // A SASL step can block without a time limit, which would keep a dead client's locks.
         const bool isRenewable = connection.session != 0 && !connection.mustAuthenticate &&
-                                 connection.saslState != Connection::SaslState::Stepping;
-        if (isRenewable && !connection.link.waitsForClient(common_.config.buffers.clientOutput))
-            (void)requests_.touch(connection.session, connection.timeoutMs);
-        pause(connection); // This schedules the next renewal.
+                                 connection.saslState != Connection::SaslState::Stepping &&
+                                 !connection.link.waitsForClient(common_.config.buffers.clientOutput);
+        if (isRenewable &&
+            requests_.touch(connection.session, connection.timeoutMs) == jute::ErrorCode::SessionMoved)
+            refuse(connection, Core::tr("the client's session has moved to another server"));
+        else
+            pause(connection); // This schedules the next renewal.
     }
 }
 

@@ -71,6 +71,11 @@ TEST(Seed, StrandedVotersRejoinAfterARestartWithTheCurrentConfiguration) {
     EXPECT_EQ(run({.seed = 91695}).violations, std::vector<std::string>());
 }
 
+// A client leaves a paused connection open on the leader, moves to a follower, and then falls silent.
+TEST(Seed, APausedConnectionDoesNotRenewAMovedSession) {
+    EXPECT_EQ(run({.seed = 19062}).violations, std::vector<std::string>());
+}
+
 TEST(Seed, IsOneStory) {
     const auto hashOf = [](std::uint64_t seed) { return run({.seed = seed, .hashesTrace = true}).traceHash; };
     const std::uint64_t first = hashOf(7);
