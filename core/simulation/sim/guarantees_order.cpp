@@ -9,8 +9,10 @@ namespace {
 
 // Apache documents FIFO order for a session, but each server enforces it only for the writes that passed
 // through it. On a different follower or observer, a read can overtake a write from the previous connection.
+// The same applies to an observer that has rejoined, because the leader sends it no uncommitted proposals.
 bool mayOvertake(const ClientConnection& earlier, const ClientConnection& later) {
-    return later.toLearner && later.server != earlier.server;
+    return later.toLearner &&
+           (later.server != earlier.server || later.observerJoins != earlier.observerJoins);
 }
 
 bool isOnMovedConnection(const ClientConnection& connection, const Call& call) {

@@ -39,6 +39,9 @@ void HistoryRecorder::event(const trace::Event& event) {
 
     const server::Node* const node = world_.node(event.server);
     if (node == nullptr) return;
+    if (event.is<trace::Serving>() && node->state() == ServerState::Observing)
+        ++history_.observerJoins[event.server];
+
     const bool isStandalone = node->state() == ServerState::Standalone;
     if (!isStandalone && node->state() != ServerState::Leading) return;
 

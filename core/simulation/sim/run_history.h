@@ -80,6 +80,7 @@ struct ClientConnection {
     Sid server = 0;
     bool toLearner = false; // True if the server was a follower or an observer.
     std::int64_t epoch = 0; // The server's epoch.
+    int observerJoins = 0;  // How often the server had joined a leader as an observer.
     Instant dialledAt{}, openedAt{}, endedAt = kNever;
     End end = End::Left;
     std::deque<Call> calls = {};
@@ -150,6 +151,7 @@ struct RunHistory {
     std::vector<FaultPhase> phases;
     std::vector<Instant> elections; // The times at which a server won an election.
     std::vector<LeaderTerm> terms;
+    std::map<Sid, int> observerJoins;
 
     std::map<Zxid, CommittedTxn> txns;
     std::map<std::pair<SessionId, std::int32_t>, Zxid> zxidOfRequest; // The key is the session and the xid.
