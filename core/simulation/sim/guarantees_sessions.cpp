@@ -71,11 +71,19 @@ Violations checkSilentSessions(const RunHistory& history) {
         const ClientConnection& last = connections.back();
         if (last.end != End::Silent) continue;
 
+        // A learner renews the session of a paused connection until it notices that the client has left.
+        Instant silentFrom = last.endedAt;
+        for (const ClientConnection& earlier : connections) {
+            const auto noticed = history.disconnects.find({session, earlier.server});
+            if (earlier.toLearner && earlier.server != last.server && noticed != history.disconnects.end())
+                silentFrom = std::max(silentFrom, noticed->second);
+        }
+
         const CommittedTxn* const expiry = history.expiryOf(session);
         for (const auto& [zxid, txn] : history.txns) {
             if (&txn == expiry) break;
 
-            const Duration silence = txn.proposedAt - std::max(last.endedAt, txn.leaderSince);
+            const Duration silence = txn.proposedAt - std::max(silentFrom, txn.leaderSince);
             if (silence <= last.timeout + 3 * history.options.tick) continue;
             if (mayHaveMissedPings(history, last.timeout, txn.proposedAt)) continue;
 

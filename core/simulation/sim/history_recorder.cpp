@@ -39,6 +39,8 @@ void HistoryRecorder::event(const trace::Event& event) {
 
     const server::Node* const node = world_.node(event.server);
     if (node == nullptr) return;
+    if (const auto* const left = event.as<trace::ClientDisconnected>())
+        history_.disconnects[{left->session, event.server}] = event.at;
     if (event.is<trace::Serving>() && node->state() == ServerState::Observing)
         ++history_.observerJoins[event.server];
 

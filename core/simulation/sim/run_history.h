@@ -152,6 +152,8 @@ struct RunHistory {
     std::vector<Instant> elections; // The times at which a server won an election.
     std::vector<LeaderTerm> terms;
     std::map<Sid, int> observerJoins;
+    std::map<std::pair<SessionId, Sid>, Instant>
+        disconnects; // When a server last lost a session's connection.
 
     std::map<Zxid, CommittedTxn> txns;
     std::map<std::pair<SessionId, std::int32_t>, Zxid> zxidOfRequest; // The key is the session and the xid.
