@@ -33,7 +33,8 @@ void HistoryRecorder::sampleFaults() {
 void HistoryRecorder::event(const trace::Event& event) {
     if (const auto* changed = event.as<trace::StateChanged>();
         changed && changed->state == ServerState::Leading) {
-        terms_[event.server].inherited = changed->zxid;
+        const auto label = snapshotLabels_.find(changed->zxid);
+        terms_[event.server].inherited = label == snapshotLabels_.end() ? changed->zxid : label->second;
         history_.elections.push_back(event.at);
     }
 
@@ -52,6 +53,8 @@ void HistoryRecorder::event(const trace::Event& event) {
         term = {event.at, serving->epoch, isStandalone ? node->lastZxid() : term.inherited};
         history_.terms.push_back(term);
         commitUpTo(term.inherited);
+    } else if (const auto* const agreed = event.as<trace::EpochAgreed>()) {
+        snapshotLabels_[Zxid(agreed->epoch, 0)] = term.inherited;
     } else if (const auto* const proposed = event.as<trace::Proposed>()) {
         proposals_[proposed->zxid] = {term.from, event.at, {}};
     } else if (const auto* const committed = event.as<trace::Committed>()) {

@@ -34,7 +34,9 @@ class HistoryRecorder {
 
     World& world_;
     RunHistory history_;
-    std::map<Sid, LeaderTerm> terms_;    // The latest term of each server.
+    std::map<Sid, LeaderTerm> terms_; // The latest term of each server.
+    // A snapshot can be labelled with an epoch's initial zxid. This maps it to its last transaction.
+    std::map<Zxid, Zxid> snapshotLabels_;
     std::map<Zxid, Proposal> proposals_; // The transactions that are not committed yet.
     std::map<std::string, SessionId> ephemerals_;
 };
