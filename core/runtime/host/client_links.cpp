@@ -12,6 +12,8 @@ namespace {
 
 // Watch events go on for a client that does not read its answers; beyond this it is closed.
 constexpr std::size_t kUnreadLimit = config::BufferLimits().clientUnread;
+// The part of BufferLimits::readAhead that one connection may use.
+constexpr std::size_t kReadAheadPerConnection = 16 * config::BufferLimits::kMiB;
 
 // Returns the session that a ConnectRequest at the start of `bytes` resumes, or 0 if there is none yet.
 SessionId resumedSession(std::string_view bytes) {
@@ -116,9 +118,8 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
 
     // Keeps reading requests that the node cannot take yet; see ClientLink::waitsForClient().
     void readAhead() {
-        if (in.size() <= owner.frameLimit_ + sizeof(std::int32_t) ||
-            owner.inputBytes_ < owner.readAheadLimit_)
-            return stream->resume();
+        const bool hasRoom = in.size() < kReadAheadPerConnection && owner.inputBytes_ < owner.readAheadLimit_;
+        if (hasRoom || in.size() <= owner.frameLimit_ + sizeof(std::int32_t)) return stream->resume();
 
         stream->pause();
         if (std::exchange(warnedOfBlockage, true)) return;

@@ -306,7 +306,7 @@ TEST(Host, WhoDoesNotReadYetMaySendTheLargestRequest) {
     EXPECT_EQ(get(session, "/a")->bytes->size(), server.config.jutemaxbuffer - 22);
 }
 
-// Opens a session, and returns 40 reads and then 40 writes of a large value, which exceed the socket buffers.
+// Opens a session, and returns 40 reads and then 16 writes of a large value. Both exceed the socket buffers.
 std::string largeReadsThenWrites(Raw& raw) {
     std::string handshake;
     jute::Writer(handshake).bytes(
@@ -318,10 +318,10 @@ std::string largeReadsThenWrites(Raw& raw) {
                                      jute::encode(jute::CreateRequest{"/big", value, jute::openAcl(), 0}));
     for (int xid = 2; xid < 42; ++xid)
         requests += requestOf(xid, jute::OpCode::GetData, jute::encode(jute::ReadRequest{"/big", false}));
-    for (int xid = 42; xid < 82; ++xid)
+    for (int xid = 42; xid < 58; ++xid)
         requests +=
             requestOf(xid, jute::OpCode::SetData, jute::encode(jute::SetDataRequest{"/big", value, -1}));
-    return requests + requestOf(82, jute::OpCode::CloseSession, "");
+    return requests + requestOf(58, jute::OpCode::CloseSession, "");
 }
 
 TEST(Host, ReadsAheadForAClientThatSendsEverythingFirst) {
@@ -335,7 +335,7 @@ TEST(Host, ReadsAheadForAClientThatSendsEverythingFirst) {
     ASSERT_TRUE(raw.closed());
 
     BlockingSession session(optionsFor({server.port()}));
-    EXPECT_EQ(get(session, "/big")->stat.version, 40);
+    EXPECT_EQ(get(session, "/big")->stat.version, 16);
 }
 
 TEST(Host, WarnsAtTheLimitOfReadingAheadAndContinuesLater) {
@@ -354,7 +354,7 @@ TEST(Host, WarnsAtTheLimitOfReadingAheadAndContinuesLater) {
     raw.readOn();
     ASSERT_TRUE(raw.closed());
     BlockingSession session(optionsFor({server.port()}));
-    EXPECT_EQ(get(session, "/big")->stat.version, 40);
+    EXPECT_EQ(get(session, "/big")->stat.version, 16);
 }
 
 TEST(Host, AFailingDiskTakesDownItsServerOnly) {
