@@ -6,7 +6,15 @@ permissions:
 jobs:
   linux:
     runs-on: ubuntu-24.04
+    container:
+      image: debian:12 # The tests download Apache ZooKeeper's releases from the system's Debian mirror.
+      options: --init
     steps:
+      - name: Install Git, which the linters use to list the sources
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends git ca-certificates
+          git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
       - uses: actions/cache@v4
         with:
