@@ -161,7 +161,8 @@ int decodeForShell(int argc, char** argv) {
         [decode = choices.decoder()](const std::string& path, const std::string& bytes) {
             return viv::shellText(decode(bytes, path));
         },
-        [decode = choices.decoder()](const std::string& path, const std::string& bytes, const std::string& text) {
+        [decode = choices.decoder()](const std::string& path, const std::string& bytes,
+                                     const std::string& text) {
             return viv::shellBytes(decode(bytes, path), text);
         });
     return 0;

@@ -1,9 +1,9 @@
 #include "ui/bridge/live_ensemble.h"
 
+#include "ensemble/write_filter.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/text.h"
-#include "ensemble/write_filter.h"
 
 #include <algorithm>
 #include <mutex>
@@ -187,7 +187,8 @@ LiveEnsemble::WriteTrace LiveEnsemble::traceWrite(zk::Sid server) {
         zk::ensemble::Subscription subscription;
     };
     const auto relay = std::make_shared<WriteRelay>(relay_);
-    return {std::make_shared<Tracing>(Tracing{relay, ensemble_ ? ensemble_->listenToTransactions(*relay) : nullptr}),
+    return {std::make_shared<Tracing>(
+                Tracing{relay, ensemble_ ? ensemble_->listenToTransactions(*relay) : nullptr}),
             [relay, server](zk::SessionId session) { relay->start(server, session); }};
 }
 

@@ -67,8 +67,8 @@ class LiveEnsemble : public QObject {
     // Until it is gone, told() has the events of single transactions, too: servers tell them only for that.
     [[nodiscard]] zk::ensemble::Subscription listenToTransactions();
 
-    // Until `subscription` ends, told() has the events of one write, however busy the servers are. Call `start`
-    // with the client's session just before the write is sent.
+    // Until `subscription` ends, told() has the events of one write, however busy the servers are. Call
+    // `start` with the client's session just before the write is sent.
     struct WriteTrace {
         zk::ensemble::Subscription subscription{};
         std::function<void(zk::SessionId)> start{};

@@ -146,7 +146,9 @@ void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arg
     switch (command.operand) {
     case ensemble::Operand::Server:
         if (acceptsRole(command))
-            added->add_option("SID", arguments->server, kServerWordHelp)->required()->check(serverWordProblem);
+            added->add_option("SID", arguments->server, kServerWordHelp)
+                ->required()
+                ->check(serverWordProblem);
         else
             added->add_option("SID", arguments->operand, "Server ID")->required();
         break;

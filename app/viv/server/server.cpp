@@ -94,7 +94,8 @@ bool awaitOwnName(const config::ServerConfig& config, ServerLog& log, host::Quit
     for (int tried = 1; !examine::isKnownHost(host, kNamePatience); ++tried) {
         if (tries != 0 && tried >= tries) { // Binding the port reports the error.
             log.say(trace::Severity::Warning,
-                    "If the name " + host + " resolves only after the server has started, as on Kubernetes, " +
+                    "If the name " + host +
+                        " resolves only after the server has started, as on Kubernetes, " +
                         "set electionPortBindRetry=0 to keep trying");
             return true;
         }

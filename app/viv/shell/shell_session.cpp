@@ -146,7 +146,7 @@ std::shared_ptr<ShellSession::Running> ShellSession::start(const shell::Command&
     environment.streams = true;
     environment.decode = decode_;
     environment.encode = encode_;
-environment.identities = identities_;
+    environment.identities = identities_;
     environment.now = [] {
         return WallTime{std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1)};
     };
@@ -235,7 +235,8 @@ shell::Outcome ShellSession::run(const shell::Command& command) {
     }
     shell::Outcome done = std::move(*running->outcome);
     lock.unlock();
-if (verb == shell::Verb::AddAuth && done.status == shell::kStatusOk) identities_.push_back({command.arguments[0], command.arguments[1]});
+    if (verb == shell::Verb::AddAuth && done.status == shell::kStatusOk)
+        identities_.push_back({command.arguments[0], command.arguments[1]});
 
     // Even if the command has finished, a script must not continue.
     if (InterruptScope::requested()) done.status = shell::kStatusInterrupted;

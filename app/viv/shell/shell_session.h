@@ -78,7 +78,7 @@ class ShellSession {
     const Explain explain_;
     shell::Decode decode_;
     shell::Encode encode_;
-std::vector<client::Identity> identities_; // It includes those that addauth has added.
+    std::vector<client::Identity> identities_; // It includes those that addauth has added.
 };
 
 } // namespace zk::viv

@@ -13,7 +13,7 @@ namespace zk::sim {
 struct NemesisOptions {
     Duration pauseMin = std::chrono::milliseconds(200),
              pauseMax = std::chrono::milliseconds(1800); // between two acts
-    bool slowsDisks = false; // Adds slow and hung disks, and omits clock changes.
+    bool slowsDisks = false;                             // Adds slow and hung disks, and omits clock changes.
 };
 
 class Nemesis {

@@ -1,7 +1,7 @@
 #include "sim/run.h"
 
-#include "sim/applications.h"
 #include "sim/abandoned_epochs.h"
+#include "sim/applications.h"
 #include "sim/checkers.h"
 #include "sim/nemesis.h"
 #include "sim/reader.h"
@@ -207,7 +207,8 @@ void injectFaults(World& world, Nemesis& nemesis, const Scenario& scenario, Dura
     }
 }
 
-// Returns true if the ensemble recovers. If a server holds an abandoned epoch, this applies the manual's remedy.
+// Returns true if the ensemble recovers. If a server holds an abandoned epoch, this applies the manual's
+// remedy.
 bool awaitRecovery(World& world, const AbandonedEpochs& epochs) {
     const auto recovers = [&] {
         return world.runUntil([&] { return isCalm(world); }, std::chrono::seconds(120));

@@ -58,8 +58,8 @@ struct Environment {
     Decode decode = {};
     bool streams = false; // True if the program prints Outcome::stream.
     Encode encode = {};   // Serves `replace`, together with `decode`. It may be null.
-// The session's credentials, with which cp and import predict what the ACLs will allow.
-std::vector<client::Identity> identities = {};
+    // The session's credentials, with which cp and import predict what the ACLs will allow.
+    std::vector<client::Identity> identities = {};
 };
 
 struct Runner {

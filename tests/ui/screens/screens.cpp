@@ -86,9 +86,9 @@ void tree(Tour& tour) {
     for (const int column : {int(TreeModel::Children), int(TreeModel::Size), int(TreeModel::Modified)})
         tour.tree().toggleColumn(column);
     model.clearMarks();
-    tour.tree().findChild<TreeBar*>()->ask(
-        "/", NodeTree::tr("Loading the children of %1: %2").arg(u"/").arg(7), MainWindow::tr("Refresh"),
-        {}, NodeTree::tr("Not now"), {});
+    tour.tree().findChild<TreeBar*>()->ask("/",
+                                           NodeTree::tr("Loading the children of %1: %2").arg(u"/").arg(7),
+                                           MainWindow::tr("Refresh"), {}, NodeTree::tr("Not now"), {});
     tour.look("tree-question", tour.tree());
     tour.tree().findChild<TreeBar*>()->end();
 }

@@ -4,10 +4,10 @@
 #include "tree/acl.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
+#include "ui/changes/models/session_models.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/value/models/value_display.h"
-#include "ui/changes/models/session_models.h"
 
 #include <QDateTime>
 
@@ -23,7 +23,7 @@ static std::shared_ptr<Images> shared(Images images) {
 
 Journal::Journal(Session& session, QObject* parent) : TableModel(ColumnCount, parent), session_(session) {
     connect(&session, &Session::renewed, this, &Journal::examineInterruption);
-connect(&session, &Session::identified, this, &Journal::examineInterruption);
+    connect(&session, &Session::identified, this, &Journal::examineInterruption);
 }
 
 Journal& Journal::of(Session& session) {
@@ -74,7 +74,7 @@ void Journal::trim() {
     for (std::size_t row = entries_.size(); row-- > 0 && imageBytes_ > budget_;) {
         if (!entries_[row].before) continue;
         keep(entries_[row], nullptr);
-entries_[row].originalRevisions.clear();
+        entries_[row].originalRevisions.clear();
         store(entries_[row]);
         show(entries_[row]);
     }
@@ -141,11 +141,13 @@ void Journal::movedAway(const Operation& deletion, std::size_t count, Images ima
          .copy = deletion.sameConnection ? nameOfCopyAt(deletion.others) : std::string()});
 }
 
-void Journal::wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed, zk::undo::Origin origin) {
+void Journal::wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed,
+                          zk::undo::Origin origin) {
     add({.kind = Kind::Write,
          .roots = std::move(roots),
          .count = count,
-         .before = shared(std::move(changed)), .origin = std::move(origin)});
+         .before = shared(std::move(changed)),
+         .origin = std::move(origin)});
 }
 
 void Journal::changedQuota(const std::string& path, std::optional<QuotaLimits> before,
@@ -268,18 +270,18 @@ QVariant Journal::copiedCell(const Entry& entry, int column) const {
 }
 
 static QString withOrigin(const QString& change, const zk::undo::Origin& origin) {
-using enum zk::undo::Origin::Kind;
-if (origin.kind == Replace) return Journal::tr("%1 (text replaced)").arg(change);
-if (origin.source.empty()) return change;
+    using enum zk::undo::Origin::Kind;
+    if (origin.kind == Replace) return Journal::tr("%1 (text replaced)").arg(change);
+    if (origin.source.empty()) return change;
 
-const QString source = fromUtf8(origin.source);
-switch (origin.kind) {
-case Copy: return Journal::tr("%1 (copied from %2)").arg(change, source);
-case Move: return Journal::tr("%1 (moved from %2)").arg(change, source);
-case Import: return Journal::tr("%1 (imported from %2)").arg(change, source);
-case Restore: return Journal::tr("%1 (restored from %2)").arg(change, source);
-default: return change;
-}
+    const QString source = fromUtf8(origin.source);
+    switch (origin.kind) {
+    case Copy: return Journal::tr("%1 (copied from %2)").arg(change, source);
+    case Move: return Journal::tr("%1 (moved from %2)").arg(change, source);
+    case Import: return Journal::tr("%1 (imported from %2)").arg(change, source);
+    case Restore: return Journal::tr("%1 (restored from %2)").arg(change, source);
+    default: return change;
+    }
 }
 
 QVariant Journal::data(const QModelIndex& index, int role) const {

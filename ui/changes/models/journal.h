@@ -21,7 +21,7 @@ class UndoRecord;
 namespace zk::undo {
 class SharedLog;
 struct AppliedChange;
-}
+} // namespace zk::undo
 
 namespace viv {
 
@@ -54,7 +54,8 @@ class Journal : public TableModel {
     // here.
     void movedAway(const Operation& deletion, std::size_t count, Images images);
     // Of a branch that was written at these roots: each znode that this has changed, with its stat since.
-    void wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed, zk::undo::Origin origin = {});
+    void wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed,
+                     zk::undo::Origin origin = {});
     // Null: there is none.
     void changedQuota(const std::string& path, std::optional<QuotaLimits> before,
                       std::optional<QuotaLimits> after);
@@ -117,16 +118,16 @@ class Journal : public TableModel {
         std::size_t changed = 0;            // The number of znodes that it is known to have changed.
         bool complete = false;              // True if nothing remains to be done.
         int change = 0;                     // The id of the change that a rollback undoes, or 0.
-std::size_t unknown = 0; // The number of znodes that could not be checked.
-std::vector<zk::acts::Revision> seen = {}; // See OperationLog::plan().
+        std::size_t unknown = 0;            // The number of znodes that could not be checked.
+        std::vector<zk::acts::Revision> seen = {}; // See OperationLog::plan().
     };
     const std::optional<Interruption>& interruption() const { return interruption_; }
     // Undoes the interrupted operation, with the usual preview or confirmation.
     void rollBack();
     // Discards the interruption of the operation that started at this time, unless it has unknown znodes.
-void resolveInterruption(std::int64_t atMs);
-// Deletes the log of the interrupted operation, and looks for another one.
-void discardInterruption();
+    void resolveInterruption(std::int64_t atMs);
+    // Deletes the log of the interrupted operation, and looks for another one.
+    void discardInterruption();
 
     QVariant data(const QModelIndex& index, int role) const override;
 
@@ -161,7 +162,7 @@ void discardInterruption();
     void lookForInterruption();
     void examineInterruption();
     void addInterruption(zk::undo::AppliedChange applied);
-void addRecovered(zk::undo::Change done);
+    void addRecovered(zk::undo::Change done);
     const Entry* findNamed(const std::string& name) const;
     std::string nameOfCopyAt(const std::vector<std::string>& roots) const;
     int rowOf(int id) const;

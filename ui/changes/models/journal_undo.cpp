@@ -281,16 +281,18 @@ void Journal::relinkOlderChanges(const Entry& undone, const Images& changed, con
         // The image of a deletion has the previous stat, and any other has the stat after the change.
         const Image& now = *found->second;
         const bool wasDeleted = undone.kind == Kind::Delete || was.deleted;
-                if (!wasDeleted && now.stat.czxid != was.stat.czxid) continue;
+        if (!wasDeleted && now.stat.czxid != was.stat.czxid) continue;
 
         const auto original = undone.originalRevisions.find(was.path);
-Revision restored = original != undone.originalRevisions.end() ? original->second : revisionOf(was.stat);
-if (!wasDeleted && was.bytes != now.bytes) --restored.version;
-if (!wasDeleted && was.acl != now.acl) --restored.aversion;
+        Revision restored =
+            original != undone.originalRevisions.end() ? original->second : revisionOf(was.stat);
+        if (!wasDeleted && was.bytes != now.bytes) --restored.version;
+        if (!wasDeleted && was.acl != now.acl) --restored.aversion;
 
-acls[was.path] = {{restored.czxid, restored.aversion}, {now.stat.czxid, now.stat.aversion}};
-if (undone.kind != Kind::Acl) values[was.path] = {{restored.czxid, restored.version}, {now.stat.czxid, now.stat.version}};
-}
+        acls[was.path] = {{restored.czxid, restored.aversion}, {now.stat.czxid, now.stat.aversion}};
+        if (undone.kind != Kind::Acl)
+            values[was.path] = {{restored.czxid, restored.version}, {now.stat.czxid, now.stat.version}};
+    }
     carryOver(values, acls);
 }
 
@@ -325,9 +327,11 @@ void Journal::carryOver(const Moves& values, const Moves& acls) {
             }))
             continue;
         each.before = std::make_shared<Images>(*each.before);
-        for (Image& image : *each.before)
-            {const Stat former = std::exchange(image.stat, carried(image, each.kind));
-if (!isUnchanged(former, image.stat)) each.originalRevisions.try_emplace(image.path, revisionOf(former));}
+        for (Image& image : *each.before) {
+            const Stat former = std::exchange(image.stat, carried(image, each.kind));
+            if (!isUnchanged(former, image.stat))
+                each.originalRevisions.try_emplace(image.path, revisionOf(former));
+        }
         store(each);
     }
 }

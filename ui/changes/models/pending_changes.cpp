@@ -4,9 +4,9 @@
 #include "ui/bridge/requests.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review.h"
+#include "ui/changes/models/session_models.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/value_display.h"
-#include "ui/changes/models/session_models.h"
 
 #include <algorithm>
 
@@ -26,7 +26,8 @@ std::size_t sizeOf(const Op& op) {
 }
 } // namespace
 
-PendingChanges::PendingChanges(Session& session, QObject* parent) : TableModel(ColumnCount, parent), session_(session) {}
+PendingChanges::PendingChanges(Session& session, QObject* parent)
+    : TableModel(ColumnCount, parent), session_(session) {}
 
 PendingChanges& PendingChanges::of(Session& session) {
     return SessionModels::of(session).pendingChanges();

@@ -39,7 +39,9 @@ class EnsemblePanel : public QFrame {
     // After portsWanted(): so many ports in a row are free from here on.
     void offerPorts(OpenLab* lab, std::uint16_t first);
     // Sets where adding or removing a server is confirmed. Null selects the panel's own prompt.
-    void confirmMembersIn(Question* question) { memberQuestion_ = question != nullptr ? question : question_; }
+    void confirmMembersIn(Question* question) {
+        memberQuestion_ = question != nullptr ? question : question_;
+    }
 
   Q_SIGNALS:
     void startLabAsked();

@@ -214,7 +214,7 @@ zk::shell::Environment Shell::makeEnvironment() {
     zk::shell::Environment environment;
     environment.readOnly = spoken_->readOnly();
     environment.console = true;
-environment.identities = spoken_->options().identities;
+    environment.identities = spoken_->options().identities;
     environment.now = [] { return zk::WallTime{QDateTime::currentMSecsSinceEpoch()}; };
     environment.background =
         guarded(this, [this, resume](const std::function<void()>& work, const std::function<void()>& then) {

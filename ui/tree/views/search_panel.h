@@ -53,7 +53,7 @@ class SearchPanel : public QWidget {
     // Holds the latest search of one connection.
     struct Results {
         SearchResults* rows = nullptr;
-        Search* search = nullptr; // It is a child of `rows`, and null before the first search.
+        Search* search = nullptr;           // It is a child of `rows`, and null before the first search.
         QString root = QStringLiteral("/"); // Keeps the path field's text while another connection is shown.
     };
 

@@ -1,8 +1,8 @@
 #include "ui/value/models/acl_model.h"
 
+#include "acts/image.h"
 #include "base/base64.h"
 #include "tree/acl.h"
-#include "acts/image.h"
 #include "ui/bridge/text.h"
 
 #include <QStringList>

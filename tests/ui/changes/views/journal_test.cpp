@@ -4,6 +4,7 @@
 
 #include "acts/sequence_counter.h"
 #include "formats/packing.h"
+#include "tests/seeds.h"
 #include "tests/ui/support/reviews.h"
 #include "tree/acl.h"
 #include "ui/bridge/shell_script.h"
@@ -11,7 +12,6 @@
 #include "ui/changes/models/pending_changes.h"
 #include "ui/common/views/success_message.h"
 #include "ui/common/views/table.h"
-#include "tests/seeds.h"
 
 #include <QAbstractItemModelTester>
 #include <QClipboard>
@@ -365,7 +365,7 @@ TEST_F(JournalWindow, ThePanelCopiesWholeValues) {
         for (Table* table : console->window().findChild<ChangesPanel*>()->findChildren<Table*>()) {
             if (table->accessibleName() != QLatin1String(name)) continue;
             static_cast<QStackedWidget*>(table->parentWidget())->setCurrentWidget(table);
-table->setFocus();
+            table->setFocus();
             table->setCurrentIndex(table->model()->index(row, 0));
             QTest::keyClick(table, Qt::Key_C, Qt::ControlModifier);
         }

@@ -391,7 +391,8 @@ TEST_F(Labs, OneThatCannotGoOnStaysAndSaysWhy) {
 }
 
 TEST_F(Labs, TheConsoleStaysOpenIfVivFailsWithoutAMessage) {
-    if (!QFile::exists(QStringLiteral("/bin/sh"))) GTEST_SKIP() << "The substitute for viv is a shell script.";
+    if (!QFile::exists(QStringLiteral("/bin/sh")))
+        GTEST_SKIP() << "The substitute for viv is a shell script.";
 
     QFile script(folder.filePath(QStringLiteral("silent-viv")));
     console->close();
