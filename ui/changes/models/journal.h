@@ -85,8 +85,9 @@ class Journal : public TableModel {
     void setBudget(std::size_t bytes) { budget_ = bytes; }
 
     // Records that an undo has changed `count` znodes. `changed` has the images of its plan::UndoRecord in
-    // tree order, if it had one. The znodes in `remaining` can still be undone later.
-    void undid(int id, std::size_t count, Images changed, const PathSet& remaining);
+    // tree order, if it had one. The znodes in `remaining` can still be undone later. Those in
+    // `keptAcls` were written without a change to their ACLs.
+    void undid(int id, std::size_t count, Images changed, const PathSet& remaining, const PathSet& keptAcls);
     // What there was of a single znode; null: nothing, or it was not kept.
     const Image* imageOf(int row) const;
     Kind kindOf(int row) const { return entries_[std::size_t(row)].kind; }
@@ -182,7 +183,8 @@ class Journal : public TableModel {
     void finish(int id, const QString& problem);
     void fail(int id, const Failure& failure);
     void applyAlone(int id, zk::plan::Plan made);
-    void relinkOlderChanges(const Entry& undone, const Images& changed, const PathSet& remaining);
+    void relinkOlderChanges(const Entry& undone, const Images& changed, const PathSet& remaining,
+                            const PathSet& keptAcls);
     // What an undone change had replaced is there again, under another version or as another znode.
     void carryOver(const Moves& values, const Moves& acls);
     QString changeText(const Entry& entry) const;

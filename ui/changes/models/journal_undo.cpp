@@ -224,12 +224,13 @@ void Journal::undoQuota(const Entry& entry) {
         });
 }
 
-void Journal::undid(int id, std::size_t count, Images changed, const PathSet& remaining) {
+void Journal::undid(int id, std::size_t count, Images changed, const PathSet& remaining,
+                    const PathSet& keptAcls) {
     Entry* const undone = find(id);
     if (undone == nullptr) return;
 
     undone->stage = remaining.empty() ? Stage::Undone : Stage::Partial;
-    if (undone->before) relinkOlderChanges(*undone, changed, remaining);
+    if (undone->before) relinkOlderChanges(*undone, changed, remaining, keptAcls);
     if (undone->before && !remaining.empty()) {
         auto left = std::make_shared<Images>();
         std::ranges::copy_if(*undone->before, std::back_inserter(*left),
@@ -268,7 +269,8 @@ void Journal::offerToUndoCopy(const std::string& name) {
 }
 
 // An undo restores an earlier state under new versions, which the older changes must expect from now on.
-void Journal::relinkOlderChanges(const Entry& undone, const Images& changed, const PathSet& remaining) {
+void Journal::relinkOlderChanges(const Entry& undone, const Images& changed, const PathSet& remaining,
+                                 const PathSet& keptAcls) {
     std::unordered_map<std::string_view, const Image*> done;
     for (const Image& now : changed)
         if (!remaining.contains(now.path)) done[now.path] = &now;
@@ -289,7 +291,10 @@ void Journal::relinkOlderChanges(const Entry& undone, const Images& changed, con
         if (!wasDeleted && was.bytes != now.bytes) --restored.version;
         if (!wasDeleted && was.acl != now.acl) --restored.aversion;
 
-        acls[was.path] = {{restored.czxid, restored.aversion}, {now.stat.czxid, now.stat.aversion}};
+        // If the undo has kept a later ACL, that ACL must remain a conflict for the older changes.
+        const bool hasLaterAcl = was.acl != now.acl && keptAcls.contains(was.path);
+        const Mark formerAcl{restored.czxid, restored.aversion};
+        acls[was.path] = {formerAcl, hasLaterAcl ? formerAcl : Mark{now.stat.czxid, now.stat.aversion}};
         if (undone.kind != Kind::Acl)
             values[was.path] = {{restored.czxid, restored.version}, {now.stat.czxid, now.stat.version}};
     }

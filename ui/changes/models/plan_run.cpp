@@ -99,14 +99,16 @@ bool remainsToUndo(const plan::Row& row, plan::Outcome outcome) {
 
 PlanRun::Recorder undoRecorderOf(int id) {
     return [id](Journal& journal, const RunResult& result, Images before) {
-        PathSet remaining;
-        for (std::size_t index = 0; index < result.outcomes.size(); ++index)
-            if (const plan::Row& row = result.plan->rows[index]; remainsToUndo(row, result.outcomes[index]))
-                remaining.insert(row.path);
+        PathSet remaining, keptAcls;
+        for (std::size_t index = 0; index < result.outcomes.size(); ++index) {
+            const plan::Row& row = result.plan->rows[index];
+            if (remainsToUndo(row, result.outcomes[index])) remaining.insert(row.path);
+            if (row.action == plan::Action::Change && !row.setsAcl()) keptAcls.insert(row.path);
+        }
 
         const std::size_t count = before.empty() ? result.applied() : before.size();
         sortParentsFirst(before);
-        if (count > 0 || remaining.empty()) journal.undid(id, count, std::move(before), remaining);
+        if (count > 0 || remaining.empty()) journal.undid(id, count, std::move(before), remaining, keptAcls);
     };
 }
 

@@ -367,6 +367,43 @@ TEST_F(Reviews, UndoingValuesKeepsRandomLaterAcls) {
     }
 }
 
+// Each write sets the values and ACLs of all znodes. Another client then replaces some of the ACLs.
+TEST_F(Reviews, SuccessiveUndosKeepRandomLaterAcls) {
+    for (const unsigned seed : zk::test::SeedRange(6, 0)) {
+        std::mt19937 random(seed);
+        const std::string root = "/copy" + std::to_string(seed);
+        for (const char* name : {"", "/a", "/a/x", "/b"})
+            make(root + name);
+        Tree expected = tree(root);
+
+        const int writes = 2 + int(random() % 2);
+        for (int write = 0; write < writes; ++write) {
+            const std::string address = "10.0.1." + std::to_string(write);
+            const plan::Acl acl{shared.front(), {zk::jute::kPermRead, {"ip", address}}};
+            const auto znodes = std::make_shared<Images>();
+            for (const auto& entry : expected)
+                znodes->push_back({root + entry.first, address, acl, {}});
+
+            ReviewRequest request = writingRequest(Review::Kind::Restore, {root});
+            request.produce = producerOf({znodes});
+            begin(std::move(request));
+            review->model().setChoices({plan::AclRule::Reproduce});
+            ASSERT_EQ(apply(), "done");
+        }
+
+        for (auto& [name, znode] : expected)
+            if (random() % 2 == 0) giveAcl(root + name, znode.second = shared);
+
+        const int newest = journal().rowCount();
+        for (int id = newest; id > newest - writes; --id) {
+            beginUndo(id);
+            review->model().selectShown(true);
+            ASSERT_EQ(apply(), "done");
+        }
+        EXPECT_EQ(tree(root), expected);
+    }
+}
+
 TEST_F(Reviews, AnUndoKeepsALaterAclIfTheValueIsAlreadyRestored) {
     make("/copy");
     set("/copy", "old");
