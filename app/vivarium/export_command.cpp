@@ -103,9 +103,9 @@ std::optional<zk::lesson::Lesson> readLessonToExport(const QString& name) {
 
 int completeExport(ExportJob& job, const QString& file) {
     QEventLoop loop;
-    const auto finish = [&loop](const QString& problem) {
-        if (!problem.isEmpty()) printExportMessage(problem);
-        loop.exit(problem.isEmpty() ? 0 : kExportFailed);
+    const auto finish = [&loop](const zk::Result<void>& result) {
+        if (!result) printExportMessage(errorText(result));
+        loop.exit(result ? 0 : kExportFailed);
     };
     QObject::connect(&job, &ExportJob::finished, &loop, finish, Qt::QueuedConnection);
     job.start();

@@ -108,17 +108,17 @@ ComparisonJob::Reader ComparisonJob::readerOf(WhichSide side, std::vector<std::s
     const std::string& root = scope_.roots[side];
 
     if (side == WhichSide::Right && file_)
-        return [file = file_, root, shared](QObject* receiver, const Read& done) {
+        return [file = file_, root, shared](QObject* receiver, const OnSubtreesRead& done) {
             BackgroundTask::run(
                 receiver, [file, root, shared] { return pickFromFile(*file, root, *shared); },
-                [done](auto picked) { done(std::move(picked), QString()); });
+                [done](auto picked) { done(std::move(picked), {}); });
         };
 
-    return [source = request_.sessions[side], root, shared](QObject* receiver, const Read& done) {
+    return [source = request_.sessions[side], root, shared](QObject* receiver, const OnSubtreesRead& done) {
         readSubtreesOf(source, *shared, {.recursive = false}, receiver,
-                       [root, done](SubtreeContents read, const QString& problem) {
+                       [root, done](SubtreeContents read, const zk::Result<void>& result) {
                            read.roots = {root};
-                           done(std::move(read), problem);
+                           done(std::move(read), result);
                        });
     };
 }

@@ -43,10 +43,9 @@ class ComparisonJob : public QObject {
     void query(WhichSide side, ZnodeQueries queries, Session::Done<ZnodeReplies> done);
 
     // Returns a function that reads these znodes of one side, without their other descendants. The paths are
-    // absolute and in tree order. The function may outlive this object. It calls `done` with an empty problem
-    // on success, unless the receiver has been destroyed. Destroying the receiver cancels the reading.
-    using Read = OnSubtreesRead;
-    using Reader = std::function<void(QObject* receiver, const Read& done)>;
+    // absolute and in tree order. The function may outlive this object. Destroying the receiver cancels the
+    // reading, and `done` is then not called.
+    using Reader = std::function<void(QObject* receiver, const OnSubtreesRead& done)>;
     Reader readerOf(WhichSide side, std::vector<std::string> paths) const;
 
   Q_SIGNALS:

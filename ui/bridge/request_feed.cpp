@@ -1,5 +1,6 @@
 #include "ui/bridge/request_feed.h"
 
+#include "base/error_message.h"
 #include "ui/bridge/guarded.h"
 #include "ui/bridge/live_ensemble.h"
 #include "ui/bridge/text.h"
@@ -30,7 +31,7 @@ RequestFeed::RequestFeed(LiveEnsemble& ensemble, zk::SessionId session, QObject*
         else
             ++batch->skipped;
     };
-    const auto onStart = [this](const zk::Sentence& problem) { Q_EMIT started(fromCore(problem)); };
+    const auto onStart = [this](const zk::Sentence& problem) { Q_EMIT started(zk::toResult(problem)); };
     subscription_ = ensemble.faultInjector()->trace(session, collect, guarded(this, onStart));
     connect(&ensemble, &LiveEnsemble::aboutToRelease, this, [this] { subscription_.reset(); });
     connect(&timer_, &QTimer::timeout, this, &RequestFeed::deliver);

@@ -2,6 +2,8 @@
 // The trace ends when the feed is destroyed or the lab is closed. GUI thread only.
 #pragma once
 
+#include "ui/bridge/result_signal.h"
+
 #include <QObject>
 #include <QTimer>
 
@@ -22,8 +24,8 @@ class RequestFeed : public QObject {
     RequestFeed(LiveEnsemble& ensemble, zk::SessionId session, QObject* parent = nullptr);
 
   Q_SIGNALS:
-    // Emitted once the servers are tracing, or with an error message if they cannot.
-    void started(const QString& problem);
+    // Emitted once the servers are tracing, or with an error if they cannot.
+    void started(const zk::Result<void>& result);
     // `skipped` is the number of requests that were left out since the previous batch.
     void received(const std::vector<zk::ensemble::TracedRequest>& requests, std::uint64_t skipped);
 

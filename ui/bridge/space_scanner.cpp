@@ -1,5 +1,6 @@
 #include "ui/bridge/space_scanner.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 
 #include <QDateTime>
@@ -28,7 +29,7 @@ SpaceScanner::SpaceScanner(Session& session, std::string root, int rate, QObject
         },
         nullptr, [work = work_] { return work->cancelled.load(); });
     connect(&session_, &Session::renewed, this, [this] {
-        problem_ = tr("The scan ended early because the session was lost. Scan again.");
+        result_ = translatedError(tr("The scan ended early because the session was lost. Scan again."));
         cancel();
     });
     sinceGrant_.start();
@@ -84,16 +85,16 @@ void SpaceScanner::receiveStatus(const zk::acts::SpaceScan::Status& status,
     summary->complete = status.stage == zk::acts::SpaceScan::Stage::Complete;
     summary->unreadable = status.unreadable;
 
-    if (summary->complete) problem_.clear();
+    if (summary->complete) result_ = {};
     if (status.failure)
-        problem_ = zk::client::is(status.failure->error, zk::jute::ErrorCode::NoNode)
-                       ? tr("%1 does not exist. Check the path.").arg(fromUtf8(root_))
-                       : failureSentence(*status.failure);
+        result_ = translatedError(zk::client::is(status.failure->error, zk::jute::ErrorCode::NoNode)
+                                      ? tr("%1 does not exist. Check the path.").arg(fromUtf8(root_))
+                                      : failureSentence(*status.failure));
     end(summary->znodes.empty() ? nullptr : summary);
 }
 
 void SpaceScanner::end(const std::shared_ptr<zk::acts::SpaceSummary>& summary) {
-    if (std::exchange(scan_, nullptr)) Q_EMIT ended(summary, problem_);
+    if (std::exchange(scan_, nullptr)) Q_EMIT ended(summary, result_);
 }
 
 } // namespace viv

@@ -2,6 +2,8 @@
 // its progress and its summary. It must be destroyed before the session. GUI thread only.
 #pragma once
 
+#include "ui/bridge/result_signal.h"
+
 #include <QElapsedTimer>
 #include <QObject>
 
@@ -28,8 +30,8 @@ class SpaceScanner : public QObject {
 
   Q_SIGNALS:
     void progressed();
-    // Emitted once. The summary is null if nothing was measured. `problem` is empty unless the scan failed.
-    void ended(const std::shared_ptr<zk::acts::SpaceSummary>& summary, const QString& problem);
+    // Emitted once. The summary is null if nothing was measured. A failed scan may have a partial one.
+    void ended(const std::shared_ptr<zk::acts::SpaceSummary>& summary, const zk::Result<void>& result);
 
   private:
     struct Work;
@@ -48,7 +50,7 @@ class SpaceScanner : public QObject {
     double credit_ = 0; // The rate limiter carries this fraction of a request over to the next step.
     QElapsedTimer sinceGrant_;
     std::int64_t measured_ = 0;
-    QString problem_;
+    zk::Result<void> result_;
 };
 
 } // namespace viv

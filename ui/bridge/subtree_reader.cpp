@@ -1,5 +1,6 @@
 #include "ui/bridge/subtree_reader.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/text.h"
 
@@ -20,7 +21,6 @@ struct SubtreeReader : QObject {
 };
 
 QString emptySourceText(const SubtreeContents& contents) {
-    if (!contents.znodes.empty()) return {};
     if (!contents.unread.empty()) return failureSentence(contents.unread.front());
     return contents.ephemerals > 0
                ? SubtreeReader::tr("There is nothing to copy, because ephemeral znodes cannot be copied.")
@@ -51,18 +51,19 @@ void readSubtreesOf(Session* session, const std::vector<std::string>& roots, Sub
                     QObject* receiver, const OnSubtreesRead& done,
                     const std::function<void(const QString& text)>& progressed) {
     auto* reader = new SubtreeReader(receiver);
-    const auto end = [reader, done](SubtreeContents contents, const QString& problem) {
+    const auto end = [reader, done](SubtreeContents contents, const zk::Result<void>& result) {
         if (reader->hasEnded->exchange(true)) return;
         reader->deleteLater();
-        done(std::move(contents), problem);
+        done(std::move(contents), result);
     };
 
-    const auto closed =
-        guarded(reader, [end] { end({}, SubtreeReader::tr("The connection has been closed.")); });
+    const auto closed = guarded(
+        reader, [end] { end({}, translatedError(SubtreeReader::tr("The connection has been closed."))); });
     if (session == nullptr) return closed();
     QObject::connect(session, &QObject::destroyed, reader, [closed] { closed(); });
     QObject::connect(session, &Session::renewed, reader, [end] {
-        end({}, SubtreeReader::tr("The session expired while the znodes were being read. Try again."));
+        end({}, translatedError(
+                    SubtreeReader::tr("The session expired while the znodes were being read. Try again.")));
     });
 
     using Counts = std::pair<std::size_t, std::size_t>;
@@ -70,9 +71,9 @@ void readSubtreesOf(Session* session, const std::vector<std::string>& roots, Sub
     options.stopped = [flag = reader->hasEnded] { return flag->load(); };
     options.progressed = [counts](std::size_t listed, std::size_t read) { *counts = {listed, read}; };
     const auto finished = guarded(reader, [end](OrFailure<SubtreeContents> contents) {
-        if (!contents) return end({}, readingFailureText(contents.error()));
-        const QString problem = emptySourceText(*contents);
-        end(std::move(*contents), problem);
+        if (!contents) return end({}, translatedError(readingFailureText(contents.error())));
+        if (contents->znodes.empty()) return end(*contents, translatedError(emptySourceText(*contents)));
+        end(std::move(*contents), {});
     });
     session->use([roots, options, finished](zk::client::Client& client) {
         readSubtrees(client, roots, options, finished);

@@ -13,8 +13,8 @@ QString skippedZnodesText(const SubtreeContents& branch);
 // Describes why reading or listing subtrees has failed.
 QString readingFailureText(const Failure& failure);
 
-// If `problem` is not empty, the contents have no znodes.
-using OnSubtreesRead = std::function<void(SubtreeContents contents, const QString& problem)>;
+// After a failure, the contents have no znodes, but may describe what was skipped.
+using OnSubtreesRead = std::function<void(SubtreeContents contents, const zk::Result<void>& result)>;
 
 // Reads the subtrees, and calls `done` once, also if the session is null or is closed. Destroying `receiver`
 // cancels the reading instead. `progressed` receives sentences. The callbacks of `options` are not used.

@@ -2,6 +2,8 @@
 #include "tests/ui/bridge/app_znodes.h"
 #include "ui/bridge/subtree_reader.h"
 
+#include "ui/bridge/error_text.h"
+
 namespace viv::test {
 namespace {
 
@@ -16,11 +18,12 @@ class SubtreeCopies : public AppZnodes {
         SubtreeContents branch;
         QObject reader;
         bool over = false;
-        readSubtreesOf(&session, roots, {}, &reader, [&](const SubtreeContents& whole, const QString& why) {
-            branch = whole;
-            problem = why;
-            over = true;
-        });
+        readSubtreesOf(&session, roots, {}, &reader,
+                       [&](const SubtreeContents& whole, const zk::Result<void>& result) {
+                           branch = whole;
+                           problem = errorText(result);
+                           over = true;
+                       });
         EXPECT_TRUE(QTest::qWaitFor([&] { return over; }, kPatienceMs));
         return branch;
     }

@@ -1,5 +1,6 @@
 #include "ui/changes/models/import_review.h"
 
+#include "base/error_message.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/text.h"
@@ -39,7 +40,7 @@ QStringList ImportReview::notes() const {
 }
 
 // The digest is computed first, so that it also reveals a change during parsing.
-void ImportReview::readSource(const OnRead& done) {
+void ImportReview::readSource(const OnSubtreesRead& done) {
     using Opened = std::pair<QByteArray, zk::formats::SubtreeFile>;
     const auto open = [name = file_, isCancelled = stopped()] {
         return Opened{exportFileDigest(name), zk::formats::openFileOrFolder(name.toStdString(), isCancelled)};
@@ -48,7 +49,7 @@ void ImportReview::readSource(const OnRead& done) {
         zk::formats::SubtreeFile& file = opened.second;
         if (!file.problem) digest_ = opened.first;
         warning_ = fromCore(file.warning);
-        done(std::move(file.branch), fromCore(file.problem));
+        done(std::move(file.branch), zk::toResult(file.problem));
     });
 }
 

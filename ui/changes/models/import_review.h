@@ -16,7 +16,7 @@ class ImportReview : public SourceReview {
     QStringList notes() const override;
 
   protected:
-    void readSource(const OnRead& done) override;
+    void readSource(const OnSubtreesRead& done) override;
     void planFor(SubtreeContents contents, const QString& status) override;
     void prepare(plan::WriteRequest& write) override { write.findsExtras = true; }
     void confirm() override;

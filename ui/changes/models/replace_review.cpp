@@ -2,6 +2,7 @@
 
 #include "shell/replacement.h"
 #include "ui/bridge/background_task.h"
+#include "ui/bridge/error_text.h"
 #include "ui/bridge/subtree_reader.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_requests.h"
@@ -63,8 +64,8 @@ void ReplaceReview::produce() {
         return setStage(Stage::Idle, fromCore(replacer.error().sentence()));
     if (values_) return planReplacement();
 
-    const auto finished = [this](SubtreeContents contents, const QString& problem) {
-        if (!problem.isEmpty()) return setStage(Stage::Ended, problem);
+    const auto finished = [this](SubtreeContents contents, const zk::Result<void>& result) {
+        if (!result) return setStage(Stage::Ended, errorText(result));
         values_ = std::make_shared<const SubtreeContents>(std::move(contents));
         planReplacement();
     };

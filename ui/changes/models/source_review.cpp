@@ -4,7 +4,7 @@
 #include "summary/secrets.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
-#include "ui/bridge/subtree_reader.h"
+#include "ui/bridge/error_text.h"
 #include "ui/common/models/name_display.h"
 
 namespace viv {
@@ -25,8 +25,8 @@ std::vector<Review::Option> SourceReview::options() {
 }
 
 void SourceReview::produce() {
-    readSource([this](SubtreeContents contents, const QString& problem) {
-        if (!problem.isEmpty()) return setStage(Stage::Ended, problem);
+    readSource([this](SubtreeContents contents, const zk::Result<void>& result) {
+        if (!result) return setStage(Stage::Ended, errorText(result));
         planFor(std::move(contents), {});
     });
 }
@@ -78,11 +78,11 @@ void SourceReview::confirm() {
     if (check_ == Check::Skipped) return runPlan();
 
     setStage(Stage::Checking, Review::tr("Checking the source for changes…"));
-    readSource([this](SubtreeContents now, const QString& problem) {
-        if (problem.isEmpty()) return compareSource(std::move(now));
-        setStage(
-            Stage::Ready,
-            Review::tr("Nothing was written, because the source could not be read again. %1").arg(problem));
+    readSource([this](SubtreeContents now, const zk::Result<void>& result) {
+        if (result) return compareSource(std::move(now));
+        setStage(Stage::Ready,
+                 Review::tr("Nothing was written, because the source could not be read again. %1")
+                     .arg(errorText(result)));
     });
 }
 
@@ -139,13 +139,13 @@ QStringList CopyReview::notes() const {
         Review::tr("The source's ACLs are not copied, so only the destination's ACLs protect the values.")};
 }
 
-void CopyReview::readSource(const OnRead& done) {
+void CopyReview::readSource(const OnSubtreesRead& done) {
     const auto progressed = [this](const QString& text) {
         if (stage() == Stage::Reading) setStage(Stage::Reading, text);
     };
-    const auto finished = [this, done](SubtreeContents contents, const QString& problem) {
+    const auto finished = [this, done](SubtreeContents contents, const zk::Result<void>& result) {
         if (contents.hasHiddenAcls) acls_ = Acls::PartlyHidden;
-        done(std::move(contents), problem);
+        done(std::move(contents), result);
     };
     readSubtreesOf(origin_, sourceRoots_, {.valuesOnly = acls_ == Acls::Ignored}, attempt(), finished,
                    progressed);

@@ -3,6 +3,7 @@
 // The values are in memory only once, except during that check. GUI thread only.
 #pragma once
 
+#include "ui/bridge/subtree_reader.h"
 #include "ui/changes/models/review_requests.h"
 
 namespace viv {
@@ -16,9 +17,8 @@ class SourceReview : public Review {
     QString warning() const override;
 
   protected:
-    // Reads the source, with attempt() as the receiver. `problem` is empty on success.
-    using OnRead = std::function<void(SubtreeContents contents, const QString& problem)>;
-    virtual void readSource(const OnRead& done) = 0;
+    // Reads the source, with attempt() as the receiver.
+    virtual void readSource(const OnSubtreesRead& done) = 0;
     // Continues with the source. An override must lead to this function, or to setStage().
     virtual void planFor(SubtreeContents contents, const QString& status);
     // Completes the request before it is planned.
@@ -54,7 +54,7 @@ class CopyReview : public SourceReview {
     const std::vector<std::string>& sourceRoots() const { return sourceRoots_; }
 
   protected:
-    void readSource(const OnRead& done) override;
+    void readSource(const OnSubtreesRead& done) override;
     void prepare(plan::WriteRequest& write) override;
 
     // Returns the source's session, or null if it has been closed.

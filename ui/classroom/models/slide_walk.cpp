@@ -1,5 +1,6 @@
 #include "ui/classroom/models/slide_walk.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/replay_text.h"
 
@@ -20,7 +21,7 @@ SlideWalk::SlideWalk(zk::ensemble::Stage& stage, zk::lesson::Lesson lesson)
         if (play() != nullptr) connect(play(), &LessonPlayback::changed, this, &SlideWalk::awaitStep);
     });
     connect(model_.get(), &ClassroomModel::ensembleChanged, this, [this] {
-        if (model_->problem() == ClassroomModel::Problem::Refused) finish(fromCore(model_->refusal()));
+        if (model_->problem() == ClassroomModel::Problem::Refused) finish(zk::makeError(model_->refusal()));
     });
 }
 
@@ -61,9 +62,9 @@ void SlideWalk::cancel() {
     awaitsStep_ = false;
 }
 
-void SlideWalk::finish(const QString& problem) {
+void SlideWalk::finish(const zk::Result<void>& result) {
     cancel();
-    Q_EMIT finished(problem);
+    Q_EMIT finished(result);
 }
 
 // Resumes the walk when the lesson's step has run.
@@ -110,8 +111,8 @@ void SlideWalk::proceed() {
 void SlideWalk::planLessonStep() {
     ensemble().playback().pause();
     if (const zk::Sentence problem = play()->problem())
-        return finish(tr("Cannot export the lesson “%1” because step %2 failed. %3")
-                          .arg(slide().title, countText(step_ + 1), fromCore(problem)));
+        return finish(translatedError(tr("Cannot export the lesson “%1” because step %2 failed. %3")
+                                          .arg(slide().title, countText(step_ + 1), fromCore(problem))));
     const zk::lesson::StepResult& played = play()->played()[step_];
     plan(played.from, played.until, sampling_.mostPerStep);
 }

@@ -3,6 +3,7 @@
 // responsive. Use it on the GUI thread only.
 #pragma once
 
+#include "ui/bridge/result_signal.h"
 #include "ui/classroom/models/classroom_model.h"
 #include "ui/classroom/models/slide.h"
 
@@ -64,8 +65,8 @@ class SlideWalk : public QObject {
   Q_SIGNALS:
     void reached(const viv::SlideWalk::Stop& stop);
     void progressed(int percent);
-    // `problem` is an error message, or empty if the walk reached the end.
-    void finished(const QString& problem);
+    // Emitted when the walk has reached the end, or has failed.
+    void finished(const zk::Result<void>& result);
 
   private:
     ClassroomEnsemble& ensemble() const { return recorded_ ? *recorded_ : *model_->ensemble(); }
@@ -77,7 +78,7 @@ class SlideWalk : public QObject {
     void planRecordingStep();
     void plan(Instant from, Instant until, int most);
     void continueLesson();
-    void finish(const QString& problem);
+    void finish(const zk::Result<void>& result);
 
     const std::optional<zk::lesson::Lesson> lesson_;
     const std::unique_ptr<ClassroomModel> model_;       // This is set only for a lesson.

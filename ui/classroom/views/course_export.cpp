@@ -55,18 +55,18 @@ QString courseFolderIn(const QDir& folder) {
                                          : folder.filePath(QStringLiteral("zookeeper-course"));
 }
 
-void reportCourseExport(QWidget& parent, const QString& index, const QString& problem) {
+void reportCourseExport(QWidget& parent, const QString& index, const zk::Result<void>& result) {
     const QString success =
         CourseExport::tr(
             "The course was exported. To start it, open %1 in a web browser. To share it, copy the "
             "whole folder.")
             .arg(QDir::toNativeSeparators(index));
     auto* report = new QMessageBox(QMessageBox::NoIcon, CourseExport::tr("Course export"),
-                                   problem.isEmpty() ? success : problem, QMessageBox::NoButton, &parent);
+                                   result ? success : errorText(result), QMessageBox::NoButton, &parent);
     report->setTextFormat(Qt::PlainText);
     report->setAttribute(Qt::WA_DeleteOnClose);
 
-    if (problem.isEmpty())
+    if (result)
         QObject::connect(report->addButton(CourseExport::tr("&Open in browser"), QMessageBox::AcceptRole),
                          &QPushButton::clicked, report,
                          [index] { QDesktopServices::openUrl(QUrl::fromLocalFile(index)); });
@@ -101,7 +101,7 @@ zk::Result<void> CourseExport::checkDestination() const {
 }
 
 void CourseExport::render() {
-    if (const auto writable = checkDestination(); !writable) return Q_EMIT finished(errorText(writable));
+    if (const auto writable = checkDestination(); !writable) return Q_EMIT finished(writable);
     renderNext();
 }
 
@@ -149,8 +149,8 @@ void exportCourseInteractively(QWidget& parent, zk::ensemble::Stage& stage) {
     dialog->setOption(QFileDialog::ShowDirsOnly);
     QObject::connect(dialog, &QFileDialog::fileSelected, &parent, [&parent, &stage](const QString& folder) {
         auto job = std::make_unique<CourseExport>(stage, courseFolderIn(QDir(folder)));
-        const auto done = [&parent, index = job->indexFile()](const QString& problem) {
-            reportCourseExport(parent, index, problem);
+        const auto done = [&parent, index = job->indexFile()](const zk::Result<void>& result) {
+            reportCourseExport(parent, index, result);
         };
         runWithProgress(std::move(job), CourseExport::tr("Exporting the course…"), parent, done);
     });

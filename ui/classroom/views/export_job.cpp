@@ -1,7 +1,6 @@
 #include "ui/classroom/views/export_job.h"
 
 #include "ui/bridge/background_task.h"
-#include "ui/bridge/error_text.h"
 #include "ui/bridge/write_file.h"
 #include "ui/common/views/keyboard.h"
 
@@ -20,13 +19,13 @@ void ExportJob::start() {
             return zk::Result<void>();
         };
         BackgroundTask::run(this, write,
-                            [this](const zk::Result<void>& written) { Q_EMIT finished(errorText(written)); });
+                            [this](const zk::Result<void>& written) { Q_EMIT finished(written); });
     });
     render();
 }
 
 void runWithProgress(std::unique_ptr<ExportJob> job, const QString& label, QWidget& parent,
-                     std::function<void(const QString& problem)> done) {
+                     std::function<void(const zk::Result<void>& result)> done) {
     auto* progress = new QProgressDialog(label, ExportJob::tr("Cancel"), 0, 100, &parent);
     progress->setWindowTitle(ExportJob::tr("Export"));
     progress->setAttribute(Qt::WA_DeleteOnClose);
@@ -40,9 +39,9 @@ void runWithProgress(std::unique_ptr<ExportJob> job, const QString& label, QWidg
     running->setParent(progress);
     QObject::connect(running, &ExportJob::progressed, progress, &QProgressDialog::setValue);
     QObject::connect(running, &ExportJob::finished, &parent,
-                     [progress, done = std::move(done)](const QString& problem) {
+                     [progress, done = std::move(done)](const zk::Result<void>& result) {
                          progress->close();
-                         done(problem);
+                         done(result);
                      });
     QObject::connect(progress, &QProgressDialog::canceled, progress, &QWidget::close);
 

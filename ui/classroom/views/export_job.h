@@ -3,6 +3,8 @@
 // is written.
 #pragma once
 
+#include "ui/bridge/result_signal.h"
+
 #include <QByteArray>
 #include <QObject>
 #include <QString>
@@ -32,13 +34,12 @@ class ExportJob : public QObject {
   Q_SIGNALS:
     void progressed(int percent);
     void rendered(const std::vector<viv::ExportedFile>& files);
-    // `problem` is an error message, or empty on success.
-    void finished(const QString& problem);
+    void finished(const zk::Result<void>& result);
 };
 
 // Starts a job, and shows its progress in a dialog that has a Cancel button and does not block `parent`.
-// Unless the user cancels, `done` receives an error message, or an empty string on success.
+// Unless the user cancels, `done` receives the result.
 void runWithProgress(std::unique_ptr<ExportJob> job, const QString& label, QWidget& parent,
-                     std::function<void(const QString& problem)> done);
+                     std::function<void(const zk::Result<void>& result)> done);
 
 } // namespace viv

@@ -1,5 +1,6 @@
 #include "ui/classroom/views/gif_export.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/classroom/models/replay_text.h"
 #include "ui/classroom/views/image_export.h"
 
@@ -33,7 +34,8 @@ GifExport::GifExport(std::unique_ptr<SlideWalk> walk, const Theme& theme, QStrin
 
 void GifExport::render() {
     if (!GifWriter::isSupported())
-        return Q_EMIT finished(tr("GIF export is not supported because Vivarium was built without giflib."));
+        return Q_EMIT finished(
+            translatedError(tr("GIF export is not supported because Vivarium was built without giflib.")));
     connect(walk_.get(), &SlideWalk::reached, this, &GifExport::add);
     connect(walk_.get(), &SlideWalk::progressed, this, &GifExport::progressed);
     connect(walk_.get(), &SlideWalk::finished, this, &GifExport::finish);
@@ -49,7 +51,7 @@ void GifExport::add(const SlideWalk::Stop& stop) {
                                    "an HTML page instead.")
                               : tr("The animated GIF would be longer than %1 minutes. Choose a higher "
                                    "playback speed or make a shorter recording.");
-        return Q_EMIT finished(problem.arg(kLongest.count()));
+        return Q_EMIT finished(translatedError(problem.arg(kLongest.count())));
     }
 
     const Slide slide = walk_->slide();
@@ -58,11 +60,12 @@ void GifExport::add(const SlideWalk::Stop& stop) {
                 int(gifDuration(stop, slide, walk_->diagramInput()).count() / 10));
 }
 
-void GifExport::finish(const QString& problem) {
-    if (!problem.isEmpty()) return Q_EMIT finished(problem);
+void GifExport::finish(const zk::Result<void>& result) {
+    if (!result) return Q_EMIT finished(result);
     const QByteArray bytes = writer_.finish();
     if (bytes.isEmpty())
-        return Q_EMIT finished(tr("Cannot create the animated GIF because encoding failed."));
+        return Q_EMIT finished(
+            translatedError(tr("Cannot create the animated GIF because encoding failed.")));
     Q_EMIT rendered({{file_, bytes}});
 }
 

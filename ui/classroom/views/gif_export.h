@@ -23,7 +23,7 @@ class GifExport : public ExportJob {
 
   private:
     void add(const SlideWalk::Stop& stop);
-    void finish(const QString& problem);
+    void finish(const zk::Result<void>& result);
 
     const std::unique_ptr<SlideWalk> walk_;
     const Theme& theme_;

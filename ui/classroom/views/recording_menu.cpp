@@ -164,7 +164,7 @@ void RecordingMenu::save(const QString& file) {
             ensemble->setObjectName(plainName(file));
             ensemble->recording().markNotesSaved(notes);
         }
-        reportResult(file, result ? QString() : fromCore(result.error().sentence()));
+        reportResult(file, result);
     };
 
     BackgroundTask::run(
@@ -173,11 +173,11 @@ void RecordingMenu::save(const QString& file) {
         saved);
 }
 
-void RecordingMenu::reportResult(const QString& file, const QString& problem) {
-    if (problem.isEmpty())
+void RecordingMenu::reportResult(const QString& file, const zk::Result<void>& result) {
+    if (result)
         Q_EMIT written(file);
     else
-        Q_EMIT failed(problem);
+        Q_EMIT failed(errorText(result));
 }
 
 // --- Export ---
@@ -241,8 +241,8 @@ QString RecordingMenu::exportLabel() const {
 void RecordingMenu::exportSteps(const QString& file) {
     if (replaysToExport().empty()) return exportTo(file);
     runWithProgress(std::make_unique<StepImages>(makeWalk(), themeOf(*this), file),
-                    tr("Creating the images…"), *this, [this, file](const QString& problem) {
-                        reportResult(StepImages::numbered(file, QStringLiteral("*")), problem);
+                    tr("Creating the images…"), *this, [this, file](const zk::Result<void>& result) {
+                        reportResult(StepImages::numbered(file, QStringLiteral("*")), result);
                     });
 }
 
@@ -258,7 +258,7 @@ void RecordingMenu::exportTo(const QString& file) {
     if (!ensemble_) return;
 
     const QString end = QFileInfo(file).suffix().toLower();
-    const auto done = [this, file](const QString& problem) { reportResult(file, problem); };
+    const auto done = [this, file](const zk::Result<void>& result) { reportResult(file, result); };
 
     if (end == QLatin1String("gif"))
         runWithProgress(std::make_unique<GifExport>(makeWalk(), themeOf(*this), file),
@@ -283,7 +283,7 @@ void RecordingMenu::exportImage(const QString& file, bool asSvg) {
     const Theme& theme = themeOf(*this);
     const auto saved =
         writeFile(file, asSvg ? svgOfFrame(frame, theme, slide.title) : pngOfFrame(frame, theme));
-    reportResult(file, errorText(saved));
+    reportResult(file, saved);
 }
 
 } // namespace viv

@@ -59,7 +59,7 @@ class RecordingMenu : public QToolButton {
     std::vector<const Replay*> replaysToExport() const;
     QString exportLabel() const;
     std::unique_ptr<SlideWalk> makeWalk() const;
-    void reportResult(const QString& file, const QString& problem);
+    void reportResult(const QString& file, const zk::Result<void>& result);
     // Returns the base name of the file that the recording was last loaded from or saved to, or else `usual`.
     QString nameOr(const QString& usual) const;
 

@@ -1,5 +1,6 @@
 #include "ui/classroom/views/step_images.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/classroom/views/image_export.h"
 
 #include <QDir>
@@ -30,8 +31,9 @@ void StepImages::add() {
     const QString path = numbered(file_, QString::number(images_.size() + 1).rightJustified(digits, u'0'));
     if (QFileInfo::exists(path)) {
         walk_->cancel();
-        return Q_EMIT finished(tr("Cannot export the images because %1 already exists. Choose another name.")
-                                   .arg(QDir::toNativeSeparators(path)));
+        return Q_EMIT finished(
+            translatedError(tr("Cannot export the images because %1 already exists. Choose another name.")
+                                .arg(QDir::toNativeSeparators(path))));
     }
     images_.push_back({path, pngOfFrame(layOutExportedSlide(walk_->slide(), walk_->diagramInput()), theme_)});
 }

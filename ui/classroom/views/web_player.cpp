@@ -41,7 +41,7 @@ WebPlayer::WebPlayer(std::unique_ptr<SlideWalk> walk, QString file, CourseLinks 
 
 void WebPlayer::render() {
     if (const auto allowed = WebPage::checkReplaceable(file_, false); !allowed)
-        return Q_EMIT finished(errorText(allowed));
+        return Q_EMIT finished(allowed);
     connect(walk_.get(), &SlideWalk::reached, this, &WebPlayer::add);
     connect(walk_.get(), &SlideWalk::progressed, this, &WebPlayer::progressed);
     connect(walk_.get(), &SlideWalk::finished, this, &WebPlayer::finish);
@@ -56,8 +56,8 @@ void WebPlayer::add(const SlideWalk::Stop& stop) {
     if (stop.kind == End || stop.kind == Answer) step.texts = stepTexts();
     if (frames_.size() <= kMaxMegabytes * 1000 * 1000) return;
     walk_->cancel();
-    Q_EMIT finished(
-        tr("The HTML page would be larger than %1 MB. Use fewer steps or notes.").arg(kMaxMegabytes));
+    Q_EMIT finished(translatedError(
+        tr("The HTML page would be larger than %1 MB. Use fewer steps or notes.").arg(kMaxMegabytes)));
 }
 
 QJsonObject WebPlayer::sample(const SlideWalk::Stop& stop) {
@@ -128,8 +128,8 @@ QJsonObject WebPlayer::pageTexts() const {
     return {{QStringLiteral("title"), walk_->title()}, {QStringLiteral("words"), words}};
 }
 
-void WebPlayer::finish(const QString& problem) {
-    if (!problem.isEmpty()) return Q_EMIT finished(problem);
+void WebPlayer::finish(const zk::Result<void>& result) {
+    if (!result) return Q_EMIT finished(result);
 
     QJsonArray steps, views;
     for (const Step& step : steps_)

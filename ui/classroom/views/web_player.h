@@ -36,7 +36,7 @@ class WebPlayer : public ExportJob {
     QJsonObject sample(const SlideWalk::Stop& stop);
     QJsonArray stepTexts() const;
     QJsonObject pageTexts() const;
-    void finish(const QString& problem);
+    void finish(const zk::Result<void>& result);
 
     const std::unique_ptr<SlideWalk> walk_;
     const QString file_;

@@ -1,5 +1,6 @@
 #include "ui/faults/models/request_trace.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/bridge/request_feed.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/theme.h"
@@ -20,9 +21,9 @@ RequestTrace::RequestTrace(LabFaults& faults, zk::SessionId session, QObject* pa
     auto* feed = new RequestFeed(*faults.ensemble(), session, this);
     connect(feed, &RequestFeed::received, this, &RequestTrace::receiveRequests);
     connect(feed, &RequestFeed::started, this,
-            [this, lab = QPointer(&faults), session](const QString& problem) {
-                problem_ = problem;
-                setState(problem.isEmpty() ? State::Tracing : State::Failed);
+            [this, lab = QPointer(&faults), session](const zk::Result<void>& result) {
+                problem_ = errorText(result);
+                setState(result ? State::Tracing : State::Failed);
                 if (state_ != State::Tracing || !lab) return;
 
                 // An expiry is not a request, so only the list of sessions reveals it.

@@ -1,5 +1,6 @@
 #include "ui/operate/models/compare_review.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/changes/models/review_requests.h"
 
 namespace viv {
@@ -13,8 +14,8 @@ CompareReview::CompareReview(const ComparisonJob& comparison, WhichSide target, 
       selection_(std::move(selection)) {}
 
 void CompareReview::produce() {
-    read_(attempt(), [this](SubtreeContents source, const QString& problem) {
-        if (!problem.isEmpty()) return setStage(Stage::Ended, problem);
+    read_(attempt(), [this](SubtreeContents source, const zk::Result<void>& result) {
+        if (!result) return setStage(Stage::Ended, errorText(result));
 
         std::vector<std::string> outdated;
         if (request().kind == Kind::Copy)

@@ -1,6 +1,7 @@
 #include "ui/operate/models/space_scans.h"
 
 #include "tree/path.h"
+#include "ui/bridge/error_text.h"
 #include "ui/bridge/space_scanner.h"
 #include "ui/bridge/text.h"
 #include "ui/monitoring/models/ensemble_health.h"
@@ -78,7 +79,8 @@ void SpaceScans::cancel() {
     if (running_ != nullptr) running_->cancel();
 }
 
-void SpaceScans::receiveSummary(const std::shared_ptr<SpaceSummary>& summary, const QString& problem) {
+void SpaceScans::receiveSummary(const std::shared_ptr<SpaceSummary>& summary,
+                                const zk::Result<void>& result) {
     std::exchange(running_, nullptr)->deleteLater();
     if (summary) {
         current_ = summary;
@@ -91,7 +93,7 @@ void SpaceScans::receiveSummary(const std::shared_ptr<SpaceSummary>& summary, co
                 paths.push_back(largest[index]->subtree.path);
         if (health_ != nullptr) health_->monitor().includeInSurvey(std::move(paths));
     }
-    setProblem(problem);
+    setProblem(errorText(result));
 }
 
 std::int64_t SpaceScans::expectedZnodes() const {

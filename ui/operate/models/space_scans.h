@@ -58,7 +58,8 @@ class SpaceScans : public QObject {
   private:
     explicit SpaceScans(EnsembleHealth& health);
     SpaceScanResult latest(const std::function<bool(const zk::acts::SpaceSummary&)>& matches) const;
-    void receiveSummary(const std::shared_ptr<zk::acts::SpaceSummary>& summary, const QString& problem);
+    void receiveSummary(const std::shared_ptr<zk::acts::SpaceSummary>& summary,
+                        const zk::Result<void>& result);
     void setProblem(const QString& problem);
 
     Session& session_;

@@ -1,5 +1,6 @@
 #include "ui/tree/views/source_reading.h"
 
+#include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/tree/views/path_list_dialog.h"
@@ -45,10 +46,10 @@ void readSource(NodeTree& front, const SourceRequest& request, const SourceRecei
         delete reading.data();
         bar->end(about);
     };
-    const auto finished = [=, &front](SubtreeContents contents, const QString& problem) {
+    const auto finished = [=, &front](SubtreeContents contents, const zk::Result<void>& result) {
         stop();
         const auto branch = std::make_shared<const SubtreeContents>(std::move(contents));
-        if (!problem.isEmpty() && !offersValuesOnly(request, *branch)) return Q_EMIT front.said(problem);
+        if (!result && !offersValuesOnly(request, *branch)) return Q_EMIT front.said(errorText(result));
         if (branch->leftOut > 0) return askAboutOmissions(front, request, branch, then);
         then(branch);
     };
