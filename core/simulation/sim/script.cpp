@@ -55,7 +55,7 @@ Result<std::string> Script::play(const std::string& command) {
 
     if (verb == "servers") {
         const std::int64_t observers = numbers.size() > 1 ? numbers[1] : 0;
-        if (first < 1 || observers < 0 || first + observers > kMostServers)
+        if (first < 1 || observers < 0 || observers > kMostServers - first)
             return wrong(Core::tr("the number of servers must be from 1 to %1", kMostServers));
         session_.reset();
         world_ = std::make_unique<World>(
