@@ -16,12 +16,16 @@ jobs:
           apt-get install --yes --no-install-recommends git ca-certificates
           git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # .ci/includes compares the sources with an earlier commit.
       - uses: actions/cache@v4
         with:
           path: ~/.cache/ccache
           key: linux-${{ github.sha }}
           restore-keys: linux-
       - run: .ci/run
+        env:
+          VIV_BASE_COMMIT: ${{ github.event.pull_request.base.sha || github.event.before }}
   windows: # Cross-compiled on Linux, and tested under Wine.
     runs-on: ubuntu-24.04
     container: debian:12

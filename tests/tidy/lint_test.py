@@ -145,7 +145,7 @@ class Lint(unittest.TestCase):
     def test_ci_fails_with_them_and_runs_the_tests_all_the_same(self):
         shutil.copy(ROOT / ".ci/run", self.root / ".ci/run")
         self.write("tests/phases.sh", (ROOT / "tests/phases.sh").read_text())
-        for name in ("installers/setup", "test"):
+        for name in ("installers/setup", "test", ".ci/includes"):
             self.write(name, f"#!/usr/bin/env bash\necho this was {name} \"$@\"\n")
             (self.root / name).chmod(0o755)
         # At the lowest priority, the linters would wait for minutes while other tests use the processors.
@@ -156,7 +156,7 @@ class Lint(unittest.TestCase):
             self.write("fine.py", content)
             done = subprocess.run(["bash", self.root / ".ci/run"], env=self.environment, capture_output=True, text=True)
             self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-            self.assertRegex(done.stdout, r"(?s)this was test --slow\n.*\d+ s +Linting\n.*\d+ s +Total")
+            self.assertRegex(done.stdout, r"(?s)this was test --slow\n.*this was .ci/includes\n.*\d+ s +Linting\n.*\d+ s +Total")
 
 
 if __name__ == "__main__":
