@@ -770,10 +770,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Somebody gains access through %Ln selected znodes.</source>
+        <source>Somebody may gain access through %Ln selected znodes.</source>
         <translation>
-            <numerusform>Somebody gains access through %Ln selected znode.</numerusform>
-            <numerusform>Somebody gains access through %Ln selected znodes.</numerusform>
+            <numerusform>Somebody may gain access through %Ln selected znode.</numerusform>
+            <numerusform>Somebody may gain access through %Ln selected znodes.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

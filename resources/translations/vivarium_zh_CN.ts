@@ -24025,9 +24025,9 @@ You see a preview before anything is written.</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Somebody gains access through %Ln selected znodes.</source>
+        <source>Somebody may gain access through %Ln selected znodes.</source>
         <translation>
-            <numerusform>所选节点中有 %Ln 个会扩大访问权限。</numerusform>
+            <numerusform>所选节点中有 %Ln 个可能会扩大访问权限。</numerusform>
         </translation>
     </message>
     <message numerus="yes">

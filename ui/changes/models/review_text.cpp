@@ -160,7 +160,7 @@ QString reviewBannerText(const Review& review) {
             nullptr, int(summary.aclConflicts));
     else if (summary.widening > 0)
         sentences +=
-            Review::tr("Somebody gains access through %Ln selected znodes.", nullptr, int(summary.widening));
+            Review::tr("Somebody may gain access through %Ln selected znodes.", nullptr, int(summary.widening));
     if (summary.atRisk > 0)
         sentences += Review::tr("%Ln znodes are expected to fail.", nullptr, int(summary.atRisk));
 

@@ -134,7 +134,7 @@ TEST_F(ReviewJobs, ValuesAreShownWithoutSecretsAndWideningIsAnnounced) {
     EXPECT_EQ(visibleReview()->findChild<CodeEditor*>()->text(), "- ***\n+ ***\n");
 
     chooseAclRule(plan::AclRule::Reproduce);
-    EXPECT_TRUE(reviewShows("Somebody gains access through 5"));
+    EXPECT_TRUE(reviewShows("Somebody may gain access through 5"));
     EXPECT_EQ(reviewPart<QLabel>("assurance").text(), u"You can undo this.");
 
     reviewPart<QLineEdit>("reviewFilter").setText(QStringLiteral("LEG"));
