@@ -10739,8 +10739,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 断开了超出限制的客户端</translation>
     </message>
     <message>
-        <source>&quot;Too many connections&quot; refers to maxClientCnxns. &quot;Len error&quot; means a request that exceeds jute.maxbuffer, or another protocol on the client port. Neither affects elections.</source>
-        <translation>“Too many connections”与 maxClientCnxns 有关。“Len error”表示请求超过 jute.maxbuffer，或客户端端口上出现了其他协议。二者都不影响选举。</translation>
+        <source>&quot;Too many connections&quot; refers to maxClientCnxns. &quot;Len error&quot; or &quot;packet length&quot; means a request that exceeds jute.maxbuffer, or another protocol on the client port. Neither affects elections.</source>
+        <translation>“Too many connections”与 maxClientCnxns 有关。“Len error”或“packet length”表示请求超过 jute.maxbuffer，或客户端端口上出现了其他协议。二者都不影响选举。</translation>
     </message>
     <message>
         <source>%1 expired a session, because no heartbeat arrived within its timeout</source>
@@ -10791,16 +10791,20 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 因无法加载配置而退出</translation>
     </message>
     <message>
-        <source>Correct the problem that the exception names. &quot;viv server check&quot; validates a zoo.cfg file.</source>
-        <translation>请排除异常中指出的问题。“viv server check”可以校验 zoo.cfg 文件。</translation>
+        <source>Correct the problem that the message names. &quot;viv server check&quot; validates a zoo.cfg file.</source>
+        <translation>请排除消息中指出的问题。“viv server check”可以校验 zoo.cfg 文件。</translation>
     </message>
     <message>
         <source>%1 logged a fatal error</source>
         <translation>%1 记录了致命错误</translation>
     </message>
     <message>
-        <source>Read the message and its exception in the log.</source>
-        <translation>请在日志中查看该消息及其异常。</translation>
+        <source>Cannot start the server: %1</source>
+        <translation>无法启动服务器：%1</translation>
+    </message>
+    <message>
+        <source>Read the whole message in the log.</source>
+        <translation>请在日志中查看完整的消息。</translation>
     </message>
     <message>
         <source>%1 logged an error that Vivarium cannot explain</source>

@@ -210,6 +210,43 @@ class Recorded(IncidentChecks):
                         self.assertIn([each["id"] for each in result["servers"]], ([2 if incident == "duplicate-myid" else sid], [None]))
 
 
+class FailedStarts(unittest.TestCase):
+    """Explains the output of a real server that cannot start, by itself and after the log of a server that was killed."""
+
+    MEMBERS = "".join(f"server.{sid}=127.0.0.1:{sid}001:{sid}002\n" for sid in (2, 3, 4))
+    CONFIG = "dataDir=data\nclientPort=0\ninitLimit=10\nsyncLimit=5\n" + MEMBERS
+    FAULTS = [("id-missing", {}),
+              ("id-missing", {"data/myid": "two"}),
+              ("id-not-listed", {"data/myid": "7"}),
+              ("invalid-configuration", {"data/myid": "2", "zoo.cfg": CONFIG + "tickTime=x"}),
+              ("invalid-configuration", {"zoo.cfg": "clientPort=0"}),
+              ("data-unreadable", {"zoo.cfg": "dataDir=data\nclientPort=0\nsnapshot.trust.empty=true", "data/version-2/log.1": "x" * 99})]
+
+    def failed_start(self, files, uses_file):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "data/version-2").mkdir(parents=True)
+        for name, text in {"zoo.cfg": self.CONFIG, **files}.items():
+            (folder / name).write_text(text)
+
+        ran = subprocess.run([VIV, "server", "run", "zoo.cfg", *(["--log-file", "log"] if uses_file else [])], cwd=folder,
+                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=120)
+        self.assertEqual(ran.returncode, 1, ran.stdout)
+        return (folder / "log").read_text() if uses_file else ran.stdout
+
+    def test_each_failed_start_is_a_critical_finding(self):
+        healthy = by_server(next(text for release, incident, text in recorded() if (release, incident) == ("vivarium", "leader-killed")))
+        for seed in seed_range(8):
+            generator = random.Random(seed)
+            for cause, files in self.FAULTS:
+                lines = generator.choice(list(healthy.values()))
+                earlier = ["2020" + line[4:] for line in lines[:generator.randrange(len(lines)) if seed % 4 else 0]]
+                text = "\n".join([*earlier, self.failed_start(files, generator.random() < 0.5)])
+
+                result = explain(text)
+                self.assertIsNotNone(result, text)
+                self.assertIn((cause, "critical"), [(each["id"], each["severity"]) for each in result["findings"]], text)
+
+
 class Inputs(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))

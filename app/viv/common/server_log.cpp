@@ -33,6 +33,11 @@ std::unique_ptr<ServerLog> ServerLog::toStandardOutput() {
     return std::unique_ptr<ServerLog>(new ServerLog(std::make_unique<Impl>(std::move(sink))));
 }
 
+std::unique_ptr<ServerLog> ServerLog::toStandardError() {
+    auto sink = std::make_shared<spdlog::sinks::stderr_color_sink_mt>();
+    return std::unique_ptr<ServerLog>(new ServerLog(std::make_unique<Impl>(std::move(sink))));
+}
+
 void ServerLog::event(const trace::Event& event) {
     this->event(event, {});
 }

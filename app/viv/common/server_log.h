@@ -17,6 +17,7 @@ class ServerLog : public trace::Sink {
     // Errors: io_error where the file cannot be opened.
     static Result<std::unique_ptr<ServerLog>> toFile(const std::string& file);
     static std::unique_ptr<ServerLog> toStandardOutput();
+    static std::unique_ptr<ServerLog> toStandardError();
     ~ServerLog() override;
 
     // Any thread. `prefix` stands before each of the server's sentences.

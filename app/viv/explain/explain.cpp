@@ -78,7 +78,7 @@ std::string explanationText(const explain::Explanation& explanation, bool namesS
         text += logFindingText(finding, namesSources, printed);
 
     text += latestItemsText("Leaders", explanation.leaders, explain::leaderText);
-    text += latestItemsText("Outages (times in which a server was starting or had no quorum)",
+    text += latestItemsText("Outages (times in which a server was starting, was stopped or had no quorum)",
                             explanation.outages, &explain::Outage::text);
     if (!explanation.notes.empty()) text += "\n";
     for (const Sentence& note : explanation.notes)

@@ -162,10 +162,22 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
     return status;
 }
 
+// "viv explain" needs the time of a failed start, and recognises these words.
+void logConfigError(ServerLog& log, const Error& error) {
+    log.say(trace::Severity::Error, "Cannot start the server with this configuration: " + error.message());
+}
+
 int runServer(const ServerArguments& arguments) {
     container::reapOrphans();
     const auto parsed = readConfig(arguments);
-    if (!parsed) return reportConfigError(parsed.error());
+    if (!parsed) {
+        logConfigError(*ServerLog::toStandardError(), parsed.error());
+        if (!arguments.logFile.empty())
+            if (const auto file = ServerLog::toFile(arguments.logFile))
+                logConfigError(**file, parsed.error());
+        return configErrorStatus(parsed.error());
+    }
+
     auto log = ServerLog::toStandardOutput();
     if (!arguments.logFile.empty()) {
         auto file = ServerLog::toFile(arguments.logFile);
@@ -310,7 +322,7 @@ int serveAsService(const ServerArguments& arguments) {
                                                       arguments.folder + ": " + closed.message());
         const auto parsed = readConfig(arguments);
         if (parsed) return serve(arguments, *parsed, **log, report);
-        (*log)->say(trace::Severity::Error, parsed.error().message());
+        logConfigError(**log, parsed.error());
         return 1;
     });
     return status ? *status : fail(status.error().message());

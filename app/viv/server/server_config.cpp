@@ -172,9 +172,13 @@ void warnIfInvalid(const FoundServer& server) {
                   << server.problem->message() << "\n";
 }
 
+int configErrorStatus(const Error& error) {
+    return error.code == boost::system::errc::invalid_argument ? 2 : 1;
+}
+
 int reportConfigError(const Error& error) {
     std::cerr << error.message() << "\n";
-    return error.code == boost::system::errc::invalid_argument ? 2 : 1;
+    return configErrorStatus(error);
 }
 
 } // namespace zk::viv

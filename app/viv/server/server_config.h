@@ -47,5 +47,7 @@ Sentence hostNameWarning(const config::ServerConfig& config);
 void warnIfInvalid(const FoundServer& server);
 // Prints the error and returns the exit status: 2 if no zoo.cfg was given or found, otherwise 1.
 int reportConfigError(const Error& error);
+// Returns that exit status without printing anything.
+int configErrorStatus(const Error& error);
 
 } // namespace zk::viv

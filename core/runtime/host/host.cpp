@@ -144,7 +144,7 @@ struct Host::Impl : trace::Sink {
     void fail(Sentence why, const Done& done) {
         problem = std::move(why);
         down = ServerState::Stopped;
-        tracer.log(trace::Severity::Error, problem);
+        tracer.log(trace::Severity::Error, Core::tr("Cannot start the server: %1", problem));
         publish();
         done(problem);
     }

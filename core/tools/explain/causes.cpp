@@ -338,7 +338,8 @@ std::optional<Cause> clientProblem(const Server& server, const Entry& entry) {
                      Ending::Quiet,
                      Rank::Consequence,
                      Core::tr("%1 disconnected a client that exceeded a limit", who),
-                     Core::tr("\"Too many connections\" refers to maxClientCnxns. \"Len error\" means a "
+                     Core::tr("\"Too many connections\" refers to maxClientCnxns. \"Len error\" or \"packet "
+                              "length\" means a "
                               "request that exceeds jute.maxbuffer, or another protocol on the client port. "
                               "Neither affects elections.")};
     case Kind::ClientProtocol:
@@ -394,7 +395,7 @@ std::optional<Cause> configurationProblem(const Server& server, const Entry& ent
     case Kind::InvalidConfiguration:
         return consequence("invalid-configuration", Weight::Fatal,
                            Core::tr("%1 exited, because it could not load its configuration", who),
-                           Core::tr("Correct the problem that the exception names. \"viv server check\" "
+                           Core::tr("Correct the problem that the message names. \"viv server check\" "
                                     "validates a zoo.cfg file."));
     case Kind::Exited:
         if (entry.stage == Stage::Loading)
@@ -402,11 +403,11 @@ std::optional<Cause> configurationProblem(const Server& server, const Entry& ent
         if (entry.failure >= Failure::InUse || entry.failure == Failure::Unresolved)
             return bindProblem(server, entry);
         return consequence("fatal-error", Weight::Fatal, Core::tr("%1 logged a fatal error", who),
-                           Core::tr("Read the message and its exception in the log."));
+                           Core::tr("Read the whole message in the log."));
     case Kind::OtherError:
         return consequence("other-error", Weight::Notice,
                            Core::tr("%1 logged an error that Vivarium cannot explain", who),
-                           Core::tr("Read the message and its exception in the log."));
+                           Core::tr("Read the whole message in the log."));
     default: return std::nullopt;
     }
 }

@@ -236,6 +236,19 @@ const Pattern kPatterns[] = {
     {"this server did not run for {ms} ms", {Kind::Paused}},
     {"the zxid counter for this epoch is exhausted", {Kind::ZxidExhausted}},
     {"this server has no quorum", {Kind::NotServing}},
+    {"too many connections from this address", {Kind::ClientOverLimit}},
+    {"packet length {ms} is out of range; jute.maxbuffer", {Kind::ClientOverLimit}},
+
+    // Vivarium's failed starts, and their causes. In a lab's log, the server's ID follows the level.
+    {"error Cannot start the server:", meaning(Kind::Exited, ServerState::Crashed)},
+    {"Cannot start the server:", meaning(Kind::Exited, ServerState::Crashed), kGeneric},
+    {"Cannot start the container:", meaning(Kind::Exited, ServerState::Crashed)},
+    {"Cannot start the server with this configuration:",
+     meaning(Kind::InvalidConfiguration, ServerState::Crashed)},
+    {"is missing; create it with this server's id", {Kind::IdMissing}},
+    {"must contain only this server's id", {Kind::IdMissing}},
+    {"line; correct one of the two files", {Kind::IdNotListed}},
+    {"restore the files from a backup or, if the server", {Kind::DataUnreadable}},
 
     // The causes of failures, and the stack frames that show a follower's progress.
     {"UnknownHostException", meaning(Kind::Detail, Failure::Unresolved)},

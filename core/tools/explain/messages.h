@@ -9,7 +9,7 @@
 
 namespace zk::explain {
 
-// What a message means.
+// What a message means. The order matters, so add a new kind inside the group that describes it.
 enum class Kind {
     Detail,  // Adds a failure, a stage or an address to the preceding message.
     Marker,  // Shows only that a server wrote the log, and perhaps its ID.
@@ -44,7 +44,7 @@ enum class Kind {
     Reconfigured,
     NotServing,
 
-    // These may indicate a problem.
+    // The remaining kinds may indicate a problem, and have a case in causes.cpp. These concern connections.
     ElectionDialFailed,
     QuorumDialFailed,
     HandshakeFailed,
@@ -59,6 +59,9 @@ enum class Kind {
     LoginFailed,
     ForeignProtocol,
     DuplicateId,
+
+    // These explain a nearby exit or loss of the leader, which is then not reported separately. The
+    // exceptions are UnknownPeer and LogTruncated.
     IdNotListed,
     IdMissing,
     UnknownPeer,
@@ -74,6 +77,8 @@ enum class Kind {
     PacketTooLarge,
     DiskFull,
     OutOfResources,
+
+    // These are reported in addition to nearby problems.
     SlowDisk,
     Paused,
     ZxidExhausted,
@@ -114,6 +119,8 @@ struct Message {
 //   {address} {name}                                     A host with a port, and a host without one.
 //   {*}                                                  Any short text.
 //   {alone}                                              Nothing, if the text before it is a whole message.
+//
+// A row for a vote, AwaitingCallback, ElectionDialFailed, ChannelBroken or UnknownPeer must capture {peer}.
 struct Pattern {
     std::string_view text;
     Message meaning;

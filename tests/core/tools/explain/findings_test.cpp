@@ -97,6 +97,8 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"duplicate-id", "Connection broken for id 1, my id = 1"},
     {"client-ahead", "our last zxid is 0x0 client must try another server"},
     {"client-over-limit", "Too many connections from /10.0.0.9 - max is 60"},
+    {"client-over-limit", "too many connections from this address (maxClientCnxns is 60)"},
+    {"client-over-limit", "packet length 2000000 is out of range; jute.maxbuffer is 1048575"},
     {"sessions-expiring", "Expiring session 0x100, timeout of 6000ms exceeded"},
 };
 
