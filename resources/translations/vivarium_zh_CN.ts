@@ -10799,6 +10799,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 记录了致命错误</translation>
     </message>
     <message>
+        <source>%1 was started while another process was using its data directory</source>
+        <translation>%1 启动时，其数据目录正被另一个进程使用</translation>
+    </message>
+    <message>
+        <source>The new process exited. If the other process is the same server, no action is needed. Otherwise give each server its own dataDir and dataLogDir.</source>
+        <translation>新进程已退出。如果另一个进程就是这台服务器，则无需处理。否则，请为每台服务器设置单独的 dataDir 和 dataLogDir。</translation>
+    </message>
+    <message>
         <source>Cannot start the server: %1</source>
         <translation>无法启动服务器：%1</translation>
     </message>

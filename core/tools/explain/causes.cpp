@@ -392,6 +392,12 @@ std::optional<Cause> configurationProblem(const Server& server, const Entry& ent
         return ownProblem("server-lists-differ", Weight::Fault, Ending::Restarted,
                           Core::tr("%1 found that another server has a different server list", who),
                           compareLists);
+    case Kind::DirectoryLocked:
+        return ownProblem(
+            "directory-in-use", Weight::Fault, Ending::Quiet,
+            Core::tr("%1 was started while another process was using its data directory", who),
+            Core::tr("The new process exited. If the other process is the same server, no action is needed. "
+                     "Otherwise give each server its own dataDir and dataLogDir."));
     case Kind::InvalidConfiguration:
         return consequence("invalid-configuration", Weight::Fatal,
                            Core::tr("%1 exited, because it could not load its configuration", who),

@@ -43,7 +43,6 @@ const Pattern kPatterns[] = {
     {"Server environment:", {Kind::Marker}},
     {"Accepted socket connection from", {Kind::Marker}},
     {"is listening for clients on port", {Kind::Marker}},
-    {"connected, session 0x", {Kind::Marker}},
     {"Opening socket connection to server", {Kind::Client}},
     {"ClientCnxn", {Kind::Client}},
 
@@ -202,6 +201,7 @@ const Pattern kPatterns[] = {
      {Kind::VoteReceived}},
     {"election decided: leader {leader}, zxid {zxid}, epoch {epoch}, round {round}", {Kind::Decided}},
     {"serving clients in epoch {epoch}", {Kind::Serving}},
+    {"connected, session 0x", {Kind::SessionOpened}},
     {"this server is not currently serving requests", {Kind::NotServing}},
     {"cannot reach the election port of server {peer}:", {Kind::ElectionDialFailed}},
     {"election link to server {peer} is down", {Kind::ChannelBroken}},
@@ -248,6 +248,7 @@ const Pattern kPatterns[] = {
     {"is missing; create it with this server's id", {Kind::IdMissing}},
     {"must contain only this server's id", {Kind::IdMissing}},
     {"line; correct one of the two files", {Kind::IdNotListed}},
+    {"stop that process, or use another directory", {Kind::DirectoryLocked}},
     {"restore the files from a backup or, if the server", {Kind::DataUnreadable}},
 
     // The causes of failures, and the stack frames that show a follower's progress.

@@ -60,8 +60,8 @@ enum class Kind {
     ForeignProtocol,
     DuplicateId,
 
-    // These explain a nearby exit or loss of the leader, which is then not reported separately. The
-    // exceptions are UnknownPeer and LogTruncated.
+    // Most of these are specific causes. They replace the general problems nearby, such as Exited, that
+    // isRedundant() in findings.cpp lists.
     IdNotListed,
     IdMissing,
     UnknownPeer,
@@ -79,6 +79,7 @@ enum class Kind {
     OutOfResources,
 
     // These are reported in addition to nearby problems.
+    DirectoryLocked,
     SlowDisk,
     Paused,
     ZxidExhausted,

@@ -49,6 +49,19 @@ bool isAnnotation(const Match& match) {
     return match.message.kind < Kind::Routine;
 }
 
+// A process that finds its data directory locked may share this log with the running server. Its start and
+// its exit therefore show nothing about the server's state.
+void ignoreRefusedProcess(std::vector<Match>& matches, std::vector<Entry>& earlier) {
+    const auto isLocked = [](const Match& each) { return each.message.kind == Kind::DirectoryLocked; };
+    if (std::ranges::none_of(matches, isLocked)) return;
+    std::erase_if(matches, [](const Match& each) { return each.message.kind == Kind::Exited; });
+
+    const auto start = std::find_if(earlier.rbegin(), earlier.rend(), [](const Entry& each) {
+        return changesState(each.kind) || each.kind == Kind::DirectoryLocked;
+    });
+    if (start != earlier.rend() && start->kind == Kind::Starting) start->kind = Kind::Routine;
+}
+
 } // namespace
 
 std::size_t LogReader::Record::rowAt(std::size_t offset) const {
@@ -248,6 +261,7 @@ void LogReader::flush(OpenStream& stream) {
     findMessages(record.text, matches_);
     identifyWriter(stream);
     attachDetails(record);
+    ignoreRefusedProcess(matches_, stream.entries);
 
     if (record.level == Line::Level::Debug) matches_.clear();
     if (matches_.empty()) {

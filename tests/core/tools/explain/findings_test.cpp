@@ -114,6 +114,29 @@ TEST(LogFindings, EachCauseIsNamedOnceAndIsPastAfterACleanRestart) {
     }
 }
 
+TEST(LogFindings, ARefusedSecondProcessDoesNotChangeTheState) {
+    for (const unsigned seed : zk::test::SeedRange(30)) {
+        std::mt19937 random(seed);
+        std::string alone = logged(0, kJoined), shared = alone;
+        for (int second = 10; second < 100; second += 10) {
+            const std::string messages[] = {"LOOKING", kJoined, "Snapshotting"};
+            const std::string line = logged(second, messages[random() % std::size(messages)]);
+            alone += line;
+            shared += line;
+
+            if (random() % 2 == 0) shared += logged(second, "Starting the server, myid=1");
+            shared += logged(second, "Cannot start the server: data is in use by process 7; stop that "
+                                     "process, or use another directory");
+
+            const Explanation expected = explained(alone), result = explained(shared);
+            ASSERT_EQ(result.outages.size(), expected.outages.size()) << shared;
+            for (std::size_t index = 0; index < expected.outages.size(); ++index)
+                ASSERT_EQ(result.outages[index].end, expected.outages[index].end) << shared;
+            ASSERT_NE(findingsIn(shared).find("directory-in-use"), std::string::npos) << shared;
+        }
+    }
+}
+
 TEST(LogFindings, RefusalsMatterOnlyIfTheyLast) {
     const std::string start = logged(0, "LOOKING") + logged(0, kRefused);
     EXPECT_EQ(findingsIn(start + logged(2, kRefused)), "info election-port-refused");

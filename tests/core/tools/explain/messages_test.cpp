@@ -44,7 +44,6 @@ TEST(LogMessages, ARowAboutAnotherServerCapturesItsId) {
 }
 
 TEST(LogMessages, EachProblemHasACauseThatTheManualLists) {
-    const std::string manual = zk::test::manualText("logs.md");
     for (const Pattern& pattern : patterns()) {
         if (pattern.meaning.kind <= Kind::NotServing) continue;
 
@@ -55,8 +54,9 @@ TEST(LogMessages, EachProblemHasACauseThatTheManualLists) {
 
         const std::optional<Cause> cause = causeOf({}, entry, entry.peer);
         ASSERT_TRUE(cause) << "causes.cpp has no case for: " << pattern.text;
-        EXPECT_NE(manual.find('`' + std::string(cause->id) + '`'), std::string::npos)
-            << "logs.md lacks " << cause->id;
+        for (const char* page : {"logs.md", "zh_CN/logs.md"})
+            EXPECT_NE(zk::test::manualText(page).find('`' + std::string(cause->id) + '`'), std::string::npos)
+                << page << " lacks " << cause->id;
     }
 }
 
