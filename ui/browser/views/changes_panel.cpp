@@ -170,7 +170,7 @@ void ChangesPanel::setBrowser(Browser* browser) {
 }
 
 void ChangesPanel::fitJournalColumns() {
-    constexpr int kWidest = 400; // One long path must not push the other columns out of view.
+    constexpr int kWidest = 300; // One long path or value must not push the status out of view.
     constexpr int kSlack = 4;    // Text widths are rounded, so an exact fit can still be elided.
     for (int column = 0; column + 1 < journal_->header()->count(); ++column) {
         journal_->resizeColumnToContents(column);
