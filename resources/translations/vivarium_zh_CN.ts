@@ -1793,8 +1793,8 @@
         <translation>启用带存活时间 (TTL) 的节点。</translation>
     </message>
     <message>
-        <source>Rejects writes that would exceed a hard quota.</source>
-        <translation>拒绝会超出硬配额的写入。</translation>
+        <source>Rejects writes that would exceed a hard quota, and logs those that exceed a soft quota.</source>
+        <translation>拒绝会超出硬配额的写入，并记录超出软配额的写入。</translation>
     </message>
     <message>
         <source>Interval between checks for empty container znodes and expired TTL znodes.</source>

@@ -230,7 +230,7 @@ std::vector<Key> dataKeys() {
         {"extendedTypesEnabled", "false", onOff(ZK_AT(extendedTypes)),
          Core::tr("Enables znodes with a time to live (TTL).")},
         {"enforceQuota", "false", onOff(ZK_AT(enforceQuota)),
-         Core::tr("Rejects writes that would exceed a hard quota.")},
+         Core::tr("Rejects writes that would exceed a hard quota, and logs those that exceed a soft quota.")},
         {"znode.container.checkIntervalMs", "60000",
          number(ZK_AT(containerCheckInterval), {1, kMost, Core::tr("milliseconds"), kDecoded}),
          Core::tr("Interval between checks for empty container znodes and expired TTL znodes.")},

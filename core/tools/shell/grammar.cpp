@@ -84,7 +84,7 @@ constexpr Spec kSpecs[] = {
      "s R v=int", 2, 2, true},
     {Verb::SetQuota, "setquota", "-n|-b|-N|-B val path",
      "Set a subtree's quota. -n (znode count) and -b (bytes) are soft limits that only log a warning; -N and "
-     "-B are the hard limits.",
+     "-B are the hard limits. Limits take effect only on servers with enforceQuota=true.",
      "n=long b=long N=long B=long", 1, 1, true},
     {Verb::Stat, "stat", "[-w] path", "Print a znode's stat. -w sets a watch.", "w", 1, 1, true},
     {Verb::Sync, "sync", "path", "Wait until the connected server has caught up with the leader.", "", 1, 1,
