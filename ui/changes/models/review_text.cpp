@@ -159,8 +159,8 @@ QString reviewBannerText(const Review& review) {
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",
             nullptr, int(summary.aclConflicts));
     else if (summary.widening > 0)
-        sentences +=
-            Review::tr("Somebody may gain access through %Ln selected znodes.", nullptr, int(summary.widening));
+        sentences += Review::tr("Somebody may gain access through %Ln selected znodes.", nullptr,
+                                int(summary.widening));
     if (summary.atRisk > 0)
         sentences += Review::tr("%Ln znodes are expected to fail.", nullptr, int(summary.atRisk));
 
