@@ -17,13 +17,14 @@ struct SubtreeSize {
     std::int64_t ephemerals = 0;
 };
 
-// Measures `root` and its descendants. The result has `root` and each of its descendants down to `depth`
-// levels, parents first and siblings sorted by name. Fails with NoNode if `root` does not exist, with NoAuth
-// if it may not be listed, and with stoppedError() if it is cancelled.
 struct Usage {
     std::vector<SubtreeSize> subtrees;
     std::int64_t unreadable = 0; // The znodes whose children could not be listed. See SpaceScan.
 };
+
+// Measures `root` and its descendants. The result has `root` and each of its descendants down to `depth`
+// levels, parents first and siblings sorted by name. Fails with NoNode if `root` does not exist, with NoAuth
+// if it may not be listed, and with stoppedError() if it is cancelled.
 void measureUsage(client::Client& client, const std::string& root, std::size_t depth, Stopped stopped,
                   client::Callback<Usage> done);
 
