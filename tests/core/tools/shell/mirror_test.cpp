@@ -2,6 +2,7 @@
 #include "formats/folder.h"
 #include "simulated_shell.h"
 #include "tests/seeds.h"
+#include "tree/path.h"
 
 namespace zk::shell {
 namespace {
@@ -49,6 +50,11 @@ TEST(ShellMirror, DeletesExactlyWhatTheSourceIsKnownToLack) {
                 if (!sparedAtTarget.contains(entry.first)) spared.erase(entry.first);
                 return true;
             });
+
+        // On Windows, some names cannot be file names, so their absence from a folder proves nothing.
+        for (const auto& [path, value] : before)
+            if (format == "folder" && !path.empty() && !formats::checkFileName(tree::nameOf(path)))
+                spared.insert(path);
 
         const std::string preview = shell.runOn(*shell.session, line + " -n").out;
         EXPECT_EQ(shell.values("/target"), before);
