@@ -3,6 +3,7 @@
 #include "acts/glob.h"
 #include "base/characters.h"
 #include "formats/packing.h"
+#include "shell/unicode_regex.h"
 
 // std::regex recurses for each character, so a large value would overflow the stack.
 #include <boost/regex.hpp>
@@ -30,39 +31,33 @@ Error oversizedResult() {
             Core::tr("The new value would be larger than %1 MiB.", formats::kUnpackedAtMost >> 20)};
 }
 
-// A replacement matches wide characters, so that it never splits a UTF-8 sequence.
+// A replacement matches code points, so that it never splits a UTF-8 sequence.
 struct WideText {
-    std::wstring units;
-    std::vector<std::uint32_t> offsets; // The byte offset of each unit's character, and of the end.
+    std::u32string codes;
+    std::vector<std::uint32_t> offsets; // The byte offset of each code point, and of the end.
 
     explicit WideText(std::string_view text) {
         for (std::size_t at = 0; at < text.size();) {
             const Character character = firstCharacter(text.substr(at));
-            if (sizeof(wchar_t) == 2 && character.code > 0xFFFF) {
-                units += static_cast<wchar_t>(0xD7C0 + (character.code >> 10));
-                units += static_cast<wchar_t>(0xDC00 + (character.code & 0x3FF));
-            } else {
-                units += static_cast<wchar_t>(character.code);
-            }
-            offsets.resize(units.size(), static_cast<std::uint32_t>(at));
+            codes += character.code;
+            offsets.push_back(static_cast<std::uint32_t>(at));
             at += character.bytes;
         }
         offsets.push_back(static_cast<std::uint32_t>(text.size()));
     }
 
-    std::size_t offsetOf(std::wstring::const_iterator unit) const {
-        return offsets[static_cast<std::size_t>(unit - units.begin())];
+    std::size_t offsetOf(std::u32string::const_iterator code) const {
+        return offsets[static_cast<std::size_t>(code - codes.begin())];
     }
 };
 
 // Boost.Regex throws an exception if matching takes too long.
-Result<ReplacedText> replaceMatches(std::string_view text, const boost::wregex& regex,
+Result<ReplacedText> replaceMatches(std::string_view text, const UnicodeRegex& regex,
                                     const std::vector<NewTextPart>& parts) {
     const WideText wide(text);
     ReplacedText result;
     std::size_t copied = 0;
-    for (boost::wsregex_iterator
-             match(wide.units.begin(), wide.units.end(), regex, boost::match_not_dot_newline),
+    for (UnicodeMatches match(wide.codes.begin(), wide.codes.end(), regex, boost::match_not_dot_newline),
          last;
          match != last; ++match) {
         // As in sed, there is no empty match directly after another match, or after the last line.
@@ -165,11 +160,11 @@ Result<Replacer> makeReplacer(const Replacement& replacement) {
         return Error{Errc::Malformed, Core::tr("The old and the new text must be valid UTF-8.")};
     if (!replacement.isRegex) return Replacer(std::bind_front(replaceLiteral, replacement));
 
-    boost::wregex regex;
+    UnicodeRegex regex;
     try {
-        boost::wregex::flag_type flags = boost::wregex::perl;
-        if (replacement.ignoresCase) flags |= boost::wregex::icase;
-        regex.assign(WideText(expression).units, flags);
+        UnicodeRegex::flag_type flags = UnicodeRegex::perl;
+        if (replacement.ignoresCase) flags |= UnicodeRegex::icase;
+        regex.assign(WideText(expression).codes, flags);
     } catch (const std::exception& error) {
         return invalidRegex(expression, error);
     }

@@ -3,6 +3,7 @@
 
 #include "formats/packing.h"
 #include "shell/pattern.h"
+#include "tests/seeds.h"
 
 namespace zk::shell {
 namespace {
@@ -13,6 +14,8 @@ TEST(ShellReplacer, ExpandsGroupsAndMatchesWholeCharacters) {
         {{"db", "dbdb", false, true}, "DB db", "dbdb dbdb"},
         {{"(\\w+):(\\d+)", "$2${1}0\\1$$1${HOME}", true}, "h:1", "1h0h$1${HOME}"},
         {{"[订单].", "<$0>", true}, "认单😀x", "认<单😀>x"},
+        {{"[😀-😂]{2}|\\x{20000}", "_", true}, "😁😂😃𠀀𠀁", "_😃_𠀁"},
+        {{"\\w+", "_", true, true}, "a𠁁B", "_𠁁_"},
         {{".*", "x", true}, "a\r\nb\n", "x\r\nx\n"},
         {{"^", "#", true}, "a\nb\n", "#a\n#b\n"},
         {{"(x)?B$", "$1\\t", true, true}, "ab\r\nbc", "a\t\r\nbc"}};
@@ -25,6 +28,28 @@ TEST(ShellReplacer, ExpandsGroupsAndMatchesWholeCharacters) {
     for (const bool isRegex : {false, true})
         EXPECT_FALSE(makeReplacer({"a", std::string(1 << 20, 'b'), isRegex}).value()(std::string(65, 'a')));
     EXPECT_EQ(withoutValues("replace -n /app old-secret new-secret"), "replace -n /app ");
+}
+
+TEST(ShellReplacer, ASetMatchesOnlyItsOwnCharacters) {
+    // Several of these share their first or their second UTF-16 unit.
+    const std::vector<std::string> characters{"a", "é", "订", "😀", "😁", "𠈀", "𠈁", "𠁡"};
+    zk::test::forEachSeed([&](std::uint64_t seed) {
+        std::mt19937_64 random(seed);
+        const auto pick = [&] { return characters[random() % characters.size()]; };
+        const std::string first = pick(), second = pick();
+        const bool isNegated = random() % 2 == 0;
+
+        std::string text, expected;
+        for (int count = 0; count < 40; ++count) {
+            const std::string character = pick();
+            const bool isListed = character == first || character == second;
+            text += character;
+            expected += isListed != isNegated ? "<" + character + ">" : character;
+        }
+
+        const std::string set = (isNegated ? "[^" : "[") + first + second + "]";
+        EXPECT_EQ(makeReplacer({set, "<$0>", true}).value()(text).value().text, expected) << set;
+    });
 }
 
 TEST_F(ShellWrites, ReplaceKeepsCompressionAndListsWhatItCannotRewrite) {
