@@ -8,6 +8,8 @@
 // std::regex recurses for each character, so a large value would overflow the stack.
 #include <boost/regex.hpp>
 
+#include <algorithm>
+
 namespace zk::shell {
 
 namespace {
@@ -31,7 +33,7 @@ Error oversizedResult() {
             Core::tr("The new value would be larger than %1 MiB.", formats::kUnpackedAtMost >> 20)};
 }
 
-// A replacement matches code points, so that it never splits a UTF-8 sequence.
+// Text as code points, so that a match never splits a UTF-8 sequence.
 struct WideText {
     std::u32string codes;
     std::vector<std::uint32_t> offsets; // The byte offset of each code point, and of the end.
@@ -111,18 +113,24 @@ Matcher substringMatcher(std::string_view part, bool ignoreCase) {
     };
 }
 
+// Scripts search for bytes with expressions such as "\xEF\xBB\xBF", so an ASCII expression matches bytes.
 Result<Matcher> regexMatcher(const std::string& expression, bool ignoreCase) {
+    const bool isAscii = std::ranges::all_of(expression, [](unsigned char byte) { return byte < 0x80; });
     boost::regex regex;
+    UnicodeRegex unicodeRegex;
     try {
         boost::regex::flag_type flags = boost::regex::perl;
         if (ignoreCase) flags |= boost::regex::icase;
         regex.assign(expression.data(), expression.data() + expression.size(), flags);
+        if (!isAscii && isUtf8(expression)) unicodeRegex.assign(WideText(expression).codes, flags);
     } catch (const std::exception& error) {
         return invalidRegex(expression, error);
     }
 
-    return Matcher([regex, expression](std::string_view text) -> Result<bool> {
+    return Matcher([regex, unicodeRegex, expression](std::string_view text) -> Result<bool> {
         try {
+            if (!unicodeRegex.empty() && isUtf8(text))
+                return boost::regex_search(WideText(text).codes, unicodeRegex, boost::match_not_dot_newline);
             return boost::regex_search(text.data(), text.data() + text.size(), regex,
                                        boost::match_not_dot_newline);
         } catch (const std::exception&) {

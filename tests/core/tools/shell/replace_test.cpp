@@ -38,18 +38,25 @@ TEST(ShellReplacer, ASetMatchesOnlyItsOwnCharacters) {
         const auto pick = [&] { return characters[random() % characters.size()]; };
         const std::string first = pick(), second = pick();
         const bool isNegated = random() % 2 == 0;
+        const std::string set = (isNegated ? "[^" : "[") + first + second + "]";
+        const Matcher finds = regexMatcher(set, false).value();
 
         std::string text, expected;
         for (int count = 0; count < 40; ++count) {
             const std::string character = pick();
             const bool isListed = character == first || character == second;
+            EXPECT_EQ(finds(character).value(), isListed != isNegated) << set << character;
             text += character;
             expected += isListed != isNegated ? "<" + character + ">" : character;
         }
 
-        const std::string set = (isNegated ? "[^" : "[") + first + second + "]";
         EXPECT_EQ(makeReplacer({set, "<$0>", true}).value()(text).value().text, expected) << set;
     });
+}
+
+TEST(ShellMatcher, FindsBytesAndSearchesBinaryValues) {
+    EXPECT_TRUE(regexMatcher(R"(^\xEF\xBB\xBF)", false).value()("\xEF\xBB\xBFtext").value());
+    EXPECT_TRUE(regexMatcher(R"(\xFF订单)", false).value()("\xFF订单").value());
 }
 
 TEST_F(ShellWrites, ReplaceKeepsCompressionAndListsWhatItCannotRewrite) {
