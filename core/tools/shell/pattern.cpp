@@ -113,16 +113,18 @@ Matcher substringMatcher(std::string_view part, bool ignoreCase) {
     };
 }
 
-// Scripts search for bytes with expressions such as "\xEF\xBB\xBF", so an ASCII expression matches bytes.
 Result<Matcher> regexMatcher(const std::string& expression, bool ignoreCase) {
+    // Scripts rely on matching bytes, with expressions such as "^.{8}$" or "\xEF\xBB\xBF".
     const bool isAscii = std::ranges::all_of(expression, [](unsigned char byte) { return byte < 0x80; });
+    const bool matchesBytes = isAscii || expression.find("\\x") != std::string::npos || !isUtf8(expression);
+
     boost::regex regex;
     UnicodeRegex unicodeRegex;
     try {
         boost::regex::flag_type flags = boost::regex::perl;
         if (ignoreCase) flags |= boost::regex::icase;
         regex.assign(expression.data(), expression.data() + expression.size(), flags);
-        if (!isAscii && isUtf8(expression)) unicodeRegex.assign(WideText(expression).codes, flags);
+        if (!matchesBytes) unicodeRegex.assign(WideText(expression).codes, flags);
     } catch (const std::exception& error) {
         return invalidRegex(expression, error);
     }

@@ -56,6 +56,8 @@ TEST(ShellReplacer, ASetMatchesOnlyItsOwnCharacters) {
 
 TEST(ShellMatcher, FindsBytesAndSearchesBinaryValues) {
     EXPECT_TRUE(regexMatcher(R"(^\xEF\xBB\xBF)", false).value()("\xEF\xBB\xBFtext").value());
+    EXPECT_TRUE(regexMatcher(R"(^\xEF\xBB\xBF订单)", false).value()("\xEF\xBB\xBF订单").value());
+    EXPECT_TRUE(regexMatcher("订单", false).value()("\xFF订单").value());
     EXPECT_TRUE(regexMatcher(R"(\xFF订单)", false).value()("\xFF订单").value());
 }
 
