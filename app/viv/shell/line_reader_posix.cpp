@@ -125,7 +125,13 @@ class TerminalReader : public LineReader {
         el_get(edit, EL_CLIENTDATA, &self);
         return *static_cast<TerminalReader*>(self);
     }
-    static char* prompt(EditLine* edit) { return of(edit).prompt_.data(); }
+
+    // libedit turns off the terminal's echo only after it has printed the prompt, so text that is typed in
+    // between would appear twice. At this point, its signal handlers are ready to restore the terminal.
+    static char* prompt(EditLine* edit) {
+        el_set(edit, EL_PREP_TERM, 1);
+        return of(edit).prompt_.data();
+    }
 
     // Reads an invalid byte as U+FFFD. libedit would drop it, and the rest could be another valid command.
     static int readCharacter(EditLine* edit, wchar_t* result) {

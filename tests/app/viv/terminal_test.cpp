@@ -7,6 +7,7 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -101,6 +102,41 @@ TEST(Terminal, ALineThatIsBeingTypedStandsThereAgainBehindAnEvent) {
     std::fclose(end);
     ::close(terminal);
     fs::remove_all(home);
+}
+
+// Otherwise the terminal and the shell would both display what is typed right after the prompt appears.
+TEST(Terminal, EchoIsOffAtEveryPromptAndRestoredOnExit) {
+    const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);
+    ASSERT_TRUE(terminal >= 0 && ::grantpt(terminal) == 0 && ::unlockpt(terminal) == 0);
+    std::FILE* const end = std::fopen(::ptsname(terminal), "r+");
+    ASSERT_NE(end, nullptr);
+    const auto echoes = [end] {
+        termios mode{};
+        EXPECT_EQ(::tcgetattr(::fileno(end), &mode), 0);
+        return (mode.c_lflag & ECHO) != 0;
+    };
+
+    process::environment environment = boost::this_process::environment();
+    environment["TERM"] = "xterm";
+    environment.erase("HOME");
+    process::child shell(process::exe = VIV_PROGRAM,
+                         process::args = {"shell", "-server", "127.0.0.1:" + std::to_string(freePort())},
+                         environment, process::std_in<end, process::std_out> end,
+                         process::std_err > process::null);
+
+    constexpr int kPrompts = 500;
+    for (int number = 0; number < kPrompts && !HasFailure(); ++number) {
+        const std::string prompt = ") " + std::to_string(number) + "] ";
+        EXPECT_NE(showsUntil(terminal, prompt).find(prompt), std::string::npos);
+        EXPECT_FALSE(echoes()) << "at prompt " << number;
+        ASSERT_EQ(::write(terminal, "version\n", 8), 8);
+    }
+
+    ASSERT_EQ(::write(terminal, "quit\n", 5), 5);
+    shell.wait();
+    EXPECT_TRUE(echoes());
+    std::fclose(end);
+    ::close(terminal);
 }
 
 TEST(Terminal, NoTypedCharacterIsDroppedInAnyLocale) {
