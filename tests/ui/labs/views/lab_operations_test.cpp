@@ -66,12 +66,13 @@ class RandomLabUser {
     void verify() {
         SCOPED_TRACE(history_);
         // A child holds copies of this process's sockets until it executes viv, so no server may be starting.
-        for (const ExpectedLab& lab : labs_)
-            if (lab.runs() && !lab.process)
-                ASSERT_TRUE(eventually([&] {
-                    return std::ranges::all_of(lab.inConsole->servers().servers(),
-                                               &zk::ensemble::ServerView::serving);
-                })) << viv({"status", "--name", lab.name}).toStdString();
+        for (const ExpectedLab& lab : labs_) {
+            if (!lab.runs() || lab.process) continue;
+            ASSERT_TRUE(eventually([&] {
+                return std::ranges::all_of(lab.inConsole->servers().servers(),
+                                           &zk::ensemble::ServerView::serving);
+            })) << viv({"status", "--name", lab.name}).toStdString();
+        }
 
         const QJsonArray listed = QJsonDocument::fromJson(viv({"list", "--json"})).array();
         ASSERT_EQ(std::size_t(listed.size()), labs_.size());
@@ -86,8 +87,9 @@ class RandomLabUser {
             EXPECT_EQ(row->toObject()[u"tls"].toBool(), lab.tls);
             ASSERT_EQ(std::size_t(row->toObject()[u"servers"].toInt()), lab.servers.size())
                 << row->toObject()[u"problem"].toString().toStdString();
-            if (lab.firstPort != 0)
+            if (lab.firstPort != 0) {
                 EXPECT_EQ(row->toObject()[u"clientPorts"].toArray()[0].toInt(), lab.firstPort);
+            }
             verifyLab(lab);
         }
     }
