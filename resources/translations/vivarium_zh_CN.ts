@@ -5129,6 +5129,10 @@
         <translation>%1%2</translation>
     </message>
     <message>
+        <source>Nothing was examined.</source>
+        <translation>未检查任何内容。</translation>
+    </message>
+    <message>
         <source>Monitoring started</source>
         <translation>已开始监控</translation>
     </message>

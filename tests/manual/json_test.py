@@ -49,7 +49,7 @@ class Outputs:
         elif isinstance(value, dict):
             for name, field in value.items():
                 self.fields[command][name].append(field)
-                if name not in OPAQUE.get(command, ()):
+                if name != "assessment" and name not in OPAQUE.get(command, ()):  # One section describes all assessments.
                     self.collect(command, field)
 
     def sample(self, command, arguments="", script=""):
