@@ -32,8 +32,6 @@ zk_module(models
   SOURCES ${models}
   DEPENDS bridge codecs explain recording lesson
   EXTERNAL Qt6::Gui)
-target_include_directories(zk_models PRIVATE ${YAML_INCLUDE})
-target_link_libraries(zk_models PRIVATE ${YAML_LIBRARY})
 
 zk_glob(views */views/*.cpp */views/*.h)
 zk_module(views

@@ -322,6 +322,13 @@
             <numerusform>Replaced %Ln matches.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln matches are in the part of the value that cannot be displayed.</source>
+        <translation>
+            <numerusform>%Ln match is in the part of the value that cannot be displayed.</numerusform>
+            <numerusform>%Ln matches are in the part of the value that cannot be displayed.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::FindingCards</name>
@@ -843,16 +850,6 @@
         <translation>
             <numerusform>&amp;Skip %Ln result</numerusform>
             <numerusform>&amp;Skip %Ln results</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>viv::SearchPanel</name>
-    <message numerus="yes">
-        <source>%Ln znodes searched</source>
-        <translation>
-            <numerusform>%Ln znode searched</numerusform>
-            <numerusform>%Ln znodes searched</numerusform>
         </translation>
     </message>
 </context>

@@ -5377,10 +5377,6 @@
         <translation>-%1 只能指定一次</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a valid regular expression: %2</source>
-        <translation>“%1”不是有效的正则表达式：%2</translation>
-    </message>
-    <message>
         <source>The regular expression &quot;%1&quot; takes too long to match. Simplify it.</source>
         <translation>正则表达式“%1”匹配耗时过长。请将其简化。</translation>
     </message>
@@ -9309,12 +9305,6 @@
         <translation>%1 个节点（%2 字节）</translation>
     </message>
     <message>
-        <source>%1 {znode|znodes} could not be read{:|, such as} %2
-</source>
-        <translation>有 %1 个节点无法读取，例如 %2
-</translation>
-    </message>
-    <message>
         <source>Skipped %1 {znode|znodes}, because {it|they} or an ancestor could not be read.
 </source>
         <translation>已跳过 %1 个节点，因为无法读取这些节点或其祖先节点。
@@ -11270,6 +11260,214 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Warning: The new ACLs may prevent this session from reading or deleting some of the znodes.</source>
         <translation>警告：新的 ACL 可能使此会话无法读取或删除部分节点。</translation>
     </message>
+    <message>
+        <source>Warning: %1: %2</source>
+        <translation>警告：%1：%2</translation>
+    </message>
+    <message>
+        <source>The rest was not searched, because the connection was lost.</source>
+        <translation>连接已断开，其余部分未搜索。</translation>
+    </message>
+    <message>
+        <source>Search again.</source>
+        <translation>请重新搜索。</translation>
+    </message>
+    <message>
+        <source>The rest was not searched, because of the limit on znodes.</source>
+        <translation>已达到节点数上限，其余部分未搜索。</translation>
+    </message>
+    <message>
+        <source>Raise the limit to search further.</source>
+        <translation>提高上限即可继续搜索。</translation>
+    </message>
+    <message>
+        <source>The rest was not searched, because of the size limit.</source>
+        <translation>已达到数据量上限，其余部分未搜索。</translation>
+    </message>
+    <message>
+        <source>The rest was not searched, because there are too many matches.</source>
+        <translation>匹配项过多，其余部分未搜索。</translation>
+    </message>
+    <message>
+        <source>Narrow the search.</source>
+        <translation>请缩小搜索范围。</translation>
+    </message>
+    <message>
+        <source>The rest was not searched, because you stopped the search.</source>
+        <translation>您停止了搜索，其余部分未搜索。</translation>
+    </message>
+    <message>
+        <source>The search did not finish, because of an error.</source>
+        <translation>搜索因出错而未完成。</translation>
+    </message>
+    <message>
+        <source>%1 {match|matches} in %2 {znode|znodes}.</source>
+        <translation>在 %2 个节点中找到 %1 处匹配。</translation>
+    </message>
+    <message>
+        <source>Nothing matches. %1 {znode was|znodes were} searched.</source>
+        <translation>没有匹配项。共搜索了 %1 个节点。</translation>
+    </message>
+    <message>
+        <source>No match in %1 {znode|znodes}.</source>
+        <translation>已搜索的 %1 个节点中没有匹配项。</translation>
+    </message>
+    <message>
+        <source>%1 protected {subtree was|subtrees were} not searched.</source>
+        <translation>有 %1 个受保护的子树未搜索。</translation>
+    </message>
+    <message>
+        <source>Authenticate as a user who may read %1.</source>
+        <translation>请以有权读取 %1 的用户身份认证。</translation>
+    </message>
+    <message>
+        <source>%1 {znode was|znodes were} not searched completely{:|, such as} %2.</source>
+        <translation>有 %1 个节点未能完整搜索，包括 %2。</translation>
+    </message>
+    <message>
+        <source>%1 ephemeral {znode was|znodes were} not searched.</source>
+        <translation>有 %1 个临时节点未搜索。</translation>
+    </message>
+    <message>
+        <source>The text to find is too long.</source>
+        <translation>要查找的文本过长。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid regular expression: %2.</source>
+        <translation>“%1”不是有效的正则表达式：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is not supported in the new text. Write \\ for a backslash, $$ for a dollar sign, and $0 for the whole match. Other characters need no escape.</source>
+        <translation>新文本中不支持 %1。反斜杠请写作 \\，美元符号写作 $$，整个匹配项写作 $0。其他字符无需转义。</translation>
+    </message>
+    <message>
+        <source>“\u” needs four hexadecimal digits.</source>
+        <translation>“\u”后需要四位十六进制数字。</translation>
+    </message>
+    <message>
+        <source>The key “%1” appears twice. A loader rejects that, or ignores the first value.</source>
+        <translation>键“%1”出现了两次。加载时会报错，或忽略第一个值。</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>第 %1 行第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>Unexpected text after the end of the value.</source>
+        <translation>值结束之后还有多余的文本。</translation>
+    </message>
+    <message>
+        <source>“%1” is missing at the end.</source>
+        <translation>末尾缺少“%1”。</translation>
+    </message>
+    <message>
+        <source>“,” or “%1” is missing here.</source>
+        <translation>这里缺少“,”或“%1”。</translation>
+    </message>
+    <message>
+        <source>A value is missing here.</source>
+        <translation>这里缺少值。</translation>
+    </message>
+    <message>
+        <source>The value is nested too deeply.</source>
+        <translation>值的嵌套层级过深。</translation>
+    </message>
+    <message>
+        <source>A key in double quotes is missing here.</source>
+        <translation>这里缺少双引号括起的键。</translation>
+    </message>
+    <message>
+        <source>“:” is missing here.</source>
+        <translation>这里缺少“:”。</translation>
+    </message>
+    <message>
+        <source>A string contains an unescaped control character or line break.</source>
+        <translation>字符串中有未转义的控制字符或换行。</translation>
+    </message>
+    <message>
+        <source>Unknown escape sequence.</source>
+        <translation>未知的转义序列。</translation>
+    </message>
+    <message>
+        <source>Unterminated string.</source>
+        <translation>字符串缺少结束引号。</translation>
+    </message>
+    <message>
+        <source>A digit is missing here.</source>
+        <translation>这里缺少数字。</translation>
+    </message>
+    <message>
+        <source>A number cannot have leading zeros.</source>
+        <translation>数字不能有前导零。</translation>
+    </message>
+    <message>
+        <source>plain text</source>
+        <translation>纯文本</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>XML</source>
+        <translation>XML</translation>
+    </message>
+    <message>
+        <source>YAML</source>
+        <translation>YAML</translation>
+    </message>
+    <message>
+        <source>properties</source>
+        <translation>properties</translation>
+    </message>
+    <message>
+        <source>This character is not allowed here. In a value, write &amp; as &amp;amp; and &lt; as &amp;lt;.</source>
+        <translation>此处不允许出现该字符。在值中，&amp; 应写作 &amp;amp;，&lt; 应写作 &amp;lt;。</translation>
+    </message>
+    <message>
+        <source>The text ends before the root element is complete.</source>
+        <translation>根元素尚未完整，文本就结束了。</translation>
+    </message>
+    <message>
+        <source>The closing tag does not match the opening tag.</source>
+        <translation>结束标签与开始标签不匹配。</translation>
+    </message>
+    <message>
+        <source>This attribute appears twice.</source>
+        <translation>该属性出现了两次。</translation>
+    </message>
+    <message>
+        <source>The parser reports: %1.</source>
+        <translation>解析器报告：%1。</translation>
+    </message>
+    <message>
+        <source>A mapping or a list is used as a key. Put a value such as {{name}} in quotes.</source>
+        <translation>映射或列表被用作了键。请给 {{name}} 这样的值加上引号。</translation>
+    </message>
+    <message>
+        <source>This alias has no anchor. Put a value that starts with * in quotes.</source>
+        <translation>该别名没有对应的锚点。请给以 * 开头的值加上引号。</translation>
+    </message>
+    <message>
+        <source>This is read as an empty value. Put a value that starts with ! or &amp; in quotes.</source>
+        <translation>此处会被读作空值。请给以 ! 或 &amp; 开头的值加上引号。</translation>
+    </message>
+    <message>
+        <source>All of these lines are read as one string. Put a space after each colon.</source>
+        <translation>这些行会被读作一个字符串。请在每个冒号后加一个空格。</translation>
+    </message>
+    <message>
+        <source>A no-break or full-width space is not indentation. Use ordinary spaces.</source>
+        <translation>不换行空格和全角空格不算缩进。请使用普通空格。</translation>
+    </message>
+    <message>
+        <source>The value seems to be compressed or encoded, but it is damaged, too large or in a format that this program cannot decode.</source>
+        <translation>该值似乎经过压缩或编码，但已损坏、过大，或者本程序无法解码其格式。</translation>
+    </message>
+    <message>
+        <source>The new value is not valid %1. %2</source>
+        <translation>新值不是有效的 %1。%2</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -11715,61 +11913,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 uses a custom serialization format that only the class itself can read.</source>
         <translation>%1 使用自定义的序列化格式，只有该类自身才能读取。</translation>
-    </message>
-</context>
-<context>
-    <name>Json</name>
-    <message>
-        <source>“%1” is missing at the end.</source>
-        <translation>末尾缺少“%1”。</translation>
-    </message>
-    <message>
-        <source>“,” or “%1” is missing here.</source>
-        <translation>这里缺少“,”或“%1”。</translation>
-    </message>
-    <message>
-        <source>A value is missing here.</source>
-        <translation>这里缺少值。</translation>
-    </message>
-    <message>
-        <source>A key in double quotes is missing here.</source>
-        <translation>这里缺少双引号括起的键。</translation>
-    </message>
-    <message>
-        <source>“:” is missing here.</source>
-        <translation>这里缺少“:”。</translation>
-    </message>
-    <message>
-        <source>“\u” needs four hexadecimal digits.</source>
-        <translation>“\u”后需要四位十六进制数字。</translation>
-    </message>
-    <message>
-        <source>A digit is missing here.</source>
-        <translation>这里缺少数字。</translation>
-    </message>
-    <message>
-        <source>Unexpected text after the end of the value.</source>
-        <translation>值结束之后还有多余的文本。</translation>
-    </message>
-    <message>
-        <source>The value is nested too deeply.</source>
-        <translation>值的嵌套层级过深。</translation>
-    </message>
-    <message>
-        <source>A string contains an unescaped control character or line break.</source>
-        <translation>字符串中有未转义的控制字符或换行。</translation>
-    </message>
-    <message>
-        <source>Unknown escape sequence.</source>
-        <translation>未知的转义序列。</translation>
-    </message>
-    <message>
-        <source>Unterminated string.</source>
-        <translation>字符串缺少结束引号。</translation>
-    </message>
-    <message>
-        <source>A number cannot have leading zeros.</source>
-        <translation>数字不能有前导零。</translation>
     </message>
 </context>
 <context>
@@ -13533,10 +13676,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>请输入要搜索的文本。</translation>
     </message>
     <message>
-        <source>Invalid regular expression at character %2: %1.</source>
-        <translation>正则表达式的第 %2 个字符处有误：%1。</translation>
-    </message>
-    <message>
         <source>Select “Names”, “Values” or both.</source>
         <translation>请至少选中“名称”和“值”中的一项。</translation>
     </message>
@@ -13894,68 +14033,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     </message>
 </context>
 <context>
-    <name>Syntax</name>
-    <message>
-        <source>“\u” needs four hexadecimal digits.</source>
-        <translation>“\u”后需要四位十六进制数字。</translation>
-    </message>
-    <message>
-        <source>Line %1, column %2: %3</source>
-        <translation>第 %1 行第 %2 列：%3</translation>
-    </message>
-    <message>
-        <source>plain text</source>
-        <translation>纯文本</translation>
-    </message>
-    <message>
-        <source>JSON</source>
-        <translation>JSON</translation>
-    </message>
-    <message>
-        <source>XML</source>
-        <translation>XML</translation>
-    </message>
-    <message>
-        <source>YAML</source>
-        <translation>YAML</translation>
-    </message>
-    <message>
-        <source>properties</source>
-        <translation>properties</translation>
-    </message>
-    <message>
-        <source>The YAML parser could not be initialised.</source>
-        <translation>无法初始化 YAML 解析器。</translation>
-    </message>
-    <message>
-        <source>Invalid YAML.</source>
-        <translation>YAML 无效。</translation>
-    </message>
-    <message>
-        <source>The value is nested too deeply.</source>
-        <translation>值的嵌套层级过深。</translation>
-    </message>
-</context>
-<context>
-    <name>TextSearch</name>
-    <message>
-        <source>Invalid regular expression: %1.</source>
-        <translation>正则表达式无效：%1。</translation>
-    </message>
-    <message>
-        <source>The regular expression takes too long to match. Simplify it.</source>
-        <translation>正则表达式匹配耗时过长，请简化。</translation>
-    </message>
-    <message>
-        <source>The regular expression has no group %1. For a dollar sign, write $$.</source>
-        <translation>正则表达式中没有分组 %1。要输入美元符号，请写 $$。</translation>
-    </message>
-    <message>
-        <source>Nothing was replaced, because the result would be too large.</source>
-        <translation>结果过大，因此未作替换。</translation>
-    </message>
-</context>
-<context>
     <name>TimelinePanel</name>
     <message>
         <source>received</source>
@@ -14308,13 +14385,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>the file is read-only</source>
         <translation>该文件是只读的</translation>
-    </message>
-</context>
-<context>
-    <name>Xml</name>
-    <message>
-        <source>The value is nested too deeply.</source>
-        <translation>值的嵌套层级过深。</translation>
     </message>
 </context>
 <context>
@@ -17588,6 +17658,10 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <source>%1 was not created. Copying the parent&apos;s ACL requires the admin permission on the parent. Choose another ACL, or authenticate as a user who has that permission.</source>
         <translation>未创建 %1。复制父节点的 ACL 需要父节点的 admin 权限。请选择其他 ACL，或以拥有该权限的用户身份认证。</translation>
     </message>
+    <message>
+        <source>Use the invalid value</source>
+        <translation>使用无效的值</translation>
+    </message>
 </context>
 <context>
     <name>viv::DeletedDialog</name>
@@ -18725,6 +18799,12 @@ This lab runs in another process.</source>
         <source>Replaced %Ln matches.</source>
         <translation>
             <numerusform>已替换 %Ln 处。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matches are in the part of the value that cannot be displayed.</source>
+        <translation>
+            <numerusform>有 %Ln 处匹配位于该值无法显示的部分。</numerusform>
         </translation>
     </message>
 </context>
@@ -24248,6 +24328,10 @@ You see a preview before anything is written.</source>
         <source>Not attempted</source>
         <translation>未执行</translation>
     </message>
+    <message>
+        <source>Whole wor&amp;d</source>
+        <translation>全字匹配(&amp;D)</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -24723,14 +24807,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>已完成</translation>
-    </message>
-    <message>
         <source>Search results</source>
         <translation>搜索结果</translation>
     </message>
@@ -24758,36 +24834,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <source>“%1” is not a valid path: %2</source>
         <translation>“%1”不是有效的路径：%2</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln znodes searched</source>
-        <translation>
-            <numerusform>已搜索 %Ln 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>stopped at the znode limit; raise the limit to search further</source>
-        <translation>已达到节点数上限；提高上限可继续搜索</translation>
-    </message>
-    <message>
-        <source>stopped at the size limit; raise the limit to search further</source>
-        <translation>已达到数据量上限；提高上限可继续搜索</translation>
-    </message>
-    <message>
-        <source>too many results to show; narrow the search</source>
-        <translation>结果太多，无法全部显示；请缩小搜索范围</translation>
-    </message>
-    <message>
-        <source>matches: %1</source>
-        <translation>匹配：%1 个</translation>
-    </message>
-    <message>
-        <source>data read: %1</source>
-        <translation>已读取数据：%1</translation>
-    </message>
-    <message>
-        <source>protected znodes skipped: %1</source>
-        <translation>跳过受保护的节点：%1 个</translation>
-    </message>
     <message>
         <source>Searching requires a connection. Connect to ZooKeeper, or start a lab.</source>
         <translation>搜索前请先连接到 ZooKeeper，或启动实验集群。</translation>
@@ -24805,14 +24851,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <translation>%1 ›</translation>
     </message>
     <message>
-        <source>incomplete, because the connection was lost; search again</source>
-        <translation>连接中断，结果不完整；请重新搜索</translation>
-    </message>
-    <message>
-        <source>incomplete: %1</source>
-        <translation>结果不完整：%1</translation>
-    </message>
-    <message>
         <source>Text, or a name such as test-*</source>
         <translation>文本，或含通配符 * 的名称</translation>
     </message>
@@ -24827,6 +24865,22 @@ A text that contains / or @ is the principal of all servers.</source>
     <message>
         <source>No znode name in %1 matches. Select “Values” to search the values too.</source>
         <translation>%1 中没有名称匹配的节点。勾选“值”可同时搜索值。</translation>
+    </message>
+    <message>
+        <source>Authenticate…</source>
+        <translation>认证…</translation>
+    </message>
+    <message>
+        <source>Search further</source>
+        <translation>继续搜索</translation>
+    </message>
+    <message>
+        <source>Search again with a limit that is ten times as high</source>
+        <translation>把上限提高到十倍后重新搜索</translation>
+    </message>
+    <message>
+        <source>Matches so far: %1. Znodes: %2. Data: %3…</source>
+        <translation>目前的匹配项：%1。节点：%2。数据：%3…</translation>
     </message>
 </context>
 <context>

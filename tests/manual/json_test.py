@@ -19,7 +19,7 @@ from examples_test import enter_private_network, temporary_home
 
 TYPES = {str: "string", bool: "boolean", int: "integer|number", float: "number", list: "array", dict: "object"}
 # The contents of these objects depend on the data, or are described in the section of another command.
-OPAQUE = {"viv shell": {"values", "facts", "tables"}, "viv ensemble up": {"client", "faults"},
+OPAQUE = {"viv shell": {"values", "facts", "tables", "assessment"}, "viv ensemble up": {"client", "faults"},
           "viv ensemble status": {"client", "faults"}, "viv ensemble faults": {"faults"},
           "viv inspect get": {"stat", "acl"}, "viv inspect ls": {"stat"}, "viv inspect history": {"acl"}}
 # These fields need a terminal, Kubernetes, diverged members, or a particular timing.

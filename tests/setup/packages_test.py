@@ -22,7 +22,8 @@ FORMULAS = {
     "Threads": None, "Boost": "boost", "ZLIB": None, "OpenSSL": "openssl@3", "Snappy": "snappy", "GIF": "giflib", "fmt": "fmt",
     "spdlog": "spdlog", "CLI11": "cli11", "Qt6": "qt", "Qt6Keychain": "qtkeychain", "GTest": "googletest", "Python3": None,
     "edit": None, "yaml": "libyaml", "qscintilla2_qt6": "qscintilla2", "zookeeper_mt": None, "ccache": "ccache",
-    "SQLite3": None, "Protobuf": "protobuf", "zstd": "zstd", "lz4": "lz4", "deflate": "libdeflate",
+    "SQLite3": None, "Protobuf": "protobuf", "zstd": "zstd", "lz4": "lz4", "deflate": "libdeflate", "pcre2": "pcre2",
+    "expat": None,
 }
 
 

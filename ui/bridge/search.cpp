@@ -1,61 +1,77 @@
 #include "ui/bridge/search.h"
 
 #include "acts/glob.h"
-#include "acts/names.h"
 #include "formats/escapes.h"
-#include "formats/znode_text.h"
 #include "summary/secrets.h"
+#include "syntax/json_text.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/text.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 namespace viv {
 namespace {
 
+using zk::matching::Matcher;
+using Excerpt = zk::acts::Search::Excerpt;
+
 constexpr qsizetype kAround = 30; // letters of an excerpt, to either side
 
-QRegularExpression expressionOf(const Search::Query& query) {
-    const QString pattern = query.isExpression ? query.text : QRegularExpression::escape(query.text);
-    return QRegularExpression(pattern, query.capitalsCount ? QRegularExpression::NoPatternOption
-                                                           : QRegularExpression::CaseInsensitiveOption);
+// Returns the first match with the text around it, or nothing.
+std::optional<std::string> excerptIn(std::string_view text, const Matcher& matcher) {
+    constexpr std::size_t kAroundBytes = 4 * kAround + 3; // A character has at most four bytes.
+    std::optional<std::string> excerpt;
+    const auto cut = [&](std::string_view form) {
+        const auto found = matcher.findAll(form, 1);
+        if (!found || found->empty()) return false;
+
+        const auto [begin, end] = found->front();
+        const QString before = fromUtf8(form.substr(0, begin).substr(begin - std::min(begin, kAroundBytes)));
+        const QString match = fromUtf8(form.substr(begin, std::min(end - begin, 4 * kAroundBytes)));
+        const QString rest = fromUtf8(form.substr(begin, 5 * kAroundBytes));
+        const qsizetype length = std::min(match.size(), 4 * kAround) + kAround;
+        excerpt = (before.right(kAround) + rest.left(length)).simplified().toStdString();
+        return true;
+    };
+    zk::formats::matchesValue(text, cut);
+    return excerpt;
 }
 
-bool hasMatch(std::string_view text, const QRegularExpression& expression) {
-    return expression.match(fromUtf8(text.substr(0, zk::acts::Search::kOfAValue))).hasMatch();
+// Returns an excerpt from the first masked form of the value in which the match is visible.
+std::string maskedExcerpt(const zk::summary::DisplayText& text, const std::string& bytes,
+                          const Matcher& matcher) {
+    using zk::summary::kMask;
+    std::optional<std::string> excerpt = excerptIn(text.masked, matcher);
+    if (!excerpt && text.masked != kMask)
+        if (const auto json = zk::syntax::indentLongLine(text.revealed))
+            excerpt = excerptIn(zk::summary::withoutSecrets(json->indented), matcher);
+    if (!excerpt && !text.hasSecret()) excerpt = excerptIn(zk::summary::withoutSecrets(bytes), matcher);
+    return excerpt.value_or(std::string(kMask));
 }
 
-bool hasValueMatch(std::string_view value, const QRegularExpression& expression) {
-    return zk::formats::matchesValue(value.substr(0, zk::acts::Search::kOfAValue),
-                                     [&](std::string_view form) { return hasMatch(form, expression); });
+Excerpt valueExcerpt(const Search::Query& query, const Matcher& matcher, const std::string& path,
+                     const std::string& bytes) {
+    const zk::values::TextTest matches = [&](std::string_view text) { return matcher.matches(text); };
+    const auto test = [&](std::string_view text) { return zk::values::testUnescaped(text, matches); };
+    const auto match = zk::values::testValue(path, bytes, test, query.decode,
+                                             zk::values::displayedLayoutsFor(matcher.pattern()));
+
+    if (!match) return match.error();
+    if (match->problem) return zk::Error{zk::Errc::Malformed, match->problem};
+    if (!match->isFound) return std::optional<std::string>();
+    return std::optional(maskedExcerpt(query.display(path, bytes), bytes, matcher));
 }
 
-std::string excerptOf(std::string_view masked, const QRegularExpression& expression) {
-    QString text;
-    QRegularExpressionMatch match;
-    const bool isVisible = zk::formats::matchesValue(masked, [&](std::string_view form) {
-        text = fromUtf8(form);
-        match = expression.match(text);
-        return match.hasMatch();
+Excerpt nameExcerpt(const Matcher& matcher, std::string_view name) {
+    const zk::matching::Pattern& pattern = matcher.pattern();
+    const bool isGlob = !pattern.isRegex && zk::acts::hasWildcards(pattern.text);
+    const zk::Result<bool> found = zk::values::testName(name, [&](std::string_view form) -> zk::Result<bool> {
+        if (isGlob && zk::acts::matchesGlob(pattern.text, form, pattern.ignoresCase)) return true;
+        return matcher.matches(form);
     });
-    if (!isVisible) return std::string(zk::summary::kMask); // The match is in a secret.
 
-    const qsizetype from = std::max<qsizetype>(0, match.capturedStart() - kAround);
-    const qsizetype length =
-        std::min<qsizetype>(match.capturedLength(), 4 * kAround) + match.capturedStart() - from + kAround;
-    return text.mid(from, length).simplified().toStdString();
-}
-
-// Searches the displayed text, and then the stored bytes. Plain text is decoded only if it matches.
-std::optional<std::string> valueExcerpt(const Search::Query& query, const QRegularExpression& expression,
-                                        const std::string& path, const std::string& bytes) {
-    const bool isInBytes = hasValueMatch(bytes, expression);
-    if (!isInBytes && zk::formats::isPlainText(bytes)) return {};
-    const zk::summary::DisplayText text = query.display(path, bytes);
-    if (hasValueMatch(text.revealed, expression)) return excerptOf(text.masked, expression);
-    if (!isInBytes) return {};
-    return excerptOf(text.hasSecret() ? text.masked : zk::summary::withoutSecrets(bytes), expression);
+    if (!found) return found.error();
+    return *found ? std::optional(std::string()) : std::nullopt;
 }
 
 } // namespace
@@ -65,36 +81,28 @@ QString Search::faultOf(const Query& query) {
     if (query.text.isEmpty()) return QCoreApplication::translate("Search", "Enter the text to search for.");
     if (!query.names && !query.values)
         return QCoreApplication::translate("Search", "Select “Names”, “Values” or both.");
-    const QRegularExpression expression = expressionOf(query);
-    if (expression.isValid()) return {};
-    return QCoreApplication::translate("Search", "Invalid regular expression at character %2: %1.")
-        .arg(expression.errorString())
-        .arg(expression.patternErrorOffset() + 1);
+    const auto matcher = Matcher::compile(query.pattern());
+    return matcher ? QString() : fromCore(matcher.error().sentence());
 }
 
 QString Search::matchIn(const Query& query, const QString& text) {
-    return expressionOf(query).match(text).captured();
+    const std::string utf8 = text.toStdString();
+    const auto found = Matcher::compile(query.pattern()).value().findAll(utf8, 1);
+    if (!found || found->empty()) return {};
+    return fromUtf8(std::string_view(utf8).substr(0, found->front().end).substr(found->front().begin));
 }
 
 Search::Search(Session& session, const Query& query, QObject* parent) : QObject(parent) {
-    const QRegularExpression expression = expressionOf(query);
+    const Matcher matcher = Matcher::compile(query.pattern()).value();
     zk::acts::Search::Query where = static_cast<const zk::acts::Search::Query&>(query);
-    where.matchValue = std::bind_front(valueExcerpt, query, expression);
+    where.matchValue = std::bind_front(valueExcerpt, query, matcher);
     if (query.text.isEmpty()) { // A search by age alone lists each znode once, and reads no values.
         where.names = true;
         where.values = false;
     }
 
-    const std::string glob = query.text.toStdString();
-    const bool isGlob = !query.isExpression && zk::acts::hasWildcards(glob);
-    const auto matchName = [=, ignoreCase = !query.capitalsCount](std::string_view name) {
-        const auto test = [&](std::string_view form) {
-            return hasMatch(form, expression) || (isGlob && zk::acts::matchesGlob(glob, form, ignoreCase));
-        };
-        return zk::acts::matchesName(name, test) ? std::optional(std::string()) : std::nullopt;
-    };
     const auto search = std::make_shared<zk::acts::Search>(
-        where, matchName, [cancelled = cancelled_] { return cancelled->load(); });
+        where, std::bind_front(nameExcerpt, matcher), [cancelled = cancelled_] { return cancelled->load(); });
     session.use([search](zk::client::Client& client) { search->start(client); });
     follow(
         session, this, [search] { return std::pair(search->report(), search->takeHits()); },
@@ -104,7 +112,6 @@ Search::Search(Session& session, const Query& query, QObject* parent) : QObject(
         *cancelled_ = true;
         Report last = report_;
         last.stage = Stage::Failed;
-        last.incomplete = true;
         take(last, {});
     });
 }

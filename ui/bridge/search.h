@@ -7,6 +7,7 @@
 #include "acts/search.h"
 #include "summary/secrets.h"
 #include "ui/bridge/session.h"
+#include "values/value_search.h"
 
 #include <atomic>
 
@@ -25,6 +26,9 @@ class Search : public QObject {
         // Returns a value as the views display it. It runs on the dialer's thread.
         std::function<zk::summary::DisplayText(const std::string& path, const std::string& bytes)> display =
             [](const std::string&, const std::string& bytes) { return bytes; };
+        zk::values::Decode decode = {}; // It runs on the dialer's thread, and may be null.
+
+        zk::matching::Pattern pattern() const { return {text.toStdString(), isExpression, !capitalsCount}; }
     };
 
     // Nothing for an expression that is none: then the sentence says why.
@@ -40,11 +44,11 @@ class Search : public QObject {
     Stage stage() const { return report_.stage; }
     Budget budget() const { return report_.budget; }
     std::size_t znodes() const { return report_.znodes; }
-    std::size_t unread() const { return report_.unread; }
+    const zk::acts::SearchScope& scope() const { return report_.scope; }
     std::int64_t bytes() const { return report_.bytes; }
     QString problem() const; // after Failed
-    // Returns true if some znodes were not searched because the connection or the session was lost.
-    bool isIncomplete() const { return report_.incomplete; }
+    // Returns the result of a search that has ended, with everything that it has not searched.
+    zk::Verdict verdict() const { return report_.verdict(); }
     void cancel();
 
   Q_SIGNALS:

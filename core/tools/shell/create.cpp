@@ -1,5 +1,6 @@
 // create: creates one znode and, with -p, its missing ancestors.
 #include "formats/subtree_file.h"
+#include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/task.h"
 #include "tree/path.h"
@@ -45,11 +46,15 @@ void createZnode(const Task& task, const std::vector<jute::Acl>& acl, const Crea
     Buffer data;
     if (command.arguments.size() > 1) data = command.arguments[1];
 
-    auto done = task.answer<client::Created>([parents](const Task& then, const client::Created& created) {
-        boost::json::object out{{"path", created.path}, {"stat", statJson(created.stat)}};
-        if (then.command.has("p")) out["parents"] = boost::json::array(parents.begin(), parents.end());
-        then.print("Created " + created.path + "\n", out);
-    });
+    auto done =
+        task.answer<client::Created>([parents, data](const Task& then, const client::Created& created) {
+            boost::json::object out{{"path", created.path}, {"stat", statJson(created.stat)}};
+            if (then.command.has("p")) out["parents"] = boost::json::array(parents.begin(), parents.end());
+
+            Outcome outcome = shell::done("Created " + created.path + "\n", out, then.json);
+            outcome.err = invalidValueWarning(then.environment, created.path, nullptr, data);
+            then.finish(std::move(outcome));
+        });
 
     if (command.has("t"))
         return task.client.createTtl(task.path, std::move(data), acl,

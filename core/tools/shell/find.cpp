@@ -1,16 +1,16 @@
 // find: lists the znodes that pass a set of tests. It reads a value only if the znode has passed all other
 // tests.
-#include "acts/names.h"
+#include "acts/glob.h"
+#include "acts/search_scope.h"
 #include "acts/znode_kind.h"
 #include "base/error_message.h"
 #include "base/parse.h"
-#include "formats/escapes.h"
-#include "formats/packing.h"
-#include "shell/pattern.h"
+#include "base/verdict_json.h"
+#include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
-#include "shell/text.h"
 #include "tree/path.h"
+#include "values/value_search.h"
 
 #include <boost/json/array.hpp>
 #include <fmt/format.h>
@@ -26,44 +26,38 @@ namespace {
 constexpr std::size_t kMaxMatches = 1'000'000;
 
 struct FindQuery {
-    std::vector<Matcher> name, path, value;
+    std::vector<values::TextTest> name, path, value;
     std::vector<std::function<bool(const jute::Stat&)>> stat;
     std::int64_t minDepth = 0, maxDepth = 0;
 };
 
-// Returns a matcher that tests each form of a text that `anyForm` supplies, until one matches or fails.
-template <class AnyForm>
-Matcher matcherOfForms(const Matcher& matcher, AnyForm anyForm) {
-    return [matcher, anyForm](std::string_view text) {
-        Result<bool> result = false;
-        anyForm(text, [&](std::string_view form) {
-            result = matcher(form);
-            return !result || *result;
-        });
-        return result;
-    };
+// Returns true if the text passes all tests.
+Result<bool> passesAll(const std::vector<values::TextTest>& tests, std::string_view text) {
+    for (const values::TextTest& test : tests)
+        if (Result<bool> result = test(text); !result || !*result) return result;
+    return true;
 }
 
-// Returns a matcher that also accepts the decoded form of a percent-encoded name or path.
-Matcher withDecodedNames(const Matcher& matcher) {
-    return matcherOfForms(matcher, [](auto name, const auto& test) { acts::matchesName(name, test); });
+void addNameTest(FindQuery& query, const std::string& glob, bool ignoresCase) {
+    query.name.emplace_back([glob, ignoresCase](std::string_view name) {
+        return values::testName(
+            name, [&](std::string_view form) { return acts::matchesGlob(glob, form, ignoresCase); });
+    });
 }
 
-// Returns a matcher that also accepts the text that a value's escape sequences represent.
-Matcher withUnescapedValues(const Matcher& matcher) {
-    return matcherOfForms(matcher, [](auto value, const auto& test) { formats::matchesValue(value, test); });
-}
+// Adds the test for -regex, -grep or -value.
+Result<void> addPatternTest(FindQuery& query, const std::string& option, const std::string& text,
+                            bool ignoresCase) {
+    const auto matcher =
+        matching::Matcher::compile({text, option != "value", ignoresCase}, matching::Dialect::Find);
+    if (!matcher) return matcher.error();
 
-// Returns the text of an encoded value, or else its decompressed bytes, or else nothing. `decode` may be
-// null.
-std::optional<std::string> decodedForFind(const Decode& decode, const std::string& path,
-                                          const std::string& bytes) {
-    if (isPlainText(bytes)) return {};
-    if (decode)
-        if (auto text = decode(path, bytes); text && !isHexDump(*text)) return std::move(*text);
-    for (const formats::Packing packing : formats::packings())
-        if (packing != formats::Packing::None && isPackedAs(bytes, packing))
-            if (auto content = unpacked(bytes, packing)) return std::move(*content);
+    const values::TextTest matches = std::bind_front(&matching::Matcher::matches, *matcher);
+    if (option == "regex")
+        query.path.emplace_back([matches](std::string_view path) { return values::testName(path, matches); });
+    else
+        query.value.emplace_back(
+            [matches](std::string_view value) { return values::testUnescaped(value, matches); });
     return {};
 }
 
@@ -112,16 +106,9 @@ Result<void> parseFindQuery(const Command& command, FindQuery& query) {
     for (const auto& [option, text] : command.options) {
         Result<void> added;
         if (option == "name" || option == "iname") {
-            query.name.push_back(withDecodedNames(globMatcher(text, ignoreCase || option == "iname")));
-        } else if (option == "value") {
-            query.value.push_back(withUnescapedValues(substringMatcher(text, ignoreCase)));
-        } else if (option == "regex" || option == "grep") {
-            const auto matcher = regexMatcher(text, ignoreCase);
-            if (!matcher) return matcher.error();
-            if (option == "regex")
-                query.path.push_back(withDecodedNames(*matcher));
-            else
-                query.value.push_back(withUnescapedValues(*matcher));
+            addNameTest(query, text, ignoreCase || option == "iname");
+        } else if (option == "regex" || option == "grep" || option == "value") {
+            added = addPatternTest(query, option, text, ignoreCase);
         } else if (option == "ephemeral") {
             query.stat.emplace_back(acts::isEphemeral);
         } else if (option == "owner") {
@@ -141,7 +128,8 @@ std::int64_t depthOf(const std::string& path) {
 
 class Finder : public std::enable_shared_from_this<Finder> {
   public:
-    Finder(Task task, FindQuery query) : task_(std::move(task)), query_(std::move(query)) {}
+    Finder(Task task, FindQuery query)
+        : task_(std::move(task)), query_(std::move(query)), decode_(contentDecoder(task_.environment)) {}
 
     void start() {
         const auto self = shared_from_this();
@@ -175,58 +163,63 @@ class Finder : public std::enable_shared_from_this<Finder> {
         const bool pathMatches = depth >= query_.minDepth &&
                                  passes(query_.name, path == "/" ? "/" : tree::nameOf(path), path) &&
                                  passes(query_.path, path, path);
-        if (!pathMatches) return;
-
         if (!children) { // Only the name is known.
-            if (query_.stat.empty() && query_.value.empty()) add({path});
+            if (pathMatches && query_.stat.empty() && query_.value.empty()) add({path});
             return;
         }
 
         const jute::Stat& stat = children->stat;
-        if (!std::ranges::all_of(query_.stat, [&](const auto& test) { return test(stat); })) return;
-
         const Match match{path, stat.dataLength, stat.numChildren, stat.ephemeralOwner};
-        if (query_.value.empty()) return add(match);
-        if (stat.dataLength > 0)
+        const bool isCandidate =
+            pathMatches && std::ranges::all_of(query_.stat, [&](const auto& test) { return test(stat); });
+        if (isCandidate && !query_.value.empty() && stat.dataLength > 0) {
             candidates_.emplace(path, match);
-        else if (passes(query_.value, "", path))
-            add(match);
-    }
+            return;
+        }
 
-    // Decodes on the client's thread, so that values cannot arrive faster than they are tested.
-    bool valuePasses(const std::string& path, const std::string& bytes) {
-        if (passes(query_.value, bytes, path)) return true;
-        const auto text = decodedForFind(task_.environment.decode, path, bytes);
-        return text && passes(query_.value, *text, path);
+        if (isCandidate && passes(query_.value, "", path)) add(match);
+        if (!problem_) ++scope_.searched;
     }
 
     bool wantsValue(const std::string& path) const {
         return candidates_.contains(path) && !problem_ && !acts::isStopped(task_.stopped);
     }
 
+    // Decodes on the client's thread, so that values cannot arrive faster than they are tested.
     void testValue(const std::string& path, const Result<client::Data>& data) {
         const auto candidate = candidates_.extract(path);
-        if (!data)
-            noteError(path, data.error());
-        else if (candidate && valuePasses(path, data->bytes.value_or("")))
-            add(candidate.mapped());
+        if (!data) noteError(path, data.error());
+        if (!data || !candidate || problem_) return;
+
+        const auto test = [this](std::string_view text) { return passesAll(query_.value, text); };
+        const Result<values::ValueMatch> match =
+            values::testValue(path, data->bytes.value_or(""), test, decode_, values::Layouts::Stored);
+        if (!match) {
+            problem_ = acts::Failure{acts::OperationType::Read, path, match.error()};
+            return;
+        }
+        if (match->problem) return scope_.unreadable.add(path, match->problem);
+
+        ++scope_.searched;
+        if (match->isFound) add(candidate.mapped());
     }
 
-    bool passes(const std::vector<Matcher>& matchers, std::string_view text, const std::string& path) {
-        return !problem_ && std::ranges::all_of(matchers, [&](const Matcher& matcher) {
-            const Result<bool> matches = matcher(text);
-            if (!matches) problem_ = acts::Failure{acts::OperationType::Read, path, matches.error()};
-            return matches && *matches;
-        });
+    bool passes(const std::vector<values::TextTest>& tests, std::string_view text, const std::string& path) {
+        if (problem_) return false;
+        const Result<bool> result = passesAll(tests, text);
+        if (!result) problem_ = acts::Failure{acts::OperationType::Read, path, result.error()};
+        return result && *result;
     }
 
     // Returns true if the znode exists, but cannot be read.
     bool noteError(const std::string& path, const Error& error) {
         using jute::ErrorCode;
-        if (client::is(error, ErrorCode::NoAuth) || client::is(error, ErrorCode::MarshallingError)) {
-            if (unreadable_++ == 0) firstUnreadable_ = path;
+        const bool isProtected = client::is(error, ErrorCode::NoAuth);
+        if (isProtected || client::is(error, ErrorCode::MarshallingError)) {
+            (isProtected ? scope_.protectedSubtrees : scope_.unreadable).add(path, error.sentence());
             return true;
         }
+
         const bool deletedMeanwhile = client::is(error, ErrorCode::NoNode) && path != task_.path;
         if (!deletedMeanwhile && !problem_) problem_ = acts::Failure{acts::OperationType::Read, path, error};
         return false;
@@ -248,28 +241,27 @@ class Finder : public std::enable_shared_from_this<Finder> {
 
     Outcome outcome() {
         std::ranges::sort(matches_, tree::inTreeOrder, &Match::path);
+        scope_.matches = matches_.size();
 
+        const bool isCut = problem_ || !whole_;
+        const bool isInterrupted = isCut && acts::isStopped(task_.stopped);
         Outcome result;
-        if (unreadable_ > 0)
-            result.err = Core::tr("%1 {znode|znodes} could not be read{:|, such as} %2\n", unreadable_,
-                                  firstUnreadable_)
-                             .english();
-
-        const bool cut = problem_ || !whole_;
-        const bool stopped = cut && acts::isStopped(task_.stopped);
-        if (stopped)
-            result.err += "Interrupted.\n";
-        else if (problem_)
-            result.err += errorText(problem_->error, problem_->path);
-
-        const bool complete = !cut && unreadable_ == 0;
-        if (complete) {
-            result.status = kStatusOk;
-        } else {
-            result.err += "The list is incomplete.\n";
-            result.status = stopped ? kStatusInterrupted : kStatusFailed;
+        if (isInterrupted || (isCut && !problem_)) {
+            scope_.stop();
+            result.err = "Interrupted.\n";
+        } else if (problem_) {
+            scope_.fail(Core::tr("%1: %2", problem_->path, problem_->error));
+            result.err = errorText(problem_->error, problem_->path);
         }
-        result.out = task_.json ? matchesJson(complete) : matchesText();
+
+        const Verdict verdict = scope_.verdict();
+        if (!verdict.omissions().empty()) {
+            result.err += verdict.summary().english() + "\n";
+            if (!isCut) result.err += verdict.remedy().english() + "\n";
+            result.err += "The list is incomplete.\n";
+            result.status = isInterrupted ? kStatusInterrupted : kStatusFailed;
+        }
+        result.out = task_.json ? matchesJson(verdict) : matchesText();
         return result;
     }
 
@@ -287,7 +279,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
         return text;
     }
 
-    std::string matchesJson(bool complete) const {
+    std::string matchesJson(const Verdict& verdict) const {
         boost::json::array matches;
         for (const Match& match : matches_) {
             boost::json::object entry{{"path", match.path}};
@@ -299,17 +291,19 @@ class Finder : public std::enable_shared_from_this<Finder> {
             matches.push_back(std::move(entry));
         }
 
-        return jsonLine({{"path", task_.path},
-                         {"matches", matches},
-                         {"unreadable", unreadable_},
-                         {"complete", complete}});
+        boost::json::object result{{"path", task_.path},
+                                   {"matches", matches},
+                                   {"unreadable", scope_.protectedSubtrees.count + scope_.unreadable.count},
+                                   {"complete", verdict.omissions().empty()}};
+        addAssessment(result, verdict);
+        return jsonLine(result);
     }
 
     const Task task_;
     const FindQuery query_;
+    const values::Decode decode_;
     std::vector<Match> matches_;
-    std::size_t unreadable_ = 0;
-    std::string firstUnreadable_;
+    acts::SearchScope scope_;
     std::optional<acts::Failure> problem_;              // The error that has ended the search.
     std::unordered_map<std::string, Match> candidates_; // These match if their values do.
     bool whole_ = false;

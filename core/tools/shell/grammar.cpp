@@ -143,8 +143,8 @@ constexpr Spec kSpecs[] = {
      "all.",
      "f n delete keep-acls prefer-acl=text no-counters all-counters", 1, 2, false},
     {Verb::Replace, "replace", "[-n] [-i] [-regex] path old new",
-     "Replace text in all values of a subtree. -n (or --dry-run) only prints what would change, -i ignores "
-     "case. -regex makes old a regular expression, and $1 in new is its first group.",
+     "Replace text in all values of a subtree. -n (or --dry-run) only prints the lines that would change, -i "
+     "ignores case. -regex makes old a regular expression, and $1 in new is its first group.",
      "n i regex", 3, 3, true},
     {Verb::Summary, "summary", "path",
      "Explain a known structure, such as a lock, a queue or an application's cluster. For any other znode, "

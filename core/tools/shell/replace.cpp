@@ -1,24 +1,34 @@
 // replace: replaces text in the values of a subtree.
-#include "shell/replacement.h"
+#include "shell/decoding.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
 #include "summary/secrets.h"
+#include "values/changed_lines.h"
+#include "values/replacement.h"
 
 namespace zk::shell {
 namespace {
 
 // This function blocks.
 Result<WriteCommand> replacementCommand(const Task& task, acts::SubtreeContents source,
-                                        const Replacement& replacement) {
+                                        const matching::Replacer& replacer) {
     acts::PathSet unread;
     for (const acts::Omission& omission : source.omissions)
         unread.insert(omission.path);
 
     WriteCommand write{task.command, {}, {source.roots, {}, source.ephemerals, {}, 0}, source.roots};
-    auto request = requestToReplace(std::move(source), replacement, task.environment.decode,
-                                    task.environment.encode, task.stopped);
-    if (!request) return request.error();
-    write.request = std::move(*request);
+    values::ReplaceOptions options{.decode = contentDecoder(task.environment),
+                                   .encode = task.environment.encode,
+                                   .stopped = task.stopped};
+    if (task.command.has("n") && !task.json)
+        options.changed = [&write](const std::string& path, std::string_view before, std::string_view after) {
+            write.changedLines[path] = values::changedLines(path, before, after);
+        };
+
+    auto replacement = replaceInSubtrees(std::move(source), replacer, options);
+    if (!replacement) return replacement.error();
+    write.request = std::move(replacement->request);
+    write.search = std::move(replacement->verdict);
     write.source.omissions = write.request.omissions;
 
     // The console's review lists the omissions itself.
@@ -28,7 +38,7 @@ Result<WriteCommand> replacementCommand(const Task& task, acts::SubtreeContents 
         if (expected && printsOmissions && !unread.contains(path))
             write.request.warnings.push_back(Core::tr("%1 was not searched: %2", path, reason));
     }
-    if (summary::firstMaskedLine(replacement.newText))
+    if (summary::firstMaskedLine(task.command.arguments[2]))
         write.request.warnings.push_back(
             Core::tr("Warning: The data contains the mask *** in place of a secret."));
     return write;
@@ -41,19 +51,18 @@ void runReplace(const Task& given) {
     const auto root = znodeArgument(given, command.arguments[0]);
     if (!root || !mayWriteZnodes(given)) return;
 
-    const Replacement replacement{command.arguments[1], command.arguments[2], command.has("regex"),
-                                  command.has("i")};
-    if (const auto replacer = makeReplacer(replacement); !replacer)
-        return given.misuse(replacer.error().sentence());
+    const matching::Pattern pattern{command.arguments[1], command.has("regex"), command.has("i")};
+    const auto compiled = matching::Replacer::compile(pattern, command.arguments[2]);
+    if (!compiled) return given.misuse(compiled.error().sentence());
 
     Task task = given;
     task.path = *root;
     task.command.options["values-only"];
-    readSubtree(task, *root, true, [task, replacement](acts::SubtreeContents read) {
+    readSubtree(task, *root, true, [task, replacer = *compiled](acts::SubtreeContents read) {
         offload(
             task,
-            [task, replacement, source = std::make_shared<acts::SubtreeContents>(std::move(read))] {
-                return replacementCommand(task, std::move(*source), replacement);
+            [task, replacer, source = std::make_shared<acts::SubtreeContents>(std::move(read))] {
+                return replacementCommand(task, std::move(*source), replacer);
             },
             [task](Result<WriteCommand> write) {
                 if (!write) return failAt(task, task.path, write.error());

@@ -2,6 +2,7 @@
 #include "acts/lost_write.h"
 #include "acts/request_limit.h"
 #include "base/base64.h"
+#include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "shell/task.h"
@@ -131,9 +132,22 @@ void Task::set() const {
         data = fromBase64(command.arguments[1]);
         if (!data) return misuse(Core::tr("\"%1\" is not valid Base64", command.arguments[1]));
     }
-    client.setData(path, std::move(data), static_cast<std::int32_t>(command.number("v", -1)),
-                   answer<jute::Stat>([](const Task& task, const jute::Stat& stat) {
-                       printStat(task, stat, task.command.has("s"));
+
+    // The old value is only needed for the warning, so the write does not wait for it. A lesson, which has no
+    // background, must not send additional requests. The console would take the read for having seen the
+    // value, which is wrong if a conditional write fails.
+    const auto before = std::make_shared<Buffer>();
+    if (environment.background && !(environment.console && command.has("v")))
+        client.getData(path, {}, [before](Result<client::Data> old) {
+            if (old) *before = std::move(old->bytes);
+        });
+
+    client.setData(path, data, static_cast<std::int32_t>(command.number("v", -1)),
+                   answer<jute::Stat>([before, data](const Task& task, const jute::Stat& stat) {
+                       Outcome outcome = done(task.command.has("s") ? statText(stat) : std::string(),
+                                              {{"path", task.path}, {"stat", statJson(stat)}}, task.json);
+                       outcome.err = invalidValueWarning(task.environment, task.path, before.get(), data);
+                       task.finish(std::move(outcome));
                    }));
 }
 

@@ -25,10 +25,7 @@ void applyAndReport(const Task& task, const std::shared_ptr<const WriteCommand>&
 
     const auto report = [task, write, plan](const std::shared_ptr<const plan::Executor>& executor) {
         offload(
-            task,
-            [task, write, plan, executor] {
-                return writeOutcome(task, write->source, *plan, executor.get());
-            },
+            task, [task, write, plan, executor] { return writeOutcome(task, *write, *plan, executor.get()); },
             task.finish);
     };
     if (task.command.has("n")) return report(nullptr);

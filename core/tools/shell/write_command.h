@@ -2,6 +2,7 @@
 // (plan/producers.h). A terminal applies that plan at once, and the console shows it in a review first.
 #pragma once
 
+#include "base/verdict.h"
 #include "plan/producers.h"
 #include "shell/grammar.h"
 
@@ -20,6 +21,9 @@ struct WriteCommand {
     plan::WriteRequest request;       // It has the choices that the command's options imply.
     acts::SubtreeContents source;     // It has the source's roots, omissions and totals, but no znodes.
     std::vector<std::string> targets; // The destination of each root of `source`.
+
+    std::optional<Verdict> search = {};                   // For replace, it states what was searched.
+    std::map<std::string, std::string> changedLines = {}; // For replace -n, it has the text for each path.
 };
 
 // Gives the result of plan::planWrite() for a WriteCommand the selection that the command's options imply,
@@ -32,7 +36,7 @@ void runWriteCommand(const Task& task, WriteCommand write);
 
 // Returns the output of a command. `executor` has ended, or is null for a dry run. It may be called on any
 // thread.
-Outcome writeOutcome(const Task& task, const acts::SubtreeContents& source, const plan::Plan& plan,
+Outcome writeOutcome(const Task& task, const WriteCommand& write, const plan::Plan& plan,
                      const plan::Executor* executor);
 
 } // namespace zk::shell

@@ -1,4 +1,5 @@
 // The output of cp, import and replace, as text and as JSON.
+#include "base/verdict_json.h"
 #include "plan/executor.h"
 #include "plan/messages.h"
 #include "shell/print.h"
@@ -27,9 +28,10 @@ std::string_view skipKind(plan::Skip skip) {
 
 class WriteReport {
   public:
-    WriteReport(const Task& task, const acts::SubtreeContents& source, const plan::Plan& plan,
+    WriteReport(const Task& task, const WriteCommand& write, const plan::Plan& plan,
                 const plan::Executor* executor)
-        : task_(task), source_(source), plan_(plan), executor_(executor), dryRun_(executor == nullptr) {}
+        : task_(task), write_(write), source_(write.source), plan_(plan), executor_(executor),
+          dryRun_(executor == nullptr) {}
 
     Outcome outcome() {
         for (std::size_t index = 0; index < plan_.rows.size(); ++index)
@@ -128,6 +130,7 @@ class WriteReport {
     void addApplied(const plan::Row& row) {
         if (row.action == plan::Action::Delete) return add(deleted_, row.path);
         add(row.action == plan::Action::Create ? created_ : overwritten_, row.path);
+        if (write_.changedLines.contains(row.path)) text_ += write_.changedLines.at(row.path);
         noteAccess(row);
     }
 
@@ -172,6 +175,7 @@ class WriteReport {
                                      "deleting some of the znodes."));
         std::ranges::copy(plan_.summary.warnings, std::back_inserter(lines));
         addCounterNotes(lines);
+        if (write_.search && !write_.search->omissions().empty()) lines.push_back(write_.search->summary());
         if (needsForce_) lines.push_back(Core::tr("To overwrite the znodes that differ, use -f."));
         if (!isUnfinished) return lines;
 
@@ -231,23 +235,26 @@ class WriteReport {
     }
 
     std::string json() const {
-        return jsonLine({{"dryRun", dryRun_},
-                         {"created", created_.list},
-                         {"overwritten", overwritten_.list},
-                         {"skipped", skipped_.list},
-                         {"failed", failed_.list},
-                         {"unknown", unknown_.list},
-                         {"unchanged", unchanged_},
-                         {"remaining", remaining_},
-                         {"ephemerals", source_.ephemerals},
-                         {"unreadable", source_.leftOut},
-                         {"omitted", formats::omissionsJson(plan_.omissions)},
-                         {"deleted", deleted_.list},
-                         {"kept", kept_.list},
-                         {"opened", opened_}});
+        boost::json::object result{{"dryRun", dryRun_},
+                                   {"created", created_.list},
+                                   {"overwritten", overwritten_.list},
+                                   {"skipped", skipped_.list},
+                                   {"failed", failed_.list},
+                                   {"unknown", unknown_.list},
+                                   {"unchanged", unchanged_},
+                                   {"remaining", remaining_},
+                                   {"ephemerals", source_.ephemerals},
+                                   {"unreadable", source_.leftOut},
+                                   {"omitted", formats::omissionsJson(plan_.omissions)},
+                                   {"deleted", deleted_.list},
+                                   {"kept", kept_.list},
+                                   {"opened", opened_}};
+        if (write_.search) addAssessment(result, *write_.search);
+        return jsonLine(result);
     }
 
     const Task& task_;
+    const WriteCommand& write_;
     const acts::SubtreeContents& source_;
     const plan::Plan& plan_;
     const plan::Executor* const executor_;
@@ -264,9 +271,9 @@ class WriteReport {
 
 } // namespace
 
-Outcome writeOutcome(const Task& task, const acts::SubtreeContents& source, const plan::Plan& plan,
+Outcome writeOutcome(const Task& task, const WriteCommand& write, const plan::Plan& plan,
                      const plan::Executor* executor) {
-    return WriteReport(task, source, plan, executor).outcome();
+    return WriteReport(task, write, plan, executor).outcome();
 }
 
 } // namespace zk::shell

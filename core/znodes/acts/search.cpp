@@ -11,6 +11,31 @@ using client::Client;
 using client::is;
 using jute::ErrorCode;
 
+Verdict Search::Report::verdict() const {
+    SearchScope ended = scope;
+    const auto end = [&ended](std::string_view id, const Sentence& reason, const Sentence& remedy) {
+        ended.endings.push_back({std::string(id), reason, remedy});
+    };
+
+    if (stage == Stage::Failed && problem)
+        ended.fail(Core::tr("%1: %2", problem->path, problem->error));
+    else if (stage == Stage::Failed)
+        end(kConnectionLost, Core::tr("The rest was not searched, because the connection was lost."),
+            Core::tr("Search again."));
+    else if (stage != Stage::Finished)
+        ended.stop();
+    else if (budget == Budget::Znodes)
+        end(kZnodeLimit, Core::tr("The rest was not searched, because of the limit on znodes."),
+            Core::tr("Raise the limit to search further."));
+    else if (budget == Budget::Bytes)
+        end(kSizeLimit, Core::tr("The rest was not searched, because of the size limit."),
+            Core::tr("Raise the limit to search further."));
+    else if (budget == Budget::Hits)
+        end(kMatchLimit, Core::tr("The rest was not searched, because there are too many matches."),
+            Core::tr("Narrow the search."));
+    return ended.verdict();
+}
+
 void Search::start(Client& client) {
     const auto self = shared_from_this();
     walk(client, {query_.root},
@@ -36,7 +61,7 @@ bool Search::isOver() {
         return true;
     if (report_.znodes >= query_.mostZnodes) report_.budget = Budget::Znodes;
     if (report_.bytes >= query_.mostBytes) report_.budget = Budget::Bytes;
-    if (report_.hits >= query_.mostHits) report_.budget = Budget::Hits;
+    if (report_.scope.matches >= query_.mostHits) report_.budget = Budget::Hits;
     return report_.budget != Budget::Enough;
 }
 
@@ -49,7 +74,11 @@ bool Search::hasWantedAge(std::optional<std::int64_t> modifiedMs) const {
 // The name of a protected znode can match, although its children and its age are unknown.
 void Search::matchName(const std::string& path, const Result<client::Children>& children) {
     const bool isDeleted = !children && is(children.error(), ErrorCode::NoNode);
-    if (!query_.names || path == query_.root || isDeleted || !look_(tree::nameOf(path))) return;
+    if (!query_.names || path == query_.root || isDeleted) return;
+
+    const Excerpt excerpt = look_(tree::nameOf(path));
+    if (!excerpt) return report_.scope.unreadable.add(path, excerpt.error().sentence());
+    if (!*excerpt) return;
 
     Hit found{path, true, {}};
     if (children) {
@@ -63,18 +92,20 @@ void Search::matchName(const std::string& path, const Result<client::Children>& 
 bool Search::wantsValue(const std::string& path) {
     if (otherAge_.erase(path) > 0) return false;
     if (!query_.values || report_.stage != Stage::Looking || isStopped(stopped_)) return false;
-    return (report_.bytes < query_.mostBytes && report_.hits < query_.mostHits) || !isOver();
+    return (report_.bytes < query_.mostBytes && report_.scope.matches < query_.mostHits) || !isOver();
 }
 
 void Search::valueRead(const std::string& path, const Result<client::Data>& data) {
     if (!data) return refused(OperationType::Read, path, data.error());
-    if (data->bytes) lookAtValue(path, *data->bytes, data->stat);
+    if (data->bytes) return lookAtValue(path, *data->bytes, data->stat);
+    ++report_.scope.searched;
 }
 
 void Search::listed(const std::string& path, Result<client::Children>& children) {
     matchName(path, children);
     if (!children) return refused(OperationType::List, path, children.error());
     if (!hasWantedAge(children->stat.mtime)) otherAge_.insert(path);
+    if (!query_.values || otherAge_.contains(path)) ++report_.scope.searched;
 
     // One name beyond the limit shows that the search is incomplete. The rest can be dropped.
     std::vector<std::string>& names = children->names;
@@ -83,34 +114,36 @@ void Search::listed(const std::string& path, Result<client::Children>& children)
 }
 
 void Search::refused(OperationType operationType, const std::string& path, const Error& error) {
-    if (is(error, ErrorCode::NoAuth)) {
-        ++report_.unread;
-        return;
-    }
+    if (is(error, ErrorCode::NoAuth)) return report_.scope.protectedSubtrees.add(path);
+    if (is(error, ErrorCode::MarshallingError)) return report_.scope.unreadable.add(path, error.sentence());
     if (is(error, ErrorCode::NoNode) && path != query_.root) return; // Deleted in the meantime.
     if (report_.stage != Stage::Looking) return;
-    report_.problem = Failure{operationType, path, error};
-    report_.incomplete = is(error, ErrorCode::ConnectionLoss) || is(error, ErrorCode::SessionExpired);
+
+    const bool isLost = is(error, ErrorCode::ConnectionLoss) || is(error, ErrorCode::SessionExpired);
+    if (!isLost) report_.problem = Failure{operationType, path, error};
     report_.stage = Stage::Failed;
 }
 
 void Search::lookAtValue(const std::string& path, const std::string& value, const jute::Stat& stat) {
     report_.bytes += static_cast<std::int64_t>(value.size());
     if (isStopped(stopped_)) return;
-    auto excerpt = query_.matchValue ? query_.matchValue(path, value)
-                                     : look_(std::string_view(value).substr(0, kOfAValue));
-    if (excerpt)
-        hit({path, false, std::move(*excerpt), static_cast<std::size_t>(stat.numChildren), stat.mtime});
+
+    Excerpt excerpt = query_.matchValue ? query_.matchValue(path, value) : look_(value);
+    if (!excerpt) return report_.scope.unreadable.add(path, excerpt.error().sentence());
+
+    ++report_.scope.searched;
+    if (*excerpt)
+        hit({path, false, std::move(**excerpt), static_cast<std::size_t>(stat.numChildren), stat.mtime});
 }
 
 void Search::hit(Hit one) {
     if (report_.stage != Stage::Looking || !hasWantedAge(one.modifiedMs)) return;
-    if (report_.hits >= query_.mostHits) {
+    if (report_.scope.matches >= query_.mostHits) {
         report_.budget = Budget::Hits;
         return;
     }
 
-    ++report_.hits;
+    ++report_.scope.matches;
     fresh_.push_back(std::move(one));
 }
 

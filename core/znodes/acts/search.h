@@ -6,6 +6,7 @@
 #pragma once
 
 #include "acts/failure.h"
+#include "acts/search_scope.h"
 #include "acts/walk.h"
 
 #include <set>
@@ -14,15 +15,17 @@ namespace zk::acts {
 
 class Search : public std::enable_shared_from_this<Search> {
   public:
+    // The excerpt to display if a name or value matches, and otherwise nothing. An error means that a part
+    // which was not searched may match.
+    using Excerpt = Result<std::optional<std::string>>;
     struct Query {
         std::string root = "/";
         bool names = true, values = false;
         std::size_t mostZnodes = 100'000;                // The limit on znodes to search.
         std::int64_t mostBytes = std::int64_t{64} << 20; // The limit on bytes of values to read.
         std::size_t mostHits = 10'000;
-        // Returns the excerpt to display if a value matches. If it is null, `Look` is applied to the bytes.
-        std::function<std::optional<std::string>(const std::string& path, const std::string& bytes)>
-            matchValue = {};
+        // Searches a value. If it is null, `Look` is applied to the bytes.
+        std::function<Excerpt(const std::string& path, const std::string& bytes)> matchValue = {};
         // If set, only znodes whose mtime is in this range match. Both are in milliseconds since 1970.
         std::optional<std::int64_t> modifiedSinceMs = {}, modifiedBeforeMs = {};
 
@@ -30,8 +33,8 @@ class Search : public std::enable_shared_from_this<Search> {
         // Returns true if the search reads stats. A search for names alone is faster without them.
         bool readsStats() const { return values || limitsAge(); }
     };
-    // Returns the excerpt to display if the text matches, and nothing otherwise.
-    using Look = std::function<std::optional<std::string>(std::string_view text)>;
+    // Searches a name.
+    using Look = std::function<Excerpt(std::string_view text)>;
     struct Hit {
         std::string path;
         bool inName = false;
@@ -46,15 +49,17 @@ class Search : public std::enable_shared_from_this<Search> {
     struct Report {
         Stage stage = Stage::Looking;
         Budget budget = Budget::Enough;
-        std::size_t znodes = 0, hits = 0;
-        std::size_t unread = 0;         // The number of znodes whose ACL denied access.
+        std::size_t znodes = 0;         // The number of znodes that have been reached.
         std::int64_t bytes = 0;         // The total size of the values read.
-        std::optional<Failure> problem; // Set in the stage Failed.
-        bool incomplete = false; // True if some znodes were not searched because the connection was lost.
-    };
+        std::optional<Failure> problem; // It is set in the stage Failed, unless the connection was lost.
+        SearchScope scope;
 
-    // Only this many bytes of each value are searched.
-    static constexpr std::size_t kOfAValue = 1 << 20;
+        // Returns the result of a search that has ended, with everything that it has not searched.
+        Verdict verdict() const;
+    };
+    // The IDs of the verdict's omissions, in addition to those of SearchScope.
+    static constexpr std::string_view kZnodeLimit = "znode-limit", kSizeLimit = "size-limit",
+                                      kMatchLimit = "match-limit", kConnectionLost = "connection-lost";
 
     Search(Query query, Look look, Stopped stopped)
         : query_(std::move(query)), look_(std::move(look)), stopped_(std::move(stopped)) {}

@@ -32,7 +32,8 @@ class SearchTest : public testing::Test {
         });
         QSignalSpy ended(&search, &Search::ended);
         EXPECT_TRUE(QTest::qWaitFor([&] { return ended.size() == 1; }, kPatienceMs));
-        stage = search.stage(), budget = search.budget(), znodes = search.znodes(), unread = search.unread();
+        stage = search.stage(), budget = search.budget(), znodes = search.znodes();
+        unread = search.scope().protectedSubtrees.count;
         return all;
     }
     static Search::Query forText(const char* text) {
@@ -70,6 +71,19 @@ TEST_F(SearchTest, FindsEscapedTextAndMasksItsSecrets) {
     EXPECT_EQ(look(query), std::vector<std::string>{"/app/json ***"});
     query.text = QStringLiteral("订单");
     EXPECT_EQ(look(query), std::vector<std::string>{"/app/json \"订单?token=***&n\""});
+}
+
+TEST_F(SearchTest, FindsJsonAsItIsDisplayedAndAsItIsStored) {
+    dialer.inZooKeeper([](FakeZooKeeper& keeper) {
+        std::string path = "/app/json";
+        keeper.create(path, R"({"password":")" + std::string(80, 'x') + R"(","max":16})",
+                      zk::jute::CreateMode::Persistent, 0, nullptr);
+    });
+    Search::Query query = forText(R"("max": 16)");
+    query.values = true;
+    EXPECT_EQ(look(query), std::vector<std::string>{R"(/app/json { "password": "***", "max": 16 })"});
+    query.text = QStringLiteral("\"max\":16");
+    EXPECT_EQ(look(query), std::vector<std::string>{R"(/app/json {"password":"***","max":16})"});
 }
 
 TEST_F(SearchTest, StopsAtEachOfItsLimits) {

@@ -1,4 +1,5 @@
 #include "tests/ui/seeded/random_user.h"
+#include "tests/ui/support/search_status.h"
 
 #include "tree/path.h"
 #include "ui/bridge/text.h"
@@ -234,7 +235,9 @@ void RandomUser::search() {
     if (!desktop_.runUntil([&] { return !button->text().contains(QLatin1String("Stop")); }))
         throw Violation("Endless search", desktop_.textOf("state"));
 
-    if (desktop_.server().log.size() != writes || !desktop_.textOf("state").ends_with(" complete")) return;
+    if (desktop_.server().log.size() != writes ||
+        !isCompleteSearch(QString::fromStdString(desktop_.textOf("state"))))
+        return;
     const QAbstractItemModel& results = *panel()->findChild<Table*>()->model();
     std::set<std::string> found, expected;
     for (int row = 0; row < results.rowCount(); ++row)

@@ -1,6 +1,6 @@
 #include "ui/changes/models/replace_review.h"
 
-#include "shell/replacement.h"
+#include "acts/search_scope.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/subtree_reader.h"
@@ -8,6 +8,7 @@
 #include "ui/changes/models/review_requests.h"
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/value_display.h"
+#include "values/replacement.h"
 
 namespace viv {
 
@@ -31,8 +32,8 @@ std::vector<Review::Field> ReplaceReview::fields() {
                          startAfterTyping();
                      }};
     };
-    return {field("oldText", Review::tr("&Find"), replacement_.oldText),
-            field("newText", Review::tr("Replace &with"), replacement_.newText)};
+    return {field("oldText", Review::tr("&Find"), pattern_.text),
+            field("newText", Review::tr("Replace &with"), newText_)};
 }
 
 std::vector<Review::Option> ReplaceReview::options() {
@@ -44,52 +45,63 @@ std::vector<Review::Option> ReplaceReview::options() {
         };
         all.push_back({name, label, true, flag, set, true});
     };
-    add("ignoreCase", Review::tr("&Ignore case"), replacement_.ignoresCase);
-    add("regex", Review::tr("Regular e&xpression"), replacement_.isRegex);
+    add("ignoreCase", Review::tr("&Ignore case"), pattern_.ignoresCase);
+    add("wholeWord", Review::tr("Whole wor&d"), pattern_.matchesWholeWord);
+    add("regex", Review::tr("Regular e&xpression"), pattern_.isRegex);
     return all;
 }
 
 QStringList ReplaceReview::notes() const {
     QStringList lines;
+    if (warning().isEmpty()) lines += fromCore(verdict_.summary());
     if (canRetry()) lines += Review::tr("To replace the text in the current values, click Retry.");
-    if (zk::summary::firstMaskedLine(replacement_.newText))
+    if (zk::summary::firstMaskedLine(newText_))
         lines += fromCore(zk::Core::tr("Warning: The data contains the mask *** in place of a secret."));
     return lines;
 }
 
-void ReplaceReview::produce() {
-    if (replacement_.oldText.empty())
-        return setStage(Stage::Idle, Review::tr("Enter the text to find in the values."));
-    if (const auto replacer = makeReplacer(replacement_); !replacer)
-        return setStage(Stage::Idle, fromCore(replacer.error().sentence()));
-    if (values_) return planReplacement();
+QString ReplaceReview::warning() const {
+    using zk::acts::SearchScope;
+    const bool isIncomplete =
+        verdict_.hasOmission(SearchScope::kProtected) || verdict_.hasOmission(SearchScope::kUnreadable);
+    return isIncomplete ? fromCore(verdict_.summary()) : QString();
+}
 
-    const auto finished = [this](SubtreeContents contents, const zk::Result<void>& result) {
+void ReplaceReview::produce() {
+    if (pattern_.text.empty())
+        return setStage(Stage::Idle, Review::tr("Enter the text to find in the values."));
+
+    const auto compiled = zk::matching::Replacer::compile(pattern_, newText_);
+    if (!compiled) return setStage(Stage::Idle, fromCore(compiled.error().sentence()));
+    if (values_) return planReplacement(*compiled);
+
+    const auto finished = [this, replacer = *compiled](SubtreeContents contents,
+                                                       const zk::Result<void>& result) {
         if (!result) return setStage(Stage::Ended, errorText(result));
         values_ = std::make_shared<const SubtreeContents>(std::move(contents));
-        planReplacement();
+        planReplacement(replacer);
     };
     readSubtreesOf(session(), request().roots, {.valuesOnly = true}, attempt(), finished,
                    [this](const QString& text) { setStage(Stage::Reading, text); });
 }
 
-void ReplaceReview::planReplacement() {
-    const auto replace = [values = values_, wanted = replacement_, done = replaced_, isCancelled = stopped(),
-                          codecs = decoderFor(ZnodeEdits::of(*session()).choices())] {
+void ReplaceReview::planReplacement(const zk::matching::Replacer& replacer) {
+    const ValueDecoder codecs = decoderFor(ZnodeEdits::of(*session()).choices());
+    const auto encode = [codecs](const std::string& path, const std::string& bytes, const std::string& text) {
+        return shellBytes(codecs(bytes, path), text);
+    };
+    const zk::values::ReplaceOptions options{contentDecoder(codecs), encode,
+                                             zk::values::displayedLayoutsFor(pattern_), stopped()};
+
+    const auto replace = [values = values_, done = replaced_, replacer, options] {
         SubtreeContents source = *values;
         std::erase_if(source.znodes, [&](const Image& znode) { return done.contains(znode.path); });
-        return requestToReplace(
-            std::move(source), wanted,
-            [&](const auto& path, const auto& bytes) { return shellText(codecs(bytes, path)); },
-            [&](const auto& path, const auto& bytes, const auto& text) {
-                return shellBytes(codecs(bytes, path), text);
-            },
-            isCancelled);
+        return replaceInSubtrees(std::move(source), replacer, options);
     };
-
-    BackgroundTask::run(attempt(), replace, [this](zk::Result<plan::WriteRequest> write) {
-        if (!write) return setStage(Stage::Idle, fromCore(write.error().sentence()));
-        planWith(producerOf(std::move(*write)));
+    BackgroundTask::run(attempt(), replace, [this](zk::Result<zk::values::SubtreeReplacement> result) {
+        if (!result) return setStage(Stage::Idle, fromCore(result.error().sentence()));
+        verdict_ = std::move(result->verdict);
+        planWith(producerOf(std::move(result->request)));
     });
 }
 

@@ -2,7 +2,8 @@
 // the user changes a field. GUI thread only.
 #pragma once
 
-#include "shell/pattern.h"
+#include "base/verdict.h"
+#include "matching/replacer.h"
 #include "ui/changes/models/review.h"
 
 namespace viv {
@@ -17,15 +18,18 @@ class ReplaceReview : public Review {
     std::vector<Field> fields() override;
     std::vector<Option> options() override;
     QStringList notes() const override;
+    QString warning() const override;
 
   protected:
     void produce() override;
     void conclude(const RunResult& result) override;
 
   private:
-    void planReplacement();
+    void planReplacement(const zk::matching::Replacer& replacer);
 
-    zk::shell::Replacement replacement_;
+    zk::matching::Pattern pattern_;
+    std::string newText_;
+    zk::Verdict verdict_; // It states what was searched for the current plan.
     std::shared_ptr<const SubtreeContents> values_;
     // If the new text contains the old one, a retry must not replace it a second time in these znodes.
     PathSet replaced_;

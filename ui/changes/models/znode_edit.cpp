@@ -29,12 +29,18 @@ static BytesOrWhy bytesOf(const ValueDocument& document, const ZnodeEdit::Text& 
     return {document.ofContent(*typed).value_or(""), {}};
 }
 
-// Returns the first syntax error of `typed`, unless the document already had one.
-static std::optional<Fault> newFaultOf(const ValueDocument& document, const ZnodeEdit::Text& typed) {
+// Returns the first syntax error that the edit adds to `base`. The edit may have been typed as text or in
+// hex, or loaded from a file. `bytes` is its result.
+static std::optional<Fault> newFaultOfEdit(const ValueDocument& document, const ZnodeEdit::Text& typed,
+                                           const zk::Buffer& base, const zk::Buffer& bytes) {
     const Reading& reading = document.reading();
-    if (!typed || reading.face != Face::Text || document.text().empty()) return {};
-    const auto fault = faultOf(*typed, reading.syntax);
-    return fault && !faultOf(document.text(), reading.syntax) ? fault : std::nullopt;
+    if (reading.syntax == Syntax::Plain || reading.codecs.format != nullptr) return {};
+
+    const auto textOf = [&](const zk::Buffer& value) {
+        return value == document.raw() ? document.text() : ValueDocument(value, reading).text();
+    };
+    const bool isTypedText = typed && reading.face != Face::Hex;
+    return newFaultOf(textOf(base), isTypedText ? *typed : textOf(bytes), reading.syntax);
 }
 
 namespace {
@@ -50,8 +56,7 @@ MergedValue mergedValueOf(const std::optional<std::string>& text, const ValueDoc
     const BytesOrWhy bytes = theirs.ofText(*text);
     if (!bytes) return {nullptr, bytes.why, {}};
     const auto document = std::make_shared<const ValueDocument>(bytes.bytes, theirs.reading());
-    const Syntax syntax = theirs.reading().syntax;
-    return {document, {}, faultOf(theirs.text(), syntax) ? std::nullopt : faultOf(document->text(), syntax)};
+    return {document, {}, newFaultOf(theirs.text(), document->text(), theirs.reading().syntax)};
 }
 
 } // namespace
@@ -289,17 +294,18 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
         BytesOrWhy bytes;
         std::optional<Fault> fault;
     };
-    const bool accepted =
-        syntaxErrors == SyntaxErrors::Accept || (typed_ && accepted_ && *typed_ == *accepted_);
+    const bool accepted = syntaxErrors == SyntaxErrors::Accept || (accepted_ && *shown() == *accepted_);
 
     BackgroundTask::run(
         size(), receiver,
-        [document = document_, typed = typed_, accepted]() -> Checked {
-            if (!accepted)
-                if (const auto fault = newFaultOf(*document, typed)) return {{}, fault};
-            return {bytesOf(*document, typed), {}};
+        [document = document_, typed = typed_, base = base_.bytes, accepted]() -> Checked {
+            BytesOrWhy bytes = bytesOf(*document, typed);
+            if (bytes && !accepted)
+                if (const auto fault = newFaultOfEdit(*document, typed, base, bytes.bytes))
+                    return {{}, fault};
+            return {std::move(bytes), {}};
         },
-        [edit = QPointer(this), count = generation_, document = document_, typed = typed_,
+        [edit = QPointer(this), count = generation_, document = document_, typed = typed_, text = shown(),
          then = std::move(then)](Checked checked) {
             if (!edit || !edit->isCurrent(count)) return;
             if (checked.bytes)
@@ -307,7 +313,7 @@ void ZnodeEdit::prepare(QObject* receiver, std::function<void(const Ready&)> the
                     Prepared{std::move(checked.bytes.bytes), document, typed, count}));
 
             if (checked.fault) {
-                edit->accepted_ = typed;
+                edit->accepted_ = text;
                 Q_EMIT edit->validationFailed(*checked.fault);
             } else {
                 Q_EMIT edit->refused(
@@ -601,10 +607,10 @@ void ZnodeEdit::applyMerge(const zk::client::Data& theirs,
             stopMerging();
             // If there is no syntax error, the merged value equals `theirs` and nothing needs to be written.
             // Reload, because `theirs` may be out of date.
-            if (merged.fault)
-                Q_EMIT validationFailed(*merged.fault);
-            else
-                reload();
+            if (!merged.fault) return reload();
+
+            accepted_ = shown();
+            Q_EMIT validationFailed(*merged.fault);
         });
 
     if (isBusy()) Q_EMIT changed();

@@ -43,6 +43,7 @@ class ZnodeEdit : public QObject {
     bool isDeleted() const { return server_ == ServerState::Deleted; }
     // Returns the decoded value. It is empty until the first decoding has finished.
     const ValueDocument& document() const { return *document_; }
+    const Document& sharedDocument() const { return document_; }
     const Reading& reading() const { return document_->reading(); }
     // Returns the editor's contents: the text, or the bytes in the hex view.
     Text shown() const;

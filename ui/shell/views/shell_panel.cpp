@@ -259,6 +259,7 @@ void ShellPanel::previewWrite(const std::shared_ptr<zk::shell::WriteCommand>& wr
                                  browser_->session()->describe(rootsText(write->source.roots)));
 
     if (command.has("delete")) request.notes += fromCore(write->request.extrasProblem);
+    if (write->search) request.notes += fromCore(write->search->summary());
     request.produce = [write](auto& client, auto options, auto done) {
         plan::planWrite(client, write->request, std::move(options), std::move(done));
     };

@@ -11,6 +11,7 @@
 #include "ui/labs/views/ttl_offer.h"
 #include "ui/tree/models/inherited_acl.h"
 #include "ui/value/models/acl_model.h"
+#include "values/validity.h"
 
 #include <QButtonGroup>
 #include <QCloseEvent>
@@ -177,8 +178,14 @@ void CreateDialog::showInheritedAcl() {
 
 void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp&)) {
     if (!session_) return reject();
-    confirmIfMasked(*this, *session_, path(), *op().data, [this, then] {
+
+    const auto proceed = [this, then] {
         if (!submitted_) submit(then);
+    };
+    confirmIfMasked(*this, *session_, path(), *op().data, [this, proceed] {
+        const zk::Sentence problem = zk::values::checkValue(path(), nullptr, op().data, {});
+        if (!problem || !session_) return proceed();
+        openWriteWarning(*this, *session_, path(), fromCore(problem), tr("Use the invalid value"), proceed);
     });
 }
 

@@ -44,7 +44,7 @@ class CreateDialog : public QDialog {
     QWidget* makeButtons();
     std::string directParent() const;
     void showInheritedAcl();
-    // Calls submit(), after a warning if the value has a mask in place of a secret.
+    // Calls submit(), after a warning if the value is invalid or has a mask in place of a secret.
     void confirm(void (CreateDialog::*then)(const zk::client::CreateOp&));
     // Calls `then` with the operation that the form describes, once its ACL is known.
     void submit(void (CreateDialog::*then)(const zk::client::CreateOp&));

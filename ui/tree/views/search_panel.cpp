@@ -4,12 +4,14 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/keyboard.h"
 #include "ui/common/views/moving_bar.h"
 #include "ui/common/views/style.h"
 #include "ui/common/views/table.h"
+#include "ui/connections/views/authenticate_dialog.h"
 #include "ui/tree/models/search_results.h"
 #include "ui/tree/views/age_field.h"
 #include "ui/tree/views/search_actions.h"
@@ -53,8 +55,8 @@ SearchPanel::SearchPanel(QWidget* parent)
     column->setSpacing(6);
     column->addWidget(makeQuestion());
     column->addWidget(list_, 1);
-    chainTabOrder(
-        {text_, root_, go_, names_, values_, expression_, capitals_, age_, znodes_, megabytes_, list_});
+    chainTabOrder({text_, root_, go_, names_, values_, expression_, capitals_, age_, authenticate_, further_,
+                   znodes_, megabytes_, list_});
     text_->installEventFilter(this);
     root_->installEventFilter(this);
     setSession(nullptr);
@@ -146,6 +148,11 @@ QLayout* SearchPanel::makeStatusRow() {
     statusRow_ = new QHBoxLayout;
     statusRow_->setSpacing(8);
     statusRow_->addWidget(state_, 1);
+    authenticate_ = appendButton(*statusRow_, tr("Authenticate…"), "authenticateSearch");
+    further_ = appendButton(*statusRow_, tr("Search further"), "searchFurther");
+    further_->setToolTip(tr("Search again with a limit that is ten times as high"));
+    connect(authenticate_, &QPushButton::clicked, this, &SearchPanel::authenticate);
+    connect(further_, &QPushButton::clicked, this, &SearchPanel::searchFurther);
     for (QWidget* each : std::initializer_list<QWidget*>{moving_, atMost, znodes_, megabytes_})
         statusRow_->addWidget(each);
     return statusRow_;
@@ -220,8 +227,10 @@ void SearchPanel::startOrStop() {
     if (const zk::Sentence fault = zk::tree::pathFault(query.root); !fault.empty())
         return state_->setText(tr("“%1” is not a valid path: %2").arg(root_->text(), fromCore(fault)));
     if (const QString fault = Search::faultOf(query); !fault.isEmpty()) return state_->setText(fault);
-    query.display = [decode = decoderFor(ZnodeEdits::of(*session_).choices())](const std::string& path,
-                                                                               const std::string& bytes) {
+
+    const ValueDecoder decode = decoderFor(ZnodeEdits::of(*session_).choices());
+    query.decode = contentDecoder(decode);
+    query.display = [decode](const std::string& path, const std::string& bytes) {
         return searchableText(decode(bytes, path));
     };
     start(*session_, query);
@@ -250,49 +259,71 @@ void SearchPanel::tell() {
     go_->setEnabled(session_ != nullptr);
     go_->setText(isSearching() ? tr("&Stop") : tr("&Search"));
     moving_->setVisible(isSearching());
-    state_->setText(search != nullptr ? statusOf(results) : QString());
-    markAsProblem(*state_,
-                  search != nullptr && (search->isIncomplete() || search->stage() == Search::Stage::Failed));
-    if (search == nullptr)
+    if (search != nullptr && !isSearching()) return showVerdict(*search, query);
+
+    authenticate_->hide();
+    further_->hide();
+    markAsProblem(*state_, false);
+    if (search == nullptr) {
+        state_->clear();
         list_->setEmptyText(tr("Results appear here. Press Enter to open the selected result in the tree."));
-    else if (search->stage() != Search::Stage::Finished || search->isIncomplete() ||
-             results.rows->rowCount() > 0)
-        list_->setEmptyText({});
-    else
-        list_->setEmptyText(
-            (query.readsStats()
-                 ? tr("No matches in %1.")
-                 : tr("No znode name in %1 matches. Select “Values” to search the values too."))
-                .arg(fromUtf8(query.root)));
+        return;
+    }
+
+    state_->setText(tr("Matches so far: %1. Znodes: %2. Data: %3…")
+                        .arg(countText(search->scope().matches), countText(search->scope().searched),
+                             sizeText(search->bytes())));
+    list_->setEmptyText({});
 }
 
-QString SearchPanel::statusOf(const Results& results) {
-    const Search* const search = results.search;
-    QStringList words{tr("matches: %1").arg(countText(std::size_t(results.rows->rowCount()))),
-                      tr("%Ln znodes searched", nullptr, int(search->znodes()))};
-    if (search->bytes() > 0) words += tr("data read: %1").arg(sizeText(search->bytes()));
-    if (search->unread() > 0) words += tr("protected znodes skipped: %1").arg(countText(search->unread()));
-    if (search->isIncomplete()) {
-        words += tr("incomplete, because the connection was lost; search again");
-        return words.join(QStringLiteral(" \u00b7 "));
-    }
-    switch (search->stage()) {
-    case Search::Stage::Looking: break;
-    case Search::Stage::Cancelled: words += tr("stopped"); break;
-    case Search::Stage::Failed: words += tr("incomplete: %1").arg(search->problem()); break;
-    case Search::Stage::Finished:
-        switch (search->budget()) {
-        case Search::Budget::Enough: words += tr("complete"); break;
-        case Search::Budget::Znodes:
-            words += tr("stopped at the znode limit; raise the limit to search further");
-            break;
-        case Search::Budget::Bytes:
-            words += tr("stopped at the size limit; raise the limit to search further");
-            break;
-        case Search::Budget::Hits: words += tr("too many results to show; narrow the search"); break;
-        }
-    }
-    return words.join(QStringLiteral(" \u00b7 "));
+// A remedy is a button if the panel can apply it, and otherwise a sentence.
+void SearchPanel::showVerdict(const Search& search, const Search::Query& query) {
+    using zk::acts::SearchScope;
+    const zk::Verdict verdict = search.verdict();
+    authenticate_->setVisible(verdict.hasOmission(SearchScope::kProtected));
+    further_->setVisible(reachedLimit() != nullptr);
+
+    QStringList sentences{fromCore(verdict.summary()), search.problem()};
+    for (const zk::Verdict::Omission& omission : verdict.omissions())
+        if (omission.id == SearchScope::kUnreadable || omission.id == zk::acts::Search::kMatchLimit ||
+            omission.id == zk::acts::Search::kConnectionLost)
+            sentences += fromCore(omission.remedy);
+    state_->setText(oneAfterTheOther(sentences));
+    markAsProblem(*state_, !verdict.omissions().empty());
+
+    const QString nothingFound =
+        query.readsStats() ? tr("No matches in %1.")
+                           : tr("No znode name in %1 matches. Select “Values” to search the values too.");
+    list_->setEmptyText(verdict.isClean() ? nothingFound.arg(fromUtf8(query.root)) : QString());
+}
+
+// Returns the field of the limit that has ended the displayed search, or null.
+QSpinBox* SearchPanel::reachedLimit() const {
+    const zk::Verdict verdict = results_.at(session_).search->verdict();
+    if (verdict.hasOmission(zk::acts::Search::kZnodeLimit)) return znodes_;
+    return verdict.hasOmission(zk::acts::Search::kSizeLimit) ? megabytes_ : nullptr;
+}
+
+void SearchPanel::searchFurther() {
+    constexpr int kFactor = 10;
+    Search::Query query = results_.at(session_).rows->query();
+    QSpinBox* const limit = reachedLimit();
+    const int reached = limit == znodes_ ? int(query.mostZnodes) : int(query.mostBytes >> 20);
+    limit->setValue(std::max(limit->value(), kFactor * reached));
+
+    query.mostZnodes = std::size_t(znodes_->value());
+    query.mostBytes = std::int64_t(megabytes_->value()) << 20;
+    text_->setFocus(); // The button is about to disappear.
+    start(*session_, query);
+}
+
+void SearchPanel::authenticate() {
+    const std::string& path = results_.at(session_).search->scope().protectedSubtrees.firstPath;
+    auto* dialog = new AuthenticateDialog(*session_, fromUtf8(path), this);
+    connect(dialog, &QDialog::accepted, this, [this, session = QPointer(session_)] {
+        if (session) start(*session, Search::Query(results_.at(session).rows->query()));
+    });
+    dialog->open();
 }
 
 void SearchPanel::open(const QModelIndex& index) {
@@ -300,7 +331,7 @@ void SearchPanel::open(const QModelIndex& index) {
 
     const SearchResults& rows = *results_.at(session_).rows;
     const Search::Hit hit = rows.at(index.row());
-    const TextPattern pattern{rows.query().text, rows.query().isExpression, rows.query().capitalsCount};
+    const TextPattern pattern = rows.query().pattern();
     Q_EMIT opened(session_, hit.path);
     if (!hit.inName) Q_EMIT valueMatchOpened(pattern);
 }

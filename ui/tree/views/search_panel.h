@@ -59,7 +59,10 @@ class SearchPanel : public QWidget {
 
     bool isSearching();
     void showConnection();
-    static QString statusOf(const Results& results);
+    void showVerdict(const Search& search, const Search::Query& query);
+    QSpinBox* reachedLimit() const;
+    void searchFurther();
+    void authenticate();
     QWidget* makeQuestion();
     QLayout* makeStatusRow();
     void startOrStop();
@@ -74,6 +77,7 @@ class SearchPanel : public QWidget {
     QCheckBox *names_, *values_, *expression_, *capitals_;
     QSpinBox *znodes_, *megabytes_;
     QPushButton* go_;
+    QPushButton *further_ = nullptr, *authenticate_ = nullptr; // They are visible if they would help.
     QProgressBar* moving_;
     QLabel *state_, *connection_;
     Table* list_;

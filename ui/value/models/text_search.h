@@ -1,7 +1,8 @@
-// Finds and replaces text in the editor's UTF-8 contents. The functions may be called on any thread.
+// Finds and replaces text in the editor's UTF-8 contents, with the core's matcher. The functions may be
+// called on any thread.
 #pragma once
 
-#include "base/result.h"
+#include "matching/replacer.h"
 
 #include <QString>
 
@@ -12,33 +13,16 @@
 
 namespace viv {
 
-// A part of a text, in bytes. `end` is exclusive.
-struct TextRange {
-    std::size_t begin = 0, end = 0;
-    bool operator==(const TextRange&) const = default;
-};
-
-// Literal text or a Perl-style regular expression, in which ^ and $ match at each line.
-struct TextPattern {
-    QString text;
-    bool isExpression = false, matchesCase = false;
-};
+using zk::matching::ReplacedText;
+using TextPattern = zk::matching::Pattern;
+using TextRange = zk::matching::Range;
 
 // Returns the first `limit` matches. An empty pattern has none. Fails if the regular expression is invalid or
 // needs too much backtracking.
 zk::Result<std::vector<TextRange>> findMatches(std::string_view text, const TextPattern& pattern,
                                                std::size_t limit);
 
-struct ReplacedText {
-    std::string text;
-    std::size_t count = 0; // The number of matches that were replaced.
-    std::size_t end = 0;   // The offset in `text` after the last replacement.
-};
-inline constexpr std::size_t kMaxReplacedBytes = std::size_t{64} << 20;
-
-// Replaces all matches, or just the one at `only`. For a regular expression, the replacement may contain $0
-// to $9 (or \1), ${12}, $$, \n, \t and \\. Fails like findMatches(), and also if a group does not exist or
-// the result would exceed kMaxReplacedBytes.
+// Replaces all matches, or just the one at `only`. An empty pattern has none. It fails like a Replacer.
 zk::Result<ReplacedText> replaceMatches(std::string_view text, const TextPattern& pattern,
                                         const QString& replacement, std::optional<TextRange> only = {});
 

@@ -14,6 +14,15 @@ ValueDecoder decoderFor(const ViewChoices* choices) {
     return [](const zk::Buffer& bytes, std::string_view path) { return documentOf(bytes, path, {}); };
 }
 
+zk::values::Decode contentDecoder(ValueDecoder decode) {
+    return [decode = std::move(decode)](const std::string& path, const std::string& bytes) {
+        const ValueDocument document = decode(bytes, path);
+        const std::optional<std::string> text = readableText(document);
+        return zk::values::Content{text ? document.storedText(*text) : document.content(), text.has_value(),
+                                   zk::Sentence::data(document.notice().toStdString())};
+    };
+}
+
 std::size_t decodingCostOf(std::string_view bytes) {
     constexpr std::size_t assumedRatio = 256;
     if (bytes.empty() || bytes.size() > BackgroundTask::kInlineBytes || isPlainText(bytes))

@@ -4,6 +4,7 @@
 
 #include "summary/secrets.h"
 #include "ui/value/models/value_document.h"
+#include "values/content.h"
 
 #include <functional>
 
@@ -17,6 +18,9 @@ using ValueDecoder = std::function<ValueDocument(const zk::Buffer& bytes, std::s
 // Returns a decoder with a copy of the user's codec rules and "Read as" choices. If `choices` is null, the
 // decoder detects the codecs. Call this on the GUI thread.
 ValueDecoder decoderFor(const ViewChoices* choices);
+
+// Adapts a decoder for the functions of the core that search and check values.
+zk::values::Decode contentDecoder(ValueDecoder decode);
 
 // Returns the size to pass to BackgroundTask::run() for decoding these bytes.
 std::size_t decodingCostOf(std::string_view bytes);

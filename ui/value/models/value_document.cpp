@@ -7,7 +7,6 @@
 #include "ui/bridge/text.h"
 #include "ui/value/models/codec_rules.h"
 #include "ui/value/models/java_stream.h"
-#include "ui/value/models/json_text.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -36,7 +35,7 @@ bool isImage(std::string_view bytes) {
     const std::string_view head = bytes.substr(0, 1024);
     const std::size_t first = head.find_first_not_of(" \t\r\n");
     return first != std::string_view::npos && head[first] == '<' &&
-           head.find("<svg") != std::string_view::npos && !faultOf(bytes, Syntax::Xml);
+           head.find("<svg") != std::string_view::npos && canParse(bytes, Syntax::Xml);
 }
 
 namespace {
@@ -91,7 +90,7 @@ QString contentNameOf(const Reading& reading, std::string_view content) {
 }
 
 Fault faultOfEncoded(const zk::codecs::Encoded& encoded) {
-    return {encoded.line, encoded.column, fromCore(encoded.error)};
+    return {encoded.line, encoded.column, encoded.error};
 }
 
 } // namespace
@@ -166,20 +165,10 @@ void ValueDocument::decodeText() {
 }
 
 void ValueDocument::layOut() {
-    constexpr std::size_t kReadable = 80; // a shorter line is read as it is
-    const std::string_view text = text_.text;
-    const std::size_t end = text.find_last_not_of(" \t\r\n") + 1; // 0: nothing but these
-    if (reading_.syntax != Syntax::Json || reading_.asStored || end <= kReadable ||
-        text.substr(0, end).find('\n') != std::string_view::npos)
-        return;
-    for (const Layout each : {Layout::Compact, Layout::Spaced}) {
-        const JsonWalk line = walkJson(text.substr(0, end), each);
-        if (line.faultAt) return;
-        if (line.out != text.substr(0, end)) continue; // it would not come back the same
-        line_ = each;
-        lineEnd_ = text.substr(end);
-        laidOut_ = walkJson(text, Layout::Indented).out;
-        return;
+    if (reading_.syntax != Syntax::Json || reading_.asStored) return;
+    if (auto json = zk::syntax::indentLongLine(text_.text)) {
+        line_ = std::move(json->line);
+        laidOut_ = std::move(json->indented);
     }
 }
 
@@ -208,9 +197,7 @@ zk::Buffer ValueDocument::ofContent(std::string_view content) const {
 }
 
 std::string ValueDocument::storedText(std::string_view text) const {
-    if (!line_) return std::string(text);
-    const JsonWalk walk = walkJson(text, *line_);
-    return walk.faultAt ? std::string(text) : walk.out + lineEnd_; // Invalid JSON is stored as it was typed.
+    return line_ ? line_->store(text) : std::string(text);
 }
 
 ValueDocument documentOf(const zk::Buffer& bytes, std::string_view path, const std::optional<Reading>& chosen,

@@ -9,7 +9,8 @@
 
 #include "codecs/chain.h"
 #include "formats/packing.h"
-#include "ui/value/models/structured_text.h"
+#include "syntax/json_text.h"
+#include "ui/value/models/syntax_text.h"
 #include "ui/value/models/text_encoding.h"
 
 namespace viv {
@@ -85,8 +86,7 @@ class ValueDocument {
     std::string content_;
     Decoded text_;
     std::string laidOut_;        // the text, where it stands in one line
-    std::optional<Layout> line_; // how that line is spaced
-    std::string lineEnd_;        // white space behind it
+    std::optional<zk::syntax::JsonLine> line_; // It describes that line.
     QString unpackProblem_, textProblem_, notice_;
     // Found once, by whoever makes it: of a large value it takes long.
     QString words_;

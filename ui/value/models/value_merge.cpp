@@ -1,6 +1,6 @@
 #include "ui/value/models/value_merge.h"
 
-#include "ui/value/models/json_text.h"
+#include "syntax/json_text.h"
 
 #include <algorithm>
 
@@ -30,7 +30,7 @@ void ValueMerge::choose(std::size_t conflict, Side side) {
 }
 
 std::string ValueMerge::displayed(const std::string& text) const {
-    return json_ ? walkJson(text, Layout::Indented).out : text;
+    return json_ ? walkJson(text, zk::syntax::Layout::Indented).out : text;
 }
 
 std::vector<int> ValueMerge::linesChangedBy(const std::vector<JsonSide>& choices) const {

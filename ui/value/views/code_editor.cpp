@@ -24,8 +24,9 @@ constexpr std::size_t kStretch = 2 * 1024 * 1024; // bytes that are put in in on
 // Says when an event is over, which may have changed the text.
 class TextView : public QsciScintilla {
   public:
-    TextView(QWidget* parent, std::function<void()> afterEvent)
-        : QsciScintilla(parent), afterEvent_(std::move(afterEvent)) {
+    TextView(QWidget* parent, std::function<void()> afterEvent,
+             std::function<QByteArray(const QByteArray&)> textToCopy)
+        : QsciScintilla(parent), afterEvent_(std::move(afterEvent)), textToCopy_(std::move(textToCopy)) {
         QAccessible::installFactory(&TextView::largeToReaders);
     }
     void leaveAlone() { afterEvent_ = nullptr; }
@@ -36,6 +37,9 @@ class TextView : public QsciScintilla {
     }
 
   protected:
+    QMimeData* toMimeData(const QByteArray& text, bool rectangular) const override {
+        return QsciScintilla::toMimeData(rectangular ? text : textToCopy_(text), rectangular);
+    }
     bool event(QEvent* event) override {
         const bool taken = QsciScintilla::event(event);
         if (afterEvent_) afterEvent_();
@@ -78,13 +82,16 @@ class TextView : public QsciScintilla {
     }
 
     std::function<void()> afterEvent_;
+    const std::function<QByteArray(const QByteArray&)> textToCopy_;
     bool isLarge_ = false;
 };
 
 } // namespace
 
 CodeEditor::CodeEditor(const QString& accessibleName, QWidget* parent)
-    : QWidget(parent), sci_(new TextView(this, [this] { tellChange(); })), letters_(unzoomedFixedFont()) {
+    : QWidget(parent), sci_(new TextView(
+                           this, [this] { tellChange(); }, std::bind_front(&CodeEditor::textToCopy, this))),
+      letters_(unzoomedFixedFont()) {
     sci_->setUtf8(true);
     sci_->setAccessibleName(accessibleName);
     sci_->setMarginType(0, QsciScintilla::NumberMargin);
@@ -153,6 +160,7 @@ void CodeEditor::setText(std::string_view utf8) {
         sci_->getCursorPosition(&line, &column);
         topLine = sci_->firstVisibleLine();
     }
+    complete_ = nullptr;
     onceWhole_.clear();
     fillOn_.stop();
     {
@@ -317,6 +325,19 @@ void CodeEditor::numberLines() {
 
 std::string CodeEditor::text() const {
     return std::string(view());
+}
+
+std::size_t CodeEditor::textSize() const {
+    return std::size_t(sci_->SendScintilla(QsciScintilla::SCI_GETLENGTH));
+}
+
+// The view lacks the end of a preview, and of a large text that is still being inserted.
+QByteArray CodeEditor::textToCopy(const QByteArray& selected) const {
+    const TextRange range = selection();
+    if ((!complete_ && isWhole()) || range.end < textSize()) return selected;
+
+    const std::string whole = complete_ ? complete_() : text_;
+    return QByteArray::fromStdString(whole.substr(std::min(range.begin, whole.size())));
 }
 
 // Until the next change.

@@ -8,7 +8,7 @@
 #include <QWidget>
 
 #include "summary/secrets.h"
-#include "ui/value/models/structured_text.h"
+#include "ui/value/models/syntax_text.h"
 #include "ui/value/models/text_search.h"
 
 #include <functional>
@@ -41,6 +41,13 @@ class CodeEditor : public QWidget {
     // and nobody types until then.
     void setText(std::string_view utf8);
     bool isWhole() const { return text_.empty(); }
+    // Declares that the text is only the beginning of what `complete` returns, until the next setText().
+    // Copying a selection that reaches the end then includes the rest.
+    void setPreviewOf(std::function<std::string()> complete) { complete_ = std::move(complete); }
+    // Returns text(), or the complete text of a preview.
+    std::string completeText() const { return complete_ ? complete_() : text(); }
+    // Returns the size of text() in bytes.
+    std::size_t textSize() const;
     // As an edit that can be undone.
     void replaceText(std::string_view utf8);
     // Undoes the latest edit, unless the view is read-only.
@@ -98,8 +105,10 @@ class CodeEditor : public QWidget {
     void fillOn();
     void finish();
     void tellChange();
+    QByteArray textToCopy(const QByteArray& selected) const;
 
     QsciScintilla* sci_;
+    std::function<std::string()> complete_; // It is null unless the text is a preview.
     std::vector<int> lineNumbers_;
     QPushButton* reveal_ = nullptr; // Created when showMasked() first needs it.
     QFont letters_;

@@ -13,7 +13,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QToolButton>
 
 #include <algorithm>
@@ -103,7 +102,9 @@ void FindBar::open(Mode mode) {
     const bool isMatch = matches_ && std::ranges::count(*matches_, editor_.selection()) > 0;
     const QString selected = editor_.selectedText();
     if (!isMatch && !selected.isEmpty() && !selected.contains(u'\n'))
-        searchText_->setText(expression_->isChecked() ? QRegularExpression::escape(selected) : selected);
+        searchText_->setText(expression_->isChecked()
+                                 ? fromUtf8(zk::matching::escapeRegex(selected.toStdString()))
+                                 : selected);
 
     replaceRow_->setVisible(mode == Mode::Replace);
     show();
@@ -130,7 +131,7 @@ void FindBar::setEditable(bool editable) {
 }
 
 TextPattern FindBar::pattern() const {
-    return {searchText_->text(), expression_->isChecked(), matchCase_->isChecked()};
+    return {searchText_->text().toStdString(), expression_->isChecked(), !matchCase_->isChecked()};
 }
 
 void FindBar::search(Move move) {
@@ -144,8 +145,8 @@ void FindBar::search(Move move) {
     editor_.onceWhole([this] {
         if (isHidden()) return;
 
-        const auto text = std::make_shared<const std::string>(editor_.text());
-        if (!pattern().isExpression && text->size() <= BackgroundTask::kInlineBytes)
+        const auto text = std::make_shared<const std::string>(editor_.completeText());
+        if (!pattern().isRegex && text->size() <= BackgroundTask::kInlineBytes)
             return takeMatches(findMatches(*text, pattern(), kMaxMatches));
         task_.start(
             [text, wanted = pattern()](const auto&) { return findMatches(*text, wanted, kMaxMatches); },
@@ -156,6 +157,14 @@ void FindBar::search(Move move) {
 void FindBar::takeMatches(const zk::Result<std::vector<TextRange>>& found) {
     if (!found) showMessage(fromCore(found.error().sentence()), true);
     matches_ = found ? *found : std::vector<TextRange>();
+
+    const std::size_t displayedBytes = editor_.textSize();
+    hiddenMatches_ = std::erase_if(*matches_, [=](TextRange match) { return match.end > displayedBytes; });
+    if (hiddenMatches_ > 0)
+        showMessage(tr("%Ln matches are in the part of the value that cannot be displayed.", nullptr,
+                       int(hiddenMatches_)),
+                    false);
+
     editor_.highlight(*matches_);
     goToMatch(pendingMove_);
 }
@@ -178,13 +187,14 @@ void FindBar::goToMatch(Move move) {
 void FindBar::showCount() {
     if (searchText_->text().isEmpty()) return count_->clear();
     if (!matches_) return count_->setText(tr("searching…"));
-    if (matches_->empty()) return count_->setText(tr("not found"));
+    if (matches_->empty()) return count_->setText(hiddenMatches_ > 0 ? QString() : tr("not found"));
 
     const auto current = std::ranges::find(*matches_, editor_.selection());
     const QString number = current == matches_->end()
                                ? QStringLiteral("?")
                                : countText(std::size_t(current - matches_->begin()) + 1);
-    const QString format = matches_->size() == kMaxMatches ? tr("%1 of at least %2") : tr("%1 of %2");
+    const QString format =
+        matches_->size() == kMaxMatches || hiddenMatches_ > 0 ? tr("%1 of at least %2") : tr("%1 of %2");
     count_->setText(format.arg(number, countText(matches_->size())));
 }
 
@@ -198,7 +208,7 @@ void FindBar::replace(std::optional<TextRange> only) {
     if (editor_.isReadOnly()) return;
 
     const auto text = std::make_shared<const std::string>(editor_.text());
-    const std::size_t cost = pattern().isExpression ? kMaxReplacedBytes : text->size();
+    const std::size_t cost = pattern().isRegex ? zk::matching::kMaxReplacedBytes : text->size();
     BackgroundTask::run(
         cost, this,
         [text, only, wanted = pattern(), replacement = replacement_->text()] {

@@ -54,6 +54,7 @@ class FindBar : public QWidget {
     CodeEditor& editor_;
     BackgroundTask task_;
     std::optional<std::vector<TextRange>> matches_; // Empty while the search is in progress.
+    std::size_t hiddenMatches_ = 0;                 // The number of matches after the end of a preview.
     Move pendingMove_ = Move::None;                 // The move to make when the search has finished.
     int revision_ = 0;                              // Incremented whenever the editor's text changes.
     QLineEdit *searchText_ = nullptr, *replacement_ = nullptr;

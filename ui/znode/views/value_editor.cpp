@@ -237,11 +237,18 @@ void ValueEditor::showDocument() {
         text_->setSyntax(reading().codecs.format != nullptr ? Syntax::Yaml : reading().syntax);
         isMasked_ = false;
         std::string_view text = document.text();
-        if (unbroken() || (large() && !whole_)) text = beginningOf(text, shownAtOnce_);
+        if (!find_->isHidden()) whole_ = true; // Each match must be selectable.
+        const bool isPreview = unbroken() || (large() && !whole_);
+        if (isPreview) text = beginningOf(text, shownAtOnce_);
         if (document.isKnownToHaveNoSecret())
             text_->setText(text);
         else
             text_->setText(masked(text));
+        if (isPreview && edit_)
+            text_->setPreviewOf([whole = edit_->sharedDocument(), revealed = revealed_] {
+                const bool needsMask = !revealed && !whole->isKnownToHaveNoSecret();
+                return needsMask ? maskedText(*whole, whole->text()) : whole->text();
+            });
         const bool hasHex =
             reading().face == Face::Hex && !isMasked_ && masked(document.content()) == document.content();
         hex_->setBytes(hasHex ? document.content() : std::string());

@@ -250,11 +250,13 @@ void ValueEditor::refresh() {
 
 void ValueEditor::find() {
     if (reading().face != Face::Text) showFace(int(Face::Text));
+    if (large() && !whole_) showWhole();
     find_->open(FindBar::Mode::Find);
 }
 
 void ValueEditor::replace() {
     if (reading().face != Face::Text) showFace(int(Face::Text));
+    if (large() && !whole_) showWhole();
     find_->open(FindBar::Mode::Replace);
 }
 

@@ -2,63 +2,23 @@
 #include "simulated_shell.h"
 
 #include "formats/packing.h"
-#include "shell/pattern.h"
-#include "tests/seeds.h"
 
 namespace zk::shell {
 namespace {
 
-TEST(ShellReplacer, ExpandsGroupsAndMatchesWholeCharacters) {
-    const std::tuple<Replacement, const char*, const char*> cases[] = {
-        {{"a.", "$1\\n"}, "a.ab A.", "$1\\nab A."},
-        {{"db", "dbdb", false, true}, "DB db", "dbdb dbdb"},
-        {{"(\\w+):(\\d+)", "$2${1}0\\1$$1${HOME}", true}, "h:1", "1h0h$1${HOME}"},
-        {{"[订单].", "<$0>", true}, "认单😀x", "认<单😀>x"},
-        {{"[😀-😂]{2}|\\x{20000}", "_", true}, "😁😂😃𠀀𠀁", "_😃_𠀁"},
-        {{"\\w+", "_", true, true}, "a𠁁B", "_𠁁_"},
-        {{".*", "x", true}, "a\r\nb\n", "x\r\nx\n"},
-        {{"^", "#", true}, "a\nb\n", "#a\n#b\n"},
-        {{"(x)?B$", "$1\\t", true, true}, "ab\r\nbc", "a\t\r\nbc"}};
-    for (const auto& [replacement, text, expected] : cases)
-        EXPECT_EQ(makeReplacer(replacement).value()(text).value().text, expected) << replacement.oldText;
-
-    for (const Replacement& invalid :
-         {Replacement{"", "x"}, {"(", "x", true}, {"a", "$1", true}, {"a", "\xff"}})
-        EXPECT_FALSE(makeReplacer(invalid)) << invalid.oldText;
-    for (const bool isRegex : {false, true})
-        EXPECT_FALSE(makeReplacer({"a", std::string(1 << 20, 'b'), isRegex}).value()(std::string(65, 'a')));
+TEST_F(ShellWrites, ADryRunOfReplacePrintsTheChangedLinesWithoutSecrets) {
+    writeFile("value", "host=db1\nport=1\npassword=db1\n");
+    run("create /app -file @/value");
+    EXPECT_EQ(run("replace -n /app db1 db2"),
+              "Would overwrite /app\n  -1: host=db1\n  +1: host=db2\n  -3: password=***\n  +3: password=***\n"
+              "Dry run. To overwrite: 1, to skip: 0.\n");
     EXPECT_EQ(withoutValues("replace -n /app old-secret new-secret"), "replace -n /app ");
 }
 
-TEST(ShellReplacer, ASetMatchesOnlyItsOwnCharacters) {
-    // Several of these share their first or their second UTF-16 unit.
-    const std::vector<std::string> characters{"a", "é", "订", "😀", "😁", "𠈀", "𠈁", "𠁡"};
-    zk::test::forEachSeed([&](std::uint64_t seed) {
-        std::mt19937_64 random(seed);
-        const auto pick = [&] { return characters[random() % characters.size()]; };
-        const std::string first = pick(), second = pick();
-        const bool isNegated = random() % 2 == 0;
-        const std::string set = (isNegated ? "[^" : "[") + first + second + "]";
-        const Matcher finds = regexMatcher(set, false).value();
-
-        std::string text, expected;
-        for (int count = 0; count < 40; ++count) {
-            const std::string character = pick();
-            const bool isListed = character == first || character == second;
-            EXPECT_EQ(finds(character).value(), isListed != isNegated) << set << character;
-            text += character;
-            expected += isListed != isNegated ? "<" + character + ">" : character;
-        }
-
-        EXPECT_EQ(makeReplacer({set, "<$0>", true}).value()(text).value().text, expected) << set;
-    });
-}
-
-TEST(ShellMatcher, FindsBytesAndSearchesBinaryValues) {
-    EXPECT_TRUE(regexMatcher(R"(^\xEF\xBB\xBF)", false).value()("\xEF\xBB\xBFtext").value());
-    EXPECT_TRUE(regexMatcher(R"(^\xEF\xBB\xBF订单)", false).value()("\xEF\xBB\xBF订单").value());
-    EXPECT_TRUE(regexMatcher("订单", false).value()("\xFF订单").value());
-    EXPECT_TRUE(regexMatcher(R"(\xFF订单)", false).value()("\xFF订单").value());
+TEST_F(ShellWrites, SetWorksWithoutPermissionToReadTheOldValue) {
+    run("create /app.json {} world:anyone:w");
+    EXPECT_EQ(run("set /app.json []"), "");
+    EXPECT_TRUE(mentions(run("set /app.json ["), "Warning: /app.json: The new value is not valid JSON."));
 }
 
 TEST_F(ShellWrites, ReplaceKeepsCompressionAndListsWhatItCannotRewrite) {

@@ -1,7 +1,7 @@
 // du, find, diff, export, import and cp.
 #include "bench.h"
 
-#include "shell/pattern.h"
+#include "acts/glob.h"
 #include "shell/words.h"
 
 #include <boost/json/parse.hpp>
@@ -123,17 +123,16 @@ TEST_F(ShellSubtrees, FindReportsAnIncompleteList) {
     EXPECT_EQ(boost::json::parse(cut.out).at("complete"), false);
 }
 
-TEST(ShellPatterns, GlobsMatchWholeCharactersAndRegularExpressionsSurviveLargeValues) {
-    const auto matches = [](const char* glob, const char* text) { return *globMatcher(glob, false)(text); };
+TEST(ShellPatterns, GlobsMatchWholeCharacters) {
+    const auto matches = [](const char* glob, const char* text) {
+        return acts::matchesGlob(glob, text, false);
+    };
     EXPECT_TRUE(matches("a*b*c", "aXbbYc"));
     EXPECT_FALSE(matches("a*b", "aXbY"));
     EXPECT_TRUE(matches("??", "配置"));
     EXPECT_TRUE(matches("n[0-9][!a]", "n7b"));
     EXPECT_FALSE(matches("n[0-9][!a]", "n7a"));
     EXPECT_TRUE(matches("\\*[", "*["));
-    const std::string large(1 << 18, 'a');
-    EXPECT_TRUE(regexMatcher("^.*a$", false).value()(large).value());
-    EXPECT_FALSE(regexMatcher("^(a*)*b", false).value()(large).has_value()) << "it fails instead of hanging";
 }
 
 TEST_F(ShellSubtrees, CpKeepsAclsAndSkipsEphemerals) {

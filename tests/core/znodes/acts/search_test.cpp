@@ -66,7 +66,8 @@ TEST_F(Searches, CountsWhatItMayNotSeeAndFailsWhereThereIsNothing) {
     client.refusals["/a/b"] = jute::ErrorCode::NoAuth;
     find({.values = true});
     EXPECT_EQ(report.stage, Stage::Finished);
-    EXPECT_EQ(report.unread, 1U);
+    EXPECT_EQ(report.scope.protectedSubtrees.count, 1U);
+    EXPECT_EQ(report.verdict().summary(), "2 matches in 2 znodes. 1 protected subtree was not searched.");
     stopped = true;
     find({});
     EXPECT_EQ(report.stage, Stage::Cancelled);

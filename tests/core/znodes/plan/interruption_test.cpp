@@ -140,10 +140,10 @@ TEST(Interruptions, ASearchResumesOrIsMarkedAsIncomplete) {
                 user.session->mend();
             user.until([&] { return search->report().stage != Search::Stage::Looking; });
 
-            EXPECT_EQ(search->report().incomplete, expires);
+            EXPECT_EQ(search->report().verdict().hasOmission(Search::kConnectionLost), expires);
             if (expires) return;
             EXPECT_EQ(search->report().znodes, 1006U);
-            EXPECT_EQ(search->report().hits, values ? 10U : 5U);
+            EXPECT_EQ(search->report().scope.matches, values ? 10U : 5U);
         },
         12);
 }

@@ -1,10 +1,15 @@
 // The Search panel with several connections.
 #include "tests/ui/support/lab_window.h"
 
+#include "tests/ui/support/search_status.h"
+#include "tree/acl.h"
 #include "ui/tree/views/search_panel.h"
 
+#include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
+#include <QSpinBox>
 
 namespace viv::test {
 namespace {
@@ -26,7 +31,7 @@ class SearchTabs : public LabWindow {
     QString firstResult() { return results().model()->index(0, 0).data().toString(); }
     void search() { QTest::keyClick(&field(), Qt::Key_Return); }
     bool completes() {
-        return wait([this] { return label("state").endsWith(u" complete"); });
+        return wait([this] { return isCompleteSearch(label("state")); });
     }
 
     SearchPanel* panel = nullptr;
@@ -65,10 +70,44 @@ TEST_F(SearchTabs, EachConnectionHasItsOwnResults) {
 TEST_F(SearchTabs, AReplacedSessionLeavesTheSearchIncomplete) {
     search();
     console->session()->retry();
-    EXPECT_TRUE(label("state").contains(u"incomplete"));
+    EXPECT_TRUE(label("state").contains(u"the connection was lost"));
     EXPECT_EQ(results().accessibleDescription(), QString());
     search();
     EXPECT_TRUE(completes());
+}
+
+TEST_F(SearchTabs, OffersToSearchBeyondItsLimit) {
+    panel->findChild<QSpinBox*>()->setValue(1);
+    search();
+    ASSERT_TRUE(wait([this] { return child<QPushButton>("searchFurther", panel)->isVisible(); }));
+    EXPECT_EQ(label("state"),
+              u"No match in 1 znode. The rest was not searched, because of the limit on znodes.");
+    EXPECT_EQ(results().accessibleDescription(), QString());
+
+    child<QPushButton>("searchFurther", panel)->click();
+    ASSERT_TRUE(completes());
+    EXPECT_EQ(firstResult(), u"/shop/needle");
+    EXPECT_FALSE(child<QPushButton>("searchFurther", panel)->isVisible());
+}
+
+TEST_F(SearchTabs, OffersToAuthenticateForAProtectedSubtree) {
+    make("/vault", "", zk::jute::CreateMode::Persistent,
+         {{zk::jute::kPermCreate, {"world", "anyone"}},
+          {zk::jute::kPermAll, {"digest", zk::tree::digestId("joe:pw")}}});
+    make("/vault/gold");
+    field().setText(QStringLiteral("gold"));
+    search();
+    ASSERT_TRUE(wait([this] { return child<QPushButton>("authenticateSearch", panel)->isVisible(); }));
+    EXPECT_TRUE(label("state").endsWith(u"1 protected subtree was not searched."));
+    EXPECT_EQ(results().accessibleDescription(), QString());
+
+    child<QPushButton>("authenticateSearch", panel)->click();
+    auto* const dialog = child<QDialog>("authenticate", panel);
+    dialog->findChildren<QLineEdit*>().at(0)->setText(QStringLiteral("joe"));
+    dialog->findChildren<QLineEdit*>().at(1)->setText(QStringLiteral("pw"));
+    child<QPushButton>("yes", dialog)->click();
+    ASSERT_TRUE(completes());
+    EXPECT_EQ(firstResult(), u"/vault/gold");
 }
 
 TEST_F(SearchTabs, DownAndTabLeadToTheResults) {

@@ -1,5 +1,6 @@
 // Tests sorting, opening, copying, exporting and deleting the results of a search.
 #include "tests/ui/support/keyboard_window.h"
+#include "tests/ui/support/search_status.h"
 
 #include "ui/tree/models/search_results.h"
 #include "ui/tree/views/search_panel.h"
@@ -35,7 +36,7 @@ class FoundZnodes : public KeyboardWindow {
     std::string search(const char* text) {
         child<QLineEdit>("text", panel)->setText(QString::fromLatin1(text));
         child<QAbstractButton>("go", panel)->click();
-        EXPECT_TRUE(wait([this] { return child<QLabel>("state", panel)->text().endsWith(u" complete"); }));
+        EXPECT_TRUE(wait([this] { return isCompleteSearch(child<QLabel>("state", panel)->text()); }));
         return paths();
     }
     void selectAll() {

@@ -136,7 +136,7 @@ TEST_F(TreePaths, SearchFindsNamesAndValuesWithinItsBudget) {
     EXPECT_EQ(look(QStringLiteral("needle")), 2);
     child<QCheckBox>("values", panel)->setChecked(true);
     EXPECT_EQ(look(QStringLiteral("needle")), 3);
-    EXPECT_TRUE(state->text().contains(QStringLiteral("complete")));
+    EXPECT_TRUE(state->text().startsWith(u"3 matches in "));
     child<QCheckBox>("capitals", panel)->setChecked(true);
     EXPECT_EQ(look(QStringLiteral("needle")), 2);
     child<QCheckBox>("expression", panel)->setChecked(true);
@@ -147,7 +147,7 @@ TEST_F(TreePaths, SearchFindsNamesAndValuesWithinItsBudget) {
     EXPECT_TRUE(state->text().contains(QStringLiteral("regular expression"))) << state->text().toStdString();
     panel->findChildren<QSpinBox*>()[0]->setValue(2);
     look(QStringLiteral("deep"));
-    EXPECT_TRUE(state->text().contains(QStringLiteral("raise the limit"))) << state->text().toStdString();
+    EXPECT_TRUE(state->text().contains(QStringLiteral("the limit on znodes"))) << state->text().toStdString();
 }
 
 TEST_F(TreePaths, AProtectedZnodeIsOpenedInPlaceWithAnotherIdentity) {

@@ -1,5 +1,4 @@
 // Tests finding and replacing in the editor's text.
-#include "shell/pattern.h"
 #include "tests/seeds.h"
 #include "ui/value/models/text_search.h"
 
@@ -12,8 +11,7 @@ namespace viv::test {
 namespace {
 
 std::string afterRegexReplacement(const std::string& text, const char* expression, const char* replacement) {
-    const auto result =
-        replaceMatches(text, {QString::fromUtf8(expression), true}, QString::fromUtf8(replacement));
+    const auto result = replaceMatches(text, {expression, true}, QString::fromUtf8(replacement));
     return result ? result->text : "error";
 }
 
@@ -22,36 +20,6 @@ TEST(TextReplacement, ExpandsGroupsAndEscapes) {
     EXPECT_EQ(afterRegexReplacement("ab", "(a)(b)", R"(\2\1)"), "ba");
     EXPECT_EQ(afterRegexReplacement("ab", "(a)(x)?(b)", "${3}$2$1 $0 $$1 ${name}"), "ba ab $1 ${name}");
     EXPECT_EQ(afterRegexReplacement("a", "a", R"(\t\n\\n\d)"), "\t\n\\n\\d");
-}
-
-TEST(TextReplacement, AgreesWithReplacementInASubtree) {
-    zk::test::forEachSeed([](std::uint64_t seed) {
-        std::mt19937_64 random(seed);
-        const auto draw = [&](const std::vector<std::string>& pieces, std::uint64_t maxCount) {
-            std::string text;
-            for (auto left = 1 + random() % maxCount; left > 0; --left)
-                text += pieces[random() % pieces.size()];
-            return text;
-        };
-
-        for (int round = 0; round < 50; ++round) {
-            const std::string text =
-                draw({"a", "B", "db1", "=", " ", "中", seed % 2 == 0 ? "\n" : "\r\n"}, 12);
-            const std::string pattern =
-                draw({"", "", "^"}, 1) +
-                draw({"a", "(b)", R"((\d+))", R"(\w+)", R"(\b)", "(.*)", "(a|=)?", "[a-d]", "中", "."}, 3) +
-                draw({"", "", "$"}, 1);
-            const std::string newText =
-                draw({"", "x", "0", "$0", "$1", R"(\1)", "${2}", "${10}", "$$", R"(\n)"}, 3);
-            const bool isRegex = random() % 8 != 0, ignoresCase = random() % 2 == 0;
-
-            const auto replacer = zk::shell::makeReplacer({pattern, newText, isRegex, ignoresCase});
-            const auto edited = replaceMatches(text, {QString::fromStdString(pattern), isRegex, !ignoresCase},
-                                               QString::fromStdString(newText));
-            ASSERT_EQ(edited ? edited->text : "error", replacer ? (*replacer)(text).value().text : "error")
-                << pattern << " to " << newText << " in " << text;
-        }
-    });
 }
 
 TEST(TextReplacement, KeepsWindowsLineEndings) {
@@ -69,7 +37,7 @@ TEST(TextReplacement, FailsInsteadOfReplacingOnlyAPart) {
     EXPECT_EQ(afterRegexReplacement("a", "(", ""), "error");
     EXPECT_EQ(afterRegexReplacement("a", "a", "$1"), "error");
     EXPECT_EQ(afterRegexReplacement("a\n" + std::string(80, 'a') + "!", "^(a|aa)+$", ""), "error");
-    EXPECT_FALSE(replaceMatches(std::string(65, 'a'), {QStringLiteral("a")}, QString(1 << 20, u'b')));
+    EXPECT_FALSE(replaceMatches(std::string(65, 'a'), {"a"}, QString(1 << 20, u'b')));
 }
 
 TEST(TextReplacement, LiteralTextChangesOnlyTheMatchingBytes) {
@@ -84,8 +52,7 @@ TEST(TextReplacement, LiteralTextChangesOnlyTheMatchingBytes) {
         std::string expected = text;
         for (auto at = expected.find(from); at != std::string::npos; at = expected.find(from, at + to.size()))
             expected.replace(at, from.size(), to);
-        const auto result =
-            replaceMatches(text, {QString::fromStdString(from), false, true}, QString::fromStdString(to));
+        const auto result = replaceMatches(text, {from}, QString::fromStdString(to));
         ASSERT_EQ(result.value().text, expected) << "seed " << seed;
     }
 }

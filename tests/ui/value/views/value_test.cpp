@@ -8,6 +8,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QBuffer>
+#include <QClipboard>
 #include <QComboBox>
 #include <QFile>
 #include <QImage>
@@ -188,6 +189,47 @@ TEST_F(Value, ALargeValueIsShownInPartFirst) {
     editor().takeText(large + "b");
     save();
     EXPECT_EQ(bytesOf("/large"), large + "b");
+}
+
+TEST_F(Value, CopyAndFindUseTheWholeOfAPreviewedValue) {
+    for (const char separator : {'\n', ' '}) { // One line of this length can never be displayed.
+        std::string text;
+        while (text.size() <= CodeEditor::kLongestLine)
+            text += std::string(99, 'x') + separator;
+        const std::string path = "/" + std::to_string(separator);
+        make(path, packed(text + "last\npassword=secret", Packing::Gzip));
+        ASSERT_TRUE(go(path));
+        ASSERT_TRUE(wait([this] { return editor().edit().text().starts_with('x') && !editor().underWay(); }));
+
+        editor().focusValue();
+        QTest::keyClick(editor().edit().focusProxy(), Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClick(editor().edit().focusProxy(), Qt::Key_C, Qt::ControlModifier);
+        const QString copied = QGuiApplication::clipboard()->text();
+        EXPECT_TRUE(copied == fromUtf8(text + "last\npassword=***"))
+            << path << ": " << copied.size() << " characters, ending with " << copied.right(30).toStdString();
+
+        editor().edit().select({});
+        editor().find();
+        child<QLineEdit>("findWords")->setText(QStringLiteral("last"));
+        EXPECT_TRUE(wait([&] {
+            return separator == '\n'
+                       ? editor().edit().selectedText() == u"last"
+                       : child<QLabel>("findMessage")->text().startsWith(u"1 match is in the part");
+        }));
+    }
+}
+
+TEST_F(Value, AFileThatMakesTheValueInvalidNeedsAConfirmation) {
+    make("/json", "{}");
+    ASSERT_TRUE(go("/json"));
+    QFile file(folder.filePath(QStringLiteral("broken")));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly) && file.write("{") == 1 && file.flush());
+    page().readFile(file.fileName());
+
+    page().save();
+    EXPECT_TRUE(editor().note().startsWith(u"Not saved"));
+    save();
+    EXPECT_EQ(bytesOf("/json"), "{");
 }
 
 TEST_F(Value, ALongLineOfJsonIsReadLaidOutAndStaysOneLine) {

@@ -1,13 +1,8 @@
-#include "ui/value/models/xml_text.h"
-
-#include "ui/bridge/text.h"
-
-#include <QCoreApplication>
-#include <QXmlStreamReader>
+#include "syntax/xml_text.h"
 
 #include <vector>
 
-namespace viv {
+namespace zk::syntax {
 namespace {
 
 enum class XmlKind { Text, Open, Close, Empty, Other };
@@ -113,20 +108,6 @@ std::vector<bool> holdsText(const std::vector<Piece>& all) {
 
 } // namespace
 
-std::optional<Fault> faultOfXml(std::string_view text) {
-    QXmlStreamReader reader(fromUtf8(text));
-    int depth = 0;
-    while (!reader.atEnd()) {
-        reader.readNext();
-        if (reader.isStartElement() && ++depth > kDeepest)
-            return Fault{int(reader.lineNumber()), int(reader.columnNumber()) + 1,
-                         QCoreApplication::translate("Xml", "The value is nested too deeply.")};
-        if (reader.isEndElement()) --depth;
-    }
-    if (!reader.hasError()) return {};
-    return Fault{int(reader.lineNumber()), int(reader.columnNumber()) + 1, reader.errorString()};
-}
-
 std::string layOutXml(std::string_view text, Layout layout) {
     const std::vector<Piece> all = pieces(text);
     const std::vector<bool> holds = holdsText(all);
@@ -159,4 +140,4 @@ std::string layOutXml(std::string_view text, Layout layout) {
     return out;
 }
 
-} // namespace viv
+} // namespace zk::syntax

@@ -1,9 +1,9 @@
 // JSON, XML, YAML and properties: where the fault is, and laying out without touching a token.
-#include "ui/value/models/structured_text.h"
+#include "syntax/check.h"
 
 #include <gtest/gtest.h>
 
-namespace viv {
+namespace zk::syntax {
 namespace {
 
 std::string laid(std::string_view text, Syntax syntax, Layout layout) {
@@ -98,4 +98,4 @@ TEST(Syntaxes, AreFoundByWhatTheTextLooksLike) {
 }
 
 } // namespace
-} // namespace viv
+} // namespace zk::syntax

@@ -1,0 +1,9 @@
+# The matcher that the editor, Search, Replace and the shell share.
+zk_module(matching
+  SOURCES dialect.cpp matcher.cpp replacer.cpp
+  DEPENDS base)
+target_include_directories(zk_matching SYSTEM PRIVATE ${PCRE2_INCLUDE})
+target_link_libraries(zk_matching PRIVATE ${PCRE2_LIBRARY})
+if(WIN32)
+  target_compile_definitions(zk_matching PRIVATE PCRE2_STATIC)
+endif()

@@ -1,0 +1,30 @@
+// Translates a pattern into the syntax of PCRE2. The functions may be called on any thread.
+#pragma once
+
+#include "matching/pattern.h"
+
+#include <string_view>
+
+namespace zk::matching {
+
+// The rules by which a regular expression is read. Both dialects accept \uXXXX, as Java and Python do.
+enum class Dialect {
+    Perl,
+    // The dialect of the shell's `find`. It adds grep's \<, \>, \` and \', and the classes \l, \u, \L and \U.
+    // An expression matches bytes, unless it names Unicode characters and no bytes above \x7F.
+    Find,
+};
+
+// A regular expression for PCRE2.
+struct Expression {
+    std::string text;
+    bool matchesBytes = false; // If false, it matches the characters of UTF-8 text.
+};
+
+// Returns the expression for a pattern, without the conditions for whole words. It may be invalid.
+Expression translate(const Pattern& pattern, Dialect dialect);
+
+// Returns the regular expression that matches exactly this text, in the Perl dialect.
+std::string escapeRegex(std::string_view text);
+
+} // namespace zk::matching

@@ -1,0 +1,1 @@
+zk_test(values SOURCES changed_lines_test.cpp replacement_test.cpp validity_test.cpp DEPENDS values)
