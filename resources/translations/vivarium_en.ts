@@ -401,6 +401,20 @@
             <numerusform>%Ln znodes written or deleted</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln changes committed</source>
+        <translation>
+            <numerusform>%Ln change committed</numerusform>
+            <numerusform>%Ln changes committed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes created</source>
+        <translation>
+            <numerusform>%Ln znode created</numerusform>
+            <numerusform>%Ln znodes created</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>viv::LabDesk</name>
@@ -507,27 +521,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Downloaded %Ln znodes to %1.</source>
-        <translation>
-            <numerusform>Downloaded %Ln znode to %1.</numerusform>
-            <numerusform>Downloaded %Ln znodes to %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Download %Ln znodes</source>
-        <translation>
-            <numerusform>&amp;Download %Ln znode</numerusform>
-            <numerusform>&amp;Download %Ln znodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Download and replace %Ln files</source>
-        <translation>
-            <numerusform>&amp;Download and replace %Ln file</numerusform>
-            <numerusform>&amp;Download and replace %Ln files</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln znodes of %1 cannot be read completely.</source>
         <translation>
             <numerusform>%Ln znode of %1 cannot be read completely.</numerusform>
@@ -539,13 +532,6 @@
         <translation>
             <numerusform>&amp;Skip %Ln znode</numerusform>
             <numerusform>&amp;Skip %Ln znodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Download and permanently delete %Ln &amp;leftovers</source>
-        <translation>
-            <numerusform>Download and permanently delete %Ln &amp;leftover</numerusform>
-            <numerusform>Download and permanently delete %Ln &amp;leftovers</numerusform>
         </translation>
     </message>
 </context>
@@ -830,6 +816,97 @@
         <translation>
             <numerusform>The result is unknown for %Ln znode.</numerusform>
             <numerusform>The result is unknown for %Ln znodes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln files are up to date.</source>
+        <translation>
+            <numerusform>%Ln file is up to date.</numerusform>
+            <numerusform>%Ln files are up to date.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Changed %Ln files in %1.</source>
+        <translation>
+            <numerusform>Changed %Ln file in %1.</numerusform>
+            <numerusform>Changed %Ln files in %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were created in the meantime, and have another ACL. Click Retry to change them too.</source>
+        <translation>
+            <numerusform>%Ln znode was created in the meantime, and has another ACL. Click Retry to change it too.</numerusform>
+            <numerusform>%Ln znodes were created in the meantime, and have another ACL. Click Retry to change them too.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped. The first is %1: %2.</source>
+        <translation>
+            <numerusform>%Ln znode is skipped. The first is %1: %2.</numerusform>
+            <numerusform>%Ln znodes are skipped. The first is %1: %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The move overwrites %Ln znodes that exist at the destination.</source>
+        <translation>
+            <numerusform>The move overwrites %Ln znode that exists at the destination.</numerusform>
+            <numerusform>The move overwrites %Ln znodes that exist at the destination.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>D&amp;ownload %Ln files</source>
+        <translation>
+            <numerusform>D&amp;ownload %Ln file</numerusform>
+            <numerusform>D&amp;ownload %Ln files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln files</source>
+        <translation>
+            <numerusform>Delete %Ln file</numerusform>
+            <numerusform>Delete %Ln files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Overwrite %Ln files</source>
+        <translation>
+            <numerusform>&amp;Overwrite %Ln file</numerusform>
+            <numerusform>&amp;Overwrite %Ln files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected values have a syntax error.</source>
+        <translation>
+            <numerusform>%Ln selected value has a syntax error.</numerusform>
+            <numerusform>%Ln selected values have a syntax error.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>After the source has been restored, %Ln znodes are deleted at %1.</source>
+        <translation>
+            <numerusform>After the source has been restored, %Ln znode is deleted at %1.</numerusform>
+            <numerusform>After the source has been restored, %Ln znodes are deleted at %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes there get back the state that they had before the move.</source>
+        <translation>
+            <numerusform>%Ln znode there gets back the state that it had before the move.</numerusform>
+            <numerusform>%Ln znodes there get back the state that they had before the move.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes stay at %1, because they or their descendants have changed since the move, or cannot be written. The source gets the values that it had before the move.</source>
+        <translation>
+            <numerusform>%Ln znode stays at %1, because it or its descendants have changed since the move, or cannot be written. The source gets the values that it had before the move.</numerusform>
+            <numerusform>%Ln znodes stay at %1, because they or their descendants have changed since the move, or cannot be written. The source gets the values that it had before the move.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The source has been restored, but %Ln znodes remain at %1. To review them, undo the rest in the Changes panel of that connection.</source>
+        <translation>
+            <numerusform>The source has been restored, but %Ln znode remains at %1. To review it, undo the rest in the Changes panel of that connection.</numerusform>
+            <numerusform>The source has been restored, but %Ln znodes remain at %1. To review them, undo the rest in the Changes panel of that connection.</numerusform>
         </translation>
     </message>
 </context>

@@ -8389,10 +8389,6 @@
         <translation>其父节点的 ACL 不允许此操作</translation>
     </message>
     <message>
-        <source>its parent&apos;s ACL denies even reading</source>
-        <translation>其父节点的 ACL 连读取也不允许</translation>
-    </message>
-    <message>
         <source>a child will remain</source>
         <translation>将有子节点残留</translation>
     </message>
@@ -9537,14 +9533,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>字符串必须使用双引号</translation>
     </message>
     <message>
-        <source>Replaces a file with different contents</source>
-        <translation>替换内容不同的文件</translation>
-    </message>
-    <message>
-        <source>New file</source>
-        <translation>新文件</translation>
-    </message>
-    <message>
         <source>Skipped: %1</source>
         <translation>跳过：%1</translation>
     </message>
@@ -10045,10 +10033,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>连接已中断。请求目前尚未生效，但之前的服务器仍可能转发它。请先检查节点再重试。</translation>
     </message>
     <message>
-        <source>Protected, but other users can read its file</source>
-        <translation>受保护，但其他用户可以读取它的文件</translation>
-    </message>
-    <message>
         <source>Warning: The data contains the mask *** in place of a secret.</source>
         <translation>警告：数据中敏感信息的位置上是掩码 ***。</translation>
     </message>
@@ -10289,10 +10273,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>由于 ACL 或 %2 步的上限，有 %1 个顺序计数器无法推进到位：%3。那里的顺序节点序号可能重复。要保留所有计数器，请改为复制服务器的数据目录。</translation>
     </message>
     <message>
-        <source>it is the source</source>
-        <translation>它就是源节点</translation>
-    </message>
-    <message>
         <source>it is reserved for ZooKeeper</source>
         <translation>它是 ZooKeeper 的保留节点</translation>
     </message>
@@ -10303,10 +10283,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>its ACL cannot be compared or restored, because the server hides its digests</source>
         <translation>服务器隐藏了其摘要，因此无法比较或恢复它的 ACL</translation>
-    </message>
-    <message>
-        <source>only its ACL differs, and existing znodes keep their ACLs</source>
-        <translation>只有 ACL 不同，而已有节点保留其 ACL</translation>
     </message>
     <message>
         <source>it cannot take its parent&apos;s ACL, which the server hides from this connection. Authenticate as a user with the admin permission</source>
@@ -10411,14 +10387,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>it was not copied</source>
         <translation>它未被复制</translation>
-    </message>
-    <message>
-        <source>Leftover: it has no znode</source>
-        <translation>遗留项：没有对应的节点</translation>
-    </message>
-    <message>
-        <source>Kept, although it has no znode</source>
-        <translation>没有对应的节点，但会保留</translation>
     </message>
     <message>
         <source>serialised Java objects cannot be rewritten.</source>
@@ -11253,10 +11221,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>写入或读取该文件或文件夹时跳过了它。</translation>
     </message>
     <message>
-        <source>Replaces local edits that were not uploaded</source>
-        <translation>替换尚未上传的本地修改</translation>
-    </message>
-    <message>
         <source>Warning: The new ACLs may prevent this session from reading or deleting some of the znodes.</source>
         <translation>警告：新的 ACL 可能使此会话无法读取或删除部分节点。</translation>
     </message>
@@ -11467,6 +11431,54 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The new value is not valid %1. %2</source>
         <translation>新值不是有效的 %1。%2</translation>
+    </message>
+    <message>
+        <source>Warning: %1 {znode was|znodes were} created in the meantime with another ACL, starting with %2. To change every ACL, run the command again.</source>
+        <translation>警告：在此期间有 %1 个节点以其他 ACL 创建，第一个是 %2。要更改所有 ACL，请再次运行该命令。</translation>
+    </message>
+    <message>
+        <source>To advance %1 sequence {counter|counters}, %2 temporary children were created and deleted. If the names are not sequence numbers, use --no-counters next time.</source>
+        <translation>为推进 %1 个顺序计数器，已创建并删除 %2 个临时子节点。如果这些名称不是序号，下次请使用 --no-counters。</translation>
+    </message>
+    <message>
+        <source>it is kept, because the subtree is empty.</source>
+        <translation>子树为空，因此保留。</translation>
+    </message>
+    <message>
+        <source>it has no znode, but is kept because it may have been written or edited locally.</source>
+        <translation>没有对应的节点，但可能是在本地创建或编辑的，因此保留。</translation>
+    </message>
+    <message>
+        <source>%1 empty {container keeps its|containers keep their} sequence counter at 0, because the server deletes a container once its last child is deleted: %2. The numbers of sequential znodes there may repeat.</source>
+        <translation>有 %1 个空容器节点的顺序计数器保持为 0，因为容器节点的最后一个子节点被删除后，服务器会删除该容器节点：%2。其中顺序节点的序号可能重复。</translation>
+    </message>
+    <message>
+        <source>it is the source, or a clone that cannot be distinguished from it</source>
+        <translation>它就是源节点，或者是无法与源区分的克隆</translation>
+    </message>
+    <message>
+        <source>the destination is an ephemeral znode, which is deleted when its session ends</source>
+        <translation>目标是临时节点，会在其会话结束时被删除</translation>
+    </message>
+    <message>
+        <source>its file may have local edits, which overwriting would destroy</source>
+        <translation>其文件可能有本地修改，覆盖后将会丢失</translation>
+    </message>
+    <message>
+        <source>the value is protected, but other users can read its file</source>
+        <translation>该值受保护，但其他用户可以读取它的文件</translation>
+    </message>
+    <message>
+        <source>the ACL of an ancestor cannot be read</source>
+        <translation>无法读取某个祖先节点的 ACL</translation>
+    </message>
+    <message>
+        <source>%1 {znode has|znodes have} the same value as the source, and {keeps|keep} a different ACL.</source>
+        <translation>有 %1 个节点的值与源相同，并保留各自不同的 ACL。</translation>
+    </message>
+    <message>
+        <source>it was created in the meantime</source>
+        <translation>它是在此期间创建的</translation>
     </message>
 </context>
 <context>
@@ -19553,10 +19565,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>无法检查该操作的进度。请重新连接后再试。原因：%1</translation>
     </message>
     <message>
-        <source>%1 has already been deleted.</source>
-        <translation>%1 已被删除。</translation>
-    </message>
-    <message>
         <source>This change has already been undone.</source>
         <translation>此更改已撤销。</translation>
     </message>
@@ -19581,10 +19589,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>%1 的配额在此期间再次被修改，因此未恢复。</translation>
     </message>
     <message>
-        <source>%1 was modified or recreated after this change, so the undo skipped it. Check the znode and edit it manually.</source>
-        <translation>%1 在此次更改之后已被修改或重新创建，因此撤销时跳过了它。请检查该节点并手动编辑。</translation>
-    </message>
-    <message>
         <source>The connection was lost, so the result of the change to %1 is unknown. It will be checked after reconnecting.</source>
         <translation>连接中断，对 %1 的更改结果未知。重新连接后将进行核对。</translation>
     </message>
@@ -19597,10 +19601,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>
             <numerusform>已写入或删除 %Ln 个节点</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 was skipped, because %2.</source>
-        <translation>已跳过 %1，原因：%2。</translation>
     </message>
     <message>
         <source>The replacement of text in %1 was interrupted.</source>
@@ -19625,6 +19625,30 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>%1 (copied from %2)</source>
         <translation>%1（从 %2 复制）</translation>
+    </message>
+    <message>
+        <source>move of %1</source>
+        <translation>移动 %1</translation>
+    </message>
+    <message>
+        <source>move to %1</source>
+        <translation>移动到 %1</translation>
+    </message>
+    <message>
+        <source>commit to %1</source>
+        <translation>对 %1 的提交</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln changes committed</source>
+        <translation>
+            <numerusform>已提交 %Ln 项更改</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes created</source>
+        <translation>
+            <numerusform>已创建 %Ln 个节点</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22226,46 +22250,8 @@ Uses Qt %1.</source>
         <translation>正在写入 %1…</translation>
     </message>
     <message>
-        <source>Reading %1…</source>
-        <translation>正在读取 %1…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Downloaded %Ln znodes to %1.</source>
-        <translation>
-            <numerusform>已将 %Ln 个节点下载到 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Skipped znodes</source>
         <translation>跳过的节点</translation>
-    </message>
-    <message>
-        <source>Folder: %1</source>
-        <translation>文件夹：%1</translation>
-    </message>
-    <message>
-        <source>New files: %1. Files to replace: %2. Unchanged files: %3. Skipped znodes: %4.</source>
-        <translation>新文件：%1。要替换的文件：%2。未变化的文件：%3。跳过的节点：%4。</translation>
-    </message>
-    <message>
-        <source>Replacing a file cannot be undone.</source>
-        <translation>替换文件后无法撤销。</translation>
-    </message>
-    <message>
-        <source>Download %1?</source>
-        <translation>下载 %1？</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Download %Ln znodes</source>
-        <translation>
-            <numerusform>下载 %Ln 个节点(&amp;D)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Download and replace %Ln files</source>
-        <translation>
-            <numerusform>下载并替换 %Ln 个文件(&amp;D)</numerusform>
-        </translation>
     </message>
     <message>
         <source>Download %1 to a folder</source>
@@ -22292,10 +22278,6 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>Warning: Replaced files keep their owner and mode, which will let other users read protected values.</source>
-        <translation>警告：被替换的文件会保留原有的所有者和权限，其他用户将能读取受保护的值。</translation>
-    </message>
-    <message>
         <source>Nothing was deleted, because the marked znodes are not on screen. In the Znode menu, choose “Delete the marked znodes” or “Unmark all”.</source>
         <translation>已标记的节点不在屏幕上，因此没有删除任何内容。请在“节点”菜单中选择“删除已标记的节点”或“全部取消标记”。</translation>
     </message>
@@ -22311,27 +22293,9 @@ Uses Qt %1.</source>
         <source>Upload the same folder again…</source>
         <translation>再次上传同一文件夹…</translation>
     </message>
-    <message numerus="yes">
-        <source>Download and permanently delete %Ln &amp;leftovers</source>
-        <translation>
-            <numerusform>下载并永久删除 %Ln 个遗留项(&amp;L)</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Some ACLs are visible only with the admin permission. You can use the values without any ACLs, but the file then does not record how they were protected.</source>
         <translation>部分 ACL 需要管理权限才能查看。您可以只使用值而不带 ACL，但文件将不会记录这些值原有的保护方式。</translation>
-    </message>
-    <message>
-        <source>Warning: These znodes were moved here, and their source has not been restored completely. This undo may delete the only copy.</source>
-        <translation>警告：这些节点是移动到此处的，而源节点尚未完全恢复。此次撤销可能删除唯一的副本。</translation>
-    </message>
-    <message>
-        <source>A folder stores no ACLs. To back up protected znodes, export them to a file.</source>
-        <translation>文件夹不保存 ACL。要备份受保护的节点，请将其导出为文件。</translation>
-    </message>
-    <message>
-        <source>Warning: Files whose local edits will be lost: %1.</source>
-        <translation>警告：将丢失本地修改的文件：%1。</translation>
     </message>
 </context>
 <context>
@@ -24332,6 +24296,176 @@ You see a preview before anything is written.</source>
         <source>Whole wor&amp;d</source>
         <translation>全字匹配(&amp;D)</translation>
     </message>
+    <message>
+        <source>Download %1</source>
+        <translation>下载 %1</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>完成</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln files are up to date.</source>
+        <translation>
+            <numerusform>%Ln 个文件已是最新。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A folder stores no ACLs. To back up protected znodes, export them to a file.</source>
+        <translation>文件夹不保存 ACL。要备份受保护的节点，请将其导出为文件。</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>Writing %1…</source>
+        <translation>正在写入 %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Changed %Ln files in %1.</source>
+        <translation>
+            <numerusform>已更改 %1 中的 %Ln 个文件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete &amp;leftover files (%1)</source>
+        <translation>删除残留文件（%1）(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Not changed</source>
+        <translation>未更改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes were created in the meantime, and have another ACL. Click Retry to change them too.</source>
+        <translation>
+            <numerusform>在此期间有 %Ln 个节点以其他 ACL 创建。单击“重试”可一并更改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This connection cannot list the whole subtree now, so it cannot check for znodes that were created in the meantime.</source>
+        <translation>此连接现在无法列出整个子树，因此无法检查在此期间是否有新建的节点。</translation>
+    </message>
+    <message>
+        <source>Checking the subtree for new znodes…</source>
+        <translation>正在检查子树中是否有新节点…</translation>
+    </message>
+    <message>
+        <source>Undo the commit to %1</source>
+        <translation>撤销对 %1 的提交</translation>
+    </message>
+    <message>
+        <source>%1 is skipped: %2.</source>
+        <translation>将跳过 %1：%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes are skipped. The first is %1: %2.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个节点。第一个是 %1：%2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Selected files whose local edits will be lost: %1.</source>
+        <translation>已勾选且本地修改将会丢失的文件：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The move overwrites %Ln znodes that exist at the destination.</source>
+        <translation>
+            <numerusform>此次移动会覆盖目标中已有的 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The change was one transaction, but this undo does not revert all of it at once. Applications can see a mixture of old and new values.</source>
+        <translation>该更改是一个事务，但此次撤销不会一次性还原全部内容。应用可能会看到新旧值混杂的状态。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo the move</source>
+        <translation>撤销移动(&amp;U)</translation>
+    </message>
+    <message numerus="yes">
+        <source>D&amp;ownload %Ln files</source>
+        <translation>
+            <numerusform>下载 %Ln 个文件(&amp;O)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>M&amp;ove %1, overwrite %2</source>
+        <translation>移动 %1 个，覆盖 %2 个(&amp;O)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln files</source>
+        <translation>
+            <numerusform>删除 %Ln 个文件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Overwrite %Ln files</source>
+        <translation>
+            <numerusform>覆盖 %Ln 个文件(&amp;O)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected values have a syntax error.</source>
+        <translation>
+            <numerusform>有 %Ln 个已勾选的值存在语法错误。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Move back to %1</source>
+        <translation>移回 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>After the source has been restored, %Ln znodes are deleted at %1.</source>
+        <translation>
+            <numerusform>恢复源之后，将删除 %1 中的 %Ln 个节点。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes there get back the state that they had before the move.</source>
+        <translation>
+            <numerusform>其中 %Ln 个节点将恢复到移动之前的状态。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The copy at %1 stays, because not all of the source will be restored.</source>
+        <translation>源不会被完全恢复，因此 %1 的副本将保留。</translation>
+    </message>
+    <message>
+        <source>The copy at %1 stays, because that connection is read-only. To remove it too, cancel and unlock that connection.</source>
+        <translation>%1 的副本将保留，因为该连接是只读的。如果也要删除副本，请取消并解锁该连接。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes stay at %1, because they or their descendants have changed since the move, or cannot be written. The source gets the values that it had before the move.</source>
+        <translation>
+            <numerusform>%1 中的 %Ln 个节点将保留，因为它们或其后代在移动之后有变化，或者无法写入。源将恢复为移动之前的值。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The copy at %1 was kept.</source>
+        <translation>已保留 %1 的副本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The source has been restored, but %Ln znodes remain at %1. To review them, undo the rest in the Changes panel of that connection.</source>
+        <translation>
+            <numerusform>源已恢复，但 %1 中仍有 %Ln 个节点。要核对它们，请在该连接的“更改”面板中撤销其余部分。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This restores only the source of the move. It does not change the destination, %1.</source>
+        <translation>此操作只恢复移动的源，不会更改目标 %1。</translation>
+    </message>
+    <message>
+        <source>These znodes were moved here from %1, and may be the only copy, so none is selected. To restore the source first, open its connection, and then undo the move.</source>
+        <translation>这些节点是从 %1 移来的，可能是唯一的副本，因此均未勾选。要先恢复源，请打开源所在的连接，再撤销此次移动。</translation>
+    </message>
+    <message>
+        <source>The move cannot be undone, because no copy of its source was kept. To reverse it, move %1 back.</source>
+        <translation>没有保留源的副本，因此无法撤销此次移动。如需还原，请把 %1 移回去。</translation>
+    </message>
+    <message>
+        <source>%1 is not selected. %2</source>
+        <translation>未勾选 %1。%2</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -24414,6 +24548,14 @@ You see a preview before anything is written.</source>
     <message>
         <source>The copied script contains any secrets in clear text.</source>
         <translation>复制的脚本以明文包含所有敏感信息。</translation>
+    </message>
+    <message>
+        <source>Keep existing ACLs; new znodes take their parent&apos;s</source>
+        <translation>保留现有 ACL；新节点使用父节点的 ACL</translation>
+    </message>
+    <message>
+        <source>To %1</source>
+        <translation>目标：%1</translation>
     </message>
 </context>
 <context>
@@ -24529,6 +24671,10 @@ You see a preview before anything is written.</source>
         <source>Value</source>
         <translation>值</translation>
     </message>
+    <message>
+        <source>This may fail: %1.</source>
+        <translation>可能失败：%1。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewValues</name>
@@ -24549,10 +24695,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>a secret and other text differ</source>
         <translation>敏感信息和其他文本都不同</translation>
-    </message>
-    <message>
-        <source>the new value has a syntax error</source>
-        <translation>新值有语法错误</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 
 #include "acts/resolving_client.h"
 #include "tree/quota.h"
+#include "ui/bridge/unlock_hold.h"
 
 #include <algorithm>
 #include <atomic>
@@ -50,7 +51,10 @@ Session::Session(zk::ensemble::Dialer& dialer, zk::client::Options options, Begi
     tell_.setInterval(kStatusEveryMs);
     connect(&tell_, &QTimer::timeout, this, &Session::tellFollowed);
     relock_.setSingleShot(true);
-    connect(&relock_, &QTimer::timeout, this, [this] { setReadOnly(true); });
+    connect(&relock_, &QTimer::timeout, this, [this] {
+        if (UnlockHold::existsFor(*this)) return relock_.start(kStatusEveryMs);
+        setReadOnly(true);
+    });
     makeFollower();
     if (begins == Begins::Now) dial();
 }
@@ -158,7 +162,8 @@ std::shared_ptr<Client> Session::writer() const {
 
 void Session::use(Work work) {
     // Timers stop while the computer is suspended, so every request also checks the wall clock.
-    if (unlockedUntil_ && QDateTime::currentDateTimeUtc() >= *unlockedUntil_) setReadOnly(true);
+    if (unlockedUntil_ && QDateTime::currentDateTimeUtc() >= *unlockedUntil_ && !UnlockHold::existsFor(*this))
+        setReadOnly(true);
     connection_ ? connection_->use(std::move(work)) : early_.push_back(std::move(work));
 }
 

@@ -54,7 +54,7 @@ std::string settingLine(const std::string& path, const std::string& value, const
 
 std::string creationLine(const Image& image) {
     const std::string path = zk::shell::asWord(image.path), acl = shellAcl(image.acl);
-    if (path.empty() || acl.empty() || isEphemeral(image.stat)) return {};
+    if (path.empty() || acl.empty()) return {};
     const std::string create = "create " + path;
     const bool open = image.acl == zk::jute::openAcl();
     // Without a value it is null, and then no ACL can follow.
@@ -67,11 +67,11 @@ std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
     const zk::plan::Row& row = plan.rows[index];
     if (row.action == zk::plan::Action::Create) {
         const bool isPersistent =
-            plan.transaction.empty() ||
-            std::get<zk::client::CreateOp>(plan.transaction[index]).mode == zk::jute::CreateMode::Persistent;
-        return isPersistent && row.acl != nullptr
-                   ? creationLine({row.path, row.source->bytes, *row.acl, row.source->stat})
-                   : std::string();
+            plan.transaction.empty()
+                ? row.wanted->lifetime.mode != zk::jute::CreateMode::Ephemeral
+                : std::get<zk::client::CreateOp>(plan.transaction[index]).mode == zk::jute::CreateMode::Persistent;
+        return isPersistent && row.acl != nullptr ? creationLine({row.path, row.value(), *row.acl, {}})
+                                                  : std::string();
     }
 
     const std::string path = zk::shell::asWord(row.path);
@@ -83,11 +83,11 @@ std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
         return "delete " + condition(row.seen.revision.version) + path;
 
     const std::string acl = row.setsAcl() ? shellAcl(*row.acl) : std::string();
-    if ((row.seen.valueDiffers && !row.source->bytes) || (row.setsAcl() && acl.empty())) return {};
+    if ((row.seen.valueDiffers && !row.value()) || (row.setsAcl() && acl.empty())) return {};
 
     std::string lines;
     if (row.seen.valueDiffers)
-        lines = settingLine(path, *row.source->bytes, condition(row.seen.revision.version));
+        lines = settingLine(path, *row.value(), condition(row.seen.revision.version));
     if (row.setsAcl())
         lines += (lines.empty() ? "setAcl " : "\nsetAcl ") + condition(row.seen.revision.aversion) + path +
                  " " + acl;
@@ -121,15 +121,7 @@ QString aclScript(const std::vector<std::string>& roots, const std::vector<zk::j
 }
 
 QString planScript(const zk::plan::Plan& plan) {
-    std::vector<std::size_t> order, deletions;
-    for (std::size_t index = 0; index < plan.rows.size(); ++index) {
-        const bool followsChildren =
-            plan.transaction.empty() && plan.rows[index].action == zk::plan::Action::Delete;
-        if (plan.rows[index].isApplied()) (followsChildren ? deletions : order).push_back(index);
-    }
-
-    order.insert(order.end(), deletions.rbegin(), deletions.rend());
-    return scriptOf(order, [&](std::size_t index) { return rowLines(plan, index); });
+    return scriptOf(appliedRowsInOrder(plan), [&](std::size_t index) { return rowLines(plan, index); });
 }
 
 } // namespace viv

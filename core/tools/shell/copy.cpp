@@ -109,7 +109,8 @@ void runImport(const Task& task) {
         // As in cp(1), "folder/." means the folder's contents, so its name is not appended to the target.
         const std::string named = arguments[0].ends_with("/.") ? "/" : place;
         const std::string target = arguments.size() > 1 ? *targetArgument(task, arguments[1], named) : place;
-        copyTo(task, std::move(file.branch), place, target, file.warning);
+        copyTo(task, std::move(file.branch), place, target,
+               formats::joinWarnings(file.warning, file.importWarning));
     });
 }
 

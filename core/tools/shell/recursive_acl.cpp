@@ -4,6 +4,8 @@
 #include "shell/print.h"
 #include "shell/subtrees.h"
 
+#include <boost/json/array.hpp>
+
 namespace zk::shell {
 namespace {
 
@@ -37,8 +39,16 @@ std::map<std::size_t, Error> aclErrors(const plan::Executor& executor) {
     return errors;
 }
 
+Sentence missedAclsWarning(const std::vector<std::string>& missed) {
+    return Core::tr(
+        "Warning: %1 {znode was|znodes were} created in the meantime with another ACL, starting with "
+        "%2. To change every ACL, run the command again.",
+        missed.size(), missed.front());
+}
+
 // `changes` has the new stats. It is null unless they are to be printed.
-Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan::UndoRecord* changes) {
+Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan::UndoRecord* changes,
+                   const std::vector<std::string>& missed) {
     const plan::Progress& progress = executor.progress();
     const std::size_t changed = progress.count(plan::Outcome::Applied);
     const std::map<std::size_t, Error> errors = aclErrors(executor);
@@ -48,7 +58,12 @@ Outcome aclOutcome(const Task& task, const plan::Executor& executor, const plan:
         if (changes != nullptr)
             for (const acts::Image& znode : changes->images)
                 stats += statText(znode.stat);
-        return done(stats, {{"path", task.path}, {"changed", changed}}, task.json);
+
+        const boost::json::array paths(missed.begin(), missed.end());
+        Outcome outcome =
+            done(stats, {{"path", task.path}, {"changed", changed}, {"missed", paths}}, task.json);
+        if (!missed.empty()) outcome.err += missedAclsWarning(missed).english() + "\n";
+        return outcome;
     }
 
     Error error = acts::stoppedError(Core::tr("run the command again to change the remaining ACLs"));
@@ -84,10 +99,16 @@ void runRecursiveAcl(const Task& task, const std::vector<jute::Acl>& acl) {
         if (!selectAclRows(task, *plan)) return task.fail(acts::refusal(jute::ErrorCode::BadVersion, {}));
 
         const auto changes = task.command.has("s") ? std::make_shared<plan::UndoRecord>() : nullptr;
-        applyPlan(task, std::make_shared<const plan::Plan>(std::move(*plan)), changes,
-                  [task, changes](const auto& executor) {
-                      task.finish(aclOutcome(task, *executor, changes.get()));
-                  });
+        const auto applied = std::make_shared<const plan::Plan>(std::move(*plan));
+        applyPlan(task, applied, changes, [task, applied, changes](const auto& executor) {
+            if (!executor->hasSucceeded()) return task.finish(aclOutcome(task, *executor, changes.get(), {}));
+
+            // As in zkCli, the command also succeeds if the new ACL prevents this session from listing.
+            plan::findMissedAcls(task.client, applied, task.stopped, [=](const auto& missed) {
+                task.finish(aclOutcome(task, *executor, changes.get(),
+                                       missed ? missed->paths : std::vector<std::string>()));
+            });
+        });
     });
 }
 

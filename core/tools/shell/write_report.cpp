@@ -1,5 +1,6 @@
 // The output of cp, import and replace, as text and as JSON.
 #include "base/verdict_json.h"
+#include "plan/counters.h"
 #include "plan/executor.h"
 #include "plan/messages.h"
 #include "shell/print.h"
@@ -17,8 +18,8 @@ namespace {
 // Returns the value of "kind" in JSON.
 std::string_view skipKind(plan::Skip skip) {
     switch (skip) {
-    case plan::Skip::Itself: return "source";
-    case plan::Skip::Ephemeral: return "ephemeral";
+    case plan::Skip::Ephemeral:
+    case plan::Skip::EphemeralTarget: return "ephemeral";
     case plan::Skip::Omitted: return "omitted";
     case plan::Skip::ChildRemains: return "children";
     case plan::Skip::Vanished: return "vanished";
@@ -38,8 +39,9 @@ class WriteReport {
             addRow(index);
 
         const bool wasStopped = !dryRun_ && executor_->progress().stage == plan::Progress::Stage::Stopped;
-        const bool isUnfinished = wasStopped || remaining_ + unknown_.count > 0;
-        const bool hasFailed = skipped_.count > vanished_ || failed_.count + source_.leftOut > 0;
+        const bool isUnfinished = wasStopped || (!dryRun_ && remaining_ + unknown_.count > 0);
+        const bool hasFailed =
+            skipped_.count > vanished_ || failed_.count + unknown_.count + source_.leftOut > 0;
 
         Outcome result{hasFailed || isUnfinished ? kStatusFailed : kStatusOk, {}, {}, nullptr, !dryRun_};
         if (isUnfinished && acts::isStopped(task_.stopped)) result.status = kStatusInterrupted;
@@ -94,10 +96,11 @@ class WriteReport {
 
         if (row.isApplied() && !dryRun_) return addAttempt(row, executor_->outcome(index), error);
         if (error != nullptr) return addFailure(row, *error); // Its counter could not be advanced.
-        if (row.isApplied() && row.risk != plan::Risk::None) return addFailure(row, expectedError(row.risk));
+        if (row.isApplied() && row.isExpectedToFail()) return addFailure(row, expectedError(row.risk));
+        if (row.isApplied() && row.risk == plan::Risk::Unknown) return addUnpredictable(row);
         if (row.isApplied()) return addApplied(row);
 
-        if (row.isIdentical() || row.skip == plan::Skip::KeptAcl)
+        if (row.isIdentical())
             ++unchanged_;
         else if (row.skip != plan::Skip::None)
             addSkipped(row, skipKind(row.skip), describe(row.skip).english());
@@ -125,6 +128,11 @@ class WriteReport {
             addFailure(row, *error);
         else
             ++failed_.count; // The executor keeps a limited number of errors.
+    }
+
+    void addUnpredictable(const plan::Row& row) {
+        add(unknown_, row.path, expectedError(row.risk).sentence().english());
+        noteAccess(row);
     }
 
     void addApplied(const plan::Row& row) {
@@ -209,6 +217,11 @@ class WriteReport {
         else if (plan_.choices.counters == plan::CounterRule::All)
             lines.push_back(Core::tr("Sequence counters advanced: %1 of %2.",
                                      executor_->progress().advancedCounters, summary.advances.size()));
+        else if (summary.counterSteps > plan::kAffordableCounterSteps && executor_->hasSucceeded())
+            lines.push_back(Core::tr("To advance %1 sequence {counter|counters}, %2 temporary children were "
+                                     "created and deleted. If the names are not sequence numbers, use "
+                                     "--no-counters next time.",
+                                     summary.advances.size(), summary.counterSteps));
     }
 
     std::string totals() const {
@@ -262,7 +275,7 @@ class WriteReport {
 
     Group created_{"Created", "Would create"}, overwritten_{"Overwrote", "Would overwrite"};
     Group deleted_{"Deleted", "Would delete"}, kept_{"Kept", "Would keep"}, skipped_{"Skipped", "Would skip"};
-    Group failed_{"Failed to", "Would fail to"}, unknown_{"No response for", {}};
+    Group failed_{"Failed to", "Would fail to"}, unknown_{"No response for", "Cannot predict the result for"};
     std::size_t unchanged_ = 0, remaining_ = 0, vanished_ = 0, createdOpen_ = 0;
     boost::json::array opened_;
     std::string text_, accessWarnings_;

@@ -67,22 +67,16 @@ DeletionSelection selectForDeletion(const CompareScope& scope, const std::vector
             continue;
         }
 
-        Image znode{scope.pathOn(side, each.path), {}, {}, {}};
+        const std::string path = scope.pathOn(side, each.path);
         const bool containsOtherRoot =
-            scope.sameTree && tree::isAtOrBelow(scope.roots[otherSide(side)], znode.path);
-        if (isRelativeAncestor(each.path, nextKept) || containsOtherRoot || znode.path == "/" ||
-            isReserved(scope.chroots[side], znode.path)) {
+            scope.sameTree && tree::isAtOrBelow(scope.roots[otherSide(side)], path);
+        if (isRelativeAncestor(each.path, nextKept) || containsOtherRoot || path == "/" ||
+            isReserved(scope.chroots[side], path)) {
             ++selection.refused;
             continue;
         }
-
-        znode.stat.czxid = each.compared[side].czxid;
-        znode.stat.version = each.compared[side].version;
-        znode.stat.aversion = -1;
-        selection.znodes.push_back(std::move(znode));
+        selection.znodes[path] = each.compared[side];
     }
-
-    std::ranges::reverse(selection.znodes);
     return selection;
 }
 

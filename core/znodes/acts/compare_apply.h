@@ -30,7 +30,7 @@ CopySelection selectForCopy(const CompareScope& scope, const std::vector<Differe
 std::vector<std::string> changedSinceComparison(const CopySelection& selection, const Images& read);
 
 struct DeletionSelection {
-    Images znodes; // The znodes are in tree order, and have only an absolute path, a czxid and a version.
+    Revisions znodes;        // The states that the comparison found, keyed by the absolute paths.
     std::size_t refused = 0; // Counts the selected znodes that are reserved or have a remaining descendant.
 };
 // Returns the selected znodes that exist only on `side`. It never adds a znode. It leaves out each znode that

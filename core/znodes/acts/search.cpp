@@ -83,7 +83,10 @@ void Search::matchName(const std::string& path, const Result<client::Children>& 
     Hit found{path, true, {}};
     if (children) {
         found.children = children->names.size();
-        if (query_.readsStats()) found.modifiedMs = children->stat.mtime;
+    }
+    if (children && query_.readsStats()) {
+        found.modifiedMs = children->stat.mtime;
+        found.revision = revisionOf(children->stat);
     }
     hit(std::move(found));
 }
@@ -133,7 +136,8 @@ void Search::lookAtValue(const std::string& path, const std::string& value, cons
 
     ++report_.scope.searched;
     if (*excerpt)
-        hit({path, false, std::move(**excerpt), static_cast<std::size_t>(stat.numChildren), stat.mtime});
+        hit({path, false, std::move(**excerpt), static_cast<std::size_t>(stat.numChildren), stat.mtime,
+             revisionOf(stat)});
 }
 
 void Search::hit(Hit one) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "acts/failure.h"
+#include "acts/overwrite.h"
 #include "acts/search_scope.h"
 #include "acts/walk.h"
 
@@ -41,6 +42,7 @@ class Search : public std::enable_shared_from_this<Search> {
         std::string excerpt; // The part of the value around the match. Empty if the name matched.
         std::optional<std::size_t> children = {};    // Empty if the children could not be listed.
         std::optional<std::int64_t> modifiedMs = {}; // Empty if the stat was not read.
+        std::optional<Revision> revision = {};       // The state that matched. It is set with `modifiedMs`.
     };
     enum class Stage { Looking, Finished, Cancelled, Failed };
     // The limit that ended the search, if any.

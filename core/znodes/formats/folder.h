@@ -31,6 +31,8 @@ struct FolderOptions {
     // Links, nested Git repositories, names that an upload skips, and the files of znodes that the source
     // omits are never deleted. Nothing is deleted if checkFolderDeletion() fails.
     std::function<bool(const std::string& file)> mayDelete = {};
+    // Returns true if this missing file may be created. If it is null, all may.
+    std::function<bool(const std::string& file)> mayCreate = {};
 };
 // The result of writeFolder(). Names are relative to the folder, and those of subfolders end with a slash.
 struct FolderReport {
@@ -50,6 +52,9 @@ struct FolderReport {
 // or if the operation is stopped. `source` must have one root, and be in tree order.
 Result<FolderReport> writeFolder(const std::string& folder, const acts::SubtreeContents& source,
                                  const FolderOptions& options);
+
+// Returns the path of the znode to which a name in a FolderReport belongs, if the folder represents `root`.
+std::string znodeOfFile(const std::string& root, std::string_view file);
 
 // Fails if a download of this subtree must not delete files.
 Result<void> checkFolderDeletion(const acts::SubtreeContents& source);

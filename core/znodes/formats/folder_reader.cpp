@@ -36,9 +36,10 @@ class FolderReader {
         acts::sortParentsFirst(branch_.znodes);
         std::ranges::sort(branch_.omissions, tree::inTreeOrder, &acts::Omission::path);
 
-        Sentence warning = joinWarnings(ignoredFilesWarning(), decomposedNamesWarning());
-        if (hasSequentialNames(branch_.znodes)) warning = joinWarnings(warning, missingCountersWarning());
-        return {std::move(branch_), {}, warning};
+        const Sentence warning = joinWarnings(ignoredFilesWarning(), decomposedNamesWarning());
+        const Sentence importWarning =
+            hasSequentialNames(branch_.znodes) ? missingCountersWarning() : Sentence();
+        return {std::move(branch_), {}, warning, importWarning};
     }
 
   private:
@@ -109,7 +110,7 @@ class FolderReader {
         while (!text.empty()) {
             const std::string_view line = takeLine(text);
             if (line.empty()) continue;
-            if (line == ".") {
+            if (trimmed(line) == ".") {
                 const bool isRoot = parent == branch_.znodes.front().path;
                 branch_.omissions.push_back(
                     {isRoot ? parent : relativeName(parent),
@@ -118,12 +119,17 @@ class FolderReader {
                 continue;
             }
 
-            const std::string path = tree::join(parent, line);
-            if (!tree::isValidPath(path) || !checkImportLimits(branch_.omissions.size() + 1, path))
-                return damaged;
-            if (undownloaded_.insert(relativeName(path)).second)
-                branch_.omissions.push_back(
-                    {relativeName(path), Core::tr("it was skipped when the folder was downloaded."), true});
+            // Spaces may belong to the name, or may have been added in an editor. Both znodes are spared.
+            for (const std::string_view name : {line, trimmed(line)}) {
+                if (name.empty()) continue;
+                const std::string path = tree::join(parent, name);
+                if (!tree::isValidPath(path) || !checkImportLimits(branch_.omissions.size() + 1, path))
+                    return damaged;
+                if (undownloaded_.insert(relativeName(path)).second)
+                    branch_.omissions.push_back({relativeName(path),
+                                                 Core::tr("it was skipped when the folder was downloaded."),
+                                                 true});
+            }
         }
         return {};
     }

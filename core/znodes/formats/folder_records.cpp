@@ -1,17 +1,11 @@
 #include "formats/folder_records.h"
 
 #include "base/digest.h"
-#include "base/text_file.h"
 #include "plan/executor.h"
 #include "tree/path.h"
 
 namespace zk::formats {
 namespace {
-
-// A file cannot distinguish a null value from an empty one. The path keeps equal secrets from being apparent.
-std::string valueHashOf(const acts::Image& znode) {
-    return toHex(messageDigest("SHA-256", znode.path + '\n' + znode.bytes.value_or("")));
-}
 
 // In these two functions, `agreed` is null if the znode existed on neither side.
 bool hasChangedOnServer(const plan::Row& row, const AgreedState* agreed) {
@@ -25,10 +19,21 @@ bool hasChangedOnServer(const plan::Row& row, const AgreedState* agreed) {
 bool hasChangedInFolder(const plan::Row& row, const AgreedState* agreed) {
     const bool exists = row.goal == plan::Goal::Write;
     if (agreed == nullptr || !exists) return exists != (agreed != nullptr);
-    return agreed->hash != valueHashOf(*row.source);
+    return agreed->hash != valueHashOf(row.path, row.value());
+}
+
+// Returns true if an earlier download wrote the contents with this hash.
+bool wasDownloaded(const FolderRecord& record, const std::string& path, const std::string& hash) {
+    const auto agreed = record.find(path);
+    return agreed != record.end() && agreed->second.isDownloaded && agreed->second.hash == hash;
 }
 
 } // namespace
+
+// The path keeps equal secrets from being apparent.
+std::string valueHashOf(const std::string& path, const Buffer& value) {
+    return toHex(messageDigest("SHA-256", path + '\n' + value.value_or("")));
+}
 
 void markServerChanges(plan::Plan& plan, const FolderRecord& record) {
     if (record.empty()) return;
@@ -54,40 +59,29 @@ void markServerChanges(plan::Plan& plan, const FolderRecord& record) {
     evaluate(plan);
 }
 
-acts::PathSet editedFiles(const std::string& folder, const std::string& root,
-                          const std::vector<std::string>& files, const FolderRecord& record) {
-    acts::PathSet edited;
-    if (record.empty()) return edited;
-
-    for (const std::string& file : files) {
-        std::string path = tree::join(root, file);
-        if (tree::nameOf(path) == kFolderValueFile) path.resize(tree::parentOf(path).size());
-
-        const auto agreed = record.find(path);
-        const auto bytes = readBytes(folder + '/' + file, kValueFileLimit);
-        if (!bytes || agreed == record.end() || agreed->second.hash != valueHashOf({path, *bytes, {}, {}}))
-            edited.insert(file);
-    }
-    return edited;
-}
-
 FolderRecord recordAfterDownload(const FolderRecord& before, const acts::SubtreeContents& source,
                                  const FolderReport& report) {
-    acts::PathSet untouched;
+    const std::string& root = source.znodes.front().path;
+    acts::PathSet untouched, written;
     for (const auto* omissions : {&source.omissions, &report.omissions})
         for (const acts::Omission& omission : *omissions)
             untouched.insert(omission.path);
-    for (std::string_view file : report.stale) {
-        if (file.ends_with('/')) file.remove_suffix(1);
-        untouched.insert(tree::join(source.znodes.front().path, file));
-    }
+    for (const std::string& file : report.stale)
+        untouched.insert(znodeOfFile(root, file));
+    for (const auto* files : {&report.created, &report.replaced})
+        for (const std::string& file : *files)
+            written.insert(znodeOfFile(root, file));
 
     FolderRecord record;
     for (const auto& entry : before)
         if (acts::containsAncestor(untouched, entry.first)) record.insert(entry);
-    for (const acts::Image& znode : source.znodes)
-        if (!untouched.contains(znode.path))
-            record[znode.path] = {valueHashOf(znode), znode.stat.czxid, znode.stat.version};
+
+    for (const acts::Image& znode : source.znodes) {
+        if (untouched.contains(znode.path)) continue;
+        const std::string hash = valueHashOf(znode.path, znode.bytes);
+        const bool isDownloaded = written.contains(znode.path) || wasDownloaded(before, znode.path, hash);
+        record[znode.path] = {hash, znode.stat.czxid, znode.stat.version, isDownloaded};
+    }
     return record;
 }
 
@@ -109,8 +103,10 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
         acts::Revision revision = row.seen.revision;
         if (row.action == plan::Action::Change) ++revision.version;
         if (const auto exact = written.find(row.path); exact != written.end()) revision = exact->second;
-        if (acts::isPlaceholder(*row.source) && row.seen.bytes > 0) revision.version = -1;
-        record[row.path] = {valueHashOf(*row.source), revision.czxid, revision.version};
+        if (!row.wanted->value && row.seen.bytes > 0) revision.version = -1;
+
+        const std::string hash = valueHashOf(row.path, row.value());
+        record[row.path] = {hash, revision.czxid, revision.version, wasDownloaded(before, row.path, hash)};
     }
     return record;
 }

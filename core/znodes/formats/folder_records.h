@@ -26,20 +26,19 @@ struct FolderLink {
 // A znode at the time when its file last had the same value.
 struct AgreedState {
     std::string hash;
-    Zxid czxid = {};          // It is zero if it is unknown.
-    std::int32_t version = 0; // It is -1 if the folder had the znode without its value.
+    Zxid czxid = {};           // It is zero if it is unknown.
+    std::int32_t version = 0;  // It is -1 if the folder had the znode without its value.
+    bool isDownloaded = false; // True if a download wrote these contents, and not the user.
     bool operator==(const AgreedState&) const = default;
 };
 using FolderRecord = std::map<std::string, AgreedState>; // The key is the path of the znode.
 
+// Returns the hash for AgreedState. A null value and an empty one have the same hash.
+std::string valueHashOf(const std::string& path, const Buffer& value);
+
 // Deselects the rows of an upload that would revert a change on the server, gives them a Caution, and
 // evaluates the plan. It does nothing if the record is empty.
 void markServerChanges(plan::Plan& plan, const FolderRecord& record);
-
-// Returns those of the files that have changed since they last agreed with the subtree at `root`. Their names
-// are relative to the folder. It blocks, and returns nothing if the record is empty.
-acts::PathSet editedFiles(const std::string& folder, const std::string& root,
-                          const std::vector<std::string>& files, const FolderRecord& record);
 
 // Returns the record after writeFolder() has written `source` with this report.
 FolderRecord recordAfterDownload(const FolderRecord& before, const acts::SubtreeContents& source,

@@ -16,7 +16,10 @@ namespace zk::formats {
 namespace {
 
 constexpr std::string_view kFolderRecordKey = "vivariumFolder", kFolderRecordEnd = "end";
-constexpr int kFolderRecordVersion = 1;
+constexpr int kFolderRecordVersion = 2;
+// In version 2, this precedes the path of a znode whose file a download has written. Paths start with a
+// slash.
+constexpr std::string_view kDownloadedMark = "downloaded ";
 
 std::string hashedFileName(const std::string& key) {
     return toHex(messageDigest("SHA-256", key).substr(0, 16));
@@ -36,14 +39,14 @@ std::vector<std::string> recordsByAge(const std::string& directory) {
     return files;
 }
 
-// Removes the header from the text. Returns nothing if it is invalid or has another version.
+// Removes the header from the text. Returns nothing if it is invalid or has an unknown version.
 std::optional<FolderLink> takeRecordHeader(std::string_view& text, const std::string& connection) {
     boost::system::error_code error;
     boost::json::value header = boost::json::parse(takeLine(text), error);
     if (!header.is_object()) return {};
 
     boost::json::object& keys = header.get_object();
-    if (keys[kFolderRecordKey] != kFolderRecordVersion) return {};
+    if (keys[kFolderRecordKey] != 1 && keys[kFolderRecordKey] != kFolderRecordVersion) return {};
     if (!keys["znode"].is_string() || !keys["folder"].is_string()) return {};
     return FolderLink{connection, std::string(keys["znode"].get_string()),
                       std::string(keys["folder"].get_string())};
@@ -56,8 +59,11 @@ std::optional<FolderRecord> parseRecordLines(std::string_view text) {
         const std::string_view hash = takeUntil(line, ' ');
         const auto czxid = parseInteger(takeUntil(line, ' '));
         const auto version = parseInteger<std::int32_t>(takeUntil(line, ' '));
+        const bool isDownloaded = line.starts_with(kDownloadedMark);
+        if (isDownloaded) line.remove_prefix(kDownloadedMark.size());
+
         if (hash.size() != kHashDigits || !czxid || !version || !tree::isValidPath(line)) return {};
-        record[std::string(line)] = {std::string(hash), Zxid(*czxid), *version};
+        record[std::string(line)] = {std::string(hash), Zxid(*czxid), *version, isDownloaded};
     }
     return record;
 }
@@ -104,7 +110,8 @@ Result<void> FolderStore::save(const FolderLink& link, const FolderRecord& recor
         {kFolderRecordKey, kFolderRecordVersion}, {"znode", link.znode}, {"folder", link.folder}});
     for (const auto& [path, state] : record)
         text += '\n' + state.hash + ' ' + std::to_string(state.czxid.value) + ' ' +
-                std::to_string(state.version) + ' ' + path;
+                std::to_string(state.version) + ' ' + std::string(state.isDownloaded ? kDownloadedMark : "") +
+                path;
     text += '\n' + std::string(kFolderRecordEnd) + '\n';
 
     const auto disk = storage::privateDisk();

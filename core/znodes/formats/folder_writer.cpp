@@ -282,6 +282,9 @@ class FolderWriter {
     }
 
     Result<void> createFile(const std::string& file, std::string_view bytes) {
+        if (options_.mayCreate && !options_.mayCreate(file))
+            return makeError(Core::tr("it has changed in the meantime"));
+
         if (!options_.dryRun) {
             markIncomplete();
             auto created = disk_->createNew(fullName(file), storage::kPrivateFile.permissions);
@@ -311,6 +314,15 @@ class FolderWriter {
 Result<FolderReport> writeFolder(const std::string& folder, const acts::SubtreeContents& source,
                                  const FolderOptions& options) {
     return FolderWriter(folder, options).write(source);
+}
+
+std::string znodeOfFile(const std::string& root, std::string_view file) {
+    if (file.ends_with('/')) file.remove_suffix(1);
+    const std::string path = tree::join(root, file);
+
+    const bool describesFolder =
+        tree::nameOf(path) == kFolderValueFile || tree::nameOf(path) == kOmissionsFile;
+    return describesFolder ? std::string(tree::parentOf(path)) : path;
 }
 
 Result<void> checkFolderDeletion(const acts::SubtreeContents& source) {

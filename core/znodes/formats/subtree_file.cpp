@@ -96,7 +96,7 @@ SubtreeFile validatedExport(EntriesRead read) {
     using enum EntriesRead::Counters;
     file.warning = joinWarnings(read.warning, file.warning);
     if (read.counters == Lost || (read.counters == Unknown && hasSequentialNames(read.entries)))
-        file.warning = joinWarnings(file.warning, missingCountersWarning());
+        file.importWarning = missingCountersWarning();
 
     for (std::size_t at = 0; at < read.entries.size(); ++at) {
         const std::string& path = read.entries[at].path;

@@ -42,8 +42,9 @@ struct SubtreeFile {
     // The znodes of a zkui file, a folder or a values-only export have an empty ACL, which means "not
     // specified". A comparison ignores it. An export from a chroot may contain /zookeeper.
     acts::SubtreeContents branch;
-    Sentence problem;      // Says what is wrong and where. If it is set, the subtree is empty.
-    Sentence warning = {}; // Describes what is skipped, or is valid but probably a mistake.
+    Sentence problem;            // Says what is wrong and where. If it is set, the subtree is empty.
+    Sentence warning = {};       // Describes what is skipped, or is valid but probably a mistake.
+    Sentence importWarning = {}; // Describes a problem that arises only if the znodes are written.
 };
 // Returns both messages as one. Either may be empty.
 Sentence joinWarnings(const Sentence& first, const Sentence& second);

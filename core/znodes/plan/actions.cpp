@@ -35,13 +35,13 @@ class ActionRules {
         row.widening = Widening::None;
         row.risk = Risk::None;
         row.method = Method::Direct;
-        row.hasAclConflict = row.precedesChildren = false;
+        row.hasAclConflict = row.keepsOtherAcl = row.precedesChildren = false;
     }
 
     void decide(Row& row) {
         const bool isMissing = row.seen.presence == Presence::Missing;
         const bool mayCreate =
-            row.goal == Goal::Write || (row.goal == Goal::Ancestor && row.source != nullptr);
+            row.goal == Goal::Write || (row.goal == Goal::Ancestor && row.wanted != nullptr);
         if (mayCreate && (isMissing || isResumable(row))) return decideCreation(row);
         if (row.goal == Goal::Ancestor) return;
 
@@ -82,13 +82,17 @@ class ActionRules {
 
         if (acl == nullptr) return Skip::UnknownParentAcl;
         if (!acts::hidesDigests(*acl)) return Skip::None;
-        if (acl != row.sourceAcl) return Skip::UnknownParentAcl;
+        if (acl != row.sourceAcl || rule_ == AclRule::Parent) return Skip::UnknownParentAcl;
         return rule_ == AclRule::ReproduceOrOpen ? Skip::None : Skip::HiddenAcl;
     }
 
     void decideChange(Row& row) {
         if (row.seen.presence == Presence::Unreadable) {
             row.skip = Skip::Unreadable;
+            return;
+        }
+        if (isForeignEphemeral(row)) {
+            row.skip = Skip::EphemeralTarget;
             return;
         }
         if (!writesValue(row)) return;
@@ -102,16 +106,24 @@ class ActionRules {
             row.action = Action::Change;
             row.widening = exposureOfValue(row);
         } else if (aclDiffers) {
-            row.skip = Skip::KeptAcl;
+            row.keepsOtherAcl = true;
         } else if (aclIsHidden && reproduces()) {
             row.skip = Skip::HiddenAcl;
         }
     }
 
+    // A value is written to an ephemeral znode only if it was meant for that very znode, as in an undo.
+    static bool isForeignEphemeral(const Row& row) {
+        if (row.seen.owner == SeenState::Owner::None) return false;
+        const auto* known = std::get_if<Versions>(&row.wanted->expected);
+        return known == nullptr || known->czxid != row.seen.revision.czxid;
+    }
+
     // Undoing a write must not revert an ACL that was set afterwards, such as a new password.
     bool keepsLaterAcl(const Row& row) const {
-        if (!plan_.isUndo || row.source->deleted || hasUnfinishedAcl(row)) return false;
-        return !isAsSeen(Goal::SetAcl, acts::revisionOf(row.source->stat), row.seen.revision);
+        const auto* written = std::get_if<Versions>(&row.wanted->expected);
+        if (!plan_.isUndo || written == nullptr || hasUnfinishedAcl(row)) return false;
+        return !matches(Versions{.czxid = written->czxid, .acl = written->acl}, row.seen.revision);
     }
 
     // Returns true if an interrupted attempt has left the source's identities and a temporary entry.
@@ -133,6 +145,7 @@ class ActionRules {
         if (reproduces() && row.sourceAcl != nullptr) return row.sourceAcl;
         if (rule_ == AclRule::ReproduceOrOpen) return open_;
 
+        if (rule_ == AclRule::Parent) return existingAclAbove(row);
         if (rule_ == AclRule::PreferParent && hasConflict(row)) return existingAclAbove(row);
         if (hasProtectedSource(row)) return row.sourceAcl;
 
@@ -151,7 +164,7 @@ class ActionRules {
     bool isResumable(const Row& row) {
         if (row.seen.acl == nullptr || row.seen.acl->back().perms != kTemporaryPermissions) return false;
         const Acl* const acl = aclOfNewZnode(row);
-        return acl != nullptr && !isOpen(*acl) && isUnfinished(row.source->bytes, *acl, row.seen);
+        return acl != nullptr && !isOpen(*acl) && isUnfinished(row.value(), *acl, row.seen);
     }
 
     static bool hasProtectedSource(const Row& row) {

@@ -13,12 +13,14 @@ struct CounterLevels {
     std::int64_t unadvanced = 0;
     std::int64_t beyondChildren = 0; // It exceeds the numbers of the children that are within reach.
     std::int64_t complete = 0;       // No number can repeat.
+    bool isUnusedContainer = false;  // If true, the server would delete the znode after one step.
 };
 using LaggingCounters = std::map<std::size_t, CounterLevels>; // The key is the index of the row.
 
 bool willExistAsCopy(const Row& row) {
-    if (row.goal != Goal::Write || row.exclusion != Skip::None) return false;
-    return row.seen.presence != Presence::Missing || (row.isApplied() && row.risk == Risk::None);
+    if (row.goal != Goal::Write || row.exclusion != Skip::None || row.skip == Skip::EphemeralTarget)
+        return false;
+    return row.seen.presence != Presence::Missing || (row.isApplied() && !row.isExpectedToFail());
 }
 
 // Returns the number that a server has generated for the row's name, or -1.
@@ -27,14 +29,19 @@ std::int64_t generatedNumber(const Plan& plan, const Row& row) {
     if (number < 0) return -1;
 
     const Row& parent = plan.rows[row.parent];
-    std::int64_t sourceCounter = plan.isUndo ? parent.seen.counter : row.source->parentCounter;
-    if (parent.goal == Goal::Write)
-        sourceCounter = acts::recordedCounter(*parent.source).value_or(sourceCounter);
-    if (sourceCounter >= 0) return number < sourceCounter ? number : -1;
+    std::optional<std::int32_t> sourceCounter = row.wanted->parentCounter;
+    if (plan.isUndo) sourceCounter = parent.seen.counter;
+    if (parent.goal == Goal::Write && parent.wanted->counter) sourceCounter = parent.wanted->counter;
+    if (sourceCounter) return number < *sourceCounter ? number : -1;
 
     // More than ten digits, as in a timestamp in milliseconds, are unlikely to end in a sequence number.
     const bool hasMoreDigits = row.path.size() - row.path.find_last_not_of("0123456789") > 11;
     return hasMoreDigits && number - parent.seen.counter >= acts::kMaxCounterSteps ? -1 : number;
+}
+
+// Servers do not report this type to clients, so only the source can reveal it.
+bool isContainer(const Row& row) {
+    return row.wanted != nullptr && row.wanted->lifetime.mode == jute::CreateMode::Container;
 }
 
 LaggingCounters findLaggingCounters(const Plan& plan) {
@@ -42,7 +49,7 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
     std::vector<std::int32_t> created(rows.size()), namedChildren(rows.size());
     for (const Row& row : rows) {
         if (row.parent == Row::kNoParent) continue;
-        if (row.isApplied() && row.seen.presence == Presence::Missing && row.risk == Risk::None)
+        if (row.isApplied() && row.seen.presence == Presence::Missing && !row.isExpectedToFail())
             ++created[row.parent];
         if (row.goal == Goal::Write && generatedNumber(plan, row) < 0) ++namedChildren[row.parent];
     }
@@ -54,6 +61,7 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
 
         CounterLevels& levels = lagging.try_emplace(index, CounterLevels{now, now, now}).first->second;
         levels.complete = std::max(levels.complete, counter);
+        levels.isUnusedContainer = now == 0 && isContainer(rows[index]);
         if (isForChild && counter - now <= acts::kMaxCounterSteps)
             levels.beyondChildren = std::max(levels.beyondChildren, counter);
     };
@@ -64,7 +72,7 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
         if (row.parent != Row::kNoParent) require(row.parent, generatedNumber(plan, row) + 1, true);
 
         // If the children with ordinary names explain the counter, the source has never generated a number.
-        const std::int64_t counter = acts::recordedCounter(*row.source).value_or(0);
+        const std::int64_t counter = row.wanted->counter.value_or(0);
         if (counter > namedChildren[index]) require(index, counter, false);
     }
     return lagging;
@@ -72,9 +80,11 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
 
 // Returns the highest level that the ACL and the limit for one counter allow.
 std::int64_t reachableLevel(const Plan& plan, const Row& row, const CounterLevels& levels) {
-    if (riskBelow(plan, row, jute::kPermCreate) != Risk::None ||
-        riskBelow(plan, row, jute::kPermDelete) != Risk::None)
-        return levels.unadvanced;
+    // A new znode gets a temporary ACL if its own would deny the steps.
+    const bool allowsSteps =
+        row.action == Action::Create || (riskBelow(plan, row, jute::kPermCreate) == Risk::None &&
+                                         riskBelow(plan, row, jute::kPermDelete) == Risk::None);
+    if (!allowsSteps) return levels.unadvanced;
     return levels.complete - levels.unadvanced > acts::kMaxCounterSteps ? levels.beyondChildren
                                                                         : levels.complete;
 }
@@ -101,8 +111,13 @@ void planCounters(Plan& plan) {
 
     Summary& summary = plan.summary;
     std::int64_t budget = kAffordableCounterSteps;
-    std::vector<std::size_t> offered, unreachable;
+    std::vector<std::size_t> offered, unreachable, containers;
     for (const auto& [index, levels] : cheapestFirst) {
+        if (levels.isUnusedContainer) {
+            containers.push_back(index);
+            continue;
+        }
+
         const Row& row = plan.rows[index];
         const std::int64_t reachable = reachableLevel(plan, row, levels);
 
@@ -129,6 +144,12 @@ void planCounters(Plan& plan) {
             "%1 sequence {counter stays|counters stay} lower than at the source: %2. If an application "
             "creates sequential znodes there, their numbers may repeat.",
             offered.size(), examplePaths(plan, offered)));
+    if (!containers.empty())
+        summary.warnings.push_back(
+            Core::tr("%1 empty {container keeps its|containers keep their} sequence counter at 0, because "
+                     "the server deletes a container once its last child is deleted: %2. The numbers of "
+                     "sequential znodes there may repeat.",
+                     containers.size(), examplePaths(plan, containers)));
     if (!unreachable.empty())
         summary.warnings.push_back(
             Core::tr("%1 sequence {counter|counters} cannot be advanced far enough, because of an ACL or the "

@@ -5,9 +5,9 @@
 
 namespace zk::plan {
 
-// Returns true if the row's source specifies the value that an existing znode should have.
+// Returns true if the row specifies the value that an existing znode should have.
 inline bool writesValue(const Row& row) {
-    return row.goal == Goal::Write && !acts::isPlaceholder(*row.source);
+    return row.goal == Goal::Write && row.wanted->value;
 }
 
 // Applies the AclRule. It sets the action and the ACL of each row, and marks the rows that widen access.

@@ -16,7 +16,7 @@ using Stage = Progress::Stage;
 Executor::Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord> undo, acts::Stopped stopped)
     : plan_(std::move(plan)), undo_(std::move(undo)), stopped_(std::move(stopped)),
       outcomes_(plan_->rows.size()), hasFailedChild_(plan_->rows.size()) {
-    ZK_ASSERT(!plan_->needsAclChoice());
+    ZK_ASSERT(!plan_->needsAclChoice() && !plan_->isForFolder);
     progress_.rows[static_cast<std::size_t>(Outcome::NotAttempted)] = plan_->summary.applied();
 
     revisions_.reserve(plan_->rows.size());
@@ -26,12 +26,12 @@ Executor::Executor(std::shared_ptr<const Plan> plan, std::shared_ptr<UndoRecord>
 
 void Executor::start(Client& client, std::function<void()> ended) {
     ended_ = std::move(ended);
-    if (!plan_->transaction.empty()) return commit(client);
+    if (plan_->summary.isAtomic) return commit(client);
     follow(client);
 }
 
 void Executor::stop(Client& client) {
-    if (plan_->transaction.empty()) work(client);
+    if (!plan_->summary.isAtomic) work(client);
 }
 
 void Executor::verify(Client& client) {

@@ -52,7 +52,7 @@ void predictDeletions(Plan& plan) {
         else
             row.risk = riskBelow(plan, plan.rows[row.parent], kPermDelete);
 
-        if (row.risk == Risk::None) ++deletedChildren[row.parent];
+        if (!row.isExpectedToFail()) ++deletedChildren[row.parent];
     }
 }
 
@@ -60,10 +60,9 @@ void predictDeletions(Plan& plan) {
 
 Risk riskBelow(const Plan& plan, const Row& parent, std::int32_t permission) {
     if (parent.action == Action::Create)
-        return parent.selected && parent.risk == Risk::None ? Risk::None : Risk::NoParent;
+        return parent.selected && !parent.isExpectedToFail() ? parent.risk : Risk::NoParent;
     if (parent.seen.presence == Presence::Missing) return Risk::NoParent;
-    if (parent.seen.presence == Presence::Unreadable && parent.seen.acl == nullptr)
-        return Risk::ParentUnreadable;
+    if (parent.seen.presence == Presence::Unreadable && parent.seen.acl == nullptr) return Risk::Unknown;
     if (parent.seen.owner != SeenState::Owner::None) return Risk::ParentEphemeral;
 
     const Acl* const acl = parent.precedesChildren ? parent.acl : parent.seen.acl;

@@ -7,17 +7,18 @@ namespace zk::plan {
 Sentence describe(Skip skip) {
     switch (skip) {
     case Skip::None: break;
-    case Skip::Itself: return Core::tr("it is the source");
+    case Skip::Itself: return Core::tr("it is the source, or a clone that cannot be distinguished from it");
     case Skip::Reserved: return Core::tr("it is reserved for ZooKeeper");
     case Skip::Unreadable: return Core::tr("it exists but cannot be read");
     case Skip::HiddenAcl:
         return Core::tr("its ACL cannot be compared or restored, because the server hides its digests");
-    case Skip::KeptAcl: return Core::tr("only its ACL differs, and existing znodes keep their ACLs");
     case Skip::UnknownParentAcl:
         return Core::tr("it cannot take its parent's ACL, which the server hides from this connection. "
                         "Authenticate as a user with the admin permission");
     case Skip::ParentSkipped: return Core::tr("its parent is skipped");
     case Skip::Ephemeral: return Core::tr("it is an ephemeral znode, which belongs to a session");
+    case Skip::EphemeralTarget:
+        return Core::tr("the destination is an ephemeral znode, which is deleted when its session ends");
     case Skip::Omitted: return Core::tr("it was skipped at the source, so it is not deleted");
     case Skip::ChildRemains: return Core::tr("a child will remain");
     case Skip::Vanished: return Core::tr("it no longer exists");
@@ -34,6 +35,8 @@ Sentence describe(Caution caution) {
                         "overwriting would destroy");
     case Caution::ChangedOnServer: return Core::tr("it has changed on the server, and not in the folder");
     case Caution::ChangedOnBothSides: return Core::tr("it has changed both on the server and in the folder");
+    case Caution::EditedFile:
+        return Core::tr("its file may have local edits, which overwriting would destroy");
     }
     return {};
 }
@@ -48,8 +51,17 @@ Sentence describe(Widening widening) {
         return Core::tr("the value is protected at the source, but everyone can read it here");
     case Widening::NewReaders:
         return Core::tr("clients that cannot read the value at the source can read it here");
+    case Widening::SharedFile: return Core::tr("the value is protected, but other users can read its file");
     }
     return {};
+}
+
+std::vector<Sentence> warningsOf(const Row& row) {
+    if (row.isBlocked()) return {describe(row.skip)};
+
+    std::vector<Sentence> reasons{describe(row.caution), describe(row.widening)};
+    std::erase(reasons, Sentence());
+    return reasons;
 }
 
 Error expectedError(Risk risk) {
@@ -59,7 +71,7 @@ Error expectedError(Risk risk) {
     case Risk::NoParent: return refusal(NoNode, Core::tr("its parent will not exist"));
     case Risk::ParentEphemeral: return refusal(NoChildrenForEphemerals, Core::tr("its parent is ephemeral"));
     case Risk::ParentDenies: return refusal(NoAuth, Core::tr("its parent's ACL denies this"));
-    case Risk::ParentUnreadable: return refusal(NoAuth, Core::tr("its parent's ACL denies even reading"));
+    case Risk::Unknown: return refusal(NoAuth, Core::tr("the ACL of an ancestor cannot be read"));
     case Risk::ChildRemains: return refusal(NotEmpty, Core::tr("a child will remain"));
     default: return refusal(NoAuth, Core::tr("its ACL denies this"));
     }

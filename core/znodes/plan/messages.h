@@ -11,7 +11,10 @@ Sentence describe(Skip skip);
 Sentence describe(Caution caution);
 Sentence describe(Widening widening);
 
-// Returns the error that a row with this risk is expected to fail with.
+// Returns the reasons above for which a row needs attention or cannot be written.
+std::vector<Sentence> warningsOf(const Row& row);
+
+// Returns the error that a row with this risk is expected to fail with, or may fail with.
 Error expectedError(Risk risk);
 
 // Returns the warning for a stopped operation that has left this many znodes with a temporary ACL.

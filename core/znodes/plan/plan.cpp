@@ -4,7 +4,9 @@
 #include "acts/znode_kind.h"
 #include "plan/counters.h"
 #include "plan/evaluation.h"
+#include "plan/transaction.h"
 #include "tree/acl.h"
+#include "tree/path.h"
 
 namespace zk::plan {
 namespace {
@@ -37,6 +39,19 @@ void spreadSelection(Plan& plan, bool selected) {
 
 } // namespace
 
+const Buffer& Row::value() const {
+    static const Buffer kNone;
+    return wanted != nullptr && wanted->value ? *wanted->value : kNone;
+}
+
+Expected Plan::expectationOf(const Row& row) const {
+    const acts::Revision& seen = row.seen.revision;
+
+    // A transaction cannot change ACLs, so a new ACL does not conflict with it.
+    if (!transaction.empty()) return Versions{seen.czxid, seen.version};
+    return unchangedSince(seen, row.goal);
+}
+
 SeenState Plan::stateOf(const jute::Stat& stat, const Acl& acl) {
     SeenState state{acts::revisionOf(stat),
                     intern(acl),
@@ -44,6 +59,7 @@ SeenState Plan::stateOf(const jute::Stat& stat, const Acl& acl) {
                     stat.numChildren,
                     static_cast<std::int32_t>(acts::counterOf(stat)),
                     Presence::Present};
+    state.ctime = stat.ctime;
     if (acts::isEphemeral(stat))
         state.owner =
             stat.ephemeralOwner == session ? SeenState::Owner::ThisSession : SeenState::Owner::OtherSession;
@@ -52,15 +68,19 @@ SeenState Plan::stateOf(const jute::Stat& stat, const Acl& acl) {
 
 void evaluate(Plan& plan) {
     plan.summary = {.warnings = plan.sourceWarnings};
-    if (plan.transaction.empty()) decideActions(plan);
+
+    // The producers of transactions and downloads decide the actions themselves.
+    const bool followsRules = plan.transaction.empty() && !plan.isForFolder;
+    if (followsRules) decideActions(plan);
     spreadSelection(plan, false);
 
-    if (plan.transaction.empty()) {
+    if (followsRules) {
         predictRisks(plan);
         planCounters(plan);
         planTemporaryAcls(plan);
     }
     summarise(plan);
+    decideAtomicity(plan);
 }
 
 void addOwnDigests(Plan& plan, const std::vector<client::Identity>& identities) {
@@ -87,22 +107,36 @@ void selectIf(Plan& plan, const std::function<bool(const Row&)>& matches, bool s
     select(plan, {}, selected);
 }
 
-bool isAsSeen(Goal goal, const acts::Revision& seen, const acts::Revision& now) {
-    const bool sameValue = goal == Goal::SetAcl || seen.version < 0 || seen.version == now.version;
-    const bool sameAcl = seen.aversion < 0 || seen.aversion == now.aversion;
-    return seen.czxid == now.czxid && sameValue && sameAcl;
+const Row* findRow(const Plan& plan, std::string_view path) {
+    const auto row = std::ranges::lower_bound(plan.rows, path, tree::inTreeOrder, &Row::path);
+    return row != plan.rows.end() && row->path == path ? &*row : nullptr;
+}
+
+std::vector<std::size_t> appliedRowsInOrder(const Plan& plan) {
+    std::vector<std::size_t> order, deletions;
+    for (std::size_t index = 0; index < plan.rows.size(); ++index) {
+        const bool followsChildren = plan.transaction.empty() && plan.rows[index].action == Action::Delete;
+        if (plan.rows[index].isApplied()) (followsChildren ? deletions : order).push_back(index);
+    }
+
+    order.insert(order.end(), deletions.rbegin(), deletions.rend());
+    return order;
+}
+
+void deselectInvalidValues(Plan& plan) {
+    if (plan.valueProblems.empty()) return;
+    selectIf(plan, [](const Row& row) { return row.hasInvalidValue && row.action == Action::Change; }, false);
 }
 
 static bool recordSeenState(Plan& plan, std::size_t index, const acts::Image* now) {
     Row& row = plan.rows[index];
     SeenState state =
         now != nullptr ? plan.stateOf(now->stat, now->acl) : SeenState{.presence = Presence::Missing};
-    if (state.presence == row.seen.presence && isAsSeen(row.goal, row.seen.revision, state.revision))
-        return false;
+    if (state.presence == row.seen.presence && matches(plan.expectationOf(row), state.revision)) return false;
 
     const bool hasVanished = now == nullptr;
     if (hasVanished && row.parent != Row::kNoParent) --plan.rows[row.parent].seen.children;
-    state.valueDiffers = !hasVanished && writesValue(row) && now->bytes != row.source->bytes;
+    state.valueDiffers = !hasVanished && writesValue(row) && now->bytes != row.value();
     row.seen = state;
     if (row.action == Action::Change) row.acl = state.acl; // evaluate() does not set it for a transaction.
 

@@ -22,6 +22,8 @@ enum class AclRule : std::uint8_t {
     Protect,
     PreferSource,
     PreferParent,
+    // Existing znodes keep their ACLs, and every new znode takes its parent's, even if that is open.
+    Parent,
     // New and existing znodes get the source's ACL. If it has none, a new znode takes its parent's.
     Reproduce,
     // Like Reproduce, but if the source has no ACL, a new znode is open to everyone.
@@ -48,12 +50,14 @@ struct CounterAdvance {
 struct Summary {
     // These count the rows that will be applied.
     std::size_t creates = 0, changes = 0, deletes = 0;
-    std::size_t widening = 0, atRisk = 0, aclConflicts = 0;
+    std::size_t widening = 0, atRisk = 0, unpredictable = 0, aclConflicts = 0, invalidValues = 0;
     std::size_t undoBytes = 0; // The memory that an UndoRecord will need, approximately.
     bool mayLockOut = false;   // True if the ACLs will probably prevent this connection from undoing a row.
+    bool isAtomic = false;     // True if the rows are written in one multi request.
+    bool splitsTransaction = false; // True if Plan::prefersTransaction is set, but clients can see a mixture.
 
     // These count rows regardless of the selection. `extras` counts the extra znodes that can be deleted.
-    std::size_t identical = 0, skipped = 0, extras = 0;
+    std::size_t identical = 0, skipped = 0, blocked = 0, extras = 0;
 
     std::vector<CounterAdvance> advances = {};
     std::int64_t counterSteps = 0;        // The steps of all `advances`.
@@ -73,19 +77,23 @@ struct Plan {
     Choices choices;
     Summary summary;
 
-    std::vector<acts::Omission> omissions; // What the source lacks, with its paths at the source.
-    std::vector<Sentence> sourceWarnings;  // Summary::warnings starts with these.
-    Sentence extrasProblem;                // If set, it explains why no extra znodes are listed.
+    std::vector<acts::Omission> omissions;         // What the source lacks, with its paths at the source.
+    std::vector<Sentence> sourceWarnings;          // Summary::warnings starts with these.
+    Sentence extrasProblem;                        // If set, it explains why no extra znodes are listed.
+    std::map<std::string, Sentence> valueProblems; // The results of the ValueCheck, by path.
     bool isUndo = false;
+    bool isForFolder = false;            // If true, the rows describe files, and no Executor can apply them.
+    bool prefersTransaction = false;     // If true, the selected rows are committed atomically if possible.
     std::vector<client::Op> transaction; // If not empty, the selected rows are committed atomically.
 
     // These members describe the connection for which the plan was made.
     SessionId session = 0;
+    std::string chroot;
     Access access;
     acts::Quotas quotas;
 
     // These members own the data to which the rows point.
-    std::shared_ptr<const acts::Images> sources;
+    SharedWanted wanted;
     std::shared_ptr<std::set<Acl>> acls = std::make_shared<std::set<Acl>>();
 
     // Returns true if the plan must not be applied before the user has chosen another AclRule.
@@ -94,6 +102,8 @@ struct Plan {
     const Acl* intern(const Acl& acl) { return acl.empty() ? nullptr : &*acls->insert(acl).first; }
     // Returns the state of an existing znode. `acl` is empty if it is unknown.
     SeenState stateOf(const jute::Stat& stat, const Acl& acl);
+    // Returns the expectation that a row's znode is still as it was seen.
+    Expected expectationOf(const Row& row) const;
 };
 
 // Derives the actions, ACLs, risks and the summary from the choices and the selection.
@@ -110,9 +120,14 @@ void select(Plan& plan, std::span<const std::size_t> indices, bool selected);
 // Like select(), for the rows that `matches` accepts.
 void selectIf(Plan& plan, const std::function<bool(const Row&)>& matches, bool selected);
 
-// Returns true if the revisions agree in everything that matters to a goal. A negative version in `seen`
-// matches any version.
-bool isAsSeen(Goal goal, const acts::Revision& seen, const acts::Revision& now);
+// Returns the row with this path, or null. The plan must not be a transaction.
+const Row* findRow(const Plan& plan, std::string_view path);
+// Returns the indices of the rows that will be applied, in an order in which single requests can apply them.
+std::vector<std::size_t> appliedRowsInOrder(const Plan& plan);
+
+// Deselects the rows that would replace a value with an invalid one, and evaluates the plan. New znodes stay
+// selected, so that a copy is complete.
+void deselectInvalidValues(Plan& plan);
 
 // Records the states in which a review has just read the znodes of the rows with these indices. A missing
 // znode has a null image. Returns true if one has changed. If the change matters, its row gets

@@ -37,7 +37,7 @@ acts::PathSet linkRows(std::vector<Row>& rows) {
 
 // Puts the rows into tree order, and adds a row for each ancestor that has none.
 void arrangeRows(std::vector<Row>& rows, bool createsAncestors) {
-    static const acts::Image kEmptyZnode{{}, std::string(), {}, acts::placeholderAt({}).stat};
+    static const Wanted kEmptyZnode{.path = {}, .goal = Goal::Ancestor, .value = Buffer(std::string())};
 
     sortRows(rows);
     const acts::PathSet missing = linkRows(rows);
@@ -46,7 +46,7 @@ void arrangeRows(std::vector<Row>& rows, bool createsAncestors) {
     std::vector<Row> ancestors;
     for (const std::string& path : missing)
         ancestors.push_back(
-            {.path = path, .source = createsAncestors && path != "/" ? &kEmptyZnode : nullptr});
+            {.path = path, .wanted = createsAncestors && path != "/" ? &kEmptyZnode : nullptr});
     rows.insert(rows.begin(), ancestors.begin(), ancestors.end());
     sortRows(rows);
     linkRows(rows);
@@ -60,15 +60,6 @@ std::vector<std::int32_t> existingChildren(const std::vector<Row>& rows) {
     return counts;
 }
 
-// Detects a copy onto itself. The zxids and times alone also match for znodes of one multi, and in a cloned
-// ensemble. The ACL is not compared, because one side may see it masked.
-bool isItself(const acts::Image& source, const client::Data& destination) {
-    const jute::Stat &read = source.stat, &now = destination.stat;
-    return read.czxid != Zxid() && read.czxid == now.czxid && read.ctime == now.ctime &&
-           read.mzxid == now.mzxid && read.mtime == now.mtime && read.aversion == now.aversion &&
-           source.bytes == destination.bytes;
-}
-
 } // namespace
 
 Planner::Planner(client::Client& client, Request request, PlanningOptions options, OnPlan done)
@@ -78,6 +69,7 @@ void Planner::run(client::Client& client, Request request, PlanningOptions optio
     const auto planner =
         std::make_shared<Planner>(client, std::move(request), std::move(options), std::move(done));
     planner->plan_.session = client.status().session;
+    planner->plan_.chroot = client.status().chroot;
     planner->steps_ = {&Planner::listRoots,  &Planner::inspectRows, &Planner::findExtraChildren,
                        &Planner::listExtras, &Planner::identify,    &Planner::finish};
     planner->proceed();
@@ -124,11 +116,11 @@ void Planner::inspectRows() {
 void Planner::findExtraChildren() {
     if (!request_.sparesExtra) return proceed();
 
-    const auto addExtras = [this, chroot = client_.status().chroot](const Row& row, const auto& names) {
+    const auto addExtras = [this](const Row& row, const auto& names) {
         for (const std::string& name : names) {
             std::string path = tree::join(row.path, name);
             const bool hasRow = std::ranges::binary_search(plan_.rows, path, tree::inTreeOrder, &Row::path);
-            if (!hasRow && !acts::isReserved(chroot, path)) extraRoots_.push_back(std::move(path));
+            if (!hasRow && !acts::isReserved(plan_.chroot, path)) extraRoots_.push_back(std::move(path));
         }
     };
     forEachRow([this, addExtras, known = existingChildren(plan_.rows)](acts::BulkClient& bulk, Row& row) {
@@ -197,18 +189,8 @@ void Planner::finish() {
     }
     decideActions(plan_);
 
-    for (Row& row : plan_.rows) {
-        if (!request_.expected || row.goal == Goal::Ancestor || row.method == Method::Resume) continue;
-        const std::optional<acts::Revision> expected = request_.expected(row);
-        if (!expected) continue;
-
-        if (row.seen.presence == Presence::Unreadable && row.seen.acl == nullptr) {
-            row.exclusion = Skip::Unreadable;
-        } else if (!isAsSeen(row.goal, *expected, row.seen.revision)) {
-            row.caution = Caution::Changed;
-            row.selected = false;
-        }
-    }
+    for (Row& row : plan_.rows)
+        if (row.goal != Goal::Ancestor && row.method != Method::Resume) checkExpectation(row);
     evaluate(plan_);
     done_(std::move(plan_));
 }
@@ -247,6 +229,7 @@ void Planner::inspect(acts::BulkClient& bulk, Row& row) {
 
     if (row.parent != Row::kNoParent && plan_.rows[row.parent].seen.presence == Presence::Missing) {
         row.seen = {.presence = Presence::Missing};
+        checkValue(row, nullptr);
         return report(row);
     }
 
@@ -268,8 +251,12 @@ void Planner::compareValue(acts::BulkClient& bulk, Row& row) {
         if (value) {
             row.seen.revision.version = value->stat.version;
             row.seen.bytes = value->stat.dataLength;
-            row.seen.valueDiffers = value->bytes != row.source->bytes;
-            if (request_.detectsItself && isItself(*row.source, *value)) row.exclusion = Skip::Itself;
+            row.seen.valueDiffers = value->bytes != row.value();
+            if (row.seen.valueDiffers) checkValue(row, &value->bytes);
+
+            const bool looksLikeSource = !row.seen.valueDiffers && row.wanted->origin == row.seen.identity();
+            if (looksLikeSource && request_.relation == TreeRelation::MayBeOneTree)
+                row.exclusion = Skip::Itself;
         } else {
             noteError(row, value.error());
         }
@@ -277,13 +264,39 @@ void Planner::compareValue(acts::BulkClient& bulk, Row& row) {
     });
 }
 
+void Planner::checkValue(Row& row, const Buffer* current) {
+    if (!options_.checkValue || !writesValue(row)) return;
+    if (Sentence problem = options_.checkValue(row.path, current, row.value())) {
+        plan_.valueProblems[row.path] = std::move(problem);
+        row.hasInvalidValue = true;
+    }
+}
+
+void Planner::checkExpectation(Row& row) const {
+    Expected expected;
+    if (row.wanted != nullptr) expected = row.wanted->expected;
+    if (const auto listed = request_.expectedOfListed.find(row.path);
+        listed != request_.expectedOfListed.end())
+        expected = listed->second;
+    if (std::holds_alternative<Anything>(expected)) return;
+
+    if (row.seen.presence == Presence::Unreadable && row.seen.acl == nullptr) {
+        row.exclusion = Skip::Unreadable;
+    } else if (!matches(expected, row.seen.revision)) {
+        row.caution = Caution::Changed;
+        row.selected = false;
+    }
+}
+
 void Planner::noteError(Row& row, const Error& error) {
-    if (is(error, ErrorCode::NoNode))
+    if (is(error, ErrorCode::NoNode)) {
         row.seen = {.presence = Presence::Missing};
-    else if (is(error, ErrorCode::NoAuth))
+        checkValue(row, nullptr);
+    } else if (is(error, ErrorCode::NoAuth)) {
         row.seen.presence = Presence::Unreadable;
-    else if (!failure_)
+    } else if (!failure_) {
         failure_ = {acts::OperationType::Read, row.path, error};
+    }
 }
 
 void Planner::report(const Row& row) const {

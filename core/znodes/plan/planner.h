@@ -13,13 +13,12 @@ class Planner : public std::enable_shared_from_this<Planner> {
   public:
     // Describes what a producer wants.
     struct Request {
-        Plan plan;                           // Its rows need only a path, a goal and a source.
+        Plan plan;                           // Its rows need only a path, a goal and a Wanted.
         std::vector<std::string> roots = {}; // Each znode of these subtrees gets a copy of `listedRow`.
         Row listedRow = {};
         bool createsAncestors = false;
-        bool detectsItself = false; // If true, a znode that is its own source is skipped.
-        // If set, it returns the state in which a row's znode is expected, if there is one.
-        std::function<std::optional<acts::Revision>(const Row&)> expected = {};
+        TreeRelation relation = TreeRelation::Known;
+        Expectations expectedOfListed = {}; // It applies to the rows that have no Wanted.
         // If set, extra znodes are listed. It returns true for those that must not be deleted.
         std::function<bool(const std::string& path)> sparesExtra = {};
     };
@@ -44,6 +43,8 @@ class Planner : public std::enable_shared_from_this<Planner> {
     void forEachRow(std::function<void(acts::BulkClient&, Row&)> visit);
     void inspect(acts::BulkClient& bulk, Row& row);
     void compareValue(acts::BulkClient& bulk, Row& row);
+    void checkValue(Row& row, const Buffer* current);
+    void checkExpectation(Row& row) const;
     void noteError(Row& row, const Error& error);
     void report(const Row& row) const;
     void spareExtras();

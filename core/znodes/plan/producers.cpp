@@ -11,38 +11,29 @@ namespace zk::plan {
 namespace {
 
 using acts::Image;
-using acts::Revision;
 
-// Returns a request with one row for each image.
-Planner::Request requestFor(SharedImages images, const std::function<Goal(const Image&)>& goalOf) {
+// Returns a request with one row for each znode.
+Planner::Request requestFor(SharedWanted znodes) {
     constexpr std::size_t kUsualAncestors = 16;
     Planner::Request request;
     Plan& plan = request.plan;
-    plan.sources = std::move(images);
+    plan.wanted = std::move(znodes);
     plan.choices.acls = AclRule::Reproduce;
 
-    plan.rows.reserve(plan.sources->size() + kUsualAncestors);
-    for (const Image& image : *plan.sources)
-        plan.rows.push_back({.path = image.path,
-                             .source = &image,
-                             .sourceAcl = plan.intern(image.acl),
-                             .goal = goalOf(image)});
+    plan.rows.reserve(plan.wanted->size() + kUsualAncestors);
+    for (const Wanted& wanted : *plan.wanted)
+        plan.rows.push_back({.path = wanted.path,
+                             .wanted = &wanted,
+                             .sourceAcl = wanted.acl ? plan.intern(*wanted.acl) : nullptr,
+                             .goal = wanted.goal});
     return request;
-}
-
-// The records of single deletions, and those of earlier releases, do not have this flag.
-SharedImages markedAsDeleted(SharedImages images) {
-    if (std::ranges::all_of(*images, &Image::deleted)) return images;
-
-    auto marked = std::make_shared<acts::Images>(*images);
-    for (Image& image : *marked)
-        image.deleted = true;
-    return marked;
 }
 
 // A parent that was recreated numbers its children from 0 again, so equal names need not be related.
 bool mayBeUnrelated(const Plan& plan, const Row& row) {
-    if (!row.seen.valueDiffers || row.source->stat.czxid == row.seen.revision.czxid) return false;
+    const std::optional<Identity>& origin = row.wanted->origin;
+    if (!row.seen.valueDiffers || (origin && origin->czxid == row.seen.revision.czxid)) return false;
+
     const std::int64_t number = acts::sequenceOf(row.path);
     return number >= 0 && number < plan.rows[row.parent].seen.counter;
 }
@@ -70,7 +61,8 @@ void deselectDoubtfulChanges(Plan& plan) {
 
 } // namespace
 
-WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std::string>& targets) {
+WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std::string>& targets,
+                            const Expectations& expected) {
     WriteRequest request;
     request.excludesName = source.excludesName;
     if (Sentence warning = acts::omittedQuotasWarning(source)) request.warnings.push_back(std::move(warning));
@@ -94,13 +86,19 @@ WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std:
         request.spared.insert(tree::join(targets.front(), "zookeeper"));
 
     request.omissions = std::move(source.omissions);
-    request.znodes = std::make_shared<const acts::Images>(acts::placedAt(std::move(source), targets));
+    WantedZnodes writes = writesOf(acts::placedAt(std::move(source), targets));
+    for (Wanted& wanted : writes)
+        if (const auto known = expected.find(wanted.path); known != expected.end())
+            wanted.expected = known->second;
+
+    request.znodes = std::make_shared<const WantedZnodes>(std::move(writes));
     return request;
 }
 
 void planWrite(client::Client& client, WriteRequest write, PlanningOptions options, OnPlan done) {
-    Planner::Request request = requestFor(write.znodes, [](const Image&) { return Goal::Write; });
+    Planner::Request request = requestFor(write.znodes);
     request.createsAncestors = true;
+    request.relation = write.relation;
     request.plan.choices = write.choices;
     request.plan.omissions = std::move(write.omissions);
     request.plan.sourceWarnings = std::move(write.warnings);
@@ -109,13 +107,6 @@ void planWrite(client::Client& client, WriteRequest write, PlanningOptions optio
     const std::string chroot = client.status().chroot;
     for (Row& row : request.plan.rows)
         if (acts::isReserved(chroot, row.path)) row.exclusion = Skip::Reserved;
-
-    // Znodes that the user has seen are known to differ from their sources, even if they have the same zxids.
-    request.detectsItself = write.expected.empty();
-    request.expected = [expected = std::move(write.expected)](const Row& row) {
-        const auto found = expected.find(row.path);
-        return found == expected.end() ? std::nullopt : std::optional(found->second);
-    };
 
     if (write.findsExtras && !write.extrasProblem)
         request.sparesExtra = [spared = std::move(write.spared),
@@ -131,17 +122,16 @@ void planWrite(client::Client& client, WriteRequest write, PlanningOptions optio
 }
 
 void planDeletion(client::Client& client, std::vector<std::string> roots, PlanningOptions options,
-                  OnPlan done) {
+                  OnPlan done, Expectations expected) {
     Planner::Request request;
     request.roots = acts::withoutDescendants(std::move(roots));
+    request.expectedOfListed = std::move(expected);
     request.listedRow.goal = Goal::Delete;
     Planner::run(client, std::move(request), std::move(options), std::move(done));
 }
 
-void planExactDeletion(client::Client& client, SharedImages znodes, PlanningOptions options, OnPlan done) {
-    Planner::Request request = requestFor(std::move(znodes), [](const Image&) { return Goal::Delete; });
-    request.expected = [](const Row& row) { return acts::revisionOf(row.source->stat); };
-    Planner::run(client, std::move(request), std::move(options), std::move(done));
+void planExactDeletion(client::Client& client, SharedWanted znodes, PlanningOptions options, OnPlan done) {
+    Planner::run(client, requestFor(std::move(znodes)), std::move(options), std::move(done));
 }
 
 void planAcl(client::Client& client, std::vector<std::string> roots, const Acl& acl, PlanningOptions options,
@@ -157,66 +147,72 @@ void planAcl(client::Client& client, std::vector<std::string> roots, const Acl& 
     Planner::run(client, std::move(request), std::move(options), std::move(done));
 }
 
-void planUndo(client::Client& client, RecordKind kind, SharedImages before, PlanningOptions options,
-              OnPlan done) {
-    if (kind == RecordKind::Deletions) before = markedAsDeleted(std::move(before));
+void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, acts::Stopped stopped,
+                    acts::OnFinished<MissedAcls> done) {
+    std::vector<std::string> roots;
+    const Acl* acl = nullptr;
+    for (const Row& row : applied->rows) {
+        if (row.goal != Goal::SetAcl) continue;
+        if (row.parent == Row::kNoParent || applied->rows[row.parent].goal != Goal::SetAcl)
+            roots.push_back(row.path);
+        acl = row.sourceAcl;
+    }
+    if (acl == nullptr) return done(MissedAcls());
 
-    Planner::Request request = requestFor(std::move(before), [&](const Image& image) {
-        if (kind == RecordKind::Acls) return Goal::SetAcl;
-        return image.isAbsent() && !image.deleted ? Goal::Delete : Goal::Write;
-    });
-    request.plan.isUndo = true;
-    request.expected = [](const Row& row) {
-        return row.source->deleted ? Revision() : acts::revisionOf(row.source->stat);
+    const auto compare = [applied, done = std::move(done)](const acts::OrFailure<Plan>& now) {
+        if (!now) return done(now.error());
+
+        MissedAcls missed;
+        for (const Row& row : now->rows) {
+            if (row.goal != Goal::SetAcl) continue;
+            const Row* const planned = findRow(*applied, row.path);
+            const bool isUnreadable = row.seen.presence == Presence::Unreadable;
+            const bool isNew =
+                planned == nullptr || (!isUnreadable && planned->seen.identity() != row.seen.identity());
+
+            if (isNew && row.action == Action::Change) missed.paths.push_back(row.path);
+            if (isUnreadable) ++missed.unlisted;
+        }
+        done(std::move(missed));
     };
+    client.sync("/", [](const auto&) {}); // The server may lag behind the leader.
+    planAcl(client, std::move(roots), *acl, {std::move(stopped)}, compare);
+}
 
+void planUndo(client::Client& client, SharedWanted previous, PlanningOptions options, OnPlan done) {
+    Planner::Request request = requestFor(std::move(previous));
+    request.plan.isUndo = true;
+
+    // An ephemeral znode can be restored only for the session that owned it.
     const SessionId session = client.status().session;
     for (Row& row : request.plan.rows) {
-        const jute::Stat& stat = row.source->stat;
-        if (row.source->deleted && acts::isEphemeral(stat) && stat.ephemeralOwner != session)
+        const Lifetime& lifetime = row.wanted->lifetime;
+        const bool isRecreated = std::holds_alternative<Missing>(row.wanted->expected);
+        if (isRecreated && lifetime.mode == jute::CreateMode::Ephemeral && lifetime.owner != session)
             row.exclusion = Skip::Ephemeral;
     }
     Planner::run(client, std::move(request), std::move(options), std::move(done));
 }
 
-Image intentOf(const Row& row) {
-    Image intent = acts::placeholderAt(row.path);
-    if (row.action == Action::Create || row.setsAcl()) intent.acl = *row.acl;
+void planIntents(client::Client& client, SharedWanted intents, PlanningOptions options, OnPlan done) {
+    const auto creates = [](const Wanted& wanted) { return wanted.goal == Goal::Write; };
+    Planner::Request request = requestFor(std::move(intents));
+    request.createsAncestors = std::ranges::any_of(*request.plan.wanted, creates);
 
-    if (row.action == Action::Delete) {
-        intent.deleted = true;
-        intent.stat.czxid = row.seen.revision.czxid;
-        intent.stat.version = row.seen.revision.version;
-        intent.stat.aversion = row.seen.revision.aversion;
-    } else if (row.goal != Goal::SetAcl) {
-        intent.bytes = row.source->bytes;
-        intent.stat = row.source->stat; // It has the type and the counter.
-    }
-    return intent;
-}
+    const auto finish = [done = std::move(done)](acts::OrFailure<Plan> plan) {
+        if (!plan) return done(std::move(plan));
 
-void planIntents(client::Client& client, RecordKind kind, SharedImages intents,
-                 std::vector<acts::Revision> seen, PlanningOptions options, OnPlan done) {
-    Planner::Request request = requestFor(std::move(intents), [kind](const Image& image) {
-        if (kind == RecordKind::Acls) return Goal::SetAcl;
-        const bool deletes = kind == RecordKind::Deletions || (image.deleted && acts::isPlaceholder(image));
-        return deletes ? Goal::Delete : Goal::Write;
-    });
-    request.createsAncestors = kind == RecordKind::Writes;
-    request.expected = [seen = std::move(seen),
-                        first = request.plan.sources->data()](const Row& row) -> std::optional<Revision> {
-        if (row.goal == Goal::Delete) return acts::revisionOf(row.source->stat);
-        if (!row.seen.valueDiffers && row.seen.presence != Presence::Missing) return std::nullopt;
-
-        // The operation itself may have set a temporary ACL, so the ACL's version is not compared.
-        const auto index = static_cast<std::size_t>(row.source - first);
-        return index < seen.size() ? Revision{seen[index].czxid, seen[index].version, -1} : Revision();
+        // If a znode has the wanted value, the operation itself has written it, and only its ACL may remain.
+        for (Row& row : plan->rows) {
+            if (row.goal != Goal::Write || row.seen.presence != Presence::Present || row.seen.valueDiffers)
+                continue;
+            row.caution = Caution::None;
+            row.selected = true;
+        }
+        deselectUnneededAncestors(*plan);
+        done(std::move(plan));
     };
-    Planner::run(client, std::move(request), std::move(options),
-                 [done = std::move(done)](acts::OrFailure<Plan> plan) {
-                     if (plan) deselectUnneededAncestors(*plan);
-                     done(std::move(plan));
-                 });
+    Planner::run(client, std::move(request), std::move(options), finish);
 }
 
 } // namespace zk::plan

@@ -10,8 +10,12 @@
 
 namespace zk::plan {
 
-using SharedImages = std::shared_ptr<const acts::Images>;
 using OnPlan = acts::OnFinished<Plan>;
+
+// Returns why the value `after` is invalid, or an empty message. `before` is null for a new znode. It runs on
+// the client's thread.
+using ValueCheck =
+    std::function<Sentence(const std::string& path, const Buffer* before, const Buffer& after)>;
 
 // The options that all producers share.
 struct PlanningOptions {
@@ -19,14 +23,21 @@ struct PlanningOptions {
     // If set, this is called for each znode that has been inspected, with its probable action.
     std::function<void(const std::string& path, Action action)> inspected = {};
     std::size_t maxZnodes = 4'000'000; // The limit for the znodes that are found by listing subtrees.
+    ValueCheck checkValue =
+        {}; // If set, it checks each value that would be written. See Row::hasInvalidValue.
+};
+
+// What the caller knows about the source and the destination of a write.
+enum class TreeRelation {
+    Known, // The paths show which znodes are the same, or it does not matter because the source remains.
+    MayBeOneTree, // The source will be deleted through another connection, which may lead to the same znodes.
 };
 
 // Describes a paste, move, import, upload, restore or replacement, or the copy of compared znodes.
 struct WriteRequest {
-    SharedImages znodes; // They have their paths at the destination, in any order.
+    SharedWanted znodes; // They have their paths at the destination, in any order.
     Choices choices = {};
-    // The states in which the user saw the destination. A znode in another state gets Caution::Changed.
-    acts::Revisions expected = {};
+    TreeRelation relation = TreeRelation::Known;
 
     // If true, the destination's znodes that the source lacks get rows with Goal::DeleteExtra.
     bool findsExtras = false;
@@ -41,39 +52,39 @@ struct WriteRequest {
     Sentence extrasProblem = {};
 };
 // Returns the request that writes each root of the source at its target. It spares whatever the source has
-// omitted, and an empty source deletes nothing. It may be called on any thread.
-WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std::string>& targets);
+// omitted, and an empty source deletes nothing. `expected` has paths at the destination. The function may be
+// called on any thread.
+WriteRequest requestToWrite(acts::SubtreeContents source, const std::vector<std::string>& targets,
+                            const Expectations& expected = {});
 // Plans a write, and the creation of any missing ancestors.
 void planWrite(client::Client& client, WriteRequest request, PlanningOptions options, OnPlan done);
 
-// Plans to delete the roots and their descendants. Fails with NoNode if the only root does not exist.
+// Plans to delete the roots and their descendants. `expected` has the states in which the user chose some of
+// them. Fails with NoNode if the only root does not exist.
 void planDeletion(client::Client& client, std::vector<std::string> roots, PlanningOptions options,
-                  OnPlan done);
-// Plans to delete exactly these znodes, as for the source of a move. Each is expected to have the revision
-// in its stat, as isAsSeen() compares it.
-void planExactDeletion(client::Client& client, SharedImages znodes, PlanningOptions options, OnPlan done);
+                  OnPlan done, Expectations expected = {});
+// Plans to delete exactly these znodes, which have Goal::Delete.
+void planExactDeletion(client::Client& client, SharedWanted znodes, PlanningOptions options, OnPlan done);
 
 // Plans to give the roots and their descendants this ACL. It fails in the same way as planDeletion().
 void planAcl(client::Client& client, std::vector<std::string> roots, const Acl& acl, PlanningOptions options,
              OnPlan done);
 
-// What the images of an UndoRecord (undo_record.h) describe.
-enum class RecordKind {
-    Writes,    // The znodes were created, changed or deleted. This suits every plan without Goal::SetAcl.
-    Deletions, // All znodes were deleted.
-    Acls,      // Only the ACLs were changed.
+// What a recursive change of ACLs has not reached.
+struct MissedAcls {
+    std::vector<std::string> paths; // These were created after the plan was made, and have another ACL.
+    std::size_t unlisted = 0;       // The number of znodes whose children the session cannot list now.
 };
-// Plans to give each znode its previous state. One that has changed again since gets Caution::Changed.
-void planUndo(client::Client& client, RecordKind kind, SharedImages before, PlanningOptions options,
-              OnPlan done);
+// Lists the roots again after a plan of planAcl() has been applied. It fails in the same way as planAcl().
+void findMissedAcls(client::Client& client, std::shared_ptr<const Plan> applied, acts::Stopped stopped,
+                    acts::OnFinished<MissedAcls> done);
 
-// Returns an image that describes the action of a row, for the log of an operation.
-acts::Image intentOf(const Row& row);
-// Plans what remains of an interrupted operation, from the results of intentOf() for its rows. `seen` has the
-// revision of each value that the user agreed to replace. If it is empty, each differing value gets
-// Caution::Changed.
-void planIntents(client::Client& client, RecordKind kind, SharedImages intents,
-                 std::vector<acts::Revision> seen, PlanningOptions options, OnPlan done);
+// Plans to give each znode its previous state; see reversalOf() in undo_record.h. A znode that has changed
+// again since gets Caution::Changed.
+void planUndo(client::Client& client, SharedWanted previous, PlanningOptions options, OnPlan done);
+
+// Plans what remains of an interrupted operation; see intentsOf() in undo_record.h.
+void planIntents(client::Client& client, SharedWanted intents, PlanningOptions options, OnPlan done);
 
 // A create, setData or delete operation, and the znode as the user saw it, unless it is to be created.
 struct TransactionStep {

@@ -2,21 +2,9 @@
 // owns, so a row is valid only as long as its plan, or a copy of it, exists.
 #pragma once
 
-#include "acts/image.h"
-#include "acts/overwrite.h"
+#include "plan/wanted.h"
 
 namespace zk::plan {
-
-using Acl = std::vector<jute::Acl>;
-
-// What the producer of a plan wants for a znode.
-enum class Goal : std::uint8_t {
-    Ancestor,    // Other rows depend on it. If it is missing and the row has a source, it is created.
-    Write,       // It should have the value of the row's source.
-    SetAcl,      // It should have the ACL of the row's source, and keep its value.
-    Delete,      // It should not exist.
-    DeleteExtra, // The source of a write lacks it. Such a row is not selected initially.
-};
 
 // What applying a row does.
 enum class Action : std::uint8_t { None, Create, Change, Delete };
@@ -24,14 +12,14 @@ enum class Action : std::uint8_t { None, Create, Change, Delete };
 // Why a row has no action. Skip::None means that the znode is already as wanted.
 enum class Skip : std::uint8_t {
     None,
-    Itself,           // The destination is the same znode as the source.
+    Itself,           // The destination of a move may be the same znode as its source.
     Reserved,         // It is the root, or belongs to the server's /zookeeper.
     Unreadable,       // It exists, but the session cannot read it.
     HiddenAcl,        // The server hides digests that would have to be compared or restored.
-    KeptAcl,          // Only the ACL differs, and existing znodes keep their ACLs.
     UnknownParentAcl, // It should take its parent's ACL, which the session cannot read completely.
     ParentSkipped,    // Its parent cannot be created.
     Ephemeral,        // It belongs to another session.
+    EphemeralTarget,  // The destination is ephemeral, so the value would vanish with its session.
     Omitted,          // The source lacks it only because it was skipped there.
     ChildRemains,     // A descendant cannot be deleted.
     Vanished,         // It no longer exists.
@@ -44,6 +32,7 @@ enum class Caution : std::uint8_t {
     SequenceCollision, // It has a sequential name, but may be unrelated to the source of that name.
     ChangedOnServer,   // Only the server's side has changed since a folder was last in step with it.
     ChangedOnBothSides,
+    EditedFile, // A download would overwrite a file whose contents have never been on the server.
 };
 
 // How applying a row gives somebody access.
@@ -54,15 +43,16 @@ enum class Widening : std::uint8_t {
     BeyondSource,  // The new znode grants something that its protected source does not.
     ExposesValue,  // A protected value is written to an existing znode that everyone can read.
     NewReaders, // A protected value is written to a protected znode that has readers whom the source lacks.
+    SharedFile, // A protected value is written to a file that other users can read.
 };
 
 // Why the server is expected to reject a row. A server may run with skipACL, so the row is still attempted.
 enum class Risk : std::uint8_t {
     None,
+    Unknown, // The session cannot read the parent's ACL, which may still allow the write.
     NoParent,
     ParentEphemeral,
     ParentDenies,
-    ParentUnreadable,
     Denied,
     ChildRemains,
 };
@@ -85,7 +75,10 @@ struct SeenState {
     std::int32_t counter = 0; // The number of the next sequential child.
     Presence presence = Presence::Unknown;
     Owner owner = Owner::None; // The owner of an ephemeral znode.
-    bool valueDiffers = false; // True if the value is not that of the row's source.
+    bool valueDiffers = false; // True if the value is not the wanted one.
+    std::int64_t ctime = 0;
+
+    Identity identity() const { return {revision.czxid, ctime}; }
 };
 using Presence = SeenState::Presence;
 
@@ -95,13 +88,14 @@ struct Row {
     // The producer sets these members.
     std::string path;
     SeenState seen = {};
-    const acts::Image* source = nullptr; // The wanted value, type and sequence counter. It may be null.
-    const Acl* sourceAcl = nullptr;      // It is null if the source does not specify an ACL.
-    std::uint32_t parent = kNoParent;    // The index of the parent's row.
+    const Wanted* wanted = nullptr;   // It is null for a listed znode, and for some ancestors.
+    const Acl* sourceAcl = nullptr;   // It is null if the source does not specify an ACL.
+    std::uint32_t parent = kNoParent; // The index of the parent's row.
     Goal goal = Goal::Ancestor;
     Skip exclusion = Skip::None; // If set, the row has no action, whatever the user chooses.
     Caution caution = Caution::None;
-    bool selected = true; // Change it with select().
+    bool selected = true;         // Change it with select().
+    bool hasInvalidValue = false; // If true, Plan::valueProblems has the reason.
 
     // evaluate() derives these members.
     const Acl* acl = nullptr; // The ACL after the action. It is null if it is unknown.
@@ -111,8 +105,11 @@ struct Row {
     Risk risk = Risk::None;
     Method method = Method::Direct;
     bool hasAclConflict = false;   // True if the source and the destination have different protected ACLs.
+    bool keepsOtherAcl = false;    // True if only the ACL differs, and the znode keeps it.
     bool precedesChildren = false; // True if the writes to its children need its new ACL.
 
+    // Returns the value that the row writes. It is null if there is none.
+    const Buffer& value() const;
     // Returns true if the executor will write this row.
     bool isApplied() const { return selected && action != Action::None; }
     // Returns true if the action replaces the ACL of an existing znode.
@@ -121,6 +118,13 @@ struct Row {
     bool isIdentical() const {
         return goal != Goal::Ancestor && action == Action::None && skip == Skip::None;
     }
+    // Returns true if the source has this znode, but it cannot be written at the destination.
+    bool isBlocked() const {
+        const bool isWritten = goal == Goal::Write || goal == Goal::Ancestor;
+        return isWritten && skip != Skip::None && skip != Skip::Reserved && skip != Skip::Ephemeral;
+    }
+    // Returns true if the server is expected to reject the row.
+    bool isExpectedToFail() const { return risk != Risk::None && risk != Risk::Unknown; }
     // Returns true if a review lists the row.
     bool isListed() const { return action != Action::None || skip != Skip::None; }
 };

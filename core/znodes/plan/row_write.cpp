@@ -14,6 +14,10 @@ using client::is;
 using jute::ErrorCode;
 using jute::Stat;
 
+client::CreateOp creationOf(const Row& row) {
+    return {row.path, row.value(), *row.acl, row.wanted->lifetime.mode, row.wanted->lifetime.ttl};
+}
+
 void RowWrite::run(client::Client& client, client::Callback<Outcome> done) {
     client_ = &client;
     done_ = std::move(done);
@@ -33,9 +37,7 @@ acts::Revision RowWrite::revision() const {
 void RowWrite::create() {
     if (!prepareUndo()) return;
 
-    client::CreateOp op = acts::creationOf(*row_.source);
-    op.path = row_.path;
-    op.acl = *row_.acl;
+    client::CreateOp op = creationOf(row_);
     if (row_.method == Method::TemporaryAcl) {
         op.acl.push_back({kTemporaryPermissions, plan_.access.grantee()});
         if (withholdsValue()) op.data.reset();
@@ -77,7 +79,7 @@ void RowWrite::finishCreation() {
 }
 
 bool RowWrite::withholdsValue() const {
-    const Buffer& value = row_.source->bytes;
+    const Buffer& value = row_.value();
     return plan_.access.grantee().scheme != "auth" && value && !value->empty() &&
            !acts::letsEveryoneRead(*row_.acl);
 }
@@ -111,7 +113,7 @@ void RowWrite::check(Result<Image> now, Step step) {
     const bool isReadable =
         (undo_ != nullptr && row_.goal != Goal::SetAcl) || acts::letsEveryoneRead(now->acl);
     const bool hasChanged =
-        wasUnreadable ? isReadable : !isAsSeen(row_.goal, row_.seen.revision, acts::revisionOf(now->stat));
+        wasUnreadable ? isReadable : !matches(plan_.expectationOf(row_), acts::revisionOf(now->stat));
 
     // Even if the user accepts changes, a value is not written for readers whom the user has not seen.
     const bool hasNewReaders = row_.seen.valueDiffers && row_.seen.acl != nullptr &&
@@ -173,7 +175,7 @@ void RowWrite::setValue() {
         // The temporary entry must not outlast a rejected value.
         setAcl(before_.isAbsent() ? *row_.acl : before_.acl, [this, error = stat.error()] { fail(error); });
     };
-    client_->setData(row_.path, row_.source->bytes, condition(before_.stat.version), written);
+    client_->setData(row_.path, row_.value(), condition(before_.stat.version), written);
 }
 
 void RowWrite::setFinalAcl() {

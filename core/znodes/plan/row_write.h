@@ -13,6 +13,9 @@
 
 namespace zk::plan {
 
+// Returns the operation that creates the znode of a row with Action::Create.
+client::CreateOp creationOf(const Row& row);
+
 class RowWrite {
   public:
     // `undo` may be null.

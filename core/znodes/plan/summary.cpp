@@ -13,12 +13,13 @@ namespace {
 std::int64_t bytesAfter(const Row& row) {
     if (row.action == Action::Delete) return 0;
     if (row.goal == Goal::SetAcl) return row.seen.bytes;
-    return row.source->bytes ? static_cast<std::int64_t>(row.source->bytes->size()) : 0;
+    return row.value() ? static_cast<std::int64_t>(row.value()->size()) : 0;
 }
 
 void countRow(Summary& summary, const Row& row) {
     summary.identical += row.isIdentical();
     summary.skipped += row.skip != Skip::None;
+    summary.blocked += row.isBlocked();
     summary.extras += row.goal == Goal::DeleteExtra && row.action == Action::Delete;
     if (!row.isApplied()) return;
 
@@ -26,7 +27,9 @@ void countRow(Summary& summary, const Row& row) {
     summary.changes += row.action == Action::Change;
     summary.deletes += row.action == Action::Delete;
     summary.widening += row.widening != Widening::None;
-    summary.atRisk += row.risk != Risk::None;
+    summary.atRisk += row.isExpectedToFail();
+    summary.unpredictable += row.risk == Risk::Unknown;
+    summary.invalidValues += row.hasInvalidValue;
     summary.aclConflicts += row.hasAclConflict;
 
     const std::size_t entries = row.seen.acl != nullptr ? row.seen.acl->size() : 1;
@@ -80,7 +83,7 @@ void noteOversizedValues(Plan& plan) {
 void noteAcls(Plan& plan) {
     std::size_t temporary = 0, undeletable = 0, unreadable = 0;
     for (const Row& row : plan.rows) {
-        if (!row.isApplied() || row.risk != Risk::None) continue;
+        if (!row.isApplied() || row.isExpectedToFail()) continue;
         const bool isNew = row.action == Action::Create;
         temporary += row.method == Method::TemporaryAcl;
         if (isNew || row.setsAcl()) unreadable += !plan.access.mayHave(row.acl, jute::kPermRead);
@@ -92,6 +95,10 @@ void noteAcls(Plan& plan) {
     if (plan.access.isUnreported)
         details.push_back(Core::tr("The server does not report this connection's identities, so the preview "
                                    "cannot predict every failure that an ACL may cause."));
+    if (const auto kept = std::ranges::count(plan.rows, true, &Row::keepsOtherAcl); kept > 0)
+        details.push_back(Core::tr(
+            "%1 {znode has|znodes have} the same value as the source, and {keeps|keep} a different ACL.",
+            kept));
     if (const jute::Id grantee = plan.access.grantee(); temporary > 0)
         details.push_back(Core::tr("%2 {znode gets|znodes get} a temporary ACL entry (%1, without read "
                                    "permission) until the writes are complete.",
@@ -132,6 +139,7 @@ void noteUnlistedChildren(Plan& plan) {
 void summarise(Plan& plan) {
     for (const Row& row : plan.rows)
         countRow(plan.summary, row);
+    if (plan.isForFolder) return;
 
     for (const auto& [path, quota] : plan.quotas)
         checkQuota(plan, path, quota);

@@ -2,6 +2,7 @@
 
 #include "acts/lost_write.h"
 #include "plan/producers.h"
+#include "plan/row_write.h"
 #include "tree/path.h"
 
 #include <algorithm>
@@ -11,6 +12,43 @@ namespace {
 
 using jute::ErrorCode;
 
+client::Op operationFor(const Plan& plan, std::size_t index) {
+    const Row& row = plan.rows[index];
+    const std::int32_t version = plan.choices.evenIfChanged ? -1 : row.seen.revision.version;
+    if (row.action == Action::Delete) return client::DeleteOp{row.path, version};
+    if (row.action == Action::Change) return client::SetDataOp{row.path, row.value(), version};
+    return plan.transaction.empty() ? creationOf(row) : plan.transaction[index];
+}
+
+// A transaction can write one path repeatedly, as when it deletes a znode and creates it again. The result
+// has the first state of each path, and its last stat.
+acts::Images mergedByPath(acts::Images steps) {
+    std::ranges::stable_sort(steps, tree::inTreeOrder, &acts::Image::path);
+
+    acts::Images merged;
+    for (acts::Image& step : steps) {
+        if (merged.empty() || merged.back().path != step.path) {
+            merged.push_back(std::move(step));
+        } else {
+            merged.back().stat = step.stat;
+            merged.back().deleted = step.deleted;
+        }
+    }
+    return merged;
+}
+
+// A multi can neither set ACLs nor wait for a temporary one, and a server rejects a request of about 1 MB.
+bool fitsOneRequest(const Plan& plan) {
+    constexpr std::size_t kMaxBytes = 1'000'000, kBytesPerOperation = 64;
+    std::size_t bytes = 0;
+    for (const Row& row : plan.rows) {
+        if (!row.isApplied()) continue;
+        if (row.setsAcl() || row.method != Method::Direct) return false;
+        bytes += kBytesPerOperation + row.path.size() + (row.value() ? row.value()->size() : 0);
+    }
+    return bytes <= kMaxBytes && plan.summary.advances.empty();
+}
+
 // The state of one commit. The three lists have an element for each selected row.
 struct Commit {
     std::shared_ptr<const Plan> plan;
@@ -19,16 +57,12 @@ struct Commit {
     acts::Images before = {};
     RowResults results = {};
     std::set<std::size_t> changed = {};
+    bool canBeUndone = true;
 
     void add(std::size_t index) {
-        const Row& row = plan->rows[index];
         rows.push_back(index);
-        before.push_back({row.path, {}, {}, {}});
-
-        const std::int32_t version = plan->choices.evenIfChanged ? -1 : row.seen.revision.version;
-        client::Op& op = ops.emplace_back(plan->transaction[index]);
-        if (auto* set = std::get_if<client::SetDataOp>(&op)) set->version = version;
-        if (auto* deletion = std::get_if<client::DeleteOp>(&op)) deletion->version = version;
+        ops.push_back(operationFor(*plan, index));
+        before.push_back({plan->rows[index].path, {}, {}, {}});
     }
 
     // The server compares only versions, so it would not notice a znode that was recreated.
@@ -36,14 +70,15 @@ struct Commit {
         const Row& row = plan->rows[rows[position]];
         if (!now) {
             if (!client::is(now.error(), ErrorCode::NoAuth)) reject(position, now.error());
+            canBeUndone = false;
             return;
         }
 
-        if (!isAsSeen(row.goal, row.seen.revision, acts::revisionOf(now->stat))) {
+        if (!matches(plan->expectationOf(row), acts::revisionOf(now->stat))) {
             changed.insert(rows[position]);
             if (!plan->choices.evenIfChanged) results.emplace(rows[position], Outcome::Changed);
         }
-        if (row.action != Action::Delete || !acts::hidesAcl(*now)) before[position] = std::move(*now);
+        before[position] = std::move(*now);
     }
 
     // Records an error that has certainly prevented the commit.
@@ -74,28 +109,26 @@ struct Commit {
             if (!image.deleted) image.stat = (*outcomes)[position].stat;
             results.emplace(rows[position], Outcome::Applied);
         }
-        if (undo != nullptr) undo->images = std::move(before);
+        if (undo != nullptr && canBeUndone) undo->images = mergedByPath(std::move(before));
     }
 };
 
-// Returns the row of a step, and fills `source` with its value.
-Row rowOfStep(Plan& plan, const TransactionStep& step, acts::Image& source) {
-    Row row{.path = acts::pathOfOp(step.op), .source = &source, .goal = Goal::Write};
-    source.path = row.path;
+// Returns the row of a step, and fills `wanted` with its value.
+Row rowOfStep(Plan& plan, const TransactionStep& step, Wanted& wanted) {
+    Row row{.path = acts::pathOfOp(step.op), .wanted = &wanted, .goal = Goal::Write};
+    wanted.path = row.path;
     if (const auto* create = std::get_if<client::CreateOp>(&step.op)) {
-        source.bytes = create->data;
+        wanted.value = create->data;
         row.seen.presence = Presence::Missing;
         row.action = Action::Create;
         row.acl = row.sourceAcl = plan.intern(create->acl);
         return row;
     }
 
-    // A transaction cannot change ACLs, so a new ACL does not conflict with it.
     row.seen = plan.stateOf(step.before.stat, step.before.acl);
-    row.seen.revision.aversion = -1;
     row.acl = row.seen.acl;
     if (const auto* set = std::get_if<client::SetDataOp>(&step.op)) {
-        source.bytes = set->data;
+        wanted.value = set->data;
         row.seen.revision.version = set->version;
         row.seen.valueDiffers = true;
         row.action = Action::Change;
@@ -110,12 +143,12 @@ Row rowOfStep(Plan& plan, const TransactionStep& step, acts::Image& source) {
 } // namespace
 
 Plan planTransaction(const std::vector<TransactionStep>& steps, SessionId session) {
-    const auto sources = std::make_shared<acts::Images>(steps.size());
+    const auto wanted = std::make_shared<WantedZnodes>(steps.size());
     Plan plan;
     plan.session = session;
-    plan.sources = sources;
+    plan.wanted = wanted;
     for (std::size_t index = 0; index < steps.size(); ++index) {
-        plan.rows.push_back(rowOfStep(plan, steps[index], (*sources)[index]));
+        plan.rows.push_back(rowOfStep(plan, steps[index], (*wanted)[index]));
         plan.transaction.push_back(steps[index].op);
     }
 
@@ -129,11 +162,22 @@ Plan planTransaction(const std::vector<TransactionStep>& steps, SessionId sessio
     return plan;
 }
 
+void decideAtomicity(Plan& plan) {
+    Summary& summary = plan.summary;
+    summary.isAtomic = !plan.transaction.empty();
+    if (!plan.prefersTransaction) return;
+
+    const auto isLeftOut = [](const Row& row) { return row.isListed() && !row.isApplied(); };
+    summary.isAtomic = fitsOneRequest(plan);
+    summary.splitsTransaction =
+        summary.applied() > 0 && (!summary.isAtomic || std::ranges::any_of(plan.rows, isLeftOut));
+}
+
 void commitTransaction(client::Client& client, std::shared_ptr<const Plan> plan,
                        std::shared_ptr<UndoRecord> undo, OnCommitted done) {
     const auto commit = std::make_shared<Commit>(Commit{std::move(plan)});
-    for (std::size_t index = 0; index < commit->plan->rows.size(); ++index)
-        if (commit->plan->rows[index].isApplied()) commit->add(index);
+    for (const std::size_t index : appliedRowsInOrder(*commit->plan))
+        commit->add(index);
     if (commit->rows.empty()) return done({}, {});
 
     client.sync("/", [](const auto&) {}); // The server that responds may lag behind the leader.

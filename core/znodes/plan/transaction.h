@@ -1,5 +1,5 @@
-// Commits the selected rows of a transaction (planTransaction() in producers.h) in one multi request. Only
-// the Executor uses this, on the client's thread.
+// Decides whether a plan is atomic, and commits its selected rows in one multi request. Only this module uses
+// these functions.
 #pragma once
 
 #include "plan/outcome.h"
@@ -12,9 +12,12 @@ using RowResults = std::map<std::size_t, Result<Outcome>>; // The key is the ind
 // `changed` has the rows whose znodes were not in the state that the plan has.
 using OnCommitted = std::function<void(const RowResults& results, const std::set<std::size_t>& changed)>;
 
-// If the transaction is rejected, the results contain only the rows that caused this. After a commit, `undo`
-// has one image for each selected row, in their order. The image of a sequential znode has its actual path.
-// That of an existing znode which could not be read completely has no ACL.
+// Sets Summary::isAtomic and Summary::splitsTransaction. It is the last step of evaluate().
+void decideAtomicity(Plan& plan);
+
+// Call this on the client's thread. If the transaction is rejected, the results contain only the rows that
+// caused this. After a commit, `undo` has one image for each path, which is the actual one for a sequential
+// znode. It has no images if a previous state could not be read, because a part must not be undone alone.
 void commitTransaction(client::Client& client, std::shared_ptr<const Plan> plan,
                        std::shared_ptr<UndoRecord> undo, OnCommitted done);
 

@@ -1,8 +1,10 @@
 // An UndoRecord collects the previous states of the znodes that an Executor changes. The executor writes it
 // on the client's thread. Other threads may read it once the executor has ended and has nothing to verify.
+//
+// The functions below convert between the stored images and the inputs of a plan, on any thread.
 #pragma once
 
-#include "acts/image.h"
+#include "plan/row.h"
 
 #include <limits>
 
@@ -29,5 +31,21 @@ class UndoRecord {
   private:
     std::size_t freeBytes_;
 };
+
+// What the images of an UndoRecord or of an operation's log describe.
+enum class RecordKind {
+    Writes,    // The znodes are created, changed or deleted. This suits every plan without Goal::SetAcl.
+    Deletions, // All znodes are deleted.
+    Acls,      // Only the ACLs are changed.
+};
+
+// Returns what restores the images of an UndoRecord, for planUndo().
+WantedZnodes reversalOf(RecordKind kind, acts::Images before);
+
+// Returns an image that describes the action of a row, for the log of an operation.
+acts::Image intentOf(const Row& row);
+// Converts the results of intentOf() back, for planIntents(). `seen` has the revision of each value that the
+// user agreed to replace. If it is empty, each value that differs gets Caution::Changed.
+WantedZnodes intentsOf(RecordKind kind, acts::Images logged, const std::vector<acts::Revision>& seen);
 
 } // namespace zk::plan

@@ -14,7 +14,7 @@ namespace zk::undo {
 
 // Describes where the values of a write came from. The enumerators' values are part of the file format.
 struct Origin {
-    enum class Kind { Unknown, Copy, Move, Import, Restore, Replace };
+    enum class Kind { Unknown, Copy, Move, Import, Restore, Replace, Commit, Create };
 
     Kind kind = Kind::Unknown;
     std::string source = {}; // Names the connection and the path, or the file. It may be empty.
@@ -38,8 +38,8 @@ struct Change {
     // `left` is the version after a Set or Create. `stoodOn` is the version before a Set.
     Mark left{}, stoodOn{};
     std::optional<acts::QuotaLimits> quotaBefore{}, quotaAfter{};
-    std::string movedTo{}; // If this change deleted the source of a move, this is the target path.
-    std::string copy{};    // With `movedTo`, this is the `name` of the change that wrote the target.
+    std::string movedTo{}; // If this change removed the source of a move, this is the target path.
+    std::string copy{};    // With `movedTo`, the `name` of the change that wrote the target; see reversal.h.
     Stage stage = Stage::Done;
     bool reverts = false;  // True if this change undid another one.
     std::int64_t atMs = 0; // Milliseconds since 1970.

@@ -1,5 +1,7 @@
 #include "undo/recovery.h"
 
+#include "plan/undo_record.h"
+
 #include <algorithm>
 #include <unordered_map>
 
@@ -97,8 +99,9 @@ void findAppliedChange(client::Client& client, const Operation& operation, Opera
                   });
 }
 
-void planRemainder(client::Client& client, const Operation& operation, plan::SharedImages wanted,
-                   std::vector<acts::Revision> seen, plan::PlanningOptions options, plan::OnPlan done) {
+void planRemainder(client::Client& client, const Operation& operation, const acts::Images& wanted,
+                   const std::vector<acts::Revision>& seen, plan::PlanningOptions options,
+                   plan::OnPlan done) {
     plan::RecordKind kind = plan::RecordKind::Writes;
     if (operation.kind == Kind::SetAcl) kind = plan::RecordKind::Acls;
     if (operation.kind == Kind::Delete || operation.kind == Kind::DeleteSource)
@@ -106,13 +109,14 @@ void planRemainder(client::Client& client, const Operation& operation, plan::Sha
 
     // For a whole subtree, the logs of earlier releases have only the root with its new ACL. They have no
     // rows for a deletion, so a deletion without rows is reviewed again as a whole.
-    if (operation.kind == Kind::Delete && wanted->empty())
+    if (operation.kind == Kind::Delete && wanted.empty())
         return plan::planDeletion(client, operation.roots, std::move(options), std::move(done));
-    if (operation.kind == Kind::SetAcl && wanted->size() == 1 && !acts::isPlaceholder(wanted->front()))
-        return plan::planAcl(client, operation.roots, wanted->front().acl, std::move(options),
+    if (operation.kind == Kind::SetAcl && wanted.size() == 1 && !acts::isPlaceholder(wanted.front()))
+        return plan::planAcl(client, operation.roots, wanted.front().acl, std::move(options),
                              std::move(done));
 
-    plan::planIntents(client, kind, std::move(wanted), std::move(seen), std::move(options), std::move(done));
+    plan::planIntents(client, std::make_shared<const plan::WantedZnodes>(plan::intentsOf(kind, wanted, seen)),
+                      std::move(options), std::move(done));
 }
 
 } // namespace zk::undo

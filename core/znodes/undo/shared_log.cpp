@@ -1,6 +1,7 @@
 #include "undo/shared_log.h"
 
-#include "plan/producers.h"
+#include "plan/plan.h"
+#include "plan/undo_record.h"
 
 #include <algorithm>
 

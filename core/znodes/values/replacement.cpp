@@ -176,7 +176,7 @@ Result<SubtreeReplacement> replaceInSubtrees(acts::SubtreeContents source, const
     request.omissions = std::move(source.omissions);
     const ValueRewriter rewriter{replacer, options, request.omissions, scope};
 
-    acts::Images images;
+    plan::WantedZnodes writes;
     std::int64_t totalBytes = 0;
     for (acts::Image& znode : source.znodes) {
         if (acts::isStopped(options.stopped)) return acts::cancellation().error;
@@ -189,15 +189,16 @@ Result<SubtreeReplacement> replaceInSubtrees(acts::SubtreeContents source, const
             return acts::tooLarge(Core::tr("The new values total more than %1 MiB. Choose a smaller subtree.",
                                            acts::kMaxReadBytes >> 20));
 
-        // The czxid shows that a sequential name belongs to the same znode. No counter has to be advanced.
-        images.push_back({znode.path, std::move(bytes), {}, {}});
-        images.back().stat.czxid = znode.stat.czxid;
-        images.back().parentCounter = 0;
-        request.expected[znode.path] = acts::revisionOf(znode.stat);
+        // The origin shows that a sequential name belongs to the same znode. No counter has to be advanced.
+        writes.push_back({.path = znode.path,
+                          .value = std::move(bytes),
+                          .parentCounter = 0,
+                          .origin = plan::Identity{znode.stat.czxid, znode.stat.ctime},
+                          .expected = plan::unchangedSince(acts::revisionOf(znode.stat), plan::Goal::Write)});
     }
 
     std::ranges::sort(request.omissions, tree::inTreeOrder, &acts::Omission::path);
-    request.znodes = std::make_shared<const acts::Images>(std::move(images));
+    request.znodes = std::make_shared<const plan::WantedZnodes>(std::move(writes));
     return SubtreeReplacement{std::move(request), scope.verdict()};
 }
 

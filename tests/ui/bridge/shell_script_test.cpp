@@ -12,9 +12,10 @@ using zk::jute::kPermRead;
 
 QString puttingBackScript(const Images& znodes) {
     zk::plan::Plan plan;
-    for (const Image& znode : znodes)
+    const zk::plan::WantedZnodes writes = zk::plan::writesOf(znodes);
+    for (const zk::plan::Wanted& znode : writes)
         plan.rows.push_back(
-            {.path = znode.path, .source = &znode, .acl = &znode.acl, .action = zk::plan::Action::Create});
+            {.path = znode.path, .wanted = &znode, .acl = znode.acl.get(), .action = zk::plan::Action::Create});
     return planScript(plan);
 }
 

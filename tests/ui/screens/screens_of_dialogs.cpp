@@ -180,9 +180,8 @@ void moving(Tour& tour) {
     branch.roots = {tour.word("/app/config")};
     branch.znodes = {{branch.roots.front(), tour.word("another"), zk::jute::openAcl(), {}},
                      {branch.roots.front() + tour.word("/new"), tour.word("new"), zk::jute::openAcl(), {}}};
-    plan::WriteRequest write = plan::requestToWrite(branch, branch.roots);
+    plan::WriteRequest write = plan::requestToWrite(branch, branch.roots, {{branch.roots.front(), plan::Missing()}});
     write.findsExtras = true;
-    write.expected[branch.roots.front()] = {};
     ReviewRequest request = writingRequest(Review::Kind::Copy, branch.roots);
     request.produce = producerOf(write);
     openReview(tour.tree(), request);
@@ -196,7 +195,7 @@ void moving(Tour& tour) {
     tour.look("review-result", settledReview());
     tour.closeDialogs();
     tour.tree().downloadTo(tour.text("/downloads/config"), tour.word("/app/config"));
-    tour.look("download", *tour.dialog<PathListDialog>());
+    tour.look("download", settledReview());
 }
 
 void values(Tour& tour) {

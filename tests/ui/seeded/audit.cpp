@@ -4,6 +4,7 @@
 #include "tree/path.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/znode_edits.h"
 #include "ui/common/views/notice_bar.h"
 #include "ui/tree/views/node_tree.h"
 #include "ui/znode/views/children_page.h"
@@ -57,8 +58,9 @@ void Audit::check() {
         checkNewLetters(write);
         if (!wasRequested(write)) throw Violation("Unrequested write", describeWrite(write));
     }
-    while (const auto* change = Journal::of(desktop_.session(tab_)).change(lastChange_ + 1)) {
-        ++lastChange_;
+    for (const Journal& journal = Journal::of(desktop_.session(tab_)); lastChange_ < journal.lastId();) {
+        const zk::undo::Change* const change = journal.change(++lastChange_);
+        if (change == nullptr) continue; // A creation with its parents has replaced it.
         checkReport(*change);
         if (!change->movedTo.empty()) followMove(change->roots.front(), change->movedTo);
     }
@@ -137,8 +139,10 @@ void Audit::checkReport(const zk::undo::Change& change) {
     // After a lost response, a deletion by another client cannot be distinguished from the console's own.
     for (const bool own : {true, false})
         for (auto write = server_.log.rbegin(); write != server_.log.rend(); ++write) {
-            const bool counts =
-                own ? write->byConsole && !write->reported : !write->after && server_.outages > 0;
+            const bool mayRepeat =
+                change.origin.kind == zk::undo::Origin::Kind::Create; // It lists the parents again.
+            const bool counts = own ? write->byConsole && (!write->reported || mayRepeat)
+                                    : !write->after && server_.outages > 0;
             if (counts && found.size() < change.count && belongs(*write) && found.insert(write->path).second)
                 write->reported = true;
         }
@@ -229,6 +233,16 @@ void Audit::checkScreen() {
     }
 }
 
+// A move between the tabs takes an unsaved value with it, and the user may have saved it there.
+std::string Audit::textMovedToOtherTab(const std::set<std::string>& paths) {
+    std::string text;
+    for (const ZnodeEdit* edit : ZnodeEdits::of(desktop_.session(1 - tab_)).modified())
+        if (paths.contains(edit->path())) text += *edit->shown();
+    for (const LoggedWrite& write : desktop_.server(1 - tab_).log)
+        if (paths.contains(write.path)) text += write.after.value_or("");
+    return text;
+}
+
 void Audit::checkTypedTextIsReachable() {
     const PendingChanges& pending = PendingChanges::of(desktop_.session(tab_));
     std::string reachable;
@@ -242,6 +256,7 @@ void Audit::checkTypedTextIsReachable() {
             if (desktop_.runUntil([&] { return page.shownPath() == path; }))
                 reachable += page.editor().edit().text();
         }
+        if (entry.second.paths.size() > 1) reachable += textMovedToOtherTab(entry.second.paths);
         if (reachable.find(entry.first) == std::string::npos)
             throw Violation("Lost text", std::string(1, entry.first) + " was typed for " +
                                              zk::joinWith(entry.second.paths, " "));
@@ -262,8 +277,13 @@ void Audit::checkTreeIsRestored() {
     RemoteServer::Tree different;
     std::ranges::set_symmetric_difference(original_, server_.tree(),
                                           std::inserter(different, different.end()));
-    for (const auto& [path, value] : different)
-        if (!isAffectedByOthers(path)) throw Violation("Not restored by undo", path);
+    for (const auto& [path, value] : different) {
+        const auto isRelated = [&znode = path](const std::string& copy) {
+            return isAtOrBelow(znode, copy) || isAtOrBelow(copy, znode);
+        };
+        if (!isAffectedByOthers(path) && std::ranges::none_of(keptCopies_, isRelated))
+            throw Violation("Not restored by undo", path);
+    }
 }
 
 } // namespace viv::test

@@ -42,6 +42,10 @@ class Audit {
     void checkTypedTextIsReachable();
     // Call this after undoing all changes.
     void checkTreeIsRestored();
+    // Returns true if another client's changes can prevent an undo from restoring this znode.
+    bool isAffectedByOthers(const std::string& path) const;
+    // Records that the copy of a move must stay, because its source could not be restored.
+    void keepsCopyAt(const std::string& root) { keptCopies_.insert(root); }
 
   private:
     struct Letter {
@@ -55,7 +59,7 @@ class Audit {
     void checkReport(const zk::undo::Change& change);
     void followMove(const std::string& from, const std::string& to);
     void readMessages();
-    bool isAffectedByOthers(const std::string& path) const;
+    std::string textMovedToOtherTab(const std::set<std::string>& paths);
     std::set<std::string> childrenOf(const std::string& path) const;
 
     Desktop& desktop_;
@@ -68,7 +72,7 @@ class Audit {
     bool locked_, reportedUnknown_ = false;
     std::map<char, Letter> unsaved_;
     std::map<std::string, std::set<std::string>> values_;
-    std::set<std::string> saves_, deletions_, copies_, visibleUndos_, confirmedUndos_;
+    std::set<std::string> saves_, deletions_, copies_, visibleUndos_, confirmedUndos_, keptCopies_;
     QString message_;
 };
 

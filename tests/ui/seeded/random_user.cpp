@@ -47,6 +47,7 @@ void RandomUser::run(int actions) {
     finishTab();
     runCommand("connection.next");
     finishTab();
+    undoEverything();
 }
 
 void RandomUser::performAction() {
@@ -334,12 +335,16 @@ void RandomUser::recordUndo() {
 // Confirming an undo allows it to change the subtree that the dialog names, or any if it lists several.
 void RandomUser::recordConfirmation() {
     const QString title = desktop_.dialog()->windowTitle();
-    if (!title.startsWith(u"Undo") && !title.startsWith(u"Restore")) return;
+    const auto allow = [this](const QString& text) {
+        static const QRegularExpression onePath(QStringLiteral("/[^ ?]*(?=\\??$)"));
+        const std::string root = onePath.match(text).captured().toStdString();
+        const int tab = text.contains(u"staging") ? Desktop::kStaging : Desktop::kProduction;
+        audits_[tab].confirmedUndo(root.empty() ? "/" : root);
+    };
 
-    static const QRegularExpression onePath(QStringLiteral("/[^ ?]*(?=\\??$)"));
-    const std::string root = onePath.match(title).captured().toStdString();
-    const bool isStaging = desktop_.textOf("heading").find("staging") != std::string::npos;
-    audits_[isStaging ? Desktop::kStaging : Desktop::kProduction].confirmedUndo(root.empty() ? "/" : root);
+    const bool undoesMove = title.startsWith(u"Move back");
+    if (undoesMove || title.startsWith(u"Undo") || title.startsWith(u"Restore")) allow(title);
+    if (undoesMove) allow(fromUtf8(desktop_.textOf("source")));
 }
 
 void RandomUser::answerDialog() {
@@ -435,23 +440,50 @@ void RandomUser::finishTab() {
     audit().checkScreen();
     audit().checkTypedTextIsReachable();
 
-    Journal& journal = Journal::of(desktop_.session(desktop_.tab()));
-    if (audit().isLocked() && journal.rowCount() > 0) runCommand("connection.unlock60");
+    if (audit().isLocked()) runCommand("connection.unlock60");
     audit().confirmedUndo("/");
-    for (int id = journal.rowCount(); id > 0; --id) {
-        const int row = journal.rowCount() - id;
-        if (journal.change(id)->reverts || !journal.whyNot(row).isEmpty()) continue;
-        desktop_.note("Undo change " + std::to_string(id) + " of " + journal.change(id)->roots.front());
-        journal.undo(row);
-        int attempts = 6;
-        do {
-            confirmDialog();
-            desktop_.runFor(200 + 8 * roundTripMs_);
-        } while (desktop_.dialog() != nullptr && --attempts > 0);
-        closeDialogs();
+}
+
+// A move can involve both tabs, so their changes are undone together, the newest first.
+void RandomUser::undoEverything() {
+    std::map<std::string, RecordedChange, std::greater<>> changes;
+    for (const int tab : {Desktop::kStaging, Desktop::kProduction}) {
+        const Journal& journal = Journal::of(desktop_.session(tab));
+        for (int row = 0; row < journal.rowCount(); ++row)
+            changes[journal.changeAt(row).name] = {&desktop_.session(tab), journal.idAt(row)};
     }
-    audit().checkAllWritesWereReported();
-    audit().checkTreeIsRestored();
+
+    for (const auto& [name, change] : changes) {
+        Journal& journal = Journal::of(*change.session);
+        const int row = journal.rowOf(change.id);
+        if (change.find()->reverts || !journal.whyNot(row).isEmpty()) continue;
+
+        desktop_.note("Undo change " + std::to_string(change.id) + " of " + change.find()->roots.front());
+        const auto awaitUndo = [this, undone = change] {
+            desktop_.runUntil([&] { return undone.find()->stage != zk::undo::Change::Stage::InProgress; });
+            desktop_.runFor(200 + 8 * roundTripMs_);
+        };
+        journal.undo(row);
+        awaitUndo();
+        for (int attempts = 6; desktop_.dialog() != nullptr && attempts > 0; --attempts) {
+            confirmDialog();
+            awaitUndo();
+        }
+        closeDialogs();
+
+        const zk::undo::Change& tried = *change.find();
+        const Audit& source = audits_[change.session == &desktop_.session(0) ? 0 : 1];
+        const auto isAffected = [&](const Image& znode) { return source.isAffectedByOthers(znode.path); };
+        const bool lacksSource = !tried.movedTo.empty() && tried.stage != zk::undo::Change::Stage::Undone;
+        if (lacksSource && std::ranges::any_of(*tried.before, isAffected))
+            for (Audit& each : audits_)
+                each.keepsCopyAt(tried.movedTo);
+    }
+
+    for (Audit& each : audits_) {
+        each.checkAllWritesWereReported();
+        each.checkTreeIsRestored();
+    }
 }
 
 } // namespace viv::test

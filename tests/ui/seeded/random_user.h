@@ -47,6 +47,7 @@ class RandomUser {
     void confirmDialog();
     void closeDialogs();
     void finishTab();
+    void undoEverything();
 
     zk::Rng random_;
     const int roundTripMs_;

@@ -106,6 +106,14 @@ void RemoteServer::record(bool byConsole, const zk::jute::TxnBody& body) {
         log[index].multi = first;
 }
 
+std::map<std::string, std::vector<zk::jute::Acl>> RemoteServer::acls() const {
+    const zk::tree::DataTree& data = world_.node(1)->tree();
+    std::map<std::string, std::vector<zk::jute::Acl>> all;
+    for (const auto& [path, value] : tree_)
+        if (const zk::tree::Znode* znode = data.find(path)) all[path] = data.acl(*znode);
+    return all;
+}
+
 void RemoteServer::loseNextWrite(Loss loss, zk::Duration outage) {
     loss_ = loss;
     outage_ = outage;

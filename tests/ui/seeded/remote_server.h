@@ -37,6 +37,8 @@ class RemoteServer : private zk::sim::ClientSide {
     bool isCut() const { return cut_; }
 
     const Tree& tree() const { return tree_; }
+    // Returns the ACL of each znode in tree().
+    std::map<std::string, std::vector<zk::jute::Acl>> acls() const;
     std::vector<LoggedWrite> log;
     int writeRequests = 0; // The number of write requests that the console has sent.
     int outages = 0;

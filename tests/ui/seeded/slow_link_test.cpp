@@ -28,7 +28,8 @@ TEST_F(SlowLink, TheEditorStaysOnADeletedZnodeAndRecreatesIt) {
     EXPECT_TRUE(noticeHas("has been deleted"));
     EXPECT_FALSE(desktop.runCommand("znode.delete"));
     ASSERT_TRUE(desktop.click(desktop.find("recreate")));
-    ASSERT_TRUE(historyHas(2));
+    ASSERT_TRUE(desktop.runUntil([&] { return stored().contains("/x/y/z/a"); }));
+    EXPECT_TRUE(historyHas(1));
     EXPECT_EQ(stored().at("/x/y/z/a"), "timeout");
     EXPECT_TRUE(
         desktop.runUntil([&] { return page().unsaved() == 0 && desktop.find("recreate") == nullptr; }));

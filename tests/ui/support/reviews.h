@@ -98,7 +98,8 @@ inline void toggleReviewRow(const std::string& path) {
 
 inline void chooseAclRule(plan::AclRule rule) {
     EXPECT_TRUE(reviewPart<QComboBox>("aclRule").isVisible());
-    reviewPart<QComboBox>("aclRule").setCurrentIndex(int(rule));
+    auto& rules = reviewPart<QComboBox>("aclRule");
+    rules.setCurrentIndex(rules.findData(int(rule)));
 }
 
 // Clicks a button or a check box as soon as it is available.

@@ -234,11 +234,37 @@ bool Browser::refuseUndoWhileWriting() {
     return isWriting;
 }
 
+void Browser::adoptLatestChangeOf(Session& other) {
+    if (&other != session_) adopted_.emplace_back(&other, Journal::of(other).lastId());
+}
+
+// Returns true if an adopted change is newer than the one in this row of the journal, which may be -1.
+bool Browser::undoAdoptedChange(int ownRow) {
+    const auto changeOf = [](const auto& entry) { return RecordedChange{entry.first, entry.second}.find(); };
+    std::erase_if(adopted_, [&](const auto& entry) {
+        return changeOf(entry) == nullptr || changeOf(entry)->stage != zk::undo::Change::Stage::Done;
+    });
+    if (adopted_.empty()) return false;
+
+    // The names of changes start with their times.
+    const auto [other, id] = adopted_.back();
+    if (ownRow >= 0 && Journal::of(*session_).changeAt(ownRow).name > changeOf(adopted_.back())->name) return false;
+
+    Journal& journal = Journal::of(*other);
+    if (const QString why = journal.whyNot(journal.rowOf(id)); !why.isEmpty())
+        say(other->describe(why));
+    else
+        journal.undoAfterAsking(journal.rowOf(id));
+    return true;
+}
+
 void Browser::undo() {
     if (!session_ || page_->undoVisibleEdit() || refuseUndoWhileWriting()) return;
 
     Journal& journal = Journal::of(*session_);
     const int row = journal.newest();
+    if (undoAdoptedChange(row)) return;
+
     if (row >= 0 && page_->showsResultOf(journal.changeAt(row)))
         journal.undo(row);
     else

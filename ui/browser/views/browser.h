@@ -55,6 +55,8 @@ class Browser : public QWidget {
     // Undoes the latest saved change, even if it is not on screen. Use it for a control that names the
     // change.
     void undoLatestChange();
+    // Lets undo() also revert the latest change of another connection, which the user made from this tab.
+    void adoptLatestChangeOf(Session& other);
 
   Q_SIGNALS:
     void opened(const std::string& path);
@@ -64,6 +66,7 @@ class Browser : public QWidget {
 
   private:
     bool refuseUndoWhileWriting();
+    bool undoAdoptedChange(int ownRow);
     void judgeCare();
     void followDrafts();
     void labelSession();
@@ -73,6 +76,7 @@ class Browser : public QWidget {
 
     NoticeBar& notices_;
     QPointer<Session> session_;
+    std::vector<std::pair<QPointer<Session>, int>> adopted_; // Each has the id of a change in that journal.
     const Settings* settings_ = nullptr;
     NodeTree* tree_;
     NodePage* page_;

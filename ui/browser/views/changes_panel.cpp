@@ -21,6 +21,7 @@
 #include <QIdentityProxyModel>
 #include <QPushButton>
 #include <QShowEvent>
+#include <QSortFilterProxyModel>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QTabWidget>
@@ -29,11 +30,38 @@
 #include <algorithm>
 
 namespace viv {
+namespace {
+
+// Shows the two halves of a move as one row.
+class ListedChanges : public QSortFilterProxyModel {
+  public:
+    using QSortFilterProxyModel::QSortFilterProxyModel;
+
+    // A change of one half can show or hide the other one.
+    void setSourceModel(QAbstractItemModel* journal) override {
+        if (sourceModel() != nullptr) sourceModel()->disconnect(&filtering_);
+        QSortFilterProxyModel::setSourceModel(journal);
+        if (journal == nullptr) return;
+
+        connect(journal, &QAbstractItemModel::rowsInserted, &filtering_, [this] { invalidateFilter(); });
+        connect(journal, &QAbstractItemModel::dataChanged, &filtering_, [this] { invalidateFilter(); });
+    }
+
+  protected:
+    bool filterAcceptsRow(int row, const QModelIndex&) const override {
+        return static_cast<const Journal*>(sourceModel())->isListed(row);
+    }
+
+  private:
+    QObject filtering_;
+};
+
+} // namespace
 
 ChangesPanel::ChangesPanel(QWidget* parent)
     : QWidget(parent), sections_(new QTabBar(this)), buttons_(new QStackedWidget(this)),
       tables_(new QStackedWidget(this)), draftRows_(new QIdentityProxyModel(this)),
-      pendingRows_(new QIdentityProxyModel(this)), journalRows_(new QIdentityProxyModel(this)) {
+      pendingRows_(new QIdentityProxyModel(this)), journalRows_(new ListedChanges(this)) {
     sections_->setAccessibleName(tr("Kinds of change"));
     sections_->setDrawBase(false);
     sections_->setExpanding(false);
@@ -148,7 +176,7 @@ void ChangesPanel::makeJournal() {
     undo_ = appendButton(*row, tr("U&ndo"), "undoChange");
     connect(lookBack_, &QPushButton::clicked, this, &ChangesPanel::lookBack);
     connect(undo_, &QPushButton::clicked, this,
-            [this] { Journal::of(*session_).undo(journal_->currentIndex().row()); });
+            [this] { Journal::of(*session_).undo(currentChange()); });
 }
 
 void ChangesPanel::setBrowser(Browser* browser) {
@@ -169,6 +197,11 @@ void ChangesPanel::setBrowser(Browser* browser) {
     enable();
 }
 
+// Returns the row in the journal, or -1.
+int ChangesPanel::currentChange() const {
+    return journalRows_->mapToSource(journal_->currentIndex()).row();
+}
+
 void ChangesPanel::fitJournalColumns() {
     constexpr int kWidest = 300; // One long path or value must not push the status out of view.
     constexpr int kSlack = 4;    // Text widths are rounded, so an exact fit can still be elided.
@@ -180,7 +213,7 @@ void ChangesPanel::fitJournalColumns() {
 
 // Over what follows the connection in front: a table that is given one model after the other keeps what it
 // made for each.
-Table* ChangesPanel::makeTable(const QString& name, int pathColumn, QIdentityProxyModel& rows) {
+Table* ChangesPanel::makeTable(const QString& name, int pathColumn, QAbstractItemModel& rows) {
     auto* table = new Table(name, {pathColumn}, tables_);
     table->setModel(&rows);
     connect(&rows, &QAbstractItemModel::rowsInserted, this, &ChangesPanel::enable);
@@ -207,7 +240,7 @@ void ChangesPanel::enable() {
     clear_->setEnabled(pending > 0 && !busy);
     commit_->setEnabled(pending > 0 && !busy);
     const int made = session_ && journalRows_->sourceModel() == &Journal::of(*session_)
-                         ? journal_->currentIndex().row()
+                         ? currentChange()
                          : -1;
     const QString why = made < 0 ? QString() : Journal::of(*session_).whyNot(made);
     undo_->setEnabled(made >= 0 && why.isEmpty());
@@ -223,7 +256,7 @@ void ChangesPanel::enable() {
 
 void ChangesPanel::lookBack() {
     const Journal& journal = Journal::of(*session_);
-    const int row = journal_->currentIndex().row();
+    const int row = currentChange();
     const Image* image = journal.imageOf(row);
     if (image == nullptr) return;
     const auto view = differenceViewer(tr("%1: previous and current value").arg(fromUtf8(image->path)), this);

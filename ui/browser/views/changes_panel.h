@@ -8,7 +8,9 @@
 #include "ui/bridge/session.h"
 
 class QHBoxLayout;
+class QAbstractItemModel;
 class QIdentityProxyModel;
+class QSortFilterProxyModel;
 class QPushButton;
 class QStackedWidget;
 class QTabBar;
@@ -42,8 +44,9 @@ class ChangesPanel : public QWidget {
     void discardDraft();
     void makePending();
     void makeJournal();
-    Table* makeTable(const QString& name, int pathColumn, QIdentityProxyModel& rows);
+    Table* makeTable(const QString& name, int pathColumn, QAbstractItemModel& rows);
     void lookBack(); // at what there was before the change, beside what there is now
+    int currentChange() const;
     void enable();
     void fitJournalColumns();
 
@@ -51,7 +54,8 @@ class ChangesPanel : public QWidget {
     QPointer<Session> session_;
     QTabBar* sections_;
     QStackedWidget *buttons_, *tables_;
-    QIdentityProxyModel *draftRows_, *pendingRows_, *journalRows_;
+    QIdentityProxyModel *draftRows_, *pendingRows_;
+    QSortFilterProxyModel* journalRows_;
     Table *drafts_ = nullptr, *pending_ = nullptr, *journal_ = nullptr;
     QPushButton *commit_ = nullptr, *remove_ = nullptr, *clear_ = nullptr, *undo_ = nullptr,
                 *lookBack_ = nullptr;

@@ -48,7 +48,7 @@ void ImportReview::readSource(const OnSubtreesRead& done) {
     BackgroundTask::run(attempt(), open, [this, done](Opened opened) {
         zk::formats::SubtreeFile& file = opened.second;
         if (!file.problem) digest_ = opened.first;
-        warning_ = fromCore(file.warning);
+        warning_ = fromCore(zk::formats::joinWarnings(file.warning, file.importWarning));
         done(std::move(file.branch), zk::toResult(file.problem));
     });
 }

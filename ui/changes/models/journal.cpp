@@ -8,6 +8,7 @@
 #include "ui/changes/models/znode_edits.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/value/models/value_display.h"
+#include "undo/reversal.h"
 
 #include <QDateTime>
 
@@ -60,17 +61,22 @@ void Journal::keep(Entry& entry, std::shared_ptr<Images> images) {
     imageBytes_ += entry.bytes;
 }
 
+void Journal::removeEntry(int row) {
+    const auto entry = entries_.begin() + row;
+    keep(*entry, nullptr);
+    if (folder_)
+        folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_), removed = *entry] {
+            history.remove(removed);
+        });
+
+    beginRemoveRows({}, row, row);
+    entries_.erase(entry);
+    endRemoveRows();
+}
+
 void Journal::trim() {
-    while (entries_.size() > kEntries) {
-        const int last = int(entries_.size()) - 1;
-        keep(entries_.back(), nullptr);
-        if (folder_)
-            folder_->post([history = zk::undo::ChangeHistory(folder_->path(), key_),
-                           entry = entries_.back()] { history.remove(entry); });
-        beginRemoveRows({}, last, last);
-        entries_.pop_back();
-        endRemoveRows();
-    }
+    while (entries_.size() > kEntries)
+        removeEntry(int(entries_.size()) - 1);
     for (std::size_t row = entries_.size(); row-- > 0 && imageBytes_ > budget_;) {
         if (!entries_[row].before) continue;
         keep(entries_[row], nullptr);
@@ -120,6 +126,22 @@ void Journal::wrote(const std::string& path, zk::Buffer before, const Stat& afte
 void Journal::created(const std::string& path, const Stat& after) {
     add({.kind = Kind::Create, .roots = {path}, .left = {after.czxid, after.version}});
 }
+void Journal::createdBelow(int id, const std::string& path, const Stat& after) {
+    Entry* const ancestors = find(id);
+    if (ancestors == nullptr || ancestors->stage != Stage::Done) return created(path, after);
+
+    Images all = ancestors->before ? *ancestors->before : Images();
+    if (ancestors->kind == Kind::Create) {
+        all.push_back({ancestors->roots.front(), {}, {}, {}});
+        all.back().stat.czxid = ancestors->left.czxid;
+    }
+    all.push_back({path, {}, {}, after});
+
+    const std::vector<std::string> roots = ancestors->roots;
+    const std::size_t count = ancestors->count + 1;
+    removeEntry(rowOf(id));
+    wroteBranch(roots, count, all.size() == count ? std::move(all) : Images(), {zk::undo::Origin::Kind::Create});
+}
 void Journal::changedAcl(const std::string& path, std::vector<zk::jute::Acl> before, const Stat& after) {
     changedAcls({path}, 1, {{path, {}, std::move(before), after}});
 }
@@ -132,13 +154,41 @@ void Journal::deleted(std::vector<std::string> roots, std::size_t count, Images 
          .count = count,
          .before = shared(std::move(images))});
 }
-void Journal::movedAway(const Operation& deletion, std::size_t count, Images images) {
+void Journal::movedAway(const Operation& deletion, std::size_t count, Images images, std::string copy) {
     add({.kind = Kind::Delete,
          .roots = deletion.roots,
          .count = count,
          .before = shared(std::move(images)),
          .movedTo = deletion.others.front(),
-         .copy = deletion.sameConnection ? nameOfCopyAt(deletion.others) : std::string()});
+         .copy = std::move(copy)});
+}
+
+std::string Journal::setOrigin(int id, zk::undo::Origin origin) {
+    Entry* const entry = find(id);
+    if (entry == nullptr) return {};
+
+    entry->origin = std::move(origin);
+    store(*entry);
+    show(*entry);
+    return entry->name;
+}
+
+void Journal::markAsRemoval(int id, const std::string& target, const std::string& copy) {
+    Entry* const entry = find(id);
+    if (entry == nullptr) return;
+
+    entry->movedTo = target;
+    entry->copy = copy;
+    store(*entry);
+    show(*entry);
+}
+
+bool Journal::isListed(int row) const {
+    const Entry& copy = entries_[std::size_t(row)];
+    if (!zk::undo::isMovedCopy(copy)) return true;
+    return std::none_of(entries_.begin(), entries_.begin() + row, [&](const Entry& removal) {
+        return removal.copy == copy.name && removal.stage == copy.stage;
+    });
 }
 
 void Journal::wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed,
@@ -194,6 +244,11 @@ QString briefAclText(const std::vector<zk::jute::Acl>& acl) {
 
 QString Journal::changeText(const Entry& entry) const {
     const QString path = rootsText(entry.roots);
+    if (zk::undo::isRemoval(entry)) return tr("move of %1").arg(path);
+    if (zk::undo::isMovedCopy(entry)) return tr("move to %1").arg(path);
+    if (entry.origin.kind == zk::undo::Origin::Kind::Commit) return tr("commit to %1").arg(path);
+    if (entry.origin.kind == zk::undo::Origin::Kind::Create) return tr("creation of %1").arg(path);
+
     switch (entry.kind) {
     case Kind::Set: return tr("value change of %1").arg(path);
     case Kind::Create: return tr("creation of %1").arg(path);
@@ -209,12 +264,15 @@ QString Journal::changeText(const Entry& entry) const {
 
 QString Journal::whatText(const Entry& entry) const {
     const int count = int(entry.count);
+    if (!entry.movedTo.empty()) return tr("moved to %1").arg(fromUtf8(entry.movedTo));
+    if (entry.origin.kind == zk::undo::Origin::Kind::Commit) return tr("%Ln changes committed", nullptr, count);
+    if (entry.origin.kind == zk::undo::Origin::Kind::Create) return tr("%Ln znodes created", nullptr, count);
+
     switch (entry.kind) {
     case Kind::Set: return tr("value set, now version %1").arg(entry.stoodOn.version + 1);
     case Kind::Create: return tr("created");
     case Kind::Acl: return entry.count == 1 ? tr("ACL set") : tr("ACL set on %Ln znodes", nullptr, count);
     case Kind::Delete:
-        if (!entry.movedTo.empty()) return tr("moved to %1").arg(fromUtf8(entry.movedTo));
         return entry.count == 1 ? tr("deleted") : tr("%Ln znodes deleted", nullptr, count);
     case Kind::Restore: return tr("%Ln znodes restored", nullptr, count);
     case Kind::Write:

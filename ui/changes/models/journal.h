@@ -1,6 +1,6 @@
 // Journal: what this console has changed through one session, the newest first, each change with what was
-// there before. Undoing one writes that back while the znode still is as the change left it, and says why
-// where it is not; an undo is a change like any other, so it can be undone too.
+// there before. An undo is planned by undo/reversal.h, and needs a review if a znode has changed again. It is
+// a change like any other, so it can be undone too.
 //
 // Bounded: the oldest entries go first, and what was there before is let go where all of it together is too
 // much. After storeIn() it is also kept on disk, with the logs of bulk operations. GUI thread only.
@@ -10,6 +10,8 @@
 #include "ui/changes/models/history_folder.h"
 #include "ui/common/models/table_model.h"
 #include "undo/operation.h"
+
+#include <QPointer>
 
 #include <deque>
 #include <unordered_map>
@@ -45,14 +47,20 @@ class Journal : public TableModel {
     // What has been done: what was there before, and the znode's stat since.
     void wrote(const std::string& path, zk::Buffer before, const zk::jute::Stat& after);
     void created(const std::string& path, const zk::jute::Stat& after);
+    // Like created(), for a command that has already created the ancestors that the change with this id lists.
+    // One new change replaces that one.
+    void createdBelow(int id, const std::string& path, const zk::jute::Stat& after);
     void changedAcl(const std::string& path, std::vector<zk::jute::Acl> before, const zk::jute::Stat& after);
     // Of `count` znodes: these and what is below them. No images: they were not kept. Those of ACLs come with
     // the stat that the change has left.
     void changedAcls(std::vector<std::string> roots, std::size_t count, Images before);
     void deleted(std::vector<std::string> roots, std::size_t count, Images images);
-    // Deleted, after it was copied to another place: undoing this leads on to undoing that, where it was made
-    // here.
-    void movedAway(const Operation& deletion, std::size_t count, Images images);
+    // Records the removal of a move's source. `copy` names the change that has written the destination.
+    void movedAway(const Operation& deletion, std::size_t count, Images images, std::string copy);
+    // These turn existing changes into the halves of a move. setOrigin() returns the name of its change, or an
+    // empty string if that is no longer listed.
+    std::string setOrigin(int id, zk::undo::Origin origin);
+    void markAsRemoval(int id, const std::string& target, const std::string& copy);
     // Of a branch that was written at these roots: each znode that this has changed, with its stat since.
     void wroteBranch(std::vector<std::string> roots, std::size_t count, Images changed,
                      zk::undo::Origin origin = {});
@@ -76,6 +84,13 @@ class Journal : public TableModel {
     const zk::undo::Change* change(int id) const { return find(id); }
     // Returns the change in this row, which must exist.
     const zk::undo::Change& changeAt(int row) const { return entries_[std::size_t(row)]; }
+    // These convert between ids and rows. rowOf() returns -1 if the change is no longer listed.
+    int rowOf(int id) const;
+    int idAt(int row) const { return entries_[std::size_t(row)].id; }
+    // Returns the id of the change that was added last.
+    int lastId() const { return lastId_; }
+    // Returns false for the copy of a move if another row shows that whole move.
+    bool isListed(int row) const;
     // From now on the same holds for a creation, whose undoing deletes.
     void setCareful(bool careful) { careful_ = careful; }
     bool isCareful() const { return careful_; }
@@ -166,23 +181,22 @@ class Journal : public TableModel {
     void addRecovered(zk::undo::Change done);
     const Entry* findNamed(const std::string& name) const;
     std::string nameOfCopyAt(const std::vector<std::string>& roots) const;
-    int rowOf(int id) const;
     enum class Confirmation { IfNeeded, Required, Given };
     void startUndo(int row, Confirmation confirmation);
-    void offerToUndoCopy(const std::string& name);
+    void removeEntry(int row);
     void trim();
     void keep(Entry& entry, std::shared_ptr<Images> images); // null: lets them go
     void show(const Entry& entry);
     const Entry* find(int id) const;
     Entry* find(int id) { return const_cast<Entry*>(std::as_const(*this).find(id)); }
-    // Undoes it with the act that a preview would do, on its one znode.
-    void undoAlone(const Entry& entry);
-    void lookAtCreated(const Entry& entry);
-    void undoSet(const Entry& entry);
+    // Plans the undo of one znode, and continues without a review if nothing needs the user's attention.
+    void undoAlone(const Entry& entry, bool asks);
+    void setStage(int id, Stage stage);
     void undoQuota(const Entry& entry);
     void finish(int id, const QString& problem);
     void fail(int id, const Failure& failure);
     void applyAlone(int id, zk::plan::Plan made);
+    void addUndo(const Entry& undone, std::size_t count, Images changed);
     void relinkOlderChanges(const Entry& undone, const Images& changed, const PathSet& remaining,
                             const PathSet& keptAcls);
     // What an undone change had replaced is there again, under another version or as another znode.
@@ -205,6 +219,15 @@ class Journal : public TableModel {
     std::shared_ptr<zk::undo::OperationLog> interruptedLog_;
     std::shared_ptr<const zk::undo::OperationLog::Contents> interruptedContents_;
     std::optional<Interruption> interruption_;
+};
+
+// Refers to a change in the journal of a session.
+struct RecordedChange {
+    QPointer<Session> session;
+    int id = 0;
+
+    // Returns null if the session has been closed, or if its journal no longer lists the change.
+    const zk::undo::Change* find() const { return session ? Journal::of(*session).change(id) : nullptr; }
 };
 
 // Returns the paths of the znodes that are not descendants of others in the list.

@@ -179,6 +179,9 @@ void Journal::addInterruption(zk::undo::AppliedChange applied) {
     if (done.before) addRecovered(std::move(done));
 
     if (const Entry* entry = findNamed(undone)) found.change = entry->id;
+    if (endsMove && found.changed + found.unknown == 0 && found.change != 0) // All of the source remains.
+        setOrigin(found.change, {zk::undo::Origin::Kind::Copy, change(found.change)->origin.source});
+
     interruption_ = std::move(found);
     Q_EMIT interruptionChanged();
 }

@@ -1,9 +1,9 @@
 // How the journal undoes a change, and what that means to the changes before it.
 #include "ui/changes/models/journal.h"
 
-#include "plan/messages.h"
 #include "ui/bridge/text.h"
-#include "ui/changes/models/review_requests.h"
+#include "ui/changes/models/plan_run.h"
+#include "undo/reversal.h"
 
 #include <algorithm>
 
@@ -11,16 +11,6 @@ namespace viv {
 
 using zk::jute::ErrorCode;
 using zk::jute::Stat;
-
-static QString changedSince(const std::string& path) {
-    return Journal::tr("%1 was modified or recreated after this change, so the undo skipped it. Check the "
-                       "znode and edit it manually.")
-        .arg(fromUtf8(path));
-}
-
-static QString goneAlready(const std::string& path) {
-    return Journal::tr("%1 has already been deleted.").arg(fromUtf8(path));
-}
 
 std::vector<std::string> topmostPaths(const Images& znodes) {
     std::vector<std::string> paths;
@@ -38,6 +28,7 @@ bool isRestoration(const zk::undo::Change& change) {
 static bool needsUndoReview(const zk::undo::Change& change) {
     if (change.count > 1 || change.kind == Journal::Kind::Restore || change.kind == Journal::Kind::Write)
         return true;
+    if (zk::undo::isRemoval(change)) return true;
     return change.kind == Journal::Kind::Delete && change.before->front().stat.cversion > 0;
 }
 
@@ -79,18 +70,22 @@ void Journal::startUndo(int row, Confirmation confirmation) {
     if (const QString why = whyNot(row); !why.isEmpty()) return Q_EMIT refused(why);
     Entry& entry = entries_[std::size_t(row)];
     const bool asks = confirmation == Confirmation::Required || entry.loaded;
-    const bool previewed = entry.kind == Kind::Create ? asks || careful_ : needsUndoReview(entry);
-    if (previewed && entry.kind != Kind::Create) return Q_EMIT previewAsked(entry.id);
-    if (!previewed && confirmation != Confirmation::Given && (asks || session_.isProduction()))
-        return Q_EMIT confirmationRequested(entry.id);
-    entry.stage = Stage::InProgress;
-    show(entry);
-    if (previewed) return lookAtCreated(entry);
-    switch (entry.kind) {
-    case Kind::Set: return undoSet(entry);
-    case Kind::Quota: return undoQuota(entry);
-    default: return undoAlone(entry);
-    }
+    if (needsUndoReview(entry) || (entry.kind == Kind::Create && (asks || careful_)))
+        return Q_EMIT previewAsked(entry.id);
+
+    const bool needsConfirmation = confirmation != Confirmation::Given && (asks || session_.isProduction());
+    if (entry.kind == Kind::Quota && needsConfirmation) return Q_EMIT confirmationRequested(entry.id);
+
+    setStage(entry.id, Stage::InProgress);
+    if (entry.kind == Kind::Quota) return undoQuota(entry);
+    undoAlone(entry, needsConfirmation);
+}
+
+void Journal::setStage(int id, Stage stage) {
+    Entry* const entry = find(id);
+    if (entry == nullptr) return;
+    entry->stage = stage;
+    show(*entry);
 }
 
 // An empty problem: it is done.
@@ -109,94 +104,53 @@ void Journal::finish(int id, const QString& problem) {
 }
 
 void Journal::fail(int id, const Failure& failure) {
-    if (Entry* entry = find(id)) {
-        entry->stage = Stage::Done;
-        show(*entry);
-    }
+    setStage(id, Stage::Done);
     Q_EMIT refused(failureSentence(tr("The change was not undone."), failure));
 }
 
-void Journal::undoAlone(const Entry& entry) {
+void Journal::undoAlone(const Entry& entry, bool asks) {
     auto* planning = new QObject(this);
-    const auto planned = guarded(planning, [this, planning, id = entry.id](OrFailure<plan::Plan> made) {
+    const auto planned = guarded(planning, [this, planning, asks, id = entry.id](OrFailure<plan::Plan> made) {
         delete planning; // Only the first result counts.
         if (!made) return fail(id, made.error());
-        applyAlone(id, std::move(*made));
+
+        // The last row is the znode, and the others are its ancestors.
+        const plan::Row& row = made->rows.back();
+        const bool isPlain = row.isApplied() && !row.isExpectedToFail();
+        if (isPlain && !asks) return applyAlone(id, std::move(*made));
+
+        setStage(id, Stage::Done);
+        if (isPlain) return Q_EMIT confirmationRequested(id);
+        Q_EMIT previewAsked(id);
     });
 
     connect(&session_, &Session::renewed, planning, [planned, path = entry.roots.front()] {
         planned(Failure{OperationType::Read, path, refusal(ErrorCode::SessionExpired, {})});
     });
-    session_.use([produce = undoRequest(entry.id, entry).produce, planned](zk::client::Client& client) {
-        produce(client, {}, planned);
+    session_.use([change = zk::undo::Change(entry), planned](zk::client::Client& client) {
+        zk::undo::planReversal(client, change, {}, planned);
     });
 }
 
-// The last row is the znode, and the others are its ancestors.
 void Journal::applyAlone(int id, plan::Plan made) {
     const plan::Row& row = made.rows.back();
     const Failure failure{plan::operationOf(row), row.path, {}};
-    if (row.skip == plan::Skip::Vanished) return finish(id, goneAlready(row.path));
-    if (row.skip != plan::Skip::None)
-        return finish(
-            id, tr("%1 was skipped, because %2.").arg(fromUtf8(row.path), fromCore(describe(row.skip))));
-    if (row.caution != plan::Caution::None) return finish(id, changedSince(row.path));
 
     const auto record = [id, failure](Journal& journal, const RunResult& result, Images before) {
-        if (result.outcomes.back() == plan::Outcome::Changed)
-            return journal.finish(id, changedSince(failure.path));
-        if (result.outcomes.back() == plan::Outcome::Vanished)
-            return journal.finish(id, goneAlready(failure.path));
         if (result.applied() == result.plan->summary.applied())
             return undoRecorderOf(id)(journal, result, std::move(before));
+
+        const plan::Outcome outcome = result.outcomes.back();
+        if (outcome == plan::Outcome::Changed || outcome == plan::Outcome::Vanished) {
+            journal.setStage(id, Stage::Done);
+            return Q_EMIT journal.previewAsked(id);
+        }
 
         const zk::Error error =
             result.errors.empty() ? refusal(ErrorCode::SessionExpired, {}) : result.errors.begin()->second;
         journal.fail(id, {failure.operationType, failure.path, error});
     };
     new PlanRun(session_, std::make_shared<const plan::Plan>(std::move(made)), {record});
-}
-
-// The preview shows whatever stands there now, with all that is below it. It is asked for only where that is
-// what would go without one.
-void Journal::lookAtCreated(const Entry& entry) {
-    session_.stat(entry.roots.front(), this,
-                  [this, id = entry.id, path = entry.roots.front(), left = entry.left](const auto& now) {
-                      if (!now) return finish(id, failureSentence(OperationType::Read, path, now.error()));
-                      if (!*now) return finish(id, goneAlready(path));
-                      if (Mark{(*now)->czxid, (*now)->version} != left) return finish(id, changedSince(path));
-                      if ((*now)->numChildren > 0)
-                          return finish(id, failureSentence(
-                                                OperationType::Delete, path,
-                                                zk::Error{zk::client::toErrorCode(ErrorCode::NotEmpty), {}}));
-                      Entry* const created = find(id);
-                      if (created == nullptr) return;
-                      created->stage = Stage::Done;
-                      show(*created);
-                      Q_EMIT previewAsked(id);
-                  });
-}
-
-void Journal::undoSet(const Entry& entry) {
-    session_.data(entry.roots.front(), false, this,
-                  [this, id = entry.id, path = entry.roots.front(), left = entry.left,
-                   before = entry.before->front().bytes](const auto& now) {
-                      if (!now) return finish(id, failureSentence(OperationType::Read, path, now.error()));
-                      if (Mark{now->stat.czxid, now->stat.version} != left)
-                          return finish(id, changedSince(path));
-                      setValueOf(session_, path, before, now->stat, this,
-                                 [this, id, path, was = now->bytes](const zk::Result<Stat>& result) {
-                                     if (!result)
-                                         return fail(id, {OperationType::Write, path, result.error()});
-                                     const Entry* undone = find(id);
-                                     if (undone == nullptr) return;
-                                     nextReverts_ = !undone->reverts;
-                                     carryOver({{path, {undone->stoodOn, {result->czxid, result->version}}}},
-                                               {});
-                                     wrote(path, was, *result);
-                                     finish(id, {});
-                                 });
-                  });
 }
 
 void Journal::undoQuota(const Entry& entry) {
@@ -238,39 +192,42 @@ void Journal::undid(int id, std::size_t count, Images changed, const PathSet& re
         if (!left->empty()) keep(*undone, std::move(left));
     }
 
-    // After a partial deletion, the restored znodes need not include the roots that the user selected.
-    const bool restores = undone->kind == Kind::Delete && !changed.empty();
-    const std::vector<std::string> roots = restores ? topmostPaths(changed) : undone->roots;
-    const std::string copy = undone->copy;
-    if (count > 0) {
-        nextReverts_ = !undone->reverts;
-        if (undone->kind == Kind::Acl)
-            changedAcls(roots, count, std::move(changed));
-        else if (!changed.empty() && std::ranges::all_of(changed, &Image::deleted))
-            deleted(roots, count, std::move(changed));
-        else if (restores && undone->count == 1 && changed.front().isAbsent())
-            created(changed.front().path, changed.front().stat);
-        else
-            wroteBranch(roots, count, std::move(changed));
-    }
+    if (count > 0) addUndo(*undone, count, std::move(changed));
     finish(id, {});
-
-    // Queued, so that the preview of this change closes first.
-    QMetaObject::invokeMethod(this, [this, copy] { offerToUndoCopy(copy); }, Qt::QueuedConnection);
 }
 
-// The second half of undoing a move. It waits until all of the source has been restored.
-void Journal::offerToUndoCopy(const std::string& name) {
-    const Entry* copy = findNamed(name);
-    const bool restored = std::ranges::all_of(
-        entries_, [&](const Entry& each) { return each.copy != name || each.stage == Stage::Undone; });
-    if (copy != nullptr && copy->stage == Stage::Done && copy->before && restored)
-        Q_EMIT previewAsked(copy->id);
+// Adds an undo as a change of the simplest kind that can describe it.
+void Journal::addUndo(const Entry& undone, std::size_t count, Images changed) {
+    nextReverts_ = !undone.reverts;
+    const bool isSingle = changed.size() == 1 && undone.count == 1;
+
+    // After a partial deletion, the restored znodes need not include the roots that the user selected.
+    const bool restores = undone.kind == Kind::Delete && !changed.empty();
+    const std::vector<std::string> roots = restores ? topmostPaths(changed) : undone.roots;
+
+    if (undone.origin.kind == zk::undo::Origin::Kind::Commit)
+        wroteBranch(roots, count, std::move(changed), undone.origin);
+    else if (undone.kind == Kind::Acl)
+        changedAcls(roots, count, std::move(changed));
+    else if (!changed.empty() && std::ranges::all_of(changed, &Image::deleted))
+        deleted(roots, count, std::move(changed));
+    else if (isSingle && changed.front().isAbsent() && !zk::undo::isRemoval(undone))
+        created(changed.front().path, changed.front().stat);
+    else if (isSingle && undone.kind == Kind::Set)
+        wrote(changed.front().path, changed.front().bytes, changed.front().stat);
+    else
+        wroteBranch(roots, count, std::move(changed));
 }
 
 // An undo restores an earlier state under new versions, which the older changes must expect from now on.
 void Journal::relinkOlderChanges(const Entry& undone, const Images& changed, const PathSet& remaining,
                                  const PathSet& keptAcls) {
+    if (undone.kind == Kind::Set) {
+        if (changed.empty()) return;
+        const Image& now = changed.front();
+        return carryOver({{now.path, {undone.stoodOn, {now.stat.czxid, now.stat.version}}}}, {});
+    }
+
     std::unordered_map<std::string_view, const Image*> done;
     for (const Image& now : changed)
         if (!remaining.contains(now.path)) done[now.path] = &now;

@@ -40,6 +40,11 @@ std::optional<KnownFolders::Link> KnownFolders::containing(const std::string& pa
     return {};
 }
 
+QString KnownFolders::folderOf(const std::string& znode) const {
+    const auto link = std::ranges::find(links_, znode, &Link::znode);
+    return link == links_.end() ? QString() : fromUtf8(link->folder);
+}
+
 std::optional<std::string> KnownFolders::znodeOf(const QString& folder, const std::string& selected) const {
     const std::string name = linkOf(folder, {}).folder;
     for (const Link& link : links_) {

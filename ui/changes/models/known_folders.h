@@ -23,6 +23,8 @@ class KnownFolders : public QObject {
     void reload();
     // Returns the most recently used folder whose subtree contains the znode.
     std::optional<Link> containing(const std::string& path) const;
+    // Returns the most recently used folder that represents exactly this subtree, or an empty string.
+    QString folderOf(const std::string& znode) const;
     // Returns the znode that a folder represents, if `selected` is empty, in that subtree or its parent.
     std::optional<std::string> znodeOf(const QString& folder, const std::string& selected) const;
 

@@ -9,16 +9,17 @@
 
 namespace viv {
 
-static bool hasCopyAfter(const RunResult& copy, std::size_t index) {
-    const plan::Row& row = copy.plan->rows[index];
-    return row.goal == plan::Goal::Write &&
-           (row.isIdentical() || copy.outcomes[index] == plan::Outcome::Applied);
-}
-
 MoveReview::MoveReview(Session& from, Session& to, const std::map<std::string, std::string>& targets)
     : CopyReview(from, to, targets, Kind::Move) {
-    editRequest().operation = Operation{Operation::Kind::Move, request().roots, sourceRoots(), &from == &to};
-    editRequest().operation->origin = {zk::undo::Origin::Kind::Move, request().source.toStdString()};
+    // Until the deletion of the source begins, the history has an ordinary copy.
+    Operation copy{Operation::Kind::Move, request().roots, sourceRoots(), &from == &to};
+    copy.origin = {zk::undo::Origin::Kind::Copy, request().source.toStdString()};
+    editRequest().operation = copy;
+    editRequest().record = [copy, ids = copies_](Journal& journal, const RunResult& result, Images before) {
+        const int previous = journal.lastId();
+        recorderOf(copy)(journal, result, std::move(before));
+        if (journal.lastId() != previous) ids->push_back(journal.lastId());
+    };
 
     connect(&from, &Session::lockChanged, this, &Review::changed);
     connect(&from, &QObject::destroyed, this, [this] {
@@ -38,6 +39,7 @@ void MoveReview::limitTo(PathSet paths) {
 
 void MoveReview::prepare(plan::WriteRequest& write) {
     write.choices.acls = plan::AclRule::Reproduce;
+    if (origin() != session()) write.relation = plan::TreeRelation::MayBeOneTree;
 
     deletion_.reset();
     const auto planned = guarded(attempt(), [this](OrFailure<plan::Plan> made) {
@@ -49,7 +51,9 @@ void MoveReview::prepare(plan::WriteRequest& write) {
         Q_EMIT changed();
     });
     origin()->use([znodes = originals(), isCancelled = stopped(), planned](zk::client::Client& client) {
-        plan::planExactDeletion(client, znodes, {isCancelled}, planned);
+        plan::planExactDeletion(client,
+                                std::make_shared<const plan::WantedZnodes>(plan::deletionsOf(*znodes)),
+                                {isCancelled}, planned);
     });
 }
 
@@ -67,7 +71,7 @@ QStringList MoveReview::notes() const {
 
     if (const int remaining = int(deletion_->summary.atRisk); remaining > 0) {
         const auto last = std::find_if(deletion_->rows.rbegin(), deletion_->rows.rend(),
-                                       [](const plan::Row& row) { return row.risk != plan::Risk::None; });
+                                       [](const plan::Row& row) { return row.isExpectedToFail(); });
         lines += Review::tr("%Ln copied znodes are expected to remain at the source. For example, %1 cannot "
                             "be deleted: %2.",
                             nullptr, remaining)
@@ -93,32 +97,9 @@ Review::Undoability MoveReview::undoability() const {
     return bytes > Journal::of(*origin()).budget() ? Undoability::TooLarge : CopyReview::undoability();
 }
 
-// The executor does not look at identical rows, but their sources are about to be deleted.
 void MoveReview::confirm() {
-    std::vector<std::string> paths;
-    std::vector<Revision> seen;
-    for (const plan::Row& row : plan().rows) {
-        if (!row.isIdentical()) continue;
-        paths.push_back(row.path);
-        seen.push_back(row.seen.revision);
-    }
-    if (paths.empty()) return CopyReview::confirm();
-
-    setStage(Stage::Checking, Review::tr("Checking the destination for changes…"));
-    const auto isIntact = std::make_shared<bool>(true);
-    ZnodeReading reading;
-    reading.stopped = stopped();
-    reading.read = [seen, isIntact](std::size_t index, const zk::Result<zk::client::Data>& now) {
-        if (!now || revisionOf(now->stat) != seen[index]) *isIntact = false;
-    };
-    reading.ended = guarded(attempt(), [this, isIntact] {
-        if (*isIntact) return CopyReview::confirm();
-        discardPlan();
-        report(Review::tr(
-                   "Nothing was moved, because the destination has changed. Click Retry to review it again."),
-               {});
-    });
-    session()->use([paths, reading](zk::client::Client& client) { readZnodes(client, paths, reading); });
+    keepUnlocked(*origin());
+    checkIdenticalRows([this] { CopyReview::confirm(); });
 }
 
 void MoveReview::conclude(const RunResult& result) {
@@ -130,56 +111,52 @@ void MoveReview::conclude(const RunResult& result) {
                       problemsOf(result));
     }
 
-    selectCopiedSources(result);
+    keepUncopiedSources(*result.executor, *deletion_);
+    const std::string copy = recordCopiesAs(zk::undo::Origin::Kind::Move);
+
     const Operation operation{Operation::Kind::DeleteSource, sourceRoots(), request().roots,
                               origin() == session()};
-    watchRun(new PlanRun(*origin(), deletion_, {.record = recorderOf(operation), .operation = operation}),
-             [this, result](const RunResult& deletion) { listRemainder(result, deletion); });
+    watchRun(
+        new PlanRun(*origin(), deletion_, {.record = recorderOf(operation, copy), .operation = operation}),
+        [this, result](const RunResult& deletion) { listRemainder(result, deletion); });
 }
 
-void MoveReview::selectCopiedSources(const RunResult& copy) {
-    const std::vector<plan::Row>& rows = copy.plan->rows;
-    std::vector<bool> isCopied(originals()->size());
-    for (std::size_t index = 0; index < rows.size(); ++index)
-        if (hasCopyAfter(copy, index))
-            isCopied[std::size_t(rows[index].source - copy.plan->sources->data())] = true;
-
-    // If a subtree moves onto its ancestor, a path can be both a source and a destination.
-    const auto mustRemain = [&](const plan::Row& row) {
-        if (row.source == nullptr || !isCopied[std::size_t(row.source - originals()->data())]) return true;
-        return origin() == session() &&
-               std::ranges::binary_search(rows, row.path, zk::tree::inTreeOrder, &plan::Row::path);
-    };
-    plan::selectIf(*deletion_, mustRemain, false);
+// Returns the name of the latest copy in the history, or an empty string if there is none.
+std::string MoveReview::recordCopiesAs(zk::undo::Origin::Kind kind) {
+    std::string name;
+    if (session() != nullptr)
+        for (const int id : *copies_)
+            name = Journal::of(*session()).setOrigin(id, {kind, request().source.toStdString()});
+    return name;
 }
 
 void MoveReview::listRemainder(const RunResult& copy, const RunResult& deletion) {
+    hasDeleted_ = hasDeleted_ || deletion.applied() + deletion.progress.count(plan::Outcome::Unknown) > 0;
+    if (!hasDeleted_) recordCopiesAs(zk::undo::Origin::Kind::Copy);
+
     if (session() != nullptr)
         ZnodeEdits::of(*origin()).followMove(sourceRoots(), request().roots, ZnodeEdits::of(*session()));
     Q_EMIT worked();
     if (deletion.applied() == originals()->size() && copy.hasSucceeded()) return succeed(copy);
 
-    auto copied = std::make_shared<Images>();
-    for (std::size_t index = 0; index < copy.outcomes.size(); ++index)
-        if (hasCopyAfter(copy, index)) copied->push_back(originalOf(*copy.plan, copy.plan->rows[index]));
-
     setStage(Stage::Applying, Review::tr("Listing the znodes that remain at the source…"));
-    const auto found = guarded(attempt(), [this, copy, deletion](const zk::Result<Remainder>& remainder) {
-        if (remainder) return reportRemainder(copy, deletion, *remainder);
-        report(Review::tr("The source %1 could not be listed after the move, so some znodes may remain "
-                          "there. Cause: %2")
-                   .arg(request().source, fromCore(remainder.error().sentence())),
-               problemsOf(copy));
-    });
-    origin()->use([roots = sourceRoots(), copied, found](zk::client::Client& client) {
-        findRemainder(client, roots, copied, found);
-    });
+    const auto found =
+        guarded(attempt(), [this, copy, deletion](const zk::Result<plan::Remainder>& remainder) {
+            if (remainder) return reportRemainder(copy, deletion, *remainder);
+            report(Review::tr("The source %1 could not be listed after the move, so some znodes may remain "
+                              "there. Cause: %2")
+                       .arg(request().source, fromCore(remainder.error().sentence())),
+                   problemsOf(copy));
+        });
+    origin()->use(
+        [roots = sourceRoots(), source = originals(), run = copy.executor,
+         found](zk::client::Client& client) { plan::findRemainder(client, roots, *source, *run, found); });
 }
 
 void MoveReview::reportRemainder(const RunResult& copy, const RunResult& deletion,
-                                 const Remainder& remainder) {
+                                 const plan::Remainder& remainder) {
     std::vector<Annotation> problems = problemsOf(copy);
-    if (problems.empty() && remainder.znodes == 0) return Q_EMIT succeeded();
+    if (problems.empty() && remainder.znodes == 0) return succeed(copy);
 
     const QString remains = Review::tr("Remains");
     for (const std::string& path : remainder.modified)

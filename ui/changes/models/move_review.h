@@ -1,8 +1,8 @@
-// A MoveReview is a copy that then deletes its source. It deletes only the znodes that have an identical copy
-// and have not changed since they were read, and lists what remains. GUI thread only.
+// A MoveReview is a copy that then deletes its source by the rules of plan/move.h, and lists what remains.
+// GUI thread only.
 #pragma once
 
-#include "acts/source_changes.h"
+#include "plan/move.h"
 #include "ui/changes/models/source_review.h"
 
 namespace viv {
@@ -26,12 +26,15 @@ class MoveReview : public CopyReview {
     void conclude(const RunResult& result) override;
 
   private:
-    void selectCopiedSources(const RunResult& copy);
+    std::string recordCopiesAs(zk::undo::Origin::Kind kind);
     void listRemainder(const RunResult& copy, const RunResult& deletion);
-    void reportRemainder(const RunResult& copy, const RunResult& deletion, const Remainder& remainder);
+    void reportRemainder(const RunResult& copy, const RunResult& deletion, const plan::Remainder& remainder);
 
     // This is planned during the review, so its log can start before that of the copy is deleted.
     std::shared_ptr<plan::Plan> deletion_;
+    // The ids that the copies of all attempts have in the history. A run can outlive the review.
+    const std::shared_ptr<std::vector<int>> copies_ = std::make_shared<std::vector<int>>();
+    bool hasDeleted_ = false; // True if any attempt may have deleted a znode of the source.
 };
 
 } // namespace viv

@@ -147,18 +147,20 @@ ReviewRequest PendingChanges::commitRequest() {
     return request;
 }
 
-// The plan has a row for each change, and `before` has an image for each applied row.
+// The plan has a row for each change.
 void PendingChanges::record(const RunResult& result, const Images& before) {
     if (!result.errors.empty()) return refuse(result);
 
-    int count = 0;
+    std::vector<std::string> paths;
     for (std::size_t index = 0; index < result.outcomes.size(); ++index) {
-        const int row = int(index) - count;
+        const int row = int(index - paths.size());
         if (result.outcomes[index] != plan::Outcome::Applied || row >= rowCount()) continue;
-        enter(all_[std::size_t(row)], before[std::size_t(count++)]);
+        paths.push_back(pathAt(row));
         remove(row);
     }
-    Q_EMIT committed(count);
+
+    if (!paths.empty()) enter(paths, before);
+    Q_EMIT committed(int(paths.size()));
 }
 
 void PendingChanges::refuse(const RunResult& result) {
@@ -178,15 +180,21 @@ void PendingChanges::refuse(const RunResult& result) {
                        : tr("Nothing was written. %1").arg(problem));
 }
 
-// The image has no ACL if the znode could not be read just before the commit.
-void PendingChanges::enter(const Pending& pending, const Image& before) {
+// A commit is one change in the history. `before` is empty if a znode could not be read just before it.
+void PendingChanges::enter(const std::vector<std::string>& paths, const Images& before) {
     Journal& journal = Journal::of(session_);
-    if (std::holds_alternative<SetDataOp>(pending.op))
-        journal.wrote(before.path, before.isAbsent() ? pending.before.bytes : before.bytes, before.stat);
-    else if (std::holds_alternative<CreateOp>(pending.op))
-        journal.created(before.path, before.stat);
+    if (paths.size() > 1 || before.empty())
+        return journal.wroteBranch(before.empty() ? withoutDescendants(paths) : topmostPaths(before),
+                                   before.empty() ? paths.size() : before.size(), before,
+                                   {zk::undo::Origin::Kind::Commit});
+
+    const Image& znode = before.front();
+    if (znode.deleted)
+        journal.deleted({znode.path}, 1, before);
+    else if (znode.isAbsent())
+        journal.created(znode.path, znode.stat);
     else
-        journal.deleted({before.path}, 1, before.isAbsent() ? Images() : Images{before});
+        journal.wrote(znode.path, znode.bytes, znode.stat);
 }
 
 std::pair<zk::Buffer, zk::Buffer> PendingChanges::values(int row) const {

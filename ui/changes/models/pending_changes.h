@@ -72,7 +72,7 @@ class PendingChanges : public TableModel {
     void append(Pending pending);
     void record(const RunResult& result, const Images& before);
     void refuse(const RunResult& result);
-    void enter(const Pending& pending, const Image& before);
+    void enter(const std::vector<std::string>& paths, const Images& before);
 
     Session& session_;
     std::vector<Pending> all_;

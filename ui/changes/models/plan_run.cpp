@@ -15,10 +15,10 @@ PlanRun::PlanRun(Session& session, std::shared_ptr<const plan::Plan> applied, Op
         log_ = Journal::of(session).beginOperation(*options_.operation, result_.plan, options_.undo.get());
 
     const auto start = [executor = executor_](zk::client::Client& client) { executor->start(client); };
-    if (result_.plan->transaction.empty())
-        session.use(start);
-    else
+    if (result_.plan->summary.isAtomic)
         session.write(start);
+    else
+        session.use(start);
 
     const auto report = [executor = executor_, rows = result_.plan,
                          last = std::make_shared<plan::Progress>()] {
@@ -72,8 +72,9 @@ void PlanRun::finish() {
     deleteLater();
 }
 
-PlanRun::Recorder recorderOf(Operation operation) {
-    return [done = std::move(operation)](Journal& journal, const RunResult& result, Images before) {
+PlanRun::Recorder recorderOf(Operation operation, std::string copy) {
+    return [done = std::move(operation), copy = std::move(copy)](Journal& journal, const RunResult& result,
+                                                                 Images before) {
         const std::size_t count = before.empty() ? result.applied() : before.size();
         if (count == 0) return;
 
@@ -81,7 +82,7 @@ PlanRun::Recorder recorderOf(Operation operation) {
         switch (done.kind) {
         case Operation::Kind::Delete: return journal.deleted(done.roots, count, std::move(before));
         case Operation::Kind::SetAcl: return journal.changedAcls(done.roots, count, std::move(before));
-        case Operation::Kind::DeleteSource: return journal.movedAway(done, count, std::move(before));
+        case Operation::Kind::DeleteSource: return journal.movedAway(done, count, std::move(before), copy);
         default: return journal.wroteBranch(done.roots, count, std::move(before), done.origin);
         }
     };

@@ -66,8 +66,9 @@ class PlanRun : public QObject {
     RunResult result_;
 };
 
-// Returns the recorder that adds an operation to the history as a new change.
-PlanRun::Recorder recorderOf(Operation operation);
+// Returns the recorder that adds an operation to the history as a new change. If the operation deletes the
+// source of a move, `copy` is the name of the change that has written the destination.
+PlanRun::Recorder recorderOf(Operation operation, std::string copy = {});
 // Returns the recorder for a plan that undoes the change with this id.
 PlanRun::Recorder undoRecorderOf(int id);
 // Returns true if a row of an undo still has to be applied after this outcome, now or later.

@@ -22,12 +22,15 @@ RecordingClient::Recorder RecordingClient::recorderOf(Session& session) {
 }
 
 RecordingClient::Done<Created> RecordingClient::noted(Done<Created> done) const {
-    return [record = record_, done = std::move(done)](zk::Result<Created> created) {
+    return [record = record_, id = creationId_, done = std::move(done)](zk::Result<Created> created) {
         if (created && !zk::tree::isAtOrBelow(created->path, zk::tree::kQuotaRoot))
-            record([znode = *created](Session& session) {
+            record([znode = *created, id](Session& session) {
                 SeenVersions::of(session).record(SeenVersions::Part::Value, znode.path, znode.stat);
                 SeenVersions::of(session).record(SeenVersions::Part::Acl, znode.path, znode.stat);
-                Journal::of(session).created(znode.path, znode.stat);
+
+                Journal& journal = Journal::of(session);
+                journal.createdBelow(*id, znode.path, znode.stat);
+                *id = journal.lastId();
             });
         done(std::move(created));
     };

@@ -52,6 +52,8 @@ class RecordingClient : public zk::client::ForwardingClient {
 
     Client& client_;
     const Recorder record_;
+    // The change that has all creations of this client, which runs one command. It belongs to the GUI thread.
+    const std::shared_ptr<int> creationId_ = std::make_shared<int>(0);
 };
 
 // Reads a znode so that its deletion can be undone. Fails with NoAuth if its value or its complete ACL is
@@ -59,7 +61,7 @@ class RecordingClient : public zk::client::ForwardingClient {
 void readBeforeDeletion(zk::client::Client& client, const std::string& path,
                         const zk::client::Callback<Image>& done);
 
-// Creates a znode and its missing parents (client/create.h). Each of them is added to the undo history, even
+// Creates a znode and its missing parents (client/create.h). They are one change in the undo history, even
 // if a later one fails or the receiver has been destroyed. Call this on the GUI thread.
 void createWithParents(Session& session, zk::client::CreateOp op, QObject* receiver,
                        Session::Done<zk::client::CreatedWithParents> done);

@@ -1,10 +1,12 @@
 #include "ui/changes/models/review.h"
 
+#include "plan/move.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/shell_script.h"
 #include "ui/bridge/subtree_reader.h"
 #include "ui/bridge/text.h"
 #include "ui/changes/models/review_text.h"
+#include "ui/changes/models/value_check.h"
 
 namespace viv {
 namespace {
@@ -22,52 +24,6 @@ struct PlanningProgress {
             rows.push_back({path, actionText(action)});
     }
 };
-
-// A change that the user has not accepted gets a revision that matches no state, so that its warning remains.
-// `run` is null if the plan has not been applied.
-Revisions reviewedStatesOf(const plan::Plan& shown, const plan::Executor* run = nullptr) {
-    Revisions states;
-    for (std::size_t index = 0; index < shown.rows.size(); ++index) {
-        const plan::Row& row = shown.rows[index];
-        Revision& state = states[row.path] =
-            run != nullptr ? run->expectedRevision(index) : row.seen.revision;
-        const bool isAccepted = row.selected && !shown.choices.evenIfChanged;
-        if (row.caution == plan::Caution::Changed && !isAccepted) state.aversion = INT32_MAX;
-    }
-    return states;
-}
-
-bool hasChangedSinceReview(const plan::Plan& made, const plan::Row& row, const Revisions& reviewed) {
-    if (reviewed.empty() || row.goal == plan::Goal::Ancestor || row.isIdentical() ||
-        row.method == plan::Method::Resume)
-        return false;
-
-    const auto state = reviewed.find(row.path);
-    if (state != reviewed.end()) return !plan::isAsSeen(row.goal, state->second, row.seen.revision);
-
-    // A znode that has appeared in a subtree is not deleted unseen.
-    if (row.goal != plan::Goal::DeleteExtra) return row.goal == plan::Goal::Delete;
-    const plan::Row& parent = made.rows[row.parent];
-    return parent.goal == plan::Goal::DeleteExtra && reviewed.contains(parent.path);
-}
-
-// Returns the rows that are no longer applied, including those that depend on a changed one.
-std::set<std::size_t> deselectChangedRows(plan::Plan& made, const Revisions& reviewed) {
-    std::vector<bool> wasApplied;
-    for (plan::Row& row : made.rows) {
-        wasApplied.push_back(row.isApplied());
-        if (!hasChangedSinceReview(made, row, reviewed)) continue;
-
-        row.caution = plan::Caution::Changed;
-        if (!made.choices.evenIfChanged && row.skip != plan::Skip::Vanished) row.selected = false;
-    }
-    plan::evaluate(made);
-
-    std::set<std::size_t> dropped;
-    for (std::size_t index = 0; index < wasApplied.size(); ++index)
-        if (wasApplied[index] && !made.rows[index].selected) dropped.insert(index);
-    return dropped;
-}
 
 Operation defaultOperationOf(const ReviewRequest& request) {
     using OriginKind = zk::undo::Origin::Kind;
@@ -127,30 +83,15 @@ void Review::startAfterTyping() {
 void Review::discardPlan() {
     // A new replacement is based on the changed values, so their rows can be selected again.
     if (stage_ == Stage::Ready || stage_ == Stage::Checking) {
-        rememberSelection();
-        if (request_.kind != Kind::Replace) reviewed_ = reviewedStatesOf(plan());
+        decisions_.rememberSelection(plan(), model_->dropped());
+        if (request_.kind != Kind::Replace) decisions_.rememberStates(plan());
     }
-    if (const auto run = std::exchange(lastRun_, nullptr))
-        reviewed_ = reviewedStatesOf(run->plan(), run.get());
+    if (const auto run = std::exchange(lastRun_, nullptr)) decisions_.rememberStates(*run);
 
     *std::exchange(stopped_, std::make_shared<std::atomic<bool>>(false)) = true;
     attempt_ = std::make_unique<QObject>();
     setStage(Stage::Reading, tr("Reading…"));
     model_->setAnnotations({});
-}
-
-// A row with a warning is never selected again automatically, because its znode may have changed once more.
-void Review::rememberSelection() {
-    choices_ = plan().choices;
-    for (std::size_t index = 0; index < plan().rows.size(); ++index) {
-        const plan::Row& row = plan().rows[index];
-        selection_.erase(row.path);
-        if (row.selected == initialSelection_[index]) continue;
-
-        const bool isKept =
-            row.selected ? row.goal == plan::Goal::DeleteExtra : !model_->dropped().contains(index);
-        if (isKept) selection_[row.path] = row.selected;
-    }
 }
 
 Stopped Review::stopped() const {
@@ -160,20 +101,26 @@ Stopped Review::stopped() const {
 void Review::setStage(Stage stage, const QString& status) {
     stage_ = stage;
     status_ = status;
+    if (stage != Stage::Checking && stage != Stage::Applying) holds_.clear();
     model_->setEditable(stage == Stage::Ready);
     Q_EMIT changed();
 }
 
 void Review::planWith(const PlanProducer& producer, const QString& status) {
     const auto found = std::make_shared<PlanningProgress>(); // It belongs to the session's thread.
-    const plan::PlanningOptions planning{stopped(), std::bind_front(&PlanningProgress::add, found)};
-    const auto deliver = guarded(
-        attempt(), [this, status](OrFailure<plan::Plan> produced) { receive(std::move(produced), status); });
+    plan::PlanningOptions planning{stopped(), std::bind_front(&PlanningProgress::add, found)};
+    if (request_.checksValues) planning.checkValue = valueCheckFor(*session_);
+
+    const auto deliver = guarded(attempt(), [this, status](OrFailure<plan::Plan> produced) {
+        if (!produced) return report(readingFailureText(produced.error()), {});
+        showPlan(std::move(*produced), status);
+    });
     session_->use([producer, planning, deliver, adjust = request_.adjust,
                    identities = session_->options().identities](zk::client::Client& client) {
         producer(client, planning, [deliver, adjust, identities](OrFailure<plan::Plan> produced) {
             if (produced) addOwnDigests(*produced, identities);
             if (produced && adjust) adjust(*produced);
+            if (produced) deselectInvalidValues(*produced);
             deliver(std::move(produced));
         });
     });
@@ -187,24 +134,9 @@ void Review::planWith(const PlanProducer& producer, const QString& status) {
     follow(*session_, attempt(), [found] { return *found; }, show);
 }
 
-void Review::receive(OrFailure<plan::Plan> produced, const QString& status) {
-    if (!produced) return report(readingFailureText(produced.error()), {});
-
-    initialSelection_.clear();
-    for (plan::Row& row : produced->rows) {
-        initialSelection_.push_back(row.selected);
-        const auto decided = selection_.find(row.path);
-        if (decided != selection_.end() && row.caution == plan::Caution::None) row.selected = decided->second;
-    }
-
-    std::set<std::size_t> dropped;
-    if (choices_) {
-        produced->choices = *choices_;
-        plan::evaluate(*produced);
-        dropped = deselectChangedRows(*produced, std::exchange(reviewed_, {}));
-    }
-
-    model_->setPlan(std::move(*produced), commonParent(request_.roots), std::move(dropped));
+void Review::showPlan(plan::Plan produced, const QString& status) {
+    std::set<std::size_t> dropped = decisions_.applyTo(produced);
+    model_->setPlan(std::move(produced), commonParent(request_.roots), std::move(dropped));
     setStage(Stage::Ready, status);
 }
 
@@ -241,10 +173,12 @@ std::vector<Review::Option> Review::options() {
                            (request_.kind == Kind::Commit && hasConflict) || !model_->dropped().empty());
     const bool mayOmitCopy = request_.kind == Kind::Delete || request_.kind == Kind::SetAcl ||
                              (hasFailed_ && request_.kind != Kind::Commit);
+    const QString extras = request_.kind == Kind::Download ? tr("Delete &leftover files (%1)")
+                                                           : tr("Delete znodes that the source &lacks (%1)");
     const QString allWrites =
         countText(std::size_t(2 * (summary.counterSteps + summary.offeredCounterSteps)));
-    return {{"extras", tr("Delete znodes that the source &lacks (%1)").arg(countText(summary.extras)),
-             summary.extras > 0, totals.selectedExtras > 0, setExtras, true},
+    return {{"extras", extras.arg(countText(summary.extras)), summary.extras > 0, totals.selectedExtras > 0,
+             setExtras, true},
             {"evenIfChanged", tr("Include each znode &even if it changes"), hasPlan && mayForce,
              choices.evenIfChanged, setForced},
             {"counters", tr("Advance se&quence counters"),
@@ -307,12 +241,34 @@ QString Review::script() const {
 }
 
 void Review::apply() {
-    if (canApply()) confirm();
+    if (!canApply()) return;
+    if (request_.kind != Kind::Download) keepUnlocked(*session_);
+    confirm();
+}
+
+void Review::checkIdenticalRows(const std::function<void()>& then) {
+    if (plan().summary.identical == 0) return then();
+
+    setStage(Stage::Checking, tr("Checking the destination for changes…"));
+    const auto checked = guarded(attempt(), [this, then](bool areIntact) {
+        if (areIntact) return then();
+        discardPlan();
+        report(tr("Nothing was moved, because the destination has changed. Click Retry to review it again."),
+               {});
+    });
+    session_->use(
+        [shown = model_->sharedPlan(), isCancelled = stopped(), checked](zk::client::Client& client) {
+            plan::checkIdenticalRows(client, shown, isCancelled, checked);
+        });
+}
+
+void Review::beginApplying(const QString& status) {
+    decisions_.rememberSelection(plan(), model_->dropped());
+    setStage(Stage::Applying, status);
 }
 
 void Review::runPlan() {
-    rememberSelection();
-    setStage(Stage::Applying);
+    beginApplying();
 
     PlanRun::Options run{.record = request_.record, .operation = request_.operation};
     if (!run.record) {
@@ -365,7 +321,8 @@ void Review::conclude(const RunResult& result) {
 
     std::vector<Annotation> problems = problemsOf(result);
     const int skipped = int(problems.size() - overwrittenChanges(result).size());
-    if (result.hasSucceeded() && skipped == 0) return succeed(result);
+    if (result.hasSucceeded() && skipped == 0)
+        return request_.kind == Kind::SetAcl ? reportMissedAcls(result) : succeed(result);
 
     report(oneAfterTheOther({runResultText(result), result.hasSucceeded()
                                                         ? tr("%Ln znodes were skipped.", nullptr, skipped)
@@ -373,12 +330,42 @@ void Review::conclude(const RunResult& result) {
            std::move(problems));
 }
 
+// ACLs are not inherited, so a znode that was created during the review has not been protected.
+void Review::reportMissedAcls(const RunResult& result) {
+    const auto found = guarded(attempt(), [this, result](const OrFailure<plan::MissedAcls>& missed) {
+        if (missed && missed->paths.empty() && missed->unlisted == 0) return succeed(result);
+
+        std::vector<Annotation> problems = problemsOf(result);
+        QStringList sentences{runResultText(result)};
+        if (missed && !missed->paths.empty()) {
+            for (const std::string& path : missed->paths)
+                problems.push_back({path, tr("Not changed"), zk::Core::tr("it was created in the meantime")});
+            sentences += tr("%Ln znodes were created in the meantime, and have another ACL. Click Retry to "
+                            "change them too.",
+                            nullptr, int(missed->paths.size()));
+        }
+        if (!missed || missed->unlisted > 0)
+            sentences += tr("This connection cannot list the whole subtree now, so it cannot check for "
+                            "znodes that were created in the meantime.");
+        report(oneAfterTheOther(sentences), std::move(problems));
+    });
+
+    setStage(Stage::Applying, tr("Checking the subtree for new znodes…"));
+    session_->use([applied = result.plan, isCancelled = stopped(), found](zk::client::Client& client) {
+        plan::findMissedAcls(client, applied, isCancelled, found);
+    });
+}
+
 void Review::succeed(const RunResult& result) {
+    holds_.clear();
     std::vector<Annotation> overwritten = overwrittenChanges(result);
     if (overwritten.empty()) return Q_EMIT succeeded();
+    reportCompletion(runResultText(result), std::move(overwritten));
+}
 
+void Review::reportCompletion(const QString& text, std::vector<Annotation> problems) {
     isComplete_ = true;
-    report(runResultText(result), std::move(overwritten));
+    report(text, std::move(problems));
 }
 
 // A row may have been dropped just before the user's click, so the result mentions it.
@@ -393,7 +380,7 @@ void Review::report(const QString& text, std::vector<Annotation> problems) {
 }
 
 bool Review::stop() {
-    if (stage_ == Stage::Applying && run_ && plan().transaction.empty()) {
+    if (stage_ == Stage::Applying && run_ && !run_->result().plan->summary.isAtomic) {
         *stopped_ = true;
         run_->stop();
         return false;

@@ -5,9 +5,13 @@
 // GUI thread only.
 #pragma once
 
+#include "plan/decisions.h"
 #include "plan/producers.h"
+#include "ui/bridge/unlock_hold.h"
 #include "ui/changes/models/plan_run.h"
 #include "ui/changes/models/review_model.h"
+
+#include <list>
 
 namespace viv {
 
@@ -16,7 +20,20 @@ using PlanProducer = std::function<void(zk::client::Client&, plan::PlanningOptio
 
 // Describes what a review is about.
 struct ReviewRequest {
-    enum class Kind { Copy, Move, Import, Restore, Replace, Delete, SetAcl, Undo, UndoCreation, Commit };
+    enum class Kind {
+        Copy,
+        Move,
+        Import,
+        Restore,
+        Replace,
+        Delete,
+        SetAcl,
+        Undo,
+        UndoCreation,
+        UndoMove,
+        Commit,
+        Download
+    };
 
     Kind kind;
     QString title;                  // %1 is replaced by the connection and the roots.
@@ -24,6 +41,7 @@ struct ReviewRequest {
     PlanProducer produce = {};
     QString source = {}; // Names the connection and the path, or the file, that the values come from.
     QStringList notes = {};
+    QString warning = {}; // It is shown in the banner.
 
     // If set, this changes the initial selection. It runs on the session's thread.
     std::function<void(plan::Plan&)> adjust = {};
@@ -33,6 +51,7 @@ struct ReviewRequest {
 
     QString wholeScript = {};     // If set, this is the script while all rows are selected.
     QString completionLabel = {}; // If set, a plan without actions is applied by a button with this text.
+    bool checksValues = false;    // If true, the syntax of the written values is checked.
     bool isSimple = false;        // True if the plan will probably have one row.
 };
 
@@ -73,7 +92,7 @@ class Review : public QObject {
     // Applies the selected rows, if canApply() is true.
     void apply();
     // Stops whatever is in progress. Returns false if a result will follow that the user should see.
-    bool stop();
+    virtual bool stop();
 
     // Returns the session, or null if it has been closed.
     Session* session() const { return session_; }
@@ -94,7 +113,13 @@ class Review : public QObject {
     // Returns the facts that the user should know in addition to those of the plan.
     virtual QStringList notes() const { return request_.notes; }
     // Returns a warning for the banner in addition to those of the plan, or an empty string.
-    virtual QString warning() const { return {}; }
+    virtual QString warning() const { return request_.warning; }
+    // Returns a function that reads the current value of a row if the destination is not the session, and
+    // otherwise null. The function blocks, and may be called on any thread.
+    using ValueReader = std::function<zk::Result<zk::Buffer>(const std::string& path)>;
+    virtual ValueReader valueReader() const { return {}; }
+    // Returns true if the connection must be unlocked before the plan can be applied.
+    bool isLocked() const { return session_ && session_->readOnly() && request_.kind != Kind::Download; }
 
     virtual bool canApply() const;
     virtual bool canRetry() const { return stage_ == Stage::Ended && !run_ && !isComplete_; }
@@ -133,12 +158,22 @@ class Review : public QObject {
     // Discards the plan at once, and produces a new one when the user pauses.
     void startAfterTyping();
     void runPlan();
+    // Calls `then` if the znodes of the identical rows have not changed, and otherwise ends the review.
+    void checkIdenticalRows(const std::function<void()>& then);
+    // Keeps another session unlocked until the confirmed operation has ended, like the review's own.
+    void keepUnlocked(Session& other) { holds_.emplace_back(other); }
     // Returns the receiver for callbacks that must not outlive the current plan.
     QObject* attempt() const { return attempt_.get(); }
     Stopped stopped() const;
+    // Makes the results of stopped() return true, until the next plan is requested.
+    void requestStop() { *stopped_ = true; }
     void setStage(Stage stage, const QString& status = {});
     // Runs the producer, and then enters Stage::Ready with this status.
     void planWith(const PlanProducer& producer, const QString& status = {});
+    // Enters Stage::Ready with this plan and status, and with the user's earlier decisions.
+    void showPlan(plan::Plan produced, const QString& status = {});
+    // Remembers the selection for the next plan, and enters Stage::Applying.
+    void beginApplying(const QString& status = {});
     // Shows the progress of a run, and passes its final result to `then`.
     void watchRun(PlanRun* run, const std::function<void(const RunResult&)>& then);
     // Returns the rows of the plan that were not applied as the user expected.
@@ -147,10 +182,11 @@ class Review : public QObject {
     void succeed(const RunResult& result);
     // Enters Stage::Ended.
     void report(const QString& text, std::vector<Annotation> problems);
+    // Like report(), but for an operation that cannot be retried.
+    void reportCompletion(const QString& text, std::vector<Annotation> problems);
 
   private:
-    void receive(OrFailure<plan::Plan> produced, const QString& status);
-    void rememberSelection();
+    void reportMissedAcls(const RunResult& result);
 
     const QPointer<Session> session_;
     ReviewRequest request_;
@@ -160,16 +196,14 @@ class Review : public QObject {
     std::unique_ptr<QObject> attempt_;
     std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
     QPointer<PlanRun> run_;
+    std::list<UnlockHold> holds_;
     std::size_t performed_ = 0;
     bool keepsCopy_ = true, hasFailed_ = false;
     bool isComplete_ = false; // True if the result is displayed although nothing remains to be done.
 
     // These carry the user's decisions over to the next plan.
-    std::vector<bool> initialSelection_;
-    std::map<std::string, bool> selection_;
-    std::optional<plan::Choices> choices_;
+    plan::Decisions decisions_;
     std::shared_ptr<const plan::Executor> lastRun_; // It is kept until the next plan is requested.
-    Revisions reviewed_; // The states that a discarded plan expected, until the next plan arrives.
 };
 
 } // namespace viv

@@ -25,18 +25,22 @@ ReviewModel::Category reviewCategoryOf(const plan::Row& row) {
 }
 
 bool hasReviewWarning(const plan::Plan& whole, const plan::Row& row) {
-    if (row.action == plan::Action::None) return false;
+    if (row.action == plan::Action::None) return row.isBlocked();
     return row.caution != plan::Caution::None || row.widening != plan::Widening::None ||
-           row.risk != plan::Risk::None || (row.selected && row.hasAclConflict && whole.needsAclChoice());
+           row.risk != plan::Risk::None || row.hasInvalidValue ||
+           (row.selected && row.hasAclConflict && whole.needsAclChoice());
 }
 
 QString reviewWarningText(const plan::Plan& whole, const plan::Row& row) {
     if (!hasReviewWarning(whole, row)) return {};
 
     QStringList sentences;
-    for (const zk::Sentence& reason : {describe(row.caution), describe(row.widening)})
-        if (reason) sentences += ReviewModel::tr("Warning: %1.").arg(fromCore(reason));
-    if (row.risk != plan::Risk::None)
+    for (const zk::Sentence& reason : warningsOf(row))
+        sentences += ReviewModel::tr("Warning: %1.").arg(fromCore(reason));
+    if (row.hasInvalidValue) sentences += fromCore(whole.valueProblems.at(row.path));
+    if (row.risk == plan::Risk::Unknown)
+        sentences += ReviewModel::tr("This may fail: %1.").arg(fromCore(expectedError(row.risk).sentence()));
+    if (row.isExpectedToFail())
         sentences +=
             ReviewModel::tr("Expected to fail: %1.").arg(fromCore(expectedError(row.risk).sentence()));
     if (row.hasAclConflict && whole.needsAclChoice())
@@ -197,11 +201,11 @@ void ReviewModel::count() {
         ++totals_.listed[reviewCategoryOf(row)];
         totals_.listed[Warnings] += warns;
         totals_.selectable += row.action != plan::Action::None;
-        if (warns && !row.selected && totals_.withheld++ == 0) totals_.firstWithheld = at;
+        if (warns && !row.selected && !row.isBlocked() && totals_.withheld++ == 0) totals_.firstWithheld = at;
         if (!row.isApplied()) continue;
 
-        const bool hasValue = row.goal == plan::Goal::Write && row.source->bytes;
-        totals_.bytes += hasValue ? std::ssize(*row.source->bytes) : row.seen.bytes;
+        const bool hasValue = row.goal == plan::Goal::Write && row.value();
+        totals_.bytes += hasValue ? std::ssize(*row.value()) : row.seen.bytes;
         totals_.selectedExtras += row.goal == plan::Goal::DeleteExtra;
         totals_.irreversible += isIrreversible(*plan_, row);
     }

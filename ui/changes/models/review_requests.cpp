@@ -4,23 +4,33 @@
 #include "ui/bridge/text.h"
 #include "ui/value/models/acl_model.h"
 #include "undo/recovery.h"
+#include "undo/reversal.h"
 
 namespace viv {
 
-ReviewRequest deletionRequest(const std::vector<std::string>& paths) {
+ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan::Expectations& expected) {
     ReviewRequest request{Review::Kind::Delete, Review::tr("Delete %1"), withoutDescendants(paths)};
     request.wholeScript = deletionScript(request.roots);
-    request.produce = [roots = request.roots](auto& client, auto options, auto done) {
-        plan::planDeletion(client, roots, std::move(options), std::move(done));
+    request.produce = [roots = request.roots, expected](auto& client, auto options, auto done) {
+        plan::planDeletion(client, roots, std::move(options), std::move(done), expected);
     };
     return request;
 }
 
-ReviewRequest exactDeletionRequest(const plan::SharedImages& znodes) {
-    ReviewRequest request{Review::Kind::Delete, Review::tr("Delete %1"), topmostPaths(*znodes)};
-    request.isSimple = znodes->size() == 1;
-    request.produce = [znodes](auto& client, auto options, auto done) {
-        plan::planExactDeletion(client, znodes, std::move(options), std::move(done));
+ReviewRequest exactDeletionRequest(const Revisions& znodes) {
+    std::vector<std::string> paths;
+    const auto deletions = std::make_shared<plan::WantedZnodes>();
+    for (const auto& [path, seen] : znodes) {
+        paths.push_back(path);
+        deletions->push_back(
+            {.path = path, .goal = plan::Goal::Delete, .expected = plan::Versions{seen.czxid, seen.version}});
+    }
+
+    ReviewRequest request{Review::Kind::Delete, Review::tr("Delete %1"),
+                          withoutDescendants(std::move(paths))};
+    request.isSimple = znodes.size() == 1;
+    request.produce = [deletions](auto& client, auto options, auto done) {
+        plan::planExactDeletion(client, deletions, std::move(options), std::move(done));
     };
     return request;
 }
@@ -58,35 +68,25 @@ ReviewRequest undoRequest(int id, const zk::undo::Change& change) {
     if (!request.isSimple)
         request.notes += Review::tr("Time of the change: %1.").arg(momentText({change.atMs}));
 
-    plan::RecordKind kind = plan::RecordKind::Writes;
-    plan::SharedImages before = change.before;
+    request.produce = [change](auto& client, auto options, auto done) {
+        zk::undo::planReversal(client, change, std::move(options), std::move(done));
+    };
+
+    const bool onlyCreated = change.kind == Journal::Kind::Create || change.kind == Journal::Kind::Restore ||
+                             change.origin.kind == zk::undo::Origin::Kind::Create || isRestoration(change);
     if (change.kind == Journal::Kind::Acl) {
-        kind = plan::RecordKind::Acls;
         request.title = Review::tr("Restore the previous ACLs of %1");
     } else if (change.kind == Journal::Kind::Delete) {
-        kind = plan::RecordKind::Deletions;
         request.title = Review::tr("Restore %1");
         request.notes += Review::tr(
             "The znodes will be recreated, so their versions and timestamps are reset. Container and TTL "
             "znodes become persistent, because servers do not report these types to clients.");
-    } else if (change.kind != Journal::Kind::Write || isRestoration(change)) {
+    } else if (onlyCreated) {
         request.kind = Review::Kind::UndoCreation;
         request.title = Review::tr("Undo the creation of %1");
+    } else if (change.origin.kind == zk::undo::Origin::Kind::Commit) {
+        request.title = Review::tr("Undo the commit to %1");
     }
-
-    if (change.kind == Journal::Kind::Create) {
-        Image created{change.roots.front(), {}, {}, {}};
-        created.stat.czxid = change.left.czxid;
-        created.stat.version = change.left.version;
-        created.stat.aversion = -1;
-        before = std::make_shared<const Images>(Images{created});
-    }
-    request.produce = [kind, before](auto& client, auto options, auto done) {
-        plan::planUndo(client, kind, before, std::move(options), std::move(done));
-    };
-
-    // Earlier releases recorded only the roots of the znodes that an undo had restored.
-    if (change.kind == Journal::Kind::Restore) request.produce = deletionRequest(change.roots).produce;
     return request;
 }
 
@@ -96,7 +96,7 @@ ReviewRequest remainderRequest(const Journal::Interruption& found) {
     request.operation = found.operation;
     request.completionLabel = Review::tr("Mark as finished");
     request.produce = [found](auto& client, auto options, auto done) {
-        zk::undo::planRemainder(client, found.operation, found.plan, found.seen, std::move(options),
+        zk::undo::planRemainder(client, found.operation, *found.plan, found.seen, std::move(options),
                                 std::move(done));
     };
 
@@ -119,6 +119,8 @@ ReviewRequest remainderRequest(const Journal::Interruption& found) {
 
 ReviewRequest writingRequest(Review::Kind kind, std::vector<std::string> targets, const QString& source) {
     ReviewRequest request{.kind = kind, .title = {}, .roots = std::move(targets), .source = source};
+    request.checksValues = kind != Review::Kind::Move && kind != Review::Kind::Restore;
+
     switch (kind) {
     case Review::Kind::Move: request.title = Review::tr("Move to %1"); break;
     case Review::Kind::Import: request.title = Review::tr("Import to %1"); break;

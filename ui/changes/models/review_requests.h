@@ -5,14 +5,13 @@
 
 namespace viv {
 
-// Deletes the znodes with their descendants.
-ReviewRequest deletionRequest(const std::vector<std::string>& paths);
-// Deletes exactly these znodes, which are in tree order and are expected to have the revisions in their
-// stats.
-ReviewRequest exactDeletionRequest(const plan::SharedImages& znodes);
+// Deletes the znodes with their descendants. `expected` has the states in which the user chose some of them.
+ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan::Expectations& expected = {});
+// Deletes exactly these znodes, which are expected to have the values of these revisions.
+ReviewRequest exactDeletionRequest(const Revisions& znodes);
 // Gives a znode and its descendants this ACL.
 ReviewRequest recursiveAclRequest(const std::string& path, const plan::Acl& acl);
-// Undoes the change that has this id in the journal.
+// Undoes the change that has this id in the journal. For a move, use undoReviewOf() in undo_review.h.
 ReviewRequest undoRequest(int id, const zk::undo::Change& change);
 // Applies what remains of an interrupted operation, according to its log.
 ReviewRequest remainderRequest(const Journal::Interruption& found);

@@ -8,23 +8,69 @@
 namespace viv {
 namespace {
 
+QString shortenedName(const ReviewModel& model, const plan::Row& row) {
+    constexpr qsizetype kMaxLength = 100;
+    const QString name = model.nameOf(row.path);
+    return name.size() > kMaxLength ? name.left(kMaxLength) + u'…' : name;
+}
+
 QString withheldRowsText(const ReviewModel& model) {
     const ReviewModel::Totals& totals = model.totals();
     if (totals.withheld == 0) return {};
     if (totals.withheld > 1)
         return Review::tr("%Ln znodes have a warning, and are not selected.", nullptr, int(totals.withheld));
 
-    constexpr qsizetype kMaxNameLength = 100;
     const plan::Row& row = model.plan().rows[totals.firstWithheld];
-    QString name = model.nameOf(row.path);
-    if (name.size() > kMaxNameLength) name = name.left(kMaxNameLength) + u'…';
-
+    const QString name = shortenedName(model, row);
     if (model.dropped().contains(totals.firstWithheld) && model.plan().transaction.empty())
         return Review::tr("%1 was changed by another client during this review, so it is no longer selected.")
             .arg(name);
-    return Review::tr("%1 is not selected: %2.")
-        .arg(name,
-             fromCore(row.caution != plan::Caution::None ? describe(row.caution) : describe(row.widening)));
+    if (row.hasInvalidValue)
+        return Review::tr("%1 is not selected. %2")
+            .arg(name, fromCore(model.plan().valueProblems.at(row.path)));
+
+    const std::vector<zk::Sentence> reasons = warningsOf(row);
+    if (reasons.empty()) return {};
+    return Review::tr("%1 is not selected: %2.").arg(name, fromCore(reasons.front()));
+}
+
+QString blockedRowsText(const ReviewModel& model) {
+    const plan::Plan& shown = model.plan();
+    if (shown.summary.blocked == 0) return {};
+
+    const auto first = std::ranges::find_if(shown.rows, &plan::Row::isBlocked);
+    const QString name = shortenedName(model, *first), reason = fromCore(describe(first->skip));
+    if (shown.summary.blocked == 1) return Review::tr("%1 is skipped: %2.").arg(name, reason);
+    return Review::tr("%Ln znodes are skipped. The first is %1: %2.", nullptr, int(shown.summary.blocked))
+        .arg(name, reason);
+}
+
+QString conflictsText(const Review& review) {
+    const plan::Plan& shown = review.plan();
+    const auto isConflict = [](const plan::Row& row) {
+        return row.isApplied() && row.caution != plan::Caution::None;
+    };
+    const auto conflicts = std::size_t(std::ranges::count_if(shown.rows, isConflict));
+
+    QStringList sentences;
+    if (!shown.transaction.empty() && !review.model().dropped().empty())
+        sentences += Review::tr("A conflict blocks the whole commit. To overwrite the newer value, select "
+                                "its row. To keep both changes, cancel, "
+                                "open the znode and click “Edit pending value”.");
+    if (conflicts > 0 && shown.isForFolder)
+        sentences +=
+            Review::tr("Selected files whose local edits will be lost: %1.").arg(countText(conflicts));
+    else if (conflicts > 0)
+        sentences +=
+            Review::tr("Selected znodes that conflict with another change: %1.").arg(countText(conflicts));
+
+    if (review.request().kind == Review::Kind::Move && shown.summary.changes > 0)
+        sentences += Review::tr("The move overwrites %Ln znodes that exist at the destination.", nullptr,
+                                int(shown.summary.changes));
+    if (shown.summary.splitsTransaction)
+        sentences += Review::tr("The change was one transaction, but this undo does not revert all of it at "
+                                "once. Applications can see a mixture of old and new values.");
+    return oneAfterTheOther(sentences);
 }
 
 QString reviewTotalsText(const ReviewModel& model) {
@@ -98,6 +144,8 @@ QString operationButtonText(const Review& review) {
     case Review::Kind::Commit: return Review::tr("C&ommit %Ln changes", nullptr, count);
     case Review::Kind::Delete:
     case Review::Kind::UndoCreation: return Review::tr("&Delete %Ln znodes", nullptr, count);
+    case Review::Kind::UndoMove: return Review::tr("&Undo the move");
+    case Review::Kind::Download: return Review::tr("D&ownload %Ln files", nullptr, count);
     case Review::Kind::Undo: break;
     }
 
@@ -113,7 +161,10 @@ QString applyButtonText(const Review& review) {
     if (review.count() == 0 && review.canApply())
         return summary.counterSteps > 0 ? Review::tr("Advance the counters")
                                         : review.request().completionLabel;
-    if (kind == Review::Kind::Move) return operationButtonText(review);
+    if (kind == Review::Kind::Move && summary.changes > 0)
+        return Review::tr("M&ove %1, overwrite %2")
+            .arg(countText(review.count()), countText(summary.changes));
+    if (kind == Review::Kind::Move || kind == Review::Kind::UndoMove) return operationButtonText(review);
 
     const QString changes = countText(summary.changes), creates = countText(summary.creates),
                   deletes = countText(summary.deletes);
@@ -124,8 +175,13 @@ QString applyButtonText(const Review& review) {
     if (summary.deletes > 0) {
         if (summary.changes > 0) return Review::tr("Change %1, delete %2").arg(changes, deletes);
         if (summary.creates > 0) return Review::tr("Create %1, delete %2").arg(creates, deletes);
+        if (kind == Review::Kind::Download)
+            return Review::tr("Delete %Ln files", nullptr, int(summary.deletes));
         return Review::tr("&Delete %Ln znodes", nullptr, int(summary.deletes));
     }
+
+    if (kind == Review::Kind::Download && summary.changes > 0)
+        return Review::tr("&Overwrite %Ln files", nullptr, int(summary.changes));
 
     const bool overwrites =
         summary.changes > 0 && (kind == Review::Kind::Copy || kind == Review::Kind::Import);
@@ -137,18 +193,11 @@ QString reviewBannerText(const Review& review) {
     const plan::Plan& shown = review.plan();
     const plan::Summary& summary = shown.summary;
     QStringList sentences{review.stage() == Review::Stage::Ready ? review.status() : QString(),
-                          withheldRowsText(review.model()), review.warning()};
-
-    if (!shown.transaction.empty() && !review.model().dropped().empty())
-        sentences += Review::tr("A conflict blocks the whole commit. To overwrite the newer value, select "
-                                "its row. To keep both changes, cancel, "
-                                "open the znode and click “Edit pending value”.");
-    const auto isConflict = [](const plan::Row& row) {
-        return row.isApplied() && row.caution != plan::Caution::None;
-    };
-    if (const auto conflicts = std::size_t(std::ranges::count_if(shown.rows, isConflict)); conflicts > 0)
+                          withheldRowsText(review.model()), blockedRowsText(review.model()), review.warning(),
+                          conflictsText(review)};
+    if (summary.invalidValues > 0)
         sentences +=
-            Review::tr("Selected znodes that conflict with another change: %1.").arg(countText(conflicts));
+            Review::tr("%Ln selected values have a syntax error.", nullptr, int(summary.invalidValues));
 
     if (summary.mayLockOut ||
         (review.request().kind == Review::Kind::SetAcl && review.model().totals().irreversible > 0))
@@ -168,8 +217,7 @@ QString reviewBannerText(const Review& review) {
     if (omitted > 0)
         sentences += Review::tr("%Ln items of the source are skipped, for the reasons in the list.", nullptr,
                                 int(omitted));
-    if (review.session() != nullptr && review.session()->readOnly())
-        sentences += Review::tr("This connection is read-only. Unlock it to continue.");
+    if (review.isLocked()) sentences += Review::tr("This connection is read-only. Unlock it to continue.");
     return oneAfterTheOther(sentences);
 }
 
@@ -189,7 +237,7 @@ QString reviewNotesText(const Review& review) {
 
     // A source without descendants is ordinary here, although it has no extra znodes either.
     const plan::Plan& shown = review.plan();
-    if (shown.sources && shown.sources->size() > review.request().roots.size())
+    if (shown.wanted && shown.wanted->size() > review.request().roots.size())
         lines += fromCore(shown.extrasProblem);
 
     if (summary.counterSteps > 0)
@@ -204,6 +252,10 @@ QString reviewNotesText(const Review& review) {
 QString reviewAssuranceText(const Review& review) {
     if (review.count() == 0) return {};
 
+    const plan::Summary& summary = review.plan().summary;
+    if (review.plan().isForFolder)
+        return summary.changes + summary.deletes > 0 ? Review::tr("This cannot be undone.") : QString();
+
     QStringList sentences;
     switch (review.undoability()) {
     case Review::Undoability::Complete: sentences += Review::tr("You can undo this."); break;
@@ -211,7 +263,6 @@ QString reviewAssuranceText(const Review& review) {
     default: sentences += Review::tr("This cannot be undone.");
     }
 
-    const plan::Summary& summary = review.plan().summary;
     if (summary.creates + summary.changes > 0 && review.keepsAccess())
         sentences += Review::tr("Nobody gains access.");
     return oneAfterTheOther(sentences);
@@ -321,6 +372,8 @@ std::vector<Annotation> runProblems(const RunResult& result, const std::set<std:
         else if (outcome == plan::Outcome::ChildRemains || isDropped)
             problems.push_back({row.path, skipped,
                                 describe(deletes ? plan::Skip::ChildRemains : plan::Skip::ParentSkipped)});
+        else if (row.isBlocked())
+            problems.push_back({row.path, skipped, describe(row.skip)});
         else if (outcome == plan::Outcome::Vanished && row.goal == plan::Goal::Write)
             problems.push_back({row.path, skipped, describe(plan::Skip::Vanished)});
         else if (outcome == plan::Outcome::NotAttempted && row.isApplied() &&

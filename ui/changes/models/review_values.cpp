@@ -29,6 +29,19 @@ void readIfChanged(BulkClient& client, const ValueQuery& query, const zk::client
     });
 }
 
+// A file has no revision, so it is read only once.
+std::map<std::size_t, zk::Result<Image>> readUnknownValues(const std::vector<ValueQuery>& queries,
+                                                           const Review::ValueReader& reader) {
+    std::map<std::size_t, zk::Result<Image>> results;
+    for (const ValueQuery& query : queries) {
+        if (query.known) continue;
+        const zk::Result<zk::Buffer> value = reader(query.path);
+        results.emplace(query.index,
+                        value ? zk::Result<Image>(Image{query.path, *value, {}, {}}) : value.error());
+    }
+    return results;
+}
+
 // Returns "old → new". Long values are reduced to the words that differ, and the name of their field.
 QString transitionText(QString from, QString to) {
     constexpr qsizetype kMaxContext = 16, kShortText = 12;
@@ -59,10 +72,6 @@ QString changePreview(const PerSide<ValueDocument>& values) {
         maskedPartsOf(texts.right.revealed, texts.right.masked))
         return ReviewValues::tr("a secret and other text differ");
 
-    const Reading& format = values.left.reading();
-    if (faultOf(values.right.text(), format) && !faultOf(values.left.text(), format))
-        return ReviewValues::tr("the new value has a syntax error");
-
     const auto before = linesOf(texts.left.revealed), after = linesOf(texts.right.revealed);
     const QString from = valueLine(values.left, kPreviewCharacters),
                   to = valueLine(values.right, kPreviewCharacters);
@@ -89,8 +98,8 @@ QString plainPreview(const plan::Row& row) {
     if (row.action == plan::Action::Change && !row.seen.valueDiffers)
         return ReviewValues::tr("ACL: %1").arg(row.acl != nullptr ? newAclPreview(row) : QString());
 
-    const bool writes = row.action != plan::Action::Delete && row.source->bytes;
-    const qint64 before = row.seen.bytes, after = writes ? std::ssize(*row.source->bytes) : 0;
+    const bool writes = row.action != plan::Action::Delete && row.value();
+    const qint64 before = row.seen.bytes, after = writes ? std::ssize(*row.value()) : 0;
     if (std::max(before, after) <= kMaxPreviewedBytes) return {};
     if (row.action != plan::Action::Change) return sizeText(std::max(before, after));
     return QStringLiteral("%1 → %2").arg(sizeText(before), sizeText(after));
@@ -98,12 +107,12 @@ QString plainPreview(const plan::Row& row) {
 
 } // namespace
 
-ReviewValues::ReviewValues(Session& session, ReviewModel& model, QObject* parent)
-    : QObject(parent), session_(&session), model_(model) {
+ReviewValues::ReviewValues(Review& review, QObject* parent)
+    : QObject(parent), review_(review), session_(review.session()), model_(review.model()) {
     nextPoll_.setSingleShot(true);
     connect(&nextPoll_, &QTimer::timeout, this, &ReviewValues::poll);
-    connect(&session, &Session::renewed, this, &ReviewValues::forget);
-    connect(&model, &ReviewModel::planReplaced, this, [this] {
+    connect(session_, &Session::renewed, this, &ReviewValues::forget);
+    connect(&model_, &ReviewModel::planReplaced, this, [this] {
         watched_.clear();
         forget();
     });
@@ -140,7 +149,8 @@ const zk::Result<Image>* ReviewValues::find(std::size_t index) const {
 bool ReviewValues::needsReading(std::size_t index) const {
     const plan::Row& row = model_.plan().rows[index];
     if (row.action == plan::Action::Create)
-        return row.goal == plan::Goal::Write && model_.plan().transaction.empty();
+        return row.goal == plan::Goal::Write && model_.plan().transaction.empty() &&
+               !model_.plan().isForFolder;
     return row.action != plan::Action::None && (index == current_ || row.seen.bytes <= kMaxPreviewedBytes);
 }
 
@@ -163,6 +173,9 @@ void ReviewValues::poll() {
     const auto deliver = guarded(this, [this, flag = stopped_](const Results& results) {
         if (!*flag) receive(results);
     });
+    if (const Review::ValueReader reader = review_.valueReader())
+        return BackgroundTask::run(this, std::bind_front(readUnknownValues, queries, reader), deliver);
+
     session_->use([queries, deliver, flag = stopped_](zk::client::Client& client) {
         const auto results = std::make_shared<Results>();
         auto next = [queries, results, at = std::size_t{0}](BulkClient& bulk) mutable {
@@ -191,7 +204,7 @@ void ReviewValues::receive(const Results& results) {
         previews_.erase(index);
     }
 
-    model_.updateStates(states);
+    if (!model_.plan().isForFolder) model_.updateStates(states);
     makePreviews();
     for (const auto& entry : results)
         Q_EMIT read(entry.first);
@@ -211,7 +224,7 @@ void ReviewValues::makePreviews() {
         if (!plain.isEmpty()) continue;
 
         const zk::Buffer before = now != nullptr ? (*now)->bytes : zk::Buffer();
-        const zk::Buffer after = row.action == plan::Action::Delete ? before : row.source->bytes;
+        const zk::Buffer after = row.action == plan::Action::Delete ? before : row.value();
         const auto describe = [before, after, path = row.path, action = row.action,
                                decode = decoderFor(ZnodeEdits::of(*session_).choices())] {
             if (action == plan::Action::Change)

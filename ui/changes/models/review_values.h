@@ -3,8 +3,7 @@
 // model, so the user never sees a value that the plan does not expect. GUI thread only.
 #pragma once
 
-#include "ui/bridge/session.h"
-#include "ui/changes/models/review_model.h"
+#include "ui/changes/models/review.h"
 
 #include <atomic>
 
@@ -14,7 +13,8 @@ class ReviewValues : public QObject {
     Q_OBJECT
 
   public:
-    ReviewValues(Session& session, ReviewModel& model, QObject* parent);
+    // The review must have an open session, and must outlive this object.
+    ReviewValues(Review& review, QObject* parent);
     ~ReviewValues() override { *stopped_ = true; }
 
     // Sets the rows of the table to read. `current` is -1 if there is none.
@@ -37,6 +37,7 @@ class ReviewValues : public QObject {
     void receive(const Results& results);
     void makePreviews();
 
+    const Review& review_;
     const QPointer<Session> session_;
     ReviewModel& model_;
     std::set<std::size_t> watched_;

@@ -1,6 +1,5 @@
 #include "ui/changes/models/source_review.h"
 
-#include "acts/source_changes.h"
 #include "summary/secrets.h"
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
@@ -9,10 +8,12 @@
 
 namespace viv {
 
-static bool seemsToHaveSecret(const Image& znode) {
-    if (!znode.bytes || znode.bytes->empty() || zk::summary::isFlagValue(*znode.bytes)) return false;
-    return zk::summary::isSecretZnode(znode.path) ||
-           zk::summary::withoutSecrets(*znode.bytes) != *znode.bytes;
+static bool seemsToHaveSecret(const plan::Wanted& znode) {
+    if (!znode.value || !*znode.value) return false;
+
+    const std::string& bytes = **znode.value;
+    if (bytes.empty() || zk::summary::isFlagValue(bytes)) return false;
+    return zk::summary::isSecretZnode(znode.path) || zk::summary::withoutSecrets(bytes) != bytes;
 }
 
 std::vector<Review::Option> SourceReview::options() {
@@ -32,11 +33,7 @@ void SourceReview::produce() {
 }
 
 void SourceReview::planFor(SubtreeContents contents, const QString& status) {
-    Images read;
-    read.reserve(contents.znodes.size());
-    for (const Image& znode : contents.znodes)
-        read.push_back({znode.path, {}, znode.acl, znode.stat});
-    originals_ = std::make_shared<const Images>(std::move(read));
+    originals_ = std::make_shared<const plan::SourceStates>(plan::statesOf(contents.znodes));
 
     plan::WriteRequest write = plan::requestToWrite(std::move(contents), request().roots);
     prepare(write);
@@ -46,8 +43,8 @@ void SourceReview::planFor(SubtreeContents contents, const QString& status) {
 void SourceReview::planWrite(plan::WriteRequest write, const QString& status) {
     const auto findSecrets = [znodes = write.znodes, isCancelled = stopped()] {
         PathSet paths;
-        for (const Image& znode : *znodes)
-            if (znode.acl.empty() && !isCancelled() && seemsToHaveSecret(znode)) paths.insert(znode.path);
+        for (const plan::Wanted& znode : *znodes)
+            if (!znode.acl && !isCancelled() && seemsToHaveSecret(znode)) paths.insert(znode.path);
         return paths;
     };
     BackgroundTask::run(attempt(), findSecrets,
@@ -70,10 +67,6 @@ QString SourceReview::warning() const {
         .arg(pathsText(exposed));
 }
 
-const Image& SourceReview::originalOf(const plan::Plan& whole, const plan::Row& row) const {
-    return (*originals_)[std::size_t(row.source - whole.sources->data())];
-}
-
 void SourceReview::confirm() {
     if (check_ == Check::Skipped) return runPlan();
 
@@ -87,13 +80,7 @@ void SourceReview::confirm() {
 }
 
 void SourceReview::compareSource(SubtreeContents now) {
-    std::set<std::string_view> deselected;
-    for (const plan::Row& row : plan().rows)
-        if (row.goal == plan::Goal::Write && row.action != plan::Action::None && !row.selected)
-            deselected.insert(originalOf(plan(), row).path);
-
-    std::vector<std::string> paths = changedPaths(*originals_, *plan().sources, now.znodes);
-    std::erase_if(paths, [&](const std::string& path) { return deselected.contains(path); });
+    std::vector<std::string> paths = changedSources(plan(), *originals_, now.znodes);
     if (paths.empty()) return runPlan();
 
     // The paths within a folder are not those of any znodes.

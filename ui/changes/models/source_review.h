@@ -3,6 +3,7 @@
 // The values are in memory only once, except during that check. GUI thread only.
 #pragma once
 
+#include "plan/sources.h"
 #include "ui/bridge/subtree_reader.h"
 #include "ui/changes/models/review_requests.h"
 
@@ -27,10 +28,8 @@ class SourceReview : public Review {
     void produce() override;
     void confirm() override;
 
-    // Returns the znodes at their source paths, without their values.
-    const plan::SharedImages& originals() const { return originals_; }
-    // Returns the element of originals() for a row of `whole` that has Goal::Write.
-    const Image& originalOf(const plan::Plan& whole, const plan::Row& row) const;
+    // Returns the states in which the source's znodes were read.
+    const std::shared_ptr<const plan::SourceStates>& originals() const { return originals_; }
 
   private:
     void planWrite(plan::WriteRequest write, const QString& status);
@@ -38,7 +37,7 @@ class SourceReview : public Review {
 
     enum class Check { Required, Optional, Skipped };
     Check check_ = Check::Required;
-    plan::SharedImages originals_;
+    std::shared_ptr<const plan::SourceStates> originals_;
     PathSet secrets_; // The destinations of the values that seem to contain a secret, and have no ACL.
 };
 

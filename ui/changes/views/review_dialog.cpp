@@ -32,10 +32,36 @@ static const char* applyButtonName(Review::Kind kind) {
     case Review::Kind::Delete:
     case Review::Kind::UndoCreation: return "delete";
     case Review::Kind::SetAcl: return "applyBelow";
-    case Review::Kind::Undo: return "undo";
+    case Review::Kind::Undo:
+    case Review::Kind::UndoMove: return "undo";
+    case Review::Kind::Download: return "download";
     case Review::Kind::Commit: return "commit";
     default: return "write";
     }
+}
+
+static QString aclRuleText(plan::AclRule rule) {
+    using enum plan::AclRule;
+    switch (rule) {
+    case Protect: return ReviewDialog::tr("Keep existing ACLs, and protect new znodes");
+    case PreferSource: return ReviewDialog::tr("Keep existing ACLs; new znodes prefer the source's");
+    case PreferParent: return ReviewDialog::tr("Keep existing ACLs; new znodes prefer their parent's");
+    case Parent: return ReviewDialog::tr("Keep existing ACLs; new znodes take their parent's");
+    case Reproduce: return ReviewDialog::tr("Use the source's ACLs, also for existing znodes");
+    case ReproduceOrOpen: return ReviewDialog::tr("Use the source's ACLs, or else open ones");
+    }
+    return {};
+}
+
+// Enter must not confirm a loss that the user may have overlooked, as after a stray Ctrl+Z.
+static bool mayConfirmWithEnter(const Review& review) {
+    const plan::Summary& summary = review.plan().summary;
+    const Review::Kind kind = review.request().kind;
+    if (kind == Review::Kind::Download) return summary.deletes == 0;
+
+    const bool isProduction = review.session() == nullptr || review.session()->isProduction();
+    const bool movesOverZnodes = kind == Review::Kind::Move && summary.changes > 0;
+    return !isProduction && !movesOverZnodes && kind != Review::Kind::UndoCreation;
 }
 
 // Once the widget has appeared, it keeps its space, so that the rows below it do not move back and forth.
@@ -60,7 +86,7 @@ ReviewDialog::ReviewDialog(std::unique_ptr<Review> review, QWidget* parent)
 
     addHeading(*column);
     addBanner(*column);
-    list_ = new ReviewList(*review_->session(), review_->model(), this);
+    list_ = new ReviewList(*review_, this);
     column->addWidget(list_, 1);
     addNotes(*column);
     addOptions(*column, false);
@@ -107,18 +133,16 @@ void ReviewDialog::addHeading(QBoxLayout& column) {
     acls_->setObjectName(QStringLiteral("aclRule"));
     acls_->setAccessibleName(withoutItsKey(label->text()));
     acls_->setMinimumWidth(zoomed(160));
-    // The items have the order of plan::AclRule.
-    acls_->addItems({tr("Keep existing ACLs, and protect new znodes"),
-                     tr("Keep existing ACLs; new znodes prefer the source's"),
-                     tr("Keep existing ACLs; new znodes prefer their parent's"),
-                     tr("Use the source's ACLs, also for existing znodes")});
+    for (const plan::AclRule offered : {plan::AclRule::Protect, plan::AclRule::PreferSource,
+                                        plan::AclRule::Parent, plan::AclRule::Reproduce})
+        acls_->addItem(aclRuleText(offered), int(offered));
     label->setBuddy(acls_);
     makeInnerRow(rule, 8)->addWidget(label);
     rule->layout()->addWidget(acls_);
     row->addWidget(rule);
     connect(acls_, &QComboBox::currentIndexChanged, this, [this](int index) {
         plan::Choices choices = review_->plan().choices;
-        choices.acls = plan::AclRule(index);
+        choices.acls = plan::AclRule(acls_->itemData(index).toInt());
         review_->model().setChoices(choices);
     });
 
@@ -242,7 +266,8 @@ void ReviewDialog::refresh() {
             request.title.arg(session->describe(displayedName(rootsText(request.roots).toStdString()))));
         setWindowTitle(heading_->text());
     }
-    source_->setText(tr("From %1").arg(request.source));
+    source_->setText(
+        (request.kind == Review::Kind::Download ? tr("To %1") : tr("From %1")).arg(request.source));
     source_->setVisible(!request.source.isEmpty());
 
     // The outcome of an operation belongs in the banner, so that it cannot be overlooked.
@@ -257,7 +282,7 @@ void ReviewDialog::refresh() {
     banner_->setText(breakableText(banner));
     showInStablePlace(*banner_->parentWidget(), !banner.isEmpty());
     showWarnings_->setVisible(totals.listed[ReviewModel::Warnings] > 0 && !list_->isCompact());
-    lock_->setVisible(session != nullptr && session->readOnly());
+    lock_->setVisible(review_->isLocked());
     notes_->setText(breakableText(notes));
     fitNotes();
 
@@ -311,11 +336,11 @@ void ReviewDialog::showAclRule() {
     acls_->parentWidget()->setVisible(copiesAcls && !std::ranges::all_of(*shown.acls, plan::isOpen));
     acls_->setEnabled(shownStage_ == Review::Stage::Ready);
 
-    // Only the shell's commands start with this rule.
+    // The shell's commands can start with a rule that is not offered otherwise.
     const QSignalBlocker blocker(acls_);
-    if (int(shown.choices.acls) == acls_->count())
-        acls_->addItem(tr("Use the source's ACLs, or else open ones"));
-    acls_->setCurrentIndex(int(shown.choices.acls));
+    const int rule = int(shown.choices.acls);
+    if (acls_->findData(rule) < 0) acls_->addItem(aclRuleText(shown.choices.acls), rule);
+    acls_->setCurrentIndex(acls_->findData(rule));
 }
 
 void ReviewDialog::showButtons() {
@@ -324,6 +349,7 @@ void ReviewDialog::showButtons() {
 
     copy_->setText(hasEnded ? tr("&Copy the report") : tr("&Copy as a script"));
     copy_->setEnabled(hasEnded || (isReady && review_->count() > 0));
+    copy_->setVisible(hasEnded || kind != Review::Kind::Download);
     assurance_->setText(isReady ? reviewAssuranceText(*review_) : QString());
     markAsProblem(*assurance_, review_->undoability() != Review::Undoability::Complete);
 
@@ -351,9 +377,8 @@ void ReviewDialog::showButtons() {
     apply_->setProperty("danger", kind == Review::Kind::Move || review_->plan().summary.deletes > 0);
     makePrimary(*apply_);
 
-    // Without a default button, Enter does nothing. A stray Ctrl+Z followed by Enter must not delete.
-    const bool isProduction = review_->session() == nullptr || review_->session()->isProduction();
-    apply_->setDefault(!isProduction && !asks && kind != Review::Kind::UndoCreation);
+    // Without a default button, Enter does nothing.
+    apply_->setDefault(!asks && mayConfirmWithEnter(*review_));
 }
 
 // Long notes scroll, so that they never push the list or the buttons off the screen.

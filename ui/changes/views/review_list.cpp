@@ -45,9 +45,10 @@ class WarningIconDelegate : public QStyledItemDelegate {
 
 } // namespace
 
-ReviewList::ReviewList(Session& session, ReviewModel& model, QWidget* parent)
-    : QWidget(parent), session_(&session), model_(model), values_(new ReviewValues(session, model, this)),
-      filters_(new QWidget(this)), categories_(new QButtonGroup(this)), splitter_(new QSplitter(this)) {
+ReviewList::ReviewList(Review& review, QWidget* parent)
+    : QWidget(parent), session_(review.session()), model_(review.model()),
+      values_(new ReviewValues(review, this)), filters_(new QWidget(this)),
+      categories_(new QButtonGroup(this)), splitter_(new QSplitter(this)) {
     makeFilters();
     makeTable();
     makeDetails();
@@ -206,7 +207,7 @@ void ReviewList::showCurrentRow() {
     const std::optional<std::size_t> index = model_.planIndex(current.row());
     const bool hasAction = index && model_.plan().rows[*index].action != plan::Action::None;
 
-    QStringList lines{text(ReviewModel::WarningColumn)};
+    QStringList lines{hasAction ? text(ReviewModel::WarningColumn) : QString()};
     if (!hasAction && !text(ReviewModel::ValueColumn).isEmpty())
         lines += tr("%1: %2").arg(text(ReviewModel::ActionColumn), text(ReviewModel::ValueColumn));
     if (index) lines += rowAclText(model_.plan().rows[*index]);
@@ -235,7 +236,7 @@ void ReviewList::showValues() {
     const plan::Row& row = model_.plan().rows[*index];
     if (row.action == plan::Action::None) return;
     if (row.action == plan::Action::Create)
-        return decodeChange(*session_, row.path, {}, row.source->bytes, comparison_.get(), compare);
+        return decodeChange(*session_, row.path, {}, row.value(), comparison_.get(), compare);
     if (row.setsAcl() && !row.seen.valueDiffers)
         return compare(row.seen.acl != nullptr ? aclLines(*row.seen.acl) : std::string(), aclLines(*row.acl));
 
@@ -246,8 +247,7 @@ void ReviewList::showValues() {
         return lines_->setText(text.toStdString());
     }
     decodeChange(*session_, row.path, (*now)->bytes,
-                 row.action == plan::Action::Delete ? zk::Buffer() : row.source->bytes, comparison_.get(),
-                 compare);
+                 row.action == plan::Action::Delete ? zk::Buffer() : row.value(), comparison_.get(), compare);
 }
 
 } // namespace viv

@@ -20,7 +20,7 @@ class ReviewList : public QWidget {
     Q_OBJECT
 
   public:
-    ReviewList(Session& session, ReviewModel& model, QWidget* parent);
+    ReviewList(Review& review, QWidget* parent);
 
     Table& table() const { return *table_; }
     // The compact form has no filters, and shows its one row above the differences.

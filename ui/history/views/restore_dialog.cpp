@@ -30,11 +30,8 @@ static zk::Result<SubtreeContents> subtreeToRestore(const zk::inspect::PastTree&
     if (!branch) return branch;
 
     std::size_t bytes = 0;
-    for (Image& znode : branch->znodes) {
+    for (const Image& znode : branch->znodes)
         bytes += znode.bytes ? znode.bytes->size() : 0;
-        // A plan would take an unchanged znode of the original ensemble for a copy onto itself.
-        znode.stat.czxid = {};
-    }
 
     const auto code = make_error_code(boost::system::errc::invalid_argument);
     if (branch->znodes.empty())

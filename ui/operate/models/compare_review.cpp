@@ -20,16 +20,15 @@ void CompareReview::produce() {
         std::vector<std::string> outdated;
         if (request().kind == Kind::Copy)
             outdated = movedFrom(from_, changedSinceComparison(selection_, source.znodes), to_);
-        editRequest().adjust = [paths = PathSet(outdated.begin(), outdated.end())](plan::Plan& made) {
-            for (plan::Row& row : made.rows)
-                if (paths.contains(row.path)) row.caution = plan::Caution::Changed;
-            plan::selectIf(
-                made, [](const plan::Row& row) { return row.caution == plan::Caution::Changed; }, false);
-        };
+
+        plan::Expectations expected;
+        for (const auto& [path, seen] : selection_.atTarget)
+            expected[path] = plan::unchangedSince(seen, plan::Goal::Write);
+        for (const std::string& path : outdated)
+            expected[path] = plan::Conflict();
 
         const std::vector<std::string> targets = movedFrom(from_, source.roots, to_);
-        plan::WriteRequest write = plan::requestToWrite(std::move(source), targets);
-        write.expected = selection_.atTarget;
+        plan::WriteRequest write = plan::requestToWrite(std::move(source), targets, expected);
         planWith(producerOf(std::move(write)),
                  outdated.empty() ? QString() : Review::tr("The source has changed since the comparison."));
     });

@@ -323,7 +323,7 @@ void ComparePage::copyTo(WhichSide target) {
 
     auto review = std::make_unique<CompareReview>(*comparison_, target, std::move(selection));
     review->editRequest().notes = notes;
-    openWritingReview(*tree, std::move(review));
+    offerUndoInFront(*openWritingReview(*tree, std::move(review)));
 }
 
 void ComparePage::deleteOn(WhichSide side) {
@@ -337,7 +337,15 @@ void ComparePage::deleteOn(WhichSide side) {
                          "selected, or are reserved.",
                          nullptr, int(selection.refused)));
     if (!selection.znodes.empty())
-        openReview(*tree, exactDeletionRequest(std::make_shared<const Images>(std::move(selection.znodes))));
+        offerUndoInFront(*openReview(*tree, exactDeletionRequest(selection.znodes)));
+}
+
+// The user gave the command with another tab in front, so Ctrl+Z there must undo it.
+void ComparePage::offerUndoInFront(const ReviewDialog& dialog) {
+    Browser* const front = &tabs_.current();
+    connect(&dialog.review(), &Review::worked, front, [front, review = &dialog.review()] {
+        if (review->performed() > 0) front->adoptLatestChangeOf(*review->session());
+    });
 }
 
 } // namespace viv

@@ -23,6 +23,7 @@ class ConnectionTabs;
 class DifferenceModel;
 class Journal;
 class NodeTree;
+class ReviewDialog;
 
 class ComparePage : public QWidget {
     Q_OBJECT
@@ -62,6 +63,7 @@ class ComparePage : public QWidget {
     NodeTree* writableTree(WhichSide side) const;
     void copyTo(WhichSide target);
     void deleteOn(WhichSide side);
+    void offerUndoInFront(const ReviewDialog& dialog);
 
     ConnectionTabs& tabs_;
     DifferenceModel* model_;

@@ -2,6 +2,7 @@
 // are chosen: the marked ones, or where there are none the current one.
 #pragma once
 
+#include "plan/wanted.h"
 #include <QPersistentModelIndex>
 #include <QPointer>
 #include <QWidget>
@@ -47,7 +48,7 @@ class NodeTree : public QWidget {
     // As every other connection to these servers names it: with the chroot.
     std::string wholePath(const std::string& path) const;
     // Asks before it deletes them, and then shows that they are gone. Precondition: there is a session.
-    ReviewDialog* confirmDelete(const std::vector<std::string>& paths);
+    ReviewDialog* confirmDelete(const std::vector<std::string>& paths, const zk::plan::Expectations& expected = {});
     // Returns true if the znode has a row, and is not known to have children.
     bool isKnownLeaf(const std::string& path) const;
     // A delete wants the znode's name typed.

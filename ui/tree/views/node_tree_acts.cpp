@@ -4,6 +4,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/replace_review.h"
+#include "ui/changes/models/undo_review.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
 #include "ui/connections/views/authenticate_dialog.h"
@@ -85,8 +86,8 @@ bool NodeTree::isKnownLeaf(const std::string& path) const {
     return row.isValid() && !model_->hasChildren(row);
 }
 
-ReviewDialog* NodeTree::confirmDelete(const std::vector<std::string>& paths) {
-    ReviewRequest request = deletionRequest(paths);
+ReviewDialog* NodeTree::confirmDelete(const std::vector<std::string>& paths, const plan::Expectations& expected) {
+    ReviewRequest request = deletionRequest(paths, expected);
     request.isSimple = paths.size() == 1 && isKnownLeaf(paths.front());
     return openDeletion(std::move(request));
 }
@@ -123,21 +124,18 @@ std::vector<std::string> NodeTree::survivingNeighbours(const std::vector<std::st
 }
 
 void NodeTree::confirmUndo(int id) {
-    const zk::undo::Change* change = session_ ? Journal::of(*session_).change(id) : nullptr;
-    if (change == nullptr) return;
+    if (!session_ || Journal::of(*session_).change(id) == nullptr) return;
 
-    ReviewRequest request = undoRequest(id, *change);
-    const Journal& journal = Journal::of(*session_);
-    for (int row = 0; row < journal.rowCount(); ++row)
-        if (const auto& other = journal.changeAt(row);
-            other.copy == change->name && other.stage != zk::undo::Change::Stage::Undone)
-            request.notes = {tr("Warning: These znodes were moved here, and their source has not been "
-                                "restored completely. This undo may delete the only copy.")};
+    std::vector<Session*> open;
+    for (const NodeTree* tree : window()->findChildren<NodeTree*>())
+        if (tree->session_) open.push_back(tree->session_);
+    zk::Result<std::unique_ptr<Review>> review = undoReviewOf(*session_, id, open);
+    if (!review) return Q_EMIT said(fromCore(review.error().sentence()));
 
-    if (request.kind == Review::Kind::UndoCreation)
-        openDeletion(std::move(request));
+    if ((*review)->request().kind == Review::Kind::UndoCreation)
+        openDeletion((*review)->request());
     else
-        openReview(*this, std::move(request));
+        openReview(*this, std::move(*review));
 }
 
 void NodeTree::replaceText() {

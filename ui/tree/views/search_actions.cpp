@@ -91,7 +91,12 @@ void SearchActions::remove() {
 void SearchActions::previewDeletion(NodeTree& tree, const std::vector<std::string>& paths) {
     if (tree.session() == nullptr) return;
 
-    const QDialog* const dialog = tree.confirmDelete(zk::acts::outermostPaths(paths));
+    // A znode that has been written since the search may no longer match it.
+    plan::Expectations found;
+    for (const Search::Hit& hit : selectedHits())
+        if (hit.revision) found[hit.path] = plan::Versions{hit.revision->czxid, hit.revision->version};
+
+    const QDialog* const dialog = tree.confirmDelete(zk::acts::outermostPaths(paths), found);
     connect(dialog, &QDialog::accepted, this, [this, session = QPointer(tree.session())] {
         if (session) Q_EMIT deleted(session);
     });

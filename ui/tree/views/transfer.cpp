@@ -47,8 +47,12 @@ ReviewDialog* repeatMove(NodeTree& tree, const Journal::Interruption& found) {
 } // namespace
 
 ReviewDialog* openReview(NodeTree& tree, std::unique_ptr<Review> review) {
-    QObject::connect(review.get(), &Review::worked, &tree,
-                     [&tree, done = review.get()] { refreshParents(tree, done->request().roots); });
+    // The undo of a move can run on the connection of another tree.
+    for (NodeTree* each : tree.window()->findChildren<NodeTree*>())
+        if (each->session() == review->session())
+            QObject::connect(review.get(), &Review::worked, each,
+                             [each, done = review.get()] { refreshParents(*each, done->request().roots); });
+
     auto* dialog = new ReviewDialog(std::move(review), &tree);
     dialog->open();
     return dialog;

@@ -2,24 +2,45 @@
 #include "formats/folder_records.h"
 
 #include "acts/subtree_reading.h"
+#include "base/text_file.h"
+#include "formats/download.h"
 #include "plan/executor.h"
 #include "plan/producers.h"
 #include "simulated_shell.h"
 #include "tests/seeds.h"
 
+#include <boost/json/serialize.hpp>
+
 namespace zk::shell {
 namespace {
 
 struct RecordedFolder : SimulatedShell {
-    void download() {
+    acts::SubtreeContents read() {
         std::optional<acts::SubtreeContents> source;
         session->use([&](client::Client& client) {
             acts::readSubtrees(client, {"/app"}, {}, [&](auto read) { source = read.value(); });
         });
         until([&] { return source.has_value(); });
+        return source.value();
+    }
 
-        const auto report = formats::writeFolder(link.folder, *source, {}).value();
-        EXPECT_TRUE(store.save(link, recordAfterDownload(store.load(link).value(), *source, report)));
+    void download() {
+        const acts::SubtreeContents source = read();
+        const auto report = formats::writeFolder(link.folder, source, {}).value();
+        EXPECT_TRUE(store.save(link, recordAfterDownload(store.load(link).value(), source, report)));
+    }
+
+    // Downloads with the default selection, and with every deletion that is offered.
+    void review() {
+        const formats::FolderRecord record = store.load(link).value();
+        formats::Download download{link.folder, std::make_shared<const acts::SubtreeContents>(read())};
+        plan::Plan plan = planDownload(download, record, {}).value();
+        selectIf(plan, [](const plan::Row& row) { return row.action == plan::Action::Delete; }, true);
+
+        const formats::DownloadResult result = applyDownload(download, plan, {}).value();
+        EXPECT_EQ(result.applied, plan.summary.applied());
+        EXPECT_TRUE(result.problems.empty());
+        EXPECT_TRUE(store.save(link, recordAfterDownload(record, *download.source, result.report)));
     }
 
     // Applies every row that has no caution, and returns the plan.
@@ -105,19 +126,92 @@ TEST(FolderRecords, FilesThatADownloadLeavesAreNotUploaded) {
     EXPECT_EQ(folder.upload().summary.applied(), 0U);
 }
 
-TEST_F(ShellWrites, ARecordIdentifiesTheEditedFiles) {
-    const acts::SubtreeContents source{
-        {"/app"}, {{"/app", "1", {}, {}}, {"/app/a", "2", {}, {}}, {"/app/b", "3", {}, {}}}, 0, {}, 0};
-    const formats::FolderReport report = formats::writeFolder(pathText(directory), source, {}).value();
-    writeFile("b", "edited");
-    EXPECT_EQ(
-        editedFiles(pathText(directory), "/app", report.created, recordAfterDownload({}, source, report)),
-        acts::PathSet{"b"});
+// Returns the contents of the folder's files, except hidden ones.
+std::map<std::string, std::string> filesIn(const std::string& folder) {
+    std::map<std::string, std::string> files;
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(pathOf(folder)))
+        if (entry.is_regular_file() && !pathText(entry.path().filename()).starts_with('.'))
+            files[entry.path().lexically_relative(pathOf(folder)).generic_string()] =
+                readBytes(pathText(entry.path()), 100).value();
+    return files;
+}
+
+// The user edits, adds and uploads files between downloads, and selects every deletion that is offered.
+TEST(FolderRecords, ADownloadLosesNoFileOfTheUser) {
+    zk::test::forEachSeed(
+        [](std::uint64_t seed) {
+            RecordedFolder folder;
+            std::mt19937_64 random(seed);
+            folder.asOther("create -p /app/always x");
+            std::filesystem::create_directories(pathOf(folder.link.folder));
+            acts::PathSet edited, downloaded; // The first has the edits that are not on the server.
+
+            for (int round = 0; round < 16; ++round) {
+                const std::string name =
+                    std::string(random() % 2 == 0 ? "dir/" : "") + char('a' + random() % 3);
+                const auto step = random() % 6;
+                const std::string path = "/app/" + name, top = path.substr(0, 8);
+                const std::string write = folder.find(path) == nullptr ? "create -p " : "set ";
+                if (step <= 1) folder.asOther(write + path + " server" + std::to_string(round));
+                if (step == 2 && folder.find(top) != nullptr) folder.asOther("deleteall " + top);
+                if (step >= 4) {
+                    std::filesystem::create_directories(folder.directory / "app" / "dir");
+                    folder.writeFile("app/" + name, "user" + std::to_string(round));
+                    edited.insert(name);
+                    downloaded.erase(name);
+                }
+                if (step == 5)
+                    for (const plan::Row& row : folder.upload().rows)
+                        if (row.isApplied())
+                            edited.erase(row.path.substr(std::min(row.path.size(), std::size_t{5})));
+
+                const auto before = filesIn(folder.link.folder);
+                folder.review();
+                const auto after = filesIn(folder.link.folder);
+
+                std::map<std::string, std::string> expected;
+                for (const auto& [znode, value] : folder.values("/app"))
+                    if (znode.size() > 1 && znode != "/dir") expected[znode.substr(1)] = value;
+                for (const auto& [file, contents] : before)
+                    if (edited.contains(file) || (!expected.contains(file) && !downloaded.contains(file)))
+                        expected[file] = contents;
+                ASSERT_EQ(after, expected) << "round " << round;
+
+                for (const auto& [file, contents] : after)
+                    if (!before.contains(file) || before.at(file) != contents) downloaded.insert(file);
+            }
+        },
+        30);
+}
+
+TEST(FolderRecords, ARecordOfTheFirstVersionOpensAndOffersNoDeletion) {
+    RecordedFolder folder;
+    folder.asOther("create -p /app/always x");
+    folder.asOther("create /app/retired x");
+    folder.review();
+    formats::FolderRecord record = folder.store.load(folder.link).value();
+    EXPECT_TRUE(record.at("/app/retired").isDownloaded);
+
+    namespace fs = std::filesystem;
+    std::ofstream file(fs::directory_iterator(*fs::directory_iterator(folder.directory / "store"))->path());
+    file << boost::json::object{{"vivariumFolder", 1}, {"znode", "/app"}, {"folder", folder.link.folder}};
+    for (auto& [path, state] : record) {
+        file << '\n' << state.hash << ' ' << state.czxid.value << ' ' << state.version << ' ' << path;
+        state.isDownloaded = false;
+    }
+    file << "\nend" << std::endl;
+    EXPECT_EQ(folder.store.load(folder.link).value(), record);
+
+    folder.asOther("delete /app/retired");
+    folder.asOther("set /app/always y");
+    folder.review();
+    EXPECT_EQ(filesIn(folder.link.folder),
+              (std::map<std::string, std::string>{{"always", "y"}, {"retired", "x"}}));
 }
 
 TEST(FolderRecords, TheStoreIsPrivateVersionedAndLimited) {
     const RecordedFolder folder;
-    const formats::FolderRecord record{{"/app/a b ", {std::string(64, 'a'), Zxid(7), -1}}};
+    const formats::FolderRecord record{{"/app/a b ", {std::string(64, 'a'), Zxid(7), -1, true}}};
     ASSERT_TRUE(folder.store.save(folder.link, record));
     EXPECT_EQ(folder.store.load(folder.link).value(), record);
     EXPECT_EQ(folder.store.links("host:2181"), std::vector{folder.link});
@@ -130,7 +224,7 @@ TEST(FolderRecords, TheStoreIsPrivateVersionedAndLimited) {
 #endif
     fs::resize_file(file, fs::file_size(file) - 4);
     EXPECT_FALSE(folder.store.load(folder.link));
-    std::ofstream(file) << R"({"vivariumFolder":2,"znode":"/app","folder":")" << folder.link.folder
+    std::ofstream(file) << R"({"vivariumFolder":3,"znode":"/app","folder":")" << folder.link.folder
                         << "\"}\nend\n";
     EXPECT_FALSE(folder.store.load(folder.link));
 

@@ -96,8 +96,8 @@ TEST_F(ShellWrites, TheOmissionsOfAFolderSurviveEditorsAndMounts) {
     run("export /app @/conf -format folder");
     run("create /app/secret x");
 
-    for (const char* text :
-         {"vivarium-omitted 1\r\nsecret\r\n", "\xEF\xBB\xBFvivarium-omitted 1\n\nsecret"}) {
+    for (const char* text : {"vivarium-omitted 1\r\nsecret\r\n", "vivarium-omitted 1\nsecret \n",
+                             "\xEF\xBB\xBFvivarium-omitted 1\n\nsecret"}) {
         writeFile("conf/.vivarium-omitted", text);
         EXPECT_TRUE(mentions(run("import --delete @/conf /app"), "Kept /app/secret"));
     }
@@ -109,6 +109,31 @@ TEST_F(ShellWrites, TheOmissionsOfAFolderSurviveEditorsAndMounts) {
     std::filesystem::create_symlink("..data/.vivarium-omitted", directory / "conf/.vivarium-omitted");
     EXPECT_TRUE(mentions(run("import --delete @/conf /app"), "Kept /app/secret"));
 #endif
+}
+
+TEST_F(ShellWrites, ACopyDoesNotWriteToAnEphemeralZnode) {
+    run("create -p /old/primary static");
+    run("create /new");
+    asOther("create -e /new/primary live");
+    EXPECT_TRUE(
+        mentions(run("cp -r -f /old /new", kStatusFailed), "/new/primary: the destination is an ephemeral"));
+    EXPECT_EQ(values("/new").at("/primary"), "live");
+}
+
+TEST_F(ShellWrites, ADryRunPredictsNoFailureBelowAnUnreadableParent) {
+    run("create /drop x world:anyone:cd");
+    writeFile("conf/a", "1");
+    const std::string prediction = run("import -n @/conf /drop/conf", kStatusFailed);
+    EXPECT_TRUE(mentions(prediction, "unknown: 2"));
+    EXPECT_TRUE(mentions(prediction, "Would widen access to /drop/conf"));
+    EXPECT_FALSE(mentions(prediction, "fail"));
+    run("import @/conf /drop/conf");
+}
+
+TEST_F(ShellWrites, OnlyAnImportMentionsTheCountersOfAFolder) {
+    writeFile("conf/user-0000002000", "1");
+    EXPECT_TRUE(mentions(run("import @/conf /conf"), "2000 temporary children were created"));
+    EXPECT_FALSE(mentions(run("diff /conf file:@/conf"), "repeat"));
 }
 
 TEST_F(ShellWrites, AnEphemeralZnodeIsMissingFromAnExportAsFromItsServer) {

@@ -276,8 +276,8 @@ TEST(CompareSelection, DeletesOnlyWhatIsSelectedWithAllItsDescendants) {
         selectForDeletion(CompareScope{{"/l", "/l/source/r"}, true}, differences,
                           {true, true, false, true, true, true, true, true}, WhichSide::Left);
     ASSERT_EQ(deletion.znodes.size(), 2U);
-    EXPECT_EQ(deletion.znodes[0].path, "/l/kept/a");
-    EXPECT_EQ(deletion.znodes[1].path, "/l/kept-not");
+    EXPECT_TRUE(deletion.znodes.contains("/l/kept/a"));
+    EXPECT_TRUE(deletion.znodes.contains("/l/kept-not"));
     EXPECT_EQ(deletion.refused, 3U);
 }
 

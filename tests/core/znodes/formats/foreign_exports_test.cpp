@@ -111,7 +111,7 @@ TEST(ZooNavigatorExport, HasValuesAndAcls) {
     for (const std::string& contents : {json, "\xEF\xBB\xBF\r\n" + json, packed(json, Packing::Gzip)}) {
         const SubtreeFile read = openExportWith(contents);
         EXPECT_EQ(read.problem, Sentence());
-        EXPECT_TRUE(read.warning.english().starts_with("The source does not record sequence counters"));
+        EXPECT_TRUE(read.importWarning.english().starts_with("The source does not record sequence counters"));
         EXPECT_EQ(shown(read.branch.znodes), shown(expected));
         EXPECT_EQ(read.branch.roots, (std::vector<std::string>{"/shop", "/a/b"}));
     }

@@ -1,5 +1,6 @@
 zk_test(plan
-  SOURCES counters_test.cpp executor_test.cpp interruption_test.cpp random_plans_test.cpp rules_test.cpp scheduler_test.cpp
+  SOURCES counters_test.cpp executor_test.cpp goals_test.cpp interruption_test.cpp random_plans_test.cpp rules_test.cpp
+          scheduler_test.cpp
   DEPENDS plan sim)
 
 # The program that tests/bench/link.py runs.

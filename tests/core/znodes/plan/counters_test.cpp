@@ -1,6 +1,7 @@
 #include "acts/sequence_counter.h"
 
 #include "slow_link.h"
+#include "tree/owner.h"
 
 namespace zk::plan {
 namespace {
@@ -83,6 +84,23 @@ TEST_F(SequenceCounters, AReusedNumberIsNotOverwrittenByDefault) {
     EXPECT_EQ(planned.rows.at(2).caution, Caution::SequenceCollision);
     EXPECT_FALSE(planned.rows.at(2).isApplied());
     EXPECT_TRUE(planned.rows.at(3).isApplied());
+}
+
+TEST_F(SequenceCounters, TheCounterOfAnEmptyContainerIsNotAdvanced) {
+    Image container{"/locks", "", jute::openAcl(), {}};
+    container.stat.ephemeralOwner = tree::kContainerOwner;
+    recordCounter(container, 5);
+
+    // The container is new in the first round, and exists in the second.
+    for (const CounterRule rule : {CounterRule::Affordable, CounterRule::All}) {
+        const Plan planned = plan(writing({wanted({container}), {.counters = rule}}));
+        EXPECT_NE(planned.summary.warnings.at(0).english().find("container"), std::string::npos);
+        perform(planned);
+        EXPECT_EQ(counter("/locks"), 0);
+    }
+
+    perform(plan(writing({wanted({container, {"/locks/a", "", {}, {}}}), {.counters = CounterRule::All}})));
+    EXPECT_EQ(counter("/locks"), 5);
 }
 
 TEST_F(SequenceCounters, AnAdvanceCanBeSkipped) {

@@ -50,7 +50,7 @@ TEST_F(Execution, AChangedZnodeIsKeptWithItsAncestors) {
 }
 
 TEST_F(Execution, AZnodeThatKeepsChangingIsWrittenOnlyOnRequest) {
-    for (const Producer& producer : {writing({shared({{"/a/d", "ours", {}, {}}})}), deleting("/a/d")})
+    for (const Producer& producer : {writing({wanted({{"/a/d", "ours", {}, {}}})}), deleting("/a/d")})
         for (const bool evenIfChanged : {false, true}) {
             Plan planned = plan(producer);
             planned.choices.evenIfChanged = evenIfChanged;
@@ -113,7 +113,9 @@ TEST_F(Execution, FinishingAnInterruptedPlanSparesWhatHasChangedSince) {
     perform(plan(deleting("/a/b/c")));
 
     perform(plan([&](client::Client& client, const OnPlan& done) {
-        planIntents(client, RecordKind::Writes, shared(intents), seen, {}, done);
+        planIntents(client,
+                    std::make_shared<const WantedZnodes>(intentsOf(RecordKind::Writes, intents, seen)), {},
+                    done);
     }));
     EXPECT_EQ(count(Outcome::Applied), 1U);
     EXPECT_EQ(values("/a").at("/b"), "ours");

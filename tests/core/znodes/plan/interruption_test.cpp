@@ -44,7 +44,7 @@ void checkInterrupted(std::uint64_t seed, const std::string& operation) {
     if (operation == "delete") {
         user.start(user.plan(deleting("/app")));
     } else if (operation == "move away") {
-        user.start(user.plan(deletingExactly(images)));
+        user.start(user.plan(deletingExactly(*images)));
     } else {
         for (Image& image : *images)
             image.bytes = "new";

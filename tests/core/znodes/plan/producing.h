@@ -3,12 +3,18 @@
 
 #include "acts/subtree_reading.h"
 #include "plan/executor.h"
+#include "plan/move.h"
 #include "plan/producers.h"
 
 namespace zk::plan {
 
 using namespace acts;
+using SharedImages = std::shared_ptr<const Images>;
 using Producer = std::function<void(client::Client&, OnPlan)>;
+
+inline SharedWanted wanted(Images images) {
+    return std::make_shared<const WantedZnodes>(writesOf(std::move(images)));
+}
 
 inline Producer writing(const WriteRequest& request) {
     return [=](client::Client& client, OnPlan done) { planWrite(client, request, {}, std::move(done)); };
@@ -16,15 +22,18 @@ inline Producer writing(const WriteRequest& request) {
 inline Producer deleting(const std::string& root) {
     return [=](client::Client& client, OnPlan done) { planDeletion(client, {root}, {}, std::move(done)); };
 }
-inline Producer deletingExactly(const SharedImages& znodes) {
-    return
-        [=](client::Client& client, OnPlan done) { planExactDeletion(client, znodes, {}, std::move(done)); };
+inline Producer deletingExactly(const Images& znodes) {
+    const auto deletions = std::make_shared<const WantedZnodes>(deletionsOf(statesOf(znodes)));
+    return [=](client::Client& client, OnPlan done) {
+        planExactDeletion(client, deletions, {}, std::move(done));
+    };
 }
 inline Producer settingAcl(const std::string& root, const Acl& acl) {
     return [=](client::Client& client, OnPlan done) { planAcl(client, {root}, acl, {}, std::move(done)); };
 }
 inline Producer undoing(const SharedImages& before, RecordKind kind = RecordKind::Writes) {
-    return [=](client::Client& client, OnPlan done) { planUndo(client, kind, before, {}, std::move(done)); };
+    const auto previous = std::make_shared<const WantedZnodes>(reversalOf(kind, *before));
+    return [=](client::Client& client, OnPlan done) { planUndo(client, previous, {}, std::move(done)); };
 }
 
 inline SharedImages shared(Images images) {

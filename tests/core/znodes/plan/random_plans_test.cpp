@@ -108,7 +108,7 @@ class Trial {
 
     // Writes all images with their own ACLs, and checks that the result is complete.
     void restore(const Images& images, bool stopsOnce = false) {
-        const Producer producer = writing({shared(images), {AclRule::Reproduce, CounterRule::All}});
+        const Producer producer = writing({wanted(images), {AclRule::Reproduce, CounterRule::All}});
         if (stopsOnce) apply(plan(producer), pick(2 * images.size()));
         const AppliedPlan done = apply(plan(producer));
 
@@ -124,7 +124,7 @@ class Trial {
             for (Image& image : images)
                 image = {image.path, "file", {}, {}};
 
-        Plan planned = plan(writing({.znodes = shared(images), .choices = {rule}, .findsExtras = true}));
+        Plan planned = plan(writing({.znodes = wanted(images), .choices = {rule}, .findsExtras = true}));
         selectIf(
             planned, [&](const Row& row) { return row.goal == Goal::DeleteExtra && pick(3) == 0; }, true);
         if (rule != AclRule::Protect) selectIf(planned, [](const Row& row) { return row.setsAcl(); }, true);
@@ -142,21 +142,20 @@ class Trial {
         if (moves) request.choices.acls = AclRule::Reproduce;
 
         const AppliedPlan copy = applySome(plan(writing(request)));
-        if (moves) undo(applySome(plan(deletingExactly(shared(source.znodes)))), RecordKind::Deletions);
+        if (moves) undo(applySome(plan(deletingExactly(source.znodes))), RecordKind::Deletions);
         undo(copy);
     }
 
     // Writes values that were derived from an earlier reading, as Replace and Compare do.
     void rewrite() {
-        Images images = read().znodes;
-        WriteRequest request;
-        for (Image& image : images) {
-            request.expected[image.path] = revisionOf(image.stat);
-            image = {image.path, image.bytes.value_or("") + "!", {}, {}};
+        const auto writes = std::make_shared<WantedZnodes>();
+        for (const Image& image : read().znodes) {
+            writes->push_back({.path = image.path,
+                               .value = image.bytes.value_or("") + "!",
+                               .expected = unchangedSince(revisionOf(image.stat), Goal::Write)});
             interfereAt(image.path);
         }
-        request.znodes = shared(images);
-        undo(applySome(plan(writing(request))));
+        undo(applySome(plan(writing({writes}))));
     }
 
     void commit() {
@@ -348,7 +347,8 @@ class Trial {
 
         for (const CounterAdvance& advance : planned.summary.advances) {
             const std::string child = tree::join(planned.rows[advance.row].path, "vivarium-counter");
-            EXPECT_TRUE(disturbs || std::ssize(logged_[child]) == 2 * advance.steps) << child;
+            const bool exists = done.after.contains(planned.rows[advance.row].path);
+            EXPECT_TRUE(disturbs || std::ssize(logged_[child]) == (exists ? 2 * advance.steps : 0)) << child;
             logged_.erase(child);
         }
         EXPECT_EQ(logged_, LoggedWrites());
@@ -366,7 +366,7 @@ class Trial {
             const bool mayHideAcl = row.action == Action::Delete && !isAuthenticated_ &&
                                     done.before.contains(row.path) &&
                                     hidesDigests(tree::masked(done.before.at(row.path).acl));
-            const bool predicts = !mayHideAcl && planned.sources && planned.transaction.empty() && !disturbs;
+            const bool predicts = !mayHideAcl && planned.wanted && planned.transaction.empty() && !disturbs;
             EXPECT_FALSE(predicts && outcome != Outcome::ChildRemains && row.risk == Risk::None)
                 << "it failed, contrary to the plan";
             EXPECT_EQ(writes, "");
@@ -378,12 +378,12 @@ class Trial {
         if (row.action == Action::Delete) return;
 
         const Image& now = done.after.at(row.path);
-        EXPECT_EQ(now.bytes, row.goal == Goal::SetAcl ? done.before.at(row.path).bytes : row.source->bytes);
+        EXPECT_EQ(now.bytes, row.goal == Goal::SetAcl ? done.before.at(row.path).bytes : row.value());
         EXPECT_EQ(now.acl,
                   row.action == Action::Create || row.setsAcl() ? *row.acl : done.before.at(row.path).acl);
         if (row.action != Action::Create || disturbs || !planned.summary.warnings.empty()) return;
 
-        if (const std::int64_t counter = recordedCounter(*row.source).value_or(0); counter >= 40) {
+        if (const std::int64_t counter = row.wanted->counter.value_or(0); counter >= 40) {
             EXPECT_GE(counterOf(now.stat), counter);
         }
         if (sequenceOf(row.path) >= 0) {

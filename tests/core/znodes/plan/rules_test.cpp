@@ -18,7 +18,7 @@ class PlanRules : public testing::Test, protected RemoteUser {
     }
     // Plans to write one znode, and returns its row.
     Row rowFor(const std::string& path, const Acl& acl, AclRule rule = AclRule::Protect) {
-        last = plan(writing({shared({{path, "new", acl, {}}}), {rule}}));
+        last = plan(writing({wanted({{path, "new", acl, {}}}), {rule}}));
         return last.rows.back();
     }
 
@@ -66,11 +66,88 @@ TEST_F(PlanRules, HiddenDigestsAreNeverInherited) {
     EXPECT_EQ(rowFor("/hidden/parent/new", staging).skip, Skip::ParentSkipped);
 }
 
-TEST_F(PlanRules, AZnodeWithTheSameZxidsIsNotMistakenForTheSource) {
+TEST_F(PlanRules, AMoveBetweenConnectionsSkipsWhatMayBeItsSource) {
     Images source = read("/open").znodes;
-    EXPECT_EQ(plan(shared(source)).rows.back().skip, Skip::Itself);
+    const auto move = [&] { return plan(writing({wanted(source), {}, TreeRelation::MayBeOneTree})); };
+    EXPECT_EQ(move().rows.back().skip, Skip::Itself);
     source.front().bytes = "from the same multi";
-    EXPECT_EQ(plan(shared(source)).rows.back().action, Action::Change);
+    EXPECT_EQ(move().rows.back().action, Action::Change);
+}
+
+TEST_F(PlanRules, ACopyOfAProtectedZnodeCanTakeAnOpenParentsAcl) {
+    EXPECT_EQ(*rowFor("/open/new", staging, AclRule::PreferParent).acl, staging);
+
+    const Row row = rowFor("/open/new", staging, AclRule::Parent);
+    EXPECT_EQ(*row.acl, open);
+    EXPECT_EQ(row.widening, Widening::BeyondSource);
+    EXPECT_TRUE(row.isApplied());
+}
+
+TEST_F(PlanRules, AZnodeThatDiffersOnlyInAKeptAclIsIdentical) {
+    const Plan planned = plan(shared({{"/prod/old", "", staging, {}}}));
+    EXPECT_EQ(planned.summary.identical, 1U);
+    EXPECT_EQ(planned.summary.skipped, 0U);
+    EXPECT_NE(planned.summary.details.at(0).english().find("different ACL"), std::string::npos);
+}
+
+TEST_F(PlanRules, ARecursiveAclChangeFindsTheZnodesThatItMissed) {
+    create("/open/old");
+    create("/open/replaced");
+    const auto applied = std::make_shared<const Plan>(plan(settingAcl("/open", production)));
+    create("/open/old/token");
+    createWith("/open/protected", production);
+    perform(*applied);
+    asOther([](client::Client& client) { client.remove("/open/replaced", -1, {}); });
+    create("/open/replaced");
+
+    const MissedAcls missed = await<MissedAcls>([&](client::Client& client, const auto& done) {
+                                  findMissedAcls(client, applied, {}, done);
+                              }).value();
+    EXPECT_EQ(missed.paths, (std::vector<std::string>{"/open/old/token", "/open/replaced"}));
+    EXPECT_EQ(missed.unlisted, 0U);
+}
+
+TEST_F(PlanRules, ADeletionSparesAZnodeThatHasChangedSinceItWasChosen) {
+    create("/open/stale");
+    const Expected chosen = unchangedSince(revisionOf(find("/open/stale")->stat()), Goal::Delete);
+    asOther([](client::Client& client) { client.setData("/open/stale", "in use", -1, {}); });
+
+    const Plan planned = plan([&](client::Client& client, const OnPlan& done) {
+        planDeletion(client, {"/open"}, {}, done, {{"/open/stale", chosen}});
+    });
+    EXPECT_EQ(planned.rows.back().caution, Caution::Changed);
+    EXPECT_EQ(planned.summary.deletes, 0U);
+}
+
+TEST_F(PlanRules, AnInvalidValueDeselectsAChangeButNotACreation) {
+    const auto check = [](const std::string&, const Buffer*, const Buffer& after) {
+        return after == "bad" ? Sentence::data("invalid") : Sentence();
+    };
+    const SharedWanted znodes = wanted({{"/open", "bad", {}, {}},
+                                        {"/open/a", "bad", {}, {}},
+                                        {"/open/a/b", "bad", {}, {}},
+                                        {"/open/c", "", {}, {}}});
+    Plan planned = plan([&](client::Client& client, const OnPlan& done) {
+        planWrite(client, {znodes}, {.checkValue = check}, done);
+    });
+    EXPECT_EQ(planned.summary.invalidValues, 3U);
+
+    deselectInvalidValues(planned);
+    EXPECT_EQ(planned.summary.changes, 0U);
+    EXPECT_EQ(planned.summary.creates, 3U);
+}
+
+TEST_F(PlanRules, ChangesOfTheSourceAreListedUnlessTheirRowsAreDeselected) {
+    const auto image = [&](const char* path, const char* value) { return Image{path, value, open, {}}; };
+    const Images before{image("/a", "1"), image("/a/gone", "1"), image("/a/other", "1"),
+                        image("/a/set", "1")};
+    const Images now{image("/a", "1"), image("/a/new", "1"), image("/a/other", "2"), image("/a/set", "2")};
+    Plan planned = plan(shared(before));
+    selectIf(planned, [](const Row& row) { return row.path == "/a/other"; }, false);
+
+    EXPECT_EQ(changedSources(planned, statesOf(before), now),
+              (std::vector<std::string>{"/a/gone", "/a/new", "/a/set"}));
+    EXPECT_TRUE(changedSources(planned, statesOf(before), before).empty());
 }
 
 TEST_F(PlanRules, ExtraZnodesThatTheSourceCouldNotHaveAreSpared) {

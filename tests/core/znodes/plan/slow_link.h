@@ -147,7 +147,7 @@ struct RemoteUser {
         return std::move(result.value());
     }
     Plan plan(const Producer& producer) { return await<Plan>(producer).value(); }
-    Plan plan(const SharedImages& images) { return plan(writing({images})); }
+    Plan plan(const SharedImages& images) { return plan(writing({wanted(*images)})); }
     SubtreeContents read(const std::string& root, const SubtreeReading& reading = {}) {
         return await<SubtreeContents>([&](client::Client& client, const auto& done) {
                    readSubtrees(client, {root}, reading, done);

@@ -1,7 +1,6 @@
 // Bulk operations with a lost connection, or the end of the process, at each of their requests.
 #include "tests/core/znodes/undo/scenario.h"
 
-#include "acts/source_changes.h"
 #include "tests/seeds.h"
 
 #include <random>
@@ -131,16 +130,6 @@ TEST(Recovery, AStoredChangeKeepsItsOriginAndOriginalRevisions) {
     ASSERT_TRUE(history.save(change));
     EXPECT_EQ(history.load().at(0).origin.source, change.origin.source);
     EXPECT_EQ(history.load().at(0).originalRevisions, change.originalRevisions);
-}
-
-TEST(SourceChanges, ListsAddedRemovedAndModifiedZnodes) {
-    const auto image = [](const char* path, const char* value) {
-        return acts::Image{path, value, jute::openAcl(), {}};
-    };
-    const acts::Images before{image("/a", "1"), image("/a/gone", "1"), image("/a/set", "1")};
-    const acts::Images now{image("/a", "1"), image("/a/new", "1"), image("/a/set", "2")};
-    EXPECT_EQ(acts::changedPaths(before, now), (std::vector<std::string>{"/a/gone", "/a/new", "/a/set"}));
-    EXPECT_TRUE(acts::changedPaths(now, now).empty());
 }
 
 } // namespace

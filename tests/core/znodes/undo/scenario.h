@@ -60,8 +60,8 @@ class Scenario {
         // The deletion is planned first, so that a log exists at every moment after the first write.
         plan::Plan deletion;
         if (kind_ == Kind::Move) {
-            plan::planExactDeletion(client, plan::shared(source.znodes), {},
-                                    [&](const auto& planned) { deletion = planned.value(); });
+            plan::deletingExactly(source.znodes)(client,
+                                                 [&](const auto& planned) { deletion = planned.value(); });
             if (!exchange()) return false;
         }
 
@@ -98,7 +98,7 @@ class Scenario {
         if (!interrupted_ || interrupted_->kind == Kind::Move) return run();
         return perform(
             [this](client::Client& on, plan::OnPlan done) {
-                planRemainder(on, *interrupted_, loggedPlan_, loggedRevisions_, {}, std::move(done));
+                planRemainder(on, *interrupted_, *loggedPlan_, loggedRevisions_, {}, std::move(done));
             },
             interrupted_);
     }

@@ -217,6 +217,24 @@ TEST_F(Reviews, AclsAreRestoredUnlessTheyHaveChangedAgain) {
     EXPECT_EQ(journal().change(1)->stage, zk::undo::Change::Stage::Partial);
 }
 
+TEST_F(Reviews, ARecursiveAclChangeReportsANewZnodeAndARetryProtectsIt) {
+    begin(recursiveAclRequest("/app", shared));
+    make("/app/a/new");
+    EXPECT_EQ(apply(), "Not changed /app/a/new");
+
+    restart();
+    EXPECT_EQ(apply(), "done");
+    EXPECT_EQ(tree()["/a/new"].second, shared);
+}
+
+TEST_F(Reviews, AZnodeThatCannotBeWrittenIsNamedBeforeAndAfterwards) {
+    make("/copy");
+    make("/copy/b", CreateMode::Ephemeral, 7);
+    begin<CopyReview>("/app", "/copy");
+    EXPECT_TRUE(reviewBannerText(*review).startsWith(u"b is skipped: the destination is an ephemeral"));
+    EXPECT_EQ(apply(), "Skipped /copy/b");
+}
+
 TEST_F(Reviews, ARunWaitsForALostConnectionAndKeepsWhatWasInDoubt) {
     inZooKeeper([](FakeZooKeeper& keeper) {
         keeper.removing = [&keeper](const std::string& path) {
@@ -380,12 +398,13 @@ TEST_F(Reviews, SuccessiveUndosKeepRandomLaterAcls) {
         for (int write = 0; write < writes; ++write) {
             const std::string address = "10.0.1." + std::to_string(write);
             const plan::Acl acl{shared.front(), {zk::jute::kPermRead, {"ip", address}}};
-            const auto znodes = std::make_shared<Images>();
+            Images znodes;
             for (const auto& entry : expected)
-                znodes->push_back({root + entry.first, address, acl, {}});
+                znodes.push_back({root + entry.first, address, acl, {}});
 
             ReviewRequest request = writingRequest(Review::Kind::Restore, {root});
-            request.produce = producerOf({znodes});
+            request.produce =
+                producerOf({std::make_shared<const plan::WantedZnodes>(plan::writesOf(znodes))});
             begin(std::move(request));
             review->model().setChoices({plan::AclRule::Reproduce});
             ASSERT_EQ(apply(), "done");

@@ -124,16 +124,16 @@ TEST_F(Care, UndoingACreationNeedsATypedNumber) {
     EXPECT_TRUE(wait([this] { return exists("/fresh"); }));
 }
 
-TEST_F(Care, ACreationThatSomebodyHasGoneOnWithIsNotEvenAskedAbout) {
+TEST_F(Care, TheUndoOfACreationThatSomebodyHasUsedShowsTheConflict) {
     createInTree("fresh");
     make("/fresh/theirs");
     console->window().undoChange();
-    ASSERT_TRUE(wait([this] { return notice().startsWith(QStringLiteral("The change was not undone.")); }));
-    EXPECT_TRUE(notice().contains(QStringLiteral("children"))) << notice().toStdString();
+    EXPECT_TRUE(reviewRowShows("/fresh", "Expected to fail: a child will remain"));
+    clickInReview("cancel");
+
     setByOther("/fresh", "theirs");
     console->window().undoChange();
-    EXPECT_TRUE(wait([this] { return notice().contains(QStringLiteral("was modified or recreated")); }));
-    EXPECT_EQ(console->window().findChild<ReviewDialog*>(), nullptr);
+    EXPECT_EQ(reviewRows(), "(Delete /fresh)");
     EXPECT_TRUE(exists("/fresh/theirs"));
 }
 

@@ -74,7 +74,7 @@ TEST_F(Changes, AreNotUndoneOverSomebodyElses) {
     write("/config", QStringLiteral("two"));
     setByOther("/config", "theirs");
     console->window().undoChange();
-    ASSERT_TRUE(wait([this] { return notice().contains(QStringLiteral("was modified or recreated")); }));
+    EXPECT_EQ(reviewRows(), "(Change /config)");
     EXPECT_EQ(bytesOf("/config"), "theirs");
 }
 
@@ -148,11 +148,10 @@ TEST_F(Changes, ArePendingUntilTheyAreCommittedAsOne) {
         ask<zk::client::Data>([](auto& client, auto done) { client.getData("/b", nullptr, done); });
     EXPECT_EQ(a->stat.mzxid, b->stat.mzxid) << "one transaction";
 
-    // And each of them can be undone.
-    ASSERT_EQ(journal().rowCount(), 3);
+    ASSERT_EQ(journal().rowCount(), 1);
     journal().undo(0);
-    EXPECT_TRUE(wait([this] { return exists("/c"); }));
-    EXPECT_EQ(bytesOf("/c"), "old");
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_EQ(bytesOf("/a") + bytesOf("/b") + bytesOf("/c"), "oldtheirsold");
 }
 
 TEST_F(Changes, ArePutTogetherOnlySoFar) {

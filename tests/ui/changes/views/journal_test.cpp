@@ -190,11 +190,11 @@ TEST_F(JournalWindow, WhatExistsAgainStaysAndTheRestComesBackLater) {
     create("/app/a", "theirs", zk::jute::openAcl(), CreateMode::Ephemeral); // which can have no children
     console->window().undoChange();
     auto* preview = dialog<ReviewDialog>();
-    ASSERT_TRUE(reviewShows("2 znodes have a warning, and are not selected."));
+    ASSERT_TRUE(reviewShows("/app is not selected: it has changed in the meantime. a is skipped"));
     EXPECT_EQ(preview->findChild<QPushButton*>(QStringLiteral("undo"))->text(),
               QStringLiteral("Re&store 1 znode"));
     ASSERT_TRUE(pressIn(preview, "undo"));
-    EXPECT_EQ(reviewRows(), "Failed /app/a/x");
+    EXPECT_EQ(reviewRows(), "Failed /app/a/x, Skipped /app/a");
     preview->reject();
     EXPECT_EQ(bytesOf("/app"), "theirs");
     EXPECT_EQ(bytesOf("/app/a"), "theirs");
@@ -392,7 +392,7 @@ TEST_F(JournalWindow, ThePanelAndTheUndoConfirmationDecodeValues) {
         opened->close();
         return text;
     };
-    panel().journal().setCurrentIndex(journal().index(0, 0));
+    panel().journal().setCurrentIndex(panel().journal().model()->index(0, 0));
     press("lookBack");
     EXPECT_TRUE(difference().contains(u"+ two"));
     console->session()->setLabel(QStringLiteral("Shop"), true);
@@ -407,14 +407,14 @@ TEST_F(JournalWindow, ThePanelShowsWhatWasThereAndWhatCanBeUndone) {
     page().save();
     ASSERT_TRUE(wait([this] { return journal().rowCount() == 1; }));
     EXPECT_TRUE(journal().index(0, Journal::Before).data().toString().startsWith(QStringLiteral("one")));
-    panel().journal().setCurrentIndex(journal().index(0, 0));
+    panel().journal().setCurrentIndex(panel().journal().model()->index(0, 0));
     press("lookBack");
     auto* look = dialog<QDialog>();
     EXPECT_EQ(look->objectName(), QStringLiteral("diff"));
     look->close();
     press("undoChange");
     ASSERT_TRUE(wait([this] { return bytesOf("/app") == "one" && journal().rowCount() == 2; }));
-    panel().journal().setCurrentIndex(journal().index(1, 0));
+    panel().journal().setCurrentIndex(panel().journal().model()->index(1, 0));
     auto* undo = panel().findChild<QPushButton*>(QStringLiteral("undoChange"));
     EXPECT_FALSE(undo->isEnabled());
     EXPECT_TRUE(undo->toolTip().contains(QStringLiteral("already been undone")))

@@ -120,7 +120,7 @@ TEST_F(Plans, PredictFailuresAndReportMatchingTotals) {
     dialer.inZooKeeper([](FakeZooKeeper& keeper) { keeper.remove("/app/lock", -1); }); // Its session ends.
     click("write");
     EXPECT_TRUE(reviewShows("Applied 1 of 2 changes. The operation failed for 1 znode."));
-    EXPECT_EQ(reviewRows(), "Failed /app/lock/x");
+    EXPECT_EQ(reviewRows(), "Failed /app/lock/x, Skipped /app/b, Skipped /app/lock");
 }
 
 TEST_F(Plans, PredictWhatAMoveCannotDelete) {

@@ -176,7 +176,8 @@ TEST_F(ReviewJobs, AnotherPasswordOfTheSameUserIsALockout) {
     for (const std::string& id : {own, zk::tree::digestId("ops:other"), std::string("ops:pw")}) {
         const plan::Acl acl{{zk::jute::kPermAll, {"digest", id}}};
         ReviewRequest creation = writingRequest(Review::Kind::Import, {"/new"});
-        creation.produce = producerOf({std::make_shared<const Images>(Images{{"/new", "", acl, {}}})});
+        creation.produce =
+            producerOf(plan::requestToWrite({{"/new"}, {{"/new", "", acl, {}}}, 0, {}, 0}, {"/new"}));
         for (const ReviewRequest& request : {creation, recursiveAclRequest("/app", acl)}) {
             openReview(tree(), request);
             EXPECT_EQ(reviewPart<QLabel>("assurance").text().contains(u"You can undo"), id == own) << id;
@@ -257,7 +258,7 @@ TEST_F(ReviewJobs, UploadingAnEditedFolderKeepsTheServersChanges) {
         make(path, "old");
     const QString work = folder.filePath(QStringLiteral("work"));
     tree().downloadTo(work, "/products");
-    answer("download");
+    ASSERT_TRUE(applyReview("download"));
     ASSERT_TRUE(
         wait([this] { return KnownFolders::of(*console->session()).containing("/products").has_value(); }));
     ASSERT_TRUE(QFile::remove(work + QStringLiteral("/removed")));
@@ -429,7 +430,7 @@ TEST_F(ReviewJobs, APreviewShowsTheChangedFieldOrASyntaxError) {
     make("/prod/a", R"({"max":1})");
     reviewTransfer(tree(), tree(), {{"/staging", "/prod"}}, false);
     EXPECT_EQ(preview("/prod"), R"(…"max":12… → …"max":32…)");
-    EXPECT_EQ(preview("/prod/a"), "the new value has a syntax error");
+    EXPECT_TRUE(reviewShows("a is not selected. The new value is not valid JSON."));
 }
 
 TEST_F(ReviewJobs, AChangedSecretIsMentionedNextToAnotherChange) {

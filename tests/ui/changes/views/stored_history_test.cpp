@@ -268,9 +268,7 @@ TEST_F(StoredHistory, FinishingAMoveToAnotherConnectionKeepsWhatWasModifiedSince
 TEST_F(StoredHistory, AnInterruptedMoveIsRolledBack) {
     interruptMove();
     click("rollBackOperation");
-    click("undo");
-    ASSERT_TRUE(shows("heading", "Shop: /new"));
-    EXPECT_TRUE(reviewShows("Total size: 60 B.")) << "the size of the copy that is deleted";
+    ASSERT_TRUE(reviewShows("4 znodes are deleted at Shop: /new"));
     click("undo");
     EXPECT_TRUE(wait([this] { return !exists("/new"); }));
     EXPECT_EQ(bytesOf("/app/a/x"), "value of /app/a/x");

@@ -3,6 +3,8 @@
 #include "tests/ui/support/tree_window.h"
 
 #include "tests/ui/support/reviews.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/file_field.h"
 #include "ui/operate/models/compare_model.h"
 #include "ui/operate/views/compare_page.h"
@@ -104,6 +106,22 @@ TEST_F(CompareWindow, CopiesTheSelectionToAnotherConnectionAndUndoesIt) {
     ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
     EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
     EXPECT_TRUE(compare->isVisible());
+}
+
+TEST_F(CompareWindow, TheUndoCommandRevertsAPromotionBeforeAnOlderChangeOfTheSource) {
+    connectAgain(false);
+    Journal::of(*console->session()).created("/a/config", {});
+    open();
+    start();
+    ASSERT_TRUE(lists("/config /new /new/leaf /old /old/one /old/two"));
+    toggle("/config");
+    press("copyToRight");
+    ASSERT_TRUE(applyReview("write"));
+
+    console->window().findChild<ConnectionTabs*>()->current().undo();
+    EXPECT_EQ(reviewRows(), "Change /b/config");
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
 }
 
 TEST_F(CompareWindow, CopiesOnlyWhatWasReviewed) {

@@ -3,9 +3,10 @@
 #include "tests/ui/support/tree_window.h"
 
 #include "tests/ui/support/reviews.h"
+#include "ui/browser/views/changes_panel.h"
 #include "ui/changes/models/journal.h"
+#include "ui/common/views/table.h"
 #include "ui/tree/views/destination_dialog.h"
-#include "ui/tree/views/path_list_dialog.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -49,8 +50,14 @@ class Moves : public TreeWindow {
         return button->isEnabled() && (button->click(), true);
     }
     static void importAt(const std::string& path) { reviewPart<QLineEdit>("place").setText(fromUtf8(path)); }
-    bool choose(const char* button) {
-        return press(shown<PathListDialog>()->findChild<QPushButton*>(QString::fromLatin1(button)));
+    void writeFile(const char* name, const char* contents) {
+        QFile file(folder.filePath(QLatin1String(name)));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(contents);
+    }
+    QByteArray readFile(const char* name) {
+        QFile file(folder.filePath(QLatin1String(name)));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : "missing";
     }
     void undo() {
         console->window().undoChange();
@@ -102,19 +109,59 @@ TEST_F(Moves, F2RenamesASubtreeAndUndoRestoresIt) {
     ASSERT_TRUE(wait([this] { return !exists("/app"); }));
     expectCopyAt("/new/place");
     EXPECT_TRUE(wait([this] { return tree().currentPath() == "/new/place"; }));
-    ASSERT_TRUE(wait([this] { return Journal::of(*console->session()).rowCount() == 2; }));
+    const QAbstractItemModel* history = console->window().findChild<ChangesPanel*>()->journal().model();
+    console->window().showPanel(console->window().findChild<ChangesPanel*>());
+    ASSERT_EQ(history->rowCount(), 1);
+    EXPECT_EQ(history->index(0, Journal::What).data().toString(), u"moved to /new/place");
+
     undo();
     expectCopyAt("/app");
-    agreeToUndo(); // the other half
     EXPECT_FALSE(exists("/new"));
+    EXPECT_EQ(history->rowCount(), 2);
 }
 
-TEST_F(Moves, UndoingOnlyTheCopyOfAMoveWarns) {
+TEST_F(Moves, TheCopyStaysIfTheSourceIsNotRestored) {
     tree().rename();
     ASSERT_TRUE(place("/new"));
     ASSERT_TRUE(applyReview("write"));
+    make("/app", "theirs");
+
     Journal::of(*console->session()).undo(1);
-    EXPECT_TRUE(reviewShows("may delete the only copy"));
+    EXPECT_TRUE(reviewShows("stays, because not all of the source will be restored"));
+    clickInReview("undo");
+    EXPECT_TRUE(reviewShows("was kept"));
+    expectCopyAt("/new");
+    clickInReview("cancel");
+
+    console->window().undoChange();
+    toggleReviewRow("/app");
+    ASSERT_TRUE(applyReview("undo"));
+    expectCopyAt("/app");
+    EXPECT_FALSE(exists("/new"));
+}
+
+TEST_F(Moves, TheCopyIsNotSelectedIfTheConnectionOfTheSourceIsClosed) {
+    Session* const source = console->session();
+    key(QKeySequence::Cut);
+    connectAgain(false);
+    ASSERT_TRUE(go("/other"));
+    key(QKeySequence::Paste);
+    ASSERT_TRUE(applyReview("write"));
+    const QPointer<Session> closed = source;
+    console->closeSession(source);
+    ASSERT_TRUE(wait([&] { return closed.isNull(); }));
+
+    console->window().undoChange();
+    EXPECT_TRUE(reviewShows("may be the only copy"));
+    EXPECT_FALSE(settledReview().review().canApply());
+}
+
+TEST_F(Moves, EnterDoesNotConfirmAMoveOverAnExistingZnode) {
+    tree().rename();
+    ASSERT_TRUE(place("/other"));
+    EXPECT_TRUE(reviewShows("The move overwrites 1 znode"));
+    EXPECT_EQ(reviewPart<QPushButton>("write").text(), u"M&ove 3, overwrite 1");
+    EXPECT_FALSE(reviewPart<QPushButton>("write").isDefault());
 }
 
 TEST_F(Moves, DifferingZnodesAreListedAndOverwrittenOnlyIfSelected) {
@@ -235,10 +282,10 @@ TEST_F(Moves, AFolderIsDownloadedAndDroppedOnTheTreeAndUndone) {
     const QString conf = folder.filePath(QStringLiteral("conf"));
     QSignalSpy finished(&tree(), &NodeTree::done);
     tree().downloadTo(conf, "/app");
-    ASSERT_NE(shown<PathListDialog>(), nullptr);
+    EXPECT_EQ(reviewRows(), "Create /app, Create /app/config, Create /app/config/db");
     EXPECT_FALSE(QFile::exists(conf));
-    ASSERT_TRUE(choose("download"));
-    ASSERT_TRUE(wait([&] { return !finished.isEmpty(); }));
+    ASSERT_TRUE(applyReview("download"));
+    EXPECT_FALSE(finished.isEmpty());
 
     QMimeData mime;
     mime.setUrls({QUrl::fromLocalFile(conf)});
@@ -262,51 +309,71 @@ TEST_F(Moves, AFolderIsDownloadedAndDroppedOnTheTreeAndUndone) {
     EXPECT_TRUE(reviewRowShows("/zookeeper", "Skip: it is reserved"));
 }
 
-TEST_F(Moves, ADownloadKeepsAFileThatAppearedAfterThePreview) {
+TEST_F(Moves, ADownloadKeepsFilesThatAppearOrChangeDuringItsReview) {
+    make("/app/config/new", "server");
+    writeFile("db", "old");
     tree().downloadTo(folder.path(), "/app/config");
-    ASSERT_NE(shown<PathListDialog>(), nullptr);
-    QFile file(folder.filePath(QStringLiteral("db")));
-    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-    file.close();
-    ASSERT_TRUE(choose("download"));
-    const QAbstractItemModel* skipped = shown<PathListDialog>()->findChild<QTreeView*>()->model();
-    EXPECT_EQ(skipped->index(0, 0).data().toString(), QStringLiteral("/app/config/db"));
-    EXPECT_EQ(file.size(), 0);
+    toggleReviewRow("/app/config/db");
+    writeFile("db", "edited");
+    writeFile("new", "added");
+
+    clickInReview("download");
+    ASSERT_TRUE(reviewShows("2 znodes were skipped"));
+    EXPECT_EQ(reviewRows(), "Skipped /app/config/db, Skipped /app/config/new");
+    EXPECT_EQ(readFile("db"), "edited");
+    EXPECT_EQ(readFile("new"), "added");
 }
 
 TEST_F(Moves, ADownloadWarnsBeforeItExposesAProtectedValue) {
     make("/app/config/key", "secret", zk::jute::CreateMode::Persistent,
          {{zk::jute::kPermAll, {"ip", "127.0.0.1"}}});
     for (const char* name : {"db", "key"}) {
-        QFile file(folder.filePath(QLatin1String(name)));
-        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-        ASSERT_TRUE(file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
+        writeFile(name, "");
+        ASSERT_TRUE(QFile::setPermissions(folder.filePath(QLatin1String(name)),
+                                          QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
     }
 
     tree().downloadTo(folder.path(), "/app/config");
-    ASSERT_NE(shown<PathListDialog>(), nullptr);
-    const QAbstractItemModel* rows = shown<PathListDialog>()->findChild<QTreeView*>()->model();
-    EXPECT_EQ(rows->index(0, 0).data().toString(), QStringLiteral("/app/config/key"));
-    EXPECT_TRUE(rows->index(0, 1).data().toString().startsWith(QLatin1String("Protected")));
-    EXPECT_FALSE(rows->index(1, 1).data().toString().startsWith(QLatin1String("Protected")));
+    const auto isExposed = [](const char* path) {
+        return goToReviewRow(path)
+            .siblingAtColumn(ReviewModel::WarningColumn)
+            .data()
+            .toString()
+            .contains(u"other users");
+    };
+    EXPECT_TRUE(isExposed("/app/config/key"));
+    EXPECT_FALSE(isExposed("/app/config/db"));
 }
 
-TEST_F(Moves, ADownloadKeepsAFileThatIsEditedDuringItsPreview) {
-    QFile file(folder.filePath(QStringLiteral("db")));
-    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-    tree().downloadTo(folder.path(), "/app/config");
-    const QPointer preview = shown<PathListDialog>();
-    ASSERT_FALSE(preview.isNull());
+TEST_F(Moves, ASecondDownloadSparesTheUsersFilesAndRemembersItsFolder) {
+    const QString conf = folder.filePath(QStringLiteral("conf"));
+    for (const char* name : {"edited", "plain", "retired"})
+        make(std::string("/other/") + name, "first");
+    connectAgain(true);
+    tree().downloadTo(conf, "/other");
+    ASSERT_TRUE(applyReview("download"));
 
-    const QDateTime previewed = QDateTime::currentDateTimeUtc();
-    ASSERT_TRUE(wait([&] { return QDateTime::currentDateTimeUtc() > previewed; }));
-    ASSERT_TRUE(file.setFileTime(QDateTime::currentDateTimeUtc(), QFile::FileModificationTime));
-    file.close();
-    preview->findChild<QPushButton*>(QStringLiteral("download"))->click();
+    writeFile("conf/README.md", "mine");
+    writeFile("conf/edited", "mine");
+    ASSERT_TRUE(ask<zk::jute::Stat>(
+        [](auto& client, auto done) { client.setData("/other/plain", "second", -1, done); }));
+    ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/other/retired", -1, done); }));
 
-    ASSERT_TRUE(wait([&] { return preview.isNull(); }));
-    EXPECT_NE(shown<PathListDialog>(), nullptr) << "the skipped file is reported";
-    EXPECT_EQ(QFileInfo(file).size(), 0);
+    ASSERT_TRUE(go("/other"));
+    tree().askToDownload();
+    auto* chooser = shown<QFileDialog>();
+    EXPECT_EQ(chooser->directory().canonicalPath(), QDir(conf).canonicalPath());
+    static_cast<QDialog*>(chooser)->accept();
+    EXPECT_EQ(reviewRows(),
+              "(Change /other/edited), Change /other/plain, (Delete /other/retired), Skip /other/README.md");
+    const QModelIndex value = goToReviewRow("/other/plain");
+    EXPECT_TRUE(wait([&] { return value.data().toString() == u"first → second"; }));
+
+    clickInReview("extras");
+    ASSERT_TRUE(applyReview("download"));
+    EXPECT_EQ(readFile("conf/README.md") + readFile("conf/edited"), "minemine");
+    EXPECT_EQ(readFile("conf/plain"), "second");
+    EXPECT_EQ(readFile("conf/retired"), "missing");
 }
 
 TEST_F(Moves, APasteOffersValuesOnlyAndReportsErrorsInItsOwnTab) {

@@ -2,6 +2,7 @@
 #include "tests/ui/support/keyboard_window.h"
 #include "tests/ui/support/search_status.h"
 
+#include "tests/ui/support/reviews.h"
 #include "ui/tree/models/search_results.h"
 #include "ui/tree/views/search_panel.h"
 #include "ui/tree/views/znode_mime_data.h"
@@ -58,6 +59,15 @@ TEST_F(FoundZnodes, MatchByWildcardAndAge) {
     search("");
     EXPECT_EQ(results().model()->rowCount(), 5);
     EXPECT_FALSE(results().isColumnHidden(SearchResults::Modified));
+}
+
+TEST_F(FoundZnodes, AreNotDeletedIfTheyHaveBeenWrittenSinceTheSearch) {
+    child<QComboBox>("ageRule", panel)->setCurrentText(QStringLiteral("Newer than"));
+    EXPECT_EQ(search("*test-1"), "/t/latest-1 /t/test-2/test-1");
+    setByOther("/t/latest-1", "in use");
+    selectAll();
+    send("Del");
+    EXPECT_EQ(reviewRows(), "(Delete /t/latest-1), Delete /t/test-2/test-1");
 }
 
 TEST_F(FoundZnodes, StaySelectedWhenTheyAreSorted) {

@@ -412,7 +412,8 @@ TEST_F(Access, ZnodesOfEveryModeAreCreatedWithTheirParents) {
         EXPECT_EQ(made.substr(0, 5), "/seq-");
         EXPECT_EQ(made.size(), 15U) << made;
     }
-    EXPECT_EQ(journal().rowCount(), 7) << "two parents, too";
+    EXPECT_EQ(journal().rowCount(), 5);
+    EXPECT_EQ(journal().changeAt(4).count, 3U) << "A znode and its new parents are one change.";
 }
 
 TEST_F(Access, ALifetimeIsRefusedWhereTheServersHaveNone) {

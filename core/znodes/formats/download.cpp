@@ -1,0 +1,212 @@
+#include "formats/download.h"
+
+#include "base/path.h"
+#include "base/text_file.h"
+#include "tree/path.h"
+
+#include <algorithm>
+
+namespace zk::formats {
+namespace {
+
+const std::string& downloadedRoot(const Download& download) {
+    return download.source->znodes.front().path;
+}
+
+// A subfolder is deleted only once it is empty, so neither it nor its list of omissions contains a value.
+bool holdsValue(const std::string& file) {
+    return !file.ends_with('/') && tree::nameOf('/' + file) != kOmissionsFile;
+}
+
+// Returns an empty string if the file cannot be read.
+std::string hashOfFile(const Download& download, const std::string& file) {
+    const auto bytes = readBytes(download.folder + '/' + file, kValueFileLimit);
+    return bytes ? valueHashOf(znodeOfFile(downloadedRoot(download), file), *bytes) : std::string();
+}
+
+class DownloadPlanner {
+  public:
+    DownloadPlanner(Download& download, const FolderRecord& record) : download_(download), record_(record) {}
+
+    Result<plan::Plan> run(const acts::Stopped& stopped) {
+        const FolderOptions options{
+            .dryRun = true,
+            .mayReplace = [](const std::string&) { return true; },
+            .stopped = stopped,
+            .mayDelete = [this](const std::string& file) { return isLeftover(file); }};
+        Result<FolderReport> report = writeFolder(download_.folder, *download_.source, options);
+        if (!report) return report.error();
+
+        for (const std::string& file : report->created)
+            rowOf(file).action = plan::Action::Create;
+        for (const std::string& file : report->replaced)
+            addReplacement(file);
+        for (const std::string& file : report->deleted)
+            addDeletion(file);
+
+        download_.shared = report->shared;
+        download_.unchanged = report->unchanged;
+        return assemble(*report);
+    }
+
+  private:
+    const AgreedState* agreedStateOf(const std::string& file) const {
+        const auto found = record_.find(znodeOfFile(downloadedRoot(download_), file));
+        return found == record_.end() ? nullptr : &found->second;
+    }
+
+    bool isLeftover(const std::string& file) {
+        const AgreedState* const agreed = agreedStateOf(file);
+        if (agreed == nullptr || !holdsValue(file)) return agreed != nullptr;
+        if (!agreed->isDownloaded) return false;
+
+        download_.hashes[file] = hashOfFile(download_, file);
+        return download_.hashes[file] == agreed->hash;
+    }
+
+    plan::Row& rowOf(const std::string& file) {
+        const std::string path = znodeOfFile(downloadedRoot(download_), file);
+        const plan::Row fresh{
+            .path = path, .seen = {.presence = plan::Presence::Missing}, .goal = plan::Goal::Write};
+        return rows_.try_emplace(path, fresh).first->second;
+    }
+
+    plan::Row& existingRowOf(const std::string& file) {
+        plan::Row& row = rowOf(file);
+        row.seen.presence = plan::Presence::Present;
+
+        std::error_code error;
+        const auto bytes = std::filesystem::file_size(pathOf(download_.folder + '/' + file), error);
+        if (!error)
+            row.seen.bytes = static_cast<std::int32_t>(std::min(std::uint64_t{bytes}, kValueFileLimit));
+        return row;
+    }
+
+    void addReplacement(const std::string& file) {
+        plan::Row& row = existingRowOf(file);
+        row.action = plan::Action::Change;
+        row.seen.valueDiffers = true;
+
+        const std::string& hash = download_.hashes[file] = hashOfFile(download_, file);
+        const AgreedState* const agreed = agreedStateOf(file);
+        row.selected = agreed != nullptr && agreed->hash == hash;
+        if (!row.selected) row.caution = plan::Caution::EditedFile;
+    }
+
+    void addDeletion(const std::string& file) {
+        if (!holdsValue(file) && !file.ends_with('/')) return;
+
+        plan::Row& row = existingRowOf(file);
+        row.goal = plan::Goal::DeleteExtra;
+        row.action = plan::Action::Delete;
+        row.selected = false;
+    }
+
+    plan::Plan assemble(const FolderReport& report) {
+        const acts::SubtreeContents& source = *download_.source;
+        const auto wanted = std::make_shared<plan::WantedZnodes>();
+        for (const acts::Image& znode : source.znodes)
+            if (rows_.contains(znode.path)) wanted->push_back({.path = znode.path, .value = znode.bytes});
+        for (const plan::Wanted& each : *wanted)
+            rows_.at(each.path).wanted = &each;
+
+        plan::Plan made;
+        made.isForFolder = true;
+        made.wanted = wanted;
+        made.rows.reserve(rows_.size());
+        while (!rows_.empty())
+            made.rows.push_back(std::move(rows_.extract(rows_.begin()).mapped()));
+        std::ranges::sort(made.rows, tree::inTreeOrder, &plan::Row::path);
+
+        // The deletion of a subfolder depends on that of its contents. No other row depends on another one.
+        for (plan::Row& row : made.rows) {
+            if (row.action != plan::Action::Delete) continue;
+            if (const plan::Row* parent = findRow(made, tree::parentOf(row.path)))
+                row.parent = static_cast<std::uint32_t>(parent - made.rows.data());
+        }
+
+        made.omissions = source.omissions;
+        made.omissions.insert(made.omissions.end(), report.omissions.begin(), report.omissions.end());
+        for (const std::string& file : report.stale)
+            made.omissions.push_back({znodeOfFile(downloadedRoot(download_), file), keptFileReason(), true});
+        for (const Sentence& warning : {emptyFoldersWarning(report), omittedQuotasWarning(source)})
+            if (warning) made.sourceWarnings.push_back(warning);
+
+        evaluate(made);
+        return made;
+    }
+
+    Sentence keptFileReason() const {
+        if (!checkFolderDeletion(*download_.source))
+            return Core::tr("it is kept, because the subtree is empty.");
+        return Core::tr("it has no znode, but is kept because it may have been written or edited locally.");
+    }
+
+    Download& download_;
+    const FolderRecord& record_;
+    std::map<std::string, plan::Row> rows_;
+};
+
+} // namespace
+
+Result<plan::Plan> planDownload(Download& download, const FolderRecord& record,
+                                const acts::Stopped& stopped) {
+    return DownloadPlanner(download, record).run(stopped);
+}
+
+Result<DownloadResult> applyDownload(const Download& download, const plan::Plan& plan,
+                                     const acts::Stopped& stopped) {
+    const std::string& root = downloadedRoot(download);
+    const auto isSelected = [&](const std::string& file) {
+        const plan::Row* const row = findRow(plan, znodeOfFile(root, file));
+        return row != nullptr && row->selected;
+    };
+    const auto isSelectedAndUnchanged = [&](const std::string& file) {
+        if (!isSelected(file) || !holdsValue(file)) return isSelected(file);
+        const auto seen = download.hashes.find(file);
+        return seen != download.hashes.end() && seen->second == hashOfFile(download, file);
+    };
+
+    Result<FolderReport> report = writeFolder(download.folder, *download.source,
+                                              {.mayReplace = isSelectedAndUnchanged,
+                                               .stopped = stopped,
+                                               .mayDelete = isSelectedAndUnchanged,
+                                               .mayCreate = isSelected});
+    if (!report) return report.error();
+
+    acts::PathSet done, announced;
+    for (const auto* files : {&report->created, &report->replaced, &report->deleted})
+        for (const std::string& file : *files)
+            done.insert(znodeOfFile(root, file));
+    for (const acts::Omission& omission : plan.omissions)
+        announced.insert(omission.path);
+
+    DownloadResult result;
+    for (const plan::Row& row : plan.rows) {
+        if (!row.selected) announced.insert(row.path);
+        if (row.selected && done.contains(row.path)) ++result.applied;
+        if (row.selected && !done.contains(row.path) && row.action == plan::Action::Delete)
+            result.problems.push_back({row.path, Core::tr("it has changed in the meantime")});
+    }
+    for (const acts::Omission& omission : report->omissions)
+        if (!announced.contains(omission.path)) result.problems.push_back(omission);
+
+    result.report = std::move(*report);
+    return result;
+}
+
+Result<Buffer> readDownloadedValue(const Download& download, const std::string& path) {
+    std::string file = download.folder + acts::movedFrom(downloadedRoot(download), {path}, "/").front();
+
+    std::error_code ignored; // Reading the file reports the problem.
+    if (std::filesystem::is_directory(pathOf(file), ignored)) {
+        file += '/' + std::string(kFolderValueFile);
+        if (!std::filesystem::exists(pathOf(file), ignored)) return Buffer();
+    }
+
+    Result<std::string> bytes = readBytes(file, kValueFileLimit);
+    if (!bytes) return bytes.error();
+    return Buffer(std::move(*bytes));
+}
+
+} // namespace zk::formats

@@ -1,0 +1,45 @@
+// Describes the download of a subtree into a folder (folder.h) as a plan, so that the user can review it like
+// any other change. Each row is a znode whose file will be created, replaced or deleted.
+//
+// - A file is replaced by default only if the folder's record shows that its contents have been on the
+// server.
+// - A file is offered for deletion only if a download has written it, and it has not been edited since.
+//
+// The functions block, and may be called on any thread.
+#pragma once
+
+#include "formats/folder_records.h"
+#include "plan/plan.h"
+
+namespace zk::formats {
+
+// What a download knows in addition to its plan.
+struct Download {
+    std::string folder;
+    std::shared_ptr<const acts::SubtreeContents> source; // It has one root.
+
+    // planDownload() sets these members.
+    std::map<std::string, std::string> hashes = {}; // The existing files that it may replace or delete.
+    std::vector<acts::SharedFile> shared = {};      // The files to replace that other users can read.
+    std::size_t unchanged = 0;                      // The number of files that are up to date.
+};
+
+// Compares the folder with the source, and writes nothing. It fails like writeFolder().
+Result<plan::Plan> planDownload(Download& download, const FolderRecord& record, const acts::Stopped& stopped);
+
+// The result of applyDownload().
+struct DownloadResult {
+    FolderReport report;
+    std::size_t applied = 0;              // The number of selected rows that were applied.
+    std::vector<acts::Omission> problems; // What was not done, unless the plan or the selection implied that.
+};
+// Applies the selected rows of a plan from planDownload(). It keeps each file that has changed since then. It
+// fails like writeFolder().
+Result<DownloadResult> applyDownload(const Download& download, const plan::Plan& plan,
+                                     const acts::Stopped& stopped);
+
+// Returns the value that the folder has for a znode of the source's subtree. It is null for a subfolder
+// without a value.
+Result<Buffer> readDownloadedValue(const Download& download, const std::string& path);
+
+} // namespace zk::formats

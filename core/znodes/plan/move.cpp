@@ -1,0 +1,116 @@
+#include "plan/move.h"
+
+#include "acts/walk.h"
+#include "tree/path.h"
+
+#include <algorithm>
+
+namespace zk::plan {
+namespace {
+
+// Returns, for each znode of the source, whether the destination has its value.
+std::vector<bool> copiedSources(const Executor& copy) {
+    const Plan& plan = copy.plan();
+    std::vector<bool> isCopied(plan.wanted->size());
+    for (std::size_t index = 0; index < plan.rows.size(); ++index) {
+        const Row& row = plan.rows[index];
+        if (row.goal == Goal::Write && (row.isIdentical() || copy.outcome(index) == Outcome::Applied))
+            isCopied[row.wanted->sourceIndex] = true;
+    }
+    return isCopied;
+}
+
+// If a subtree moves onto its ancestor, one znode can be both a source and a destination. The connections may
+// reach it through different chroots.
+bool isAlsoDestination(const Plan& copy, const Plan& deletion, const Row& source) {
+    const std::string whole = deletion.chroot + source.path;
+    if (!copy.chroot.empty() && !tree::isAtOrBelow(whole, copy.chroot)) return false;
+
+    const Row* const destination =
+        findRow(copy, whole == copy.chroot ? "/" : whole.substr(copy.chroot.size()));
+    return destination != nullptr && destination->seen.identity() == source.seen.identity();
+}
+
+} // namespace
+
+WantedZnodes deletionsOf(const SourceStates& source) {
+    WantedZnodes deletions;
+    deletions.reserve(source.size());
+    for (const SourceState& znode : source)
+        deletions.push_back({.path = znode.path,
+                             .goal = Goal::Delete,
+                             .sourceIndex = static_cast<std::uint32_t>(deletions.size()),
+                             .expected = unchangedSince(znode.revision, Goal::Delete)});
+    return deletions;
+}
+
+void checkIdenticalRows(client::Client& client, std::shared_ptr<const Plan> plan, acts::Stopped stopped,
+                        std::function<void(bool areIntact)> done) {
+    std::vector<std::string> paths;
+    std::vector<acts::Revision> seen;
+    for (const Row& row : plan->rows) {
+        if (!row.isIdentical()) continue;
+        paths.push_back(row.path);
+        seen.push_back(row.seen.revision);
+    }
+
+    const auto areIntact = std::make_shared<bool>(true);
+    acts::ZnodeReading reading;
+    reading.stopped = std::move(stopped);
+    reading.read = [seen, areIntact](std::size_t index, const Result<client::Data>& now) {
+        if (!now || acts::revisionOf(now->stat) != seen[index]) *areIntact = false;
+    };
+    reading.ended = [areIntact, done = std::move(done)] { done(*areIntact); };
+    acts::readZnodes(client, std::move(paths), std::move(reading));
+}
+
+void keepUncopiedSources(const Executor& copy, Plan& deletion) {
+    const std::vector<bool> isCopied = copiedSources(copy);
+    const auto mustRemain = [&](const Row& row) {
+        if (row.wanted == nullptr || !isCopied[row.wanted->sourceIndex]) return true;
+        return isAlsoDestination(copy.plan(), deletion, row);
+    };
+    selectIf(deletion, mustRemain, false);
+}
+
+void findRemainder(client::Client& client, const std::vector<std::string>& roots, const SourceStates& source,
+                   const Executor& copy, client::Callback<Remainder> done) {
+    struct Tally {
+        acts::Revisions copied;
+        Remainder remainder;
+        std::optional<Error> error;
+    };
+
+    const auto tally = std::make_shared<Tally>();
+    const std::vector<bool> isCopied = copiedSources(copy);
+    for (std::size_t index = 0; index < source.size(); ++index)
+        if (isCopied[index]) tally->copied[source[index].path] = source[index].revision;
+
+    const auto listed = [tally](const std::string& path, const Result<client::Children>& children) {
+        if (!children && client::is(children.error(), jute::ErrorCode::NoNode)) return;
+        if (!children && !client::is(children.error(), jute::ErrorCode::NoAuth))
+            tally->error = children.error();
+
+        ++tally->remainder.znodes;
+        const auto read = tally->copied.find(path);
+        if (read == tally->copied.end())
+            tally->remainder.onlyAtSource.push_back(path);
+        else if (children && acts::revisionOf(children->stat) != read->second)
+            tally->remainder.modified.push_back(path);
+    };
+
+    const auto over = [tally, done = std::move(done)](bool) {
+        if (tally->error) return done(*tally->error);
+        std::ranges::sort(tally->remainder.onlyAtSource, tree::inTreeOrder);
+        std::ranges::sort(tally->remainder.modified, tree::inTreeOrder);
+        done(std::move(tally->remainder));
+    };
+
+    acts::walk(client, roots,
+               {.stopped = [tally] { return tally->error.has_value(); },
+                .listed = listed,
+                .over = over,
+                .retries = acts::kLossRetries});
+}
+
+} // namespace zk::plan

@@ -1,0 +1,51 @@
+#include "plan/sources.h"
+
+#include "tree/path.h"
+
+namespace zk::plan {
+
+static bool hasContentsOf(const Wanted& wanted, const acts::Image& image) {
+    const bool hasSameValue =
+        acts::isPlaceholder(image) ? !wanted.value : wanted.value && *wanted.value == image.bytes;
+    return hasSameValue && (wanted.acl ? *wanted.acl == image.acl : image.acl.empty());
+}
+
+SourceStates statesOf(const acts::Images& source) {
+    SourceStates states;
+    states.reserve(source.size());
+    for (const acts::Image& znode : source)
+        states.push_back({znode.path, acts::revisionOf(znode.stat)});
+    return states;
+}
+
+std::vector<std::string> changedSources(const Plan& shown, const SourceStates& read,
+                                        const acts::Images& now) {
+    std::vector<bool> isDeselected(read.size());
+    for (const Row& row : shown.rows)
+        if (row.goal == Goal::Write && row.action != Action::None && !row.selected)
+            isDeselected[row.wanted->sourceIndex] = true;
+
+    std::vector<std::string> paths;
+    std::size_t next = 0;
+    const auto advance = [&](bool hasChanged) {
+        if (hasChanged && !isDeselected[next]) paths.push_back(read[next].path);
+        ++next;
+    };
+
+    for (const acts::Image& image : now) {
+        while (next < read.size() && tree::inTreeOrder(read[next].path, image.path))
+            advance(true);
+
+        if (next == read.size() || read[next].path != image.path)
+            paths.push_back(image.path);
+        else
+            advance(read[next].revision != acts::revisionOf(image.stat) ||
+                    !hasContentsOf((*shown.wanted)[next], image));
+    }
+
+    while (next < read.size())
+        advance(true);
+    return paths;
+}
+
+} // namespace zk::plan

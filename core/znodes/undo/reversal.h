@@ -1,0 +1,32 @@
+// Decides how the changes in a history are undone.
+//
+// A move is stored as two changes, because its halves can belong to two connections: the *copy*, which has
+// written the destination, and the *removal* of the source. To undo it, revert the removal first, and revert
+// the copy only if that was complete. The two undos form a move themselves.
+#pragma once
+
+#include "plan/producers.h"
+#include "undo/history.h"
+
+namespace zk::undo {
+
+// Plans to undo a change other than that of a quota. A commit is reverted in one transaction if possible.
+// Call it on the client's thread. It fails like the functions of plan/producers.h.
+void planReversal(client::Client& client, const Change& change, plan::PlanningOptions options,
+                  plan::OnPlan done);
+
+// The remaining functions may be called on any thread.
+
+// Returns true if the change has removed the source of a move.
+inline bool isRemoval(const Change& change) {
+    return !change.movedTo.empty();
+}
+// Returns true if the change has written the destination of a move whose source may have been removed.
+inline bool isMovedCopy(const Change& change) {
+    return change.origin.kind == Origin::Kind::Move;
+}
+// Returns true if `removal` may have removed the source of `copy`, although it does not name it. That happens
+// after a crash, after a repeated attempt, and in the histories of earlier releases.
+bool mayHaveRemovedSource(const Change& removal, const Change& copy);
+
+} // namespace zk::undo

@@ -1,0 +1,317 @@
+// Checks on two connections that one Ctrl+Z reverts one command, and that an interrupted move loses no value.
+#include "tests/seeds.h"
+#include "tests/ui/seeded/desktop.h"
+#include "tree/path.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/pending_changes.h"
+#include "ui/changes/models/recording_client.h"
+#include "ui/changes/models/review_requests.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/transfer.h"
+#include "ui/znode/views/node_page.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+
+#include <gtest/gtest.h>
+
+namespace viv::test {
+namespace {
+
+using namespace std::chrono_literals;
+
+class TwoTabUser {
+  public:
+    TwoTabUser(std::uint64_t seed, int roundTripMs) : random(seed), desktop(seed, roundTripMs) { unlock(); }
+
+    void unlock() { desktop.session(Desktop::kProduction).unlockFor(1h); }
+    void showTab(int tab) {
+        if (desktop.tab() != tab) desktop.runCommand("connection.next");
+    }
+    NodeTree& treeOf(int tab) {
+        for (NodeTree* tree : desktop.window().findChildren<NodeTree*>())
+            if (tree->session() == &desktop.session(tab)) return *tree;
+        throw std::runtime_error("The tab has no tree.");
+    }
+    Review* review() {
+        const auto* dialog = qobject_cast<ReviewDialog*>(desktop.dialog());
+        return dialog != nullptr ? &dialog->review() : nullptr;
+    }
+
+    // Returns both trees, with a line for each znode.
+    std::string state() {
+        std::string text;
+        for (const int tab : {0, 1})
+            for (const auto& [path, acl] : desktop.server(tab).acls())
+                text += std::to_string(tab) + path + " = " + desktop.server(tab).tree().at(path) + ", " +
+                        aclText(acl).toStdString() + '\n';
+        return text;
+    }
+
+    // Waits for a dialog to be ready, and clicks its main button. Returns false if there is nothing to
+    // confirm.
+    bool confirm() {
+        desktop.runFor(40);
+        desktop.runUntil(
+            [this] { return review() == nullptr || review()->stage() != Review::Stage::Reading; });
+        for (int attempt = 0; attempt < 10 && desktop.dialog() != nullptr; ++attempt) {
+            if (auto* typed = qobject_cast<QLineEdit*>(desktop.find("name")); typed && review() != nullptr)
+                typed->setText(QString::number(review()->count()));
+            for (const char* name :
+                 {"act", "applyBelow", "commit", "confirmAction", "delete", "undo", "write"})
+                if (desktop.click(desktop.find(name))) return true;
+            desktop.runFor(200);
+        }
+        return false;
+    }
+    // Waits until the operation has ended, and closes its report, if there is one.
+    void finish() {
+        desktop.runFor(200);
+        desktop.runUntil([this] {
+            return review() == nullptr || review()->stage() == Review::Stage::Ended ||
+                   review()->stage() == Review::Stage::Ready;
+        });
+        if (desktop.dialog() != nullptr) desktop.dialog()->close();
+        desktop.runFor(200);
+    }
+    void pressUndo() {
+        desktop.window().tree().view().setFocus();
+        desktop.press("Ctrl+Z");
+        desktop.runFor(200);
+    }
+
+    std::string randomPath(int tab) {
+        const RemoteServer::Tree& tree = desktop.server(tab).tree();
+        return std::next(tree.begin(), std::ptrdiff_t(1 + random.below(tree.size() - 1)))->first;
+    }
+    std::string newValue() { return std::to_string(7000 + ++serial_); }
+
+    // Opens the review of a random command in the current tab, or runs a command that has none.
+    std::string startCommand() {
+        const int tab = desktop.tab();
+        const std::string path = randomPath(tab);
+        NodeTree& tree = treeOf(tab);
+
+        switch (random.below(8)) {
+        case 0: save(path); return "save " + path;
+        case 1:
+            createWithParents(desktop.session(tab), {path + "/p/q" + newValue(), "1", zk::jute::openAcl()},
+                              &tree, [](const auto&) {});
+            return "create below " + path;
+        case 2: tree.confirmDelete({path}); return "delete " + path;
+        case 3:
+            openReview(tree,
+                       recursiveAclRequest(path, {zk::jute::openAcl().front(),
+                                                  {zk::jute::kPermRead,
+                                                   {"ip", "10.0.0." + std::to_string(random.below(200))}}}));
+            return "set the ACL of " + path;
+        case 4: commit(); return "commit";
+        case 5: return transfer(false);
+        default: return transfer(true);
+        }
+    }
+
+    zk::Rng random;
+    Desktop desktop;
+
+  private:
+    void save(const std::string& path) {
+        desktop.goTo(path);
+        desktop.runFor(200);
+        desktop.window().page().editor().edit().setPlainText(fromUtf8(newValue()));
+        desktop.window().page().save();
+    }
+
+    Image read(const std::string& path) {
+        std::optional<Image> image;
+        desktop.session(desktop.tab()).use([&](zk::client::Client& client) {
+            readImage(client, path, [&](const zk::Result<Image>& result) { image = result.value(); });
+        });
+        desktop.runUntil([&] { return image.has_value(); });
+        return image.value();
+    }
+
+    // A znode may be deleted and created again in the same transaction.
+    void commit() {
+        PendingChanges& pending = PendingChanges::of(desktop.session(desktop.tab()));
+        for (const std::string& path : std::set{randomPath(desktop.tab()), randomPath(desktop.tab())}) {
+            const Image seen = read(path);
+            if (seen.stat.numChildren > 0 || random.chance(0.5)) {
+                pending.add(zk::client::SetDataOp{path, newValue(), seen.stat.version}, seen);
+                continue;
+            }
+            pending.add(zk::client::DeleteOp{path, seen.stat.version}, seen);
+            if (random.chance(0.3))
+                pending.add(zk::client::CreateOp{path, newValue(), zk::jute::openAcl()}, {});
+        }
+        pending.add(zk::client::CreateOp{"/c" + newValue(), "1", zk::jute::openAcl()}, {});
+        reviewPendingChanges(treeOf(desktop.tab()));
+    }
+
+    // The destination may exist, and may be an ancestor of the source.
+    std::string transfer(bool moves) {
+        const int to = desktop.tab(), from = random.chance(0.5) ? to : 1 - to;
+        const std::string source = randomPath(from);
+        std::string target = randomPath(to);
+        if (random.chance(0.5)) target += "/t" + newValue();
+        if (from == to && zk::tree::isAtOrBelow(target, source)) target = "/new/t" + newValue();
+
+        reviewTransfer(treeOf(from), treeOf(to), {{source, target}}, moves);
+        return (moves ? "move " : "copy ") + std::to_string(from) + source + " to " + target;
+    }
+
+    int serial_ = 0;
+};
+
+int listedChanges(Session& session) {
+    int rows = 0;
+    for (int row = 0; row < Journal::of(session).rowCount(); ++row)
+        rows += Journal::of(session).isListed(row);
+    return rows;
+}
+
+// Some commands are kept, so that later ones meet other trees and ACLs.
+TEST(OneUndo, RestoresBothTreesAfterAnyCommand) {
+    int undos = 0;
+    for (const unsigned seed : zk::test::SeedRange(6)) {
+        TwoTabUser user(seed, 2);
+        for (int step = 0; step < 14 && user.desktop.server(0).tree().size() > 3 &&
+                           user.desktop.server(1).tree().size() > 3;
+             ++step) {
+            user.showTab(int(user.random.below(2)));
+            const std::string before = user.state();
+            const int rows = listedChanges(user.desktop.session(user.desktop.tab()));
+
+            const std::string command = user.startCommand();
+            SCOPED_TRACE("seed " + std::to_string(seed) + ", tab " + std::to_string(user.desktop.tab()) +
+                         ": " + command);
+            user.confirm();
+            user.finish();
+            if (user.state() == before || user.random.chance(0.25)) continue;
+            ASSERT_LE(listedChanges(user.desktop.session(user.desktop.tab())), rows + 1);
+
+            const std::size_t logged = user.desktop.server().log.size();
+            user.pressUndo();
+            user.confirm();
+            user.finish();
+            ASSERT_EQ(user.state(), before);
+            ++undos;
+
+            // A different ACL cannot be restored within a transaction.
+            const std::vector<LoggedWrite>& log = user.desktop.server().log;
+            if (command == "commit" && log[logged].multi) {
+                EXPECT_EQ(log.back().multi, logged);
+            }
+        }
+    }
+    EXPECT_GE(undos, 5);
+}
+
+// Stops the operation, cuts a link, locks a connection or kills the console at a random time.
+void interruptAndRecover(TwoTabUser& user) {
+    user.desktop.runFor(int(user.random.below(1200)));
+    const int tab = int(user.random.below(2));
+    switch (user.random.below(6)) {
+    case 0: user.desktop.press("Esc"); break;
+    case 1: user.desktop.server(tab).cutLink(9s); break;
+    case 2: user.desktop.server(tab).loseNextWrite(RemoteServer::Loss::Response, 9s); break;
+    case 3: user.desktop.session(tab).setReadOnly(true); break;
+    case 4: user.desktop.restart(); break;
+    default: break;
+    }
+
+    user.finish();
+    for (const int each : {0, 1}) {
+        user.desktop.server(each).loseNextWrite(RemoteServer::Loss::None, {});
+        user.desktop.runUntil(
+            [&] { return !user.desktop.server(each).isCut() && user.desktop.session(each).connected(); });
+        user.desktop.session(each).unlockFor(1h);
+    }
+    user.desktop.runFor(1500);
+}
+
+TEST(OneUndo, AnInterruptedMoveOrUndoLeavesEachValueOnAServer) {
+    for (const unsigned seed : zk::test::SeedRange(16)) {
+        TwoTabUser user(seed, 100);
+        const int from = int(seed % 2), to = 1 - from;
+        std::set<std::string> values, lost;
+        for (const auto& [path, value] : user.desktop.server(from).tree())
+            if (path.starts_with("/x/")) values.insert(value);
+
+        user.desktop.observer = [&] {
+            std::set<std::string> missing = values;
+            for (const int tab : {0, 1})
+                for (const auto& [path, value] : user.desktop.server(tab).tree())
+                    missing.erase(value);
+            lost.merge(missing);
+        };
+
+        user.showTab(to);
+        reviewTransfer(user.treeOf(from), user.treeOf(to), {{"/x", seed % 4 < 2 ? "/moved" : "/x"}}, true);
+        ASSERT_TRUE(user.confirm());
+        interruptAndRecover(user);
+
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            user.showTab(int(user.random.below(2)));
+            user.pressUndo();
+            user.confirm();
+            interruptAndRecover(user);
+        }
+        EXPECT_EQ(lost, std::set<std::string>()) << "seed " << seed;
+        user.desktop.observer = nullptr;
+    }
+}
+
+TEST(OneUndo, ACommitIsRevertedInOneTransaction) {
+    TwoTabUser user(1, 2);
+    const std::string before = user.state();
+    PendingChanges& pending = PendingChanges::of(user.desktop.session(0));
+    pending.add(zk::client::CreateOp{"/p", "1", zk::jute::openAcl()}, {});
+    pending.add(zk::client::CreateOp{"/p/q", "2", zk::jute::openAcl()}, {});
+    reviewPendingChanges(user.treeOf(0));
+    ASSERT_TRUE(user.confirm());
+    user.finish();
+
+    const std::size_t logged = user.desktop.server().log.size();
+    user.pressUndo();
+    ASSERT_TRUE(user.confirm());
+    user.finish();
+    EXPECT_EQ(user.state(), before);
+    EXPECT_EQ(user.desktop.server().log.back().multi, logged);
+}
+
+TEST(OneUndo, AValueThatHasChangedAgainCanBeRestoredInAReview) {
+    TwoTabUser user(1, 2);
+    const std::string original = user.desktop.server().tree().at("/app/a");
+    user.desktop.goTo("/app/a");
+    user.desktop.runFor(200);
+    user.desktop.window().page().editor().edit().setPlainText(QStringLiteral("ours"));
+    user.desktop.window().page().save();
+    user.desktop.server().changeLater(200ms, "/app/a", "theirs");
+    user.desktop.runFor(600);
+
+    user.pressUndo();
+    EXPECT_FALSE(user.confirm());
+    ASSERT_NE(user.review(), nullptr);
+    user.review()->model().selectShown(true);
+    ASSERT_TRUE(user.confirm());
+    user.finish();
+    EXPECT_EQ(user.desktop.server().tree().at("/app/a"), original);
+}
+
+TEST(OneUndo, AConfirmedMoveOutlastsTheUnlockThatExpiresDuringIt) {
+    TwoTabUser user(1, 400);
+    user.showTab(Desktop::kProduction);
+    Session& session = user.desktop.session(Desktop::kProduction);
+    reviewTransfer(user.treeOf(1), user.treeOf(1), {{"/x", "/moved"}}, true);
+    ASSERT_TRUE(user.desktop.runUntil([&] { return user.review()->canApply(); }));
+    session.unlockFor(300ms);
+    ASSERT_TRUE(user.confirm());
+
+    user.finish();
+    EXPECT_FALSE(user.desktop.server().tree().contains("/x"));
+    EXPECT_TRUE(user.desktop.runUntil([&] { return session.readOnly(); }));
+}
+
+} // namespace
+} // namespace viv::test

@@ -1,0 +1,167 @@
+#include "ui/changes/models/undo_move_review.h"
+
+#include "plan/messages.h"
+#include "ui/bridge/subtree_reader.h"
+#include "ui/bridge/text.h"
+#include "ui/changes/models/review_requests.h"
+#include "ui/changes/models/review_text.h"
+#include "undo/reversal.h"
+
+namespace viv {
+
+UndoMoveReview::UndoMoveReview(const RecordedChange& removal, const RecordedChange& copy)
+    : Review(*removal.session, undoRequest(removal.id, *removal.find())), removal_(removal), copy_(copy),
+      destination_(copy.session->describe(rootsText(copy.find()->roots))) {
+    editRequest().kind = Kind::UndoMove;
+    editRequest().title = Review::tr("Move back to %1");
+    editRequest().source = destination_;
+
+    connect(copy.session, &Session::lockChanged, this, &Review::changed);
+    connect(copy.session, &QObject::destroyed, this, [this] {
+        if (stage() != Stage::Applying) discardPlan();
+        report(Review::tr("The connection has been closed."), {});
+    });
+}
+
+void UndoMoveReview::produce() {
+    if (removal_.find() == nullptr || copy_.find() == nullptr || !copy_.find()->before)
+        return setStage(Stage::Ended, Review::tr("The connection has been closed."));
+
+    reversal_.reset();
+    const auto planned = guarded(attempt(), [this](OrFailure<plan::Plan> made) {
+        if (!made) {
+            discardPlan();
+            return report(readingFailureText(made.error()), {});
+        }
+        reversal_ = std::make_shared<plan::Plan>(std::move(*made));
+        Q_EMIT changed();
+    });
+    copy_.session->use(
+        [change = *copy_.find(), isCancelled = stopped(), planned](zk::client::Client& client) {
+            zk::undo::planReversal(client, change, {isCancelled}, planned);
+        });
+    Review::produce();
+}
+
+bool UndoMoveReview::restoresEverything() const {
+    const auto remains = [](const plan::Row& row) {
+        return remainsToUndo(row, row.isApplied() ? plan::Outcome::Applied : plan::Outcome::NotAttempted);
+    };
+    return std::ranges::none_of(plan().rows, remains);
+}
+
+bool UndoMoveReview::revertsCopy() const {
+    return reversal_ && copy_.session && !copy_.session->readOnly() && restoresEverything();
+}
+
+QStringList UndoMoveReview::notes() const {
+    QStringList lines = Review::notes();
+    if (!reversal_) return lines << Review::tr("Checking the destination for changes…");
+    if (!revertsCopy()) return lines;
+
+    const plan::Summary& summary = reversal_->summary;
+    QStringList sentences{Review::tr("After the source has been restored, %Ln znodes are deleted at %1.",
+                                     nullptr, int(summary.deletes))
+                              .arg(destination_)};
+    if (const int reverted = int(summary.changes + summary.creates); reverted > 0)
+        sentences += Review::tr("%Ln znodes there get back the state that they had before the move.", nullptr,
+                                reverted);
+    lines.prepend(oneAfterTheOther(sentences));
+    return lines;
+}
+
+QString UndoMoveReview::warning() const {
+    if (!reversal_ || !copy_.session) return {};
+    if (!restoresEverything())
+        return Review::tr("The copy at %1 stays, because not all of the source will be restored.")
+            .arg(destination_);
+    if (copy_.session->readOnly() && copy_.session != session())
+        return Review::tr("The copy at %1 stays, because that connection is read-only. To remove it too, "
+                          "cancel and unlock that connection.")
+            .arg(destination_);
+
+    const auto stays = [](const plan::Row& row) {
+        const bool isReverted = row.isApplied() && !row.isExpectedToFail();
+        return remainsToUndo(row, isReverted ? plan::Outcome::Applied : plan::Outcome::NotAttempted);
+    };
+    const int kept = int(std::ranges::count_if(reversal_->rows, stays));
+    if (kept == 0) return {};
+    return Review::tr("%Ln znodes stay at %1, because they or their descendants have changed since the move, "
+                      "or cannot be written. The source gets the values that it had before the move.",
+                      nullptr, kept)
+        .arg(destination_);
+}
+
+// If the source exists already, only the copy remains to be reverted.
+std::size_t UndoMoveReview::count() const {
+    return Review::count() == 0 && revertsCopy() ? reversal_->summary.applied() : Review::count();
+}
+
+bool UndoMoveReview::needsTypedCount() const {
+    const bool removesFromCareful = revertsCopy() && count() > 0 && Journal::of(*copy_.session).isCareful();
+    return Review::needsTypedCount() || removesFromCareful;
+}
+
+void UndoMoveReview::confirm() {
+    if (copy_.session) keepUnlocked(*copy_.session);
+    checkIdenticalRows([this] {
+        lastIdBeforeRun_ = Journal::of(*session()).lastId();
+        runPlan();
+    });
+}
+
+void UndoMoveReview::conclude(const RunResult& result) {
+    const zk::undo::Change* const removal = removal_.find();
+    const bool isRestored =
+        result.hasSucceeded() && removal != nullptr && removal->stage == zk::undo::Change::Stage::Undone;
+    const bool mayContinue = !isStopped(stopped()) && copy_.find() != nullptr && !copy_.session->readOnly();
+    if (isRestored && mayContinue) return revertCopy();
+
+    Q_EMIT worked();
+    report(
+        oneAfterTheOther({runResultText(result), Review::tr("The copy at %1 was kept.").arg(destination_)}),
+        problemsOf(result));
+}
+
+// The two undos are recorded as a move, so that undoing them is safe too.
+void UndoMoveReview::revertCopy() {
+    Journal& source = Journal::of(*session());
+    std::string restoration;
+    if (source.lastId() != lastIdBeforeRun_ && reversal_->summary.applied() > 0)
+        restoration =
+            source.setOrigin(source.lastId(), {zk::undo::Origin::Kind::Move, destination_.toStdString()});
+
+    const auto record = [id = copy_.id, restoration, target = request().roots.front()](
+                            Journal& journal, const RunResult& result, Images before) {
+        const int previous = journal.lastId();
+        undoRecorderOf(id)(journal, result, std::move(before));
+        if (journal.lastId() != previous) journal.markAsRemoval(journal.lastId(), target, restoration);
+    };
+    watchRun(new PlanRun(*copy_.session, reversal_, {record}),
+             [this](const RunResult& result) { concludeReversal(result); });
+}
+
+void UndoMoveReview::concludeReversal(const RunResult& result) {
+    Q_EMIT worked();
+
+    std::vector<Annotation> kept;
+    for (std::size_t index = 0; index < result.outcomes.size(); ++index) {
+        const plan::Row& row = result.plan->rows[index];
+        if (!remainsToUndo(row, result.outcomes[index])) continue;
+
+        zk::Sentence reason = describe(row.skip);
+        if (row.caution != plan::Caution::None) reason = describe(row.caution);
+        if (const auto error = result.errors.find(index); error != result.errors.end())
+            reason = error->second.sentence();
+        kept.push_back({row.path, Review::tr("Remains"), reason});
+    }
+    if (kept.empty()) return succeed(result);
+
+    const QString text = Review::tr("The source has been restored, but %Ln znodes remain at %1. To review "
+                                    "them, undo the rest in the Changes panel of that connection.",
+                                    nullptr, int(kept.size()))
+                             .arg(destination_);
+    reportCompletion(text, std::move(kept));
+}
+
+} // namespace viv

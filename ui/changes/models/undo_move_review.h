@@ -1,0 +1,37 @@
+// An UndoMoveReview restores the source of a move, and then reverts its destination. Its rows are those of
+// the source. Unless all of the source has been restored, the destination stays as it is. GUI thread only.
+#pragma once
+
+#include "ui/changes/models/review.h"
+
+namespace viv {
+
+class UndoMoveReview : public Review {
+  public:
+    // Both changes must exist and have their previous states. They may belong to one session.
+    UndoMoveReview(const RecordedChange& removal, const RecordedChange& copy);
+
+    QStringList notes() const override;
+    QString warning() const override;
+    std::size_t count() const override;
+    bool canApply() const override { return reversal_ && Review::canApply(); }
+    bool needsTypedCount() const override;
+
+  protected:
+    void produce() override;
+    void confirm() override;
+    void conclude(const RunResult& result) override;
+
+  private:
+    bool restoresEverything() const;
+    bool revertsCopy() const;
+    void revertCopy();
+    void concludeReversal(const RunResult& result);
+
+    const RecordedChange removal_, copy_;
+    const QString destination_;            // Names the connection and the path of the copy.
+    std::shared_ptr<plan::Plan> reversal_; // The plan that reverts the copy.
+    int lastIdBeforeRun_ = 0;
+};
+
+} // namespace viv
