@@ -23,6 +23,8 @@ Error corrupt(const std::string& path, const Sentence& what) {
     return {Errc::Corrupt, Core::tr("%1 is corrupt: %2", path, what)};
 }
 
+constexpr Bytef kGzipFirstByte = 0x1f;
+
 class GzDecompressor : public Decompressor {
   public:
     explicit GzDecompressor(std::string path) : path_(std::move(path)) {
@@ -34,17 +36,21 @@ class GzDecompressor : public Decompressor {
         char piece[64 * 1024];
         stream_.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
         stream_.avail_in = static_cast<uInt>(bytes.size());
-        int state = ended_ ? Z_STREAM_END : Z_OK;
-        while (state == Z_OK) {
+        while (!ended_ || stream_.avail_in > 0) {
+            // A file may consist of several members (RFC 1952, section 2.2).
+            if (ended_ && *stream_.next_in != kGzipFirstByte)
+                return corrupt(path_, Core::tr("unexpected data after the end of the gzip stream"));
+            if (ended_) inflateReset(&stream_);
+
             stream_.next_out = reinterpret_cast<Bytef*>(piece);
             stream_.avail_out = sizeof piece;
-            state = inflate(&stream_, Z_NO_FLUSH);
+            const int state = inflate(&stream_, Z_NO_FLUSH);
             out.append(piece, sizeof piece - stream_.avail_out);
+
+            ended_ = state == Z_STREAM_END;
+            if (state == Z_BUF_ERROR) break; // More input is needed.
+            if (!ended_ && state != Z_OK) return noStream();
         }
-        ended_ = state == Z_STREAM_END;
-        if (!ended_ && state != Z_BUF_ERROR) return noStream(); // else it wants more
-        if (ended_ && stream_.avail_in > 0)
-            return corrupt(path_, Core::tr("unexpected data after the end of the gzip stream"));
         return {};
     }
     Result<void> finish() override { return ended_ ? Result<void>() : noStream(); }

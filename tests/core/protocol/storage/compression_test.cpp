@@ -51,6 +51,14 @@ TEST(Compression, WhatWasPackedComesBack) {
     }
 }
 
+TEST(Compression, AllMembersOfAGzipFileAreRead) {
+    const std::string members =
+        packed(Compression::Gz, "first\n", 4) + packed(Compression::Gz, "", 4) + packed(Compression::Gz, "last", 4);
+    for (std::size_t step = 1; step <= members.size(); ++step)
+        EXPECT_EQ(unpacked(Compression::Gz, members, step, "file").value(), "first\nlast") << step;
+    EXPECT_FALSE(unpacked(Compression::Gz, members.substr(0, members.size() - 1), 7, "file"));
+}
+
 TEST(Compression, DamageIsSaidWithTheFile) {
     for (const Compression method : kMethods) {
         const std::string whole = packed(method, snapshotBody({"/a", "/b"}), 100);
