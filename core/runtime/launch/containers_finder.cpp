@@ -68,6 +68,22 @@ std::string_view missingPlugin(std::string_view printed) {
     return {};
 }
 
+// Docker and Podman pass on a container's two streams separately. Returns their lines in the order of the
+// timestamps with which they start, and without them. Timestamps of one form are in order as text.
+std::string mergedByTime(std::string_view out, std::string_view err) {
+    std::string merged;
+    while (!out.empty() || !err.empty()) {
+        const bool takesError =
+            out.empty() || (!err.empty() && err.substr(0, err.find(' ')) < out.substr(0, out.find(' ')));
+        std::string_view line = takeLine(takesError ? err : out);
+
+        constexpr std::size_t kDateBytes = 10;
+        if (line.size() > kDateBytes && line[4] == '-' && line[kDateBytes] == 'T') takeUntil(line, ' ');
+        merged.append(line).append("\n");
+    }
+    return merged;
+}
+
 class ProgramFinder : public ensemble::DeploymentFinder {
   public:
     explicit ProgramFinder(std::string directory) : directory_(std::move(directory)) {}
@@ -109,9 +125,11 @@ class ProgramFinder : public ensemble::DeploymentFinder {
         if (isPod)
             arguments.insert(arguments.end(), {"--context=" + target.context, "--namespace=" + target.space,
                                                "--container=" + instance.container});
+        else
+            arguments.insert(arguments.begin() + 1, "--timestamps");
 
-        auto output =
-            runProgram(directory_ + programOf(target), arguments, kListingTimeout, proceed, loginVariables());
+        auto output = runProgram(directory_ + programOf(target), arguments, kListingTimeout, proceed,
+                                 loginVariables(), isPod ? KeptErrors::Tail : KeptErrors::All);
         if (!output) return explainStartFailure(target, output.error());
         if (output->status != 0 && output->err.find("pods/log") != std::string::npos)
             return net::noAccess(Core::tr("you may not read the logs in namespace %1. Ask the cluster's "
@@ -119,9 +137,7 @@ class ProgramFinder : public ensemble::DeploymentFinder {
                                           target.space));
         if (output->status != 0) return explainFailure(target, output->err);
 
-        // Docker passes on the container's standard error, to which some images log.
-        return output->err.size() > output->out.size() && !isPod ? std::move(output->err)
-                                                                 : std::move(output->out);
+        return isPod ? std::move(output->out) : mergedByTime(output->out, output->err);
     }
 
   private:

@@ -102,15 +102,20 @@ void appendTail(std::string& text, std::string_view bytes) {
 
 Result<ProgramOutput> runProgram(const std::string& name, const std::vector<std::string>& arguments,
                                  Duration timeout, const std::function<bool()>& proceed,
-                                 const std::map<std::string, std::string>& variables) {
+                                 const std::map<std::string, std::string>& variables, KeptErrors kept) {
     net::Loop loop;
     std::string out, err;
+    const auto takeError = [&](std::string_view bytes) {
+        if (kept == KeptErrors::All)
+            err += bytes;
+        else
+            appendTail(err, bytes);
+    };
     std::optional<int> status;
-    const auto program = Program::start(loop, name, arguments,
-                                        {[&](std::string_view bytes) { out += bytes; },
-                                         [&](std::string_view bytes) { appendTail(err, bytes); },
-                                         [&](int code) { status = code; }},
-                                        variables);
+    const auto program = Program::start(
+        loop, name, arguments,
+        {[&](std::string_view bytes) { out += bytes; }, takeError, [&](int code) { status = code; }},
+        variables);
     if (!program) return program.error();
 
     const auto giveUp = [&program](errc::errc_t code) {
@@ -120,7 +125,7 @@ Result<ProgramOutput> runProgram(const std::string& name, const std::vector<std:
     for (const Instant deadline = net::now() + timeout; !status; loop.turn(net::now() + kProgramPoll)) {
         if (proceed && !proceed()) return giveUp(errc::operation_canceled);
         if (net::now() > deadline) return giveUp(errc::timed_out);
-        if (out.size() > kOutputMax) return giveUp(errc::value_too_large);
+        if (std::max(out.size(), err.size()) > kOutputMax) return giveUp(errc::value_too_large);
     }
     return ProgramOutput{std::move(out), std::move(err), *status};
 }

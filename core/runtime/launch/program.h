@@ -36,11 +36,14 @@ inline constexpr std::size_t kPrintedMax = 16 * 1024;        // appendTail() kee
 
 // Appends the bytes, and keeps only the last kPrintedMax of the text.
 void appendTail(std::string& text, std::string_view bytes);
+// How much of a program's standard error runProgram() keeps: the last kPrintedMax bytes, or everything.
+enum class KeptErrors { Tail, All };
 // Runs a program to its end, on any thread. Fails like Program::start(), with timed_out, with
 // value_too_large, or with operation_canceled if `proceed` returns false. It then kills the program, but not
 // its children.
 Result<ProgramOutput> runProgram(const std::string& name, const std::vector<std::string>& arguments,
                                  Duration timeout, const std::function<bool()>& proceed = {},
-                                 const std::map<std::string, std::string>& variables = {});
+                                 const std::map<std::string, std::string>& variables = {},
+                                 KeptErrors kept = KeptErrors::Tail);
 
 } // namespace zk::launch

@@ -142,7 +142,13 @@ TEST_F(ContainersTest, TheRecentLogComesFromTheServersContainer) {
               "logs --tail=20000 zk-0 --context=test --namespace=shop --container=server\n");
     programs.script("docker", "echo \"$@\" >&2");
     EXPECT_EQ(finder->recentLog({client::Target::Platform::Docker, "shop"}, instance, {}).value(),
-              "logs --tail=20000 zk-0\n");
+              "logs --timestamps --tail=20000 zk-0\n");
+
+    programs.script("docker",
+                    "echo 2026-03-01T10:00:01.5Z one; echo 2026-03-01T10:00:03.5Z three; "
+                    "yes 2026-03-01T10:00:02.5Z | head -n 2000 >&2; echo 2026-03-01T10:00:04.5Z error >&2");
+    EXPECT_EQ(finder->recentLog({client::Target::Platform::Docker, "shop"}, instance, {}).value(),
+              "one\n" + std::string(2000, '\n') + "three\nerror\n");
 
     programs.script("kubectl", "echo 'forbidden: cannot get resource pods/log' >&2; exit 1");
     EXPECT_TRUE(finder->recentLog(pods, instance, {}).error().message().ends_with("get on pods/log"));
