@@ -1777,10 +1777,6 @@
         <translation>每处理多少个事务写一次快照。</translation>
     </message>
     <message>
-        <source>Maximum size of a request, which also limits the size of a znode&apos;s value.</source>
-        <translation>请求大小的上限，同时也限制节点值的大小。</translation>
-    </message>
-    <message>
         <source>Flushes each write to disk before acknowledging it. If this is off, a power failure can lose acknowledged writes.</source>
         <translation>写入落盘后才确认。关闭后，断电可能丢失已确认的写入。</translation>
     </message>
@@ -4785,14 +4781,6 @@
         <translation>请排查泄漏连接的客户端，或提高服务器的打开文件数上限（ulimit -n；使用 systemd 时为 LimitNOFILE）。</translation>
     </message>
     <message>
-        <source>Delete the children that are no longer needed, or spread them over several parents. Otherwise raise jute.maxbuffer on every server and client. Clients that list too many children lose their connection.</source>
-        <translation>请删除不再需要的子节点，或把它们分散到多个父节点下；否则请在所有服务器和客户端上调大 jute.maxbuffer。客户端列出过多子节点时会断开连接。</translation>
-    </message>
-    <message>
-        <source>Compress or split the value, or store it elsewhere. Otherwise raise jute.maxbuffer on every server and client. Clients that exceed the limit lose their connection.</source>
-        <translation>请压缩或拆分这个值，或把它存到别处；否则请在所有服务器和客户端上调大 jute.maxbuffer。超过上限的客户端会断开连接。</translation>
-    </message>
-    <message>
         <source>Find the growing subtree in Space, and let its application delete what it no longer needs. The whole tree must fit into memory, and a larger tree takes longer to copy to a follower.</source>
         <translation>请在“空间”页中找出正在增长的子树，让其所属应用删除不再需要的数据。整棵树必须能放入内存，而且树越大，复制到 Follower 所需的时间越长。</translation>
     </message>
@@ -7049,10 +7037,6 @@
         <translation>事务 %1 有 %2 字节。当 jute.maxbuffer=%3 时，Apache ZooKeeper 最多读取 %4 字节。</translation>
     </message>
     <message>
-        <source>Set jute.maxbuffer to at least %1 on all servers, or repair the directory into a copy.</source>
-        <translation>请在所有服务器上将 jute.maxbuffer 设为至少 %1，或将目录修复到副本。</translation>
-    </message>
-    <message>
         <source>Transaction %1 is a version check outside a multi.</source>
         <translation>事务 %1 是不在 multi 中的版本检查。</translation>
     </message>
@@ -7091,10 +7075,6 @@
     <message>
         <source>A client with the same limit is disconnected when it reads the value.</source>
         <translation>使用相同限制的客户端在读取该值时会断开连接。</translation>
-    </message>
-    <message>
-        <source>Make the value smaller, or raise jute.maxbuffer on all servers and clients. If it is already higher, run the check with that limit.</source>
-        <translation>请减小该值，或在所有服务器和客户端上调高 jute.maxbuffer。如果已经调高，请使用该限制进行检查。</translation>
     </message>
     <message>
         <source>%1 contains some changes up to zxid %2, but the logs continue it only up to zxid %3.</source>
@@ -7435,10 +7415,6 @@
     <message>
         <source>The oversized value of %1 is replaced with an empty value.</source>
         <translation>%1 的超大值将被替换为空值。</translation>
-    </message>
-    <message>
-        <source>To keep oversized values, repair with a higher jute.maxbuffer. Otherwise the copy differs from the other members at the same zxid, so it must replace the data of all members.</source>
-        <translation>如需保留超大的值，请使用更高的 jute.maxbuffer 进行修复。否则副本与其他成员在同一 zxid 上的数据不同，因此必须用它替换所有成员的数据。</translation>
     </message>
     <message>
         <source>The repair cannot correct this.</source>
@@ -9557,10 +9533,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>超过此上限的值：%1 个。</translation>
     </message>
     <message>
-        <source>the value has %1 {byte|bytes}, which is too large for ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server.</source>
-        <translation>该值有 %1 字节，超出了 ZooKeeper 默认的 1 MB 请求上限。请使用较小的值，或在每台服务器上调高 jute.maxbuffer。</translation>
-    </message>
-    <message>
         <source>the connection was lost at every attempt. Check the network, and that the request does not exceed the servers&apos; jute.maxbuffer.</source>
         <translation>每次尝试时连接都会断开。请检查网络，并确认请求没有超过服务器的 jute.maxbuffer。</translation>
     </message>
@@ -10569,10 +10541,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>对方关闭了连接。Leader 被停止、崩溃、退位或断开某个 Follower 时都会如此。</translation>
     </message>
     <message>
-        <source>%1 lost its election connection to server %2</source>
-        <translation>%1 与服务器 %2 的选举连接已断开</translation>
-    </message>
-    <message>
         <source>Check that server %1 is running. If a proxy such as Istio accepts its connections, set quorumListenOnAllIPs=true, or exclude the election and quorum ports from the proxy.</source>
         <translation>请检查服务器 %1 是否在运行。如果由 Istio 等代理接受其连接，请设置 quorumListenOnAllIPs=true，或让选举端口和同步端口绕过代理。</translation>
     </message>
@@ -10697,14 +10665,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>如果持续出现，很可能是服务器丢失了数据，或者客户端属于另一个集群。请检查 dataDir 是否持久保存。如果是有意重置数据，请重启客户端。</translation>
     </message>
     <message>
-        <source>%1 disconnected a client that exceeded a limit</source>
-        <translation>%1 断开了超出限制的客户端</translation>
-    </message>
-    <message>
-        <source>&quot;Too many connections&quot; refers to maxClientCnxns. &quot;Len error&quot; or &quot;packet length&quot; means a request that exceeds jute.maxbuffer, or another protocol on the client port. Neither affects elections.</source>
-        <translation>“Too many connections”与 maxClientCnxns 有关。“Len error”或“packet length”表示请求超过 jute.maxbuffer，或客户端端口上出现了其他协议。二者都不影响选举。</translation>
-    </message>
-    <message>
         <source>%1 expired a session, because no heartbeat arrived within its timeout</source>
         <translation>%1 因超时时间内未收到心跳而使会话过期</translation>
     </message>
@@ -10781,10 +10741,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 记录了 Vivarium 无法解释的错误</translation>
     </message>
     <message>
-        <source>Check the free disk space, back up the data directory, and run &quot;viv inspect check&quot; on it. Only if the other servers have a quorum and the current data, move this server&apos;s version-2 directories aside so that it copies the leader&apos;s data.</source>
-        <translation>请检查磁盘剩余空间，备份数据目录，并对它运行“viv inspect check”。只有在其他服务器达到法定人数且拥有最新数据时，才可以移走该服务器的 version-2 目录，让它复制 Leader 的数据。</translation>
-    </message>
-    <message>
         <source>%1 could not start, because its epoch files do not match its data</source>
         <translation>%1 因纪元文件与数据不符而未能启动</translation>
     </message>
@@ -10815,10 +10771,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 read a record that exceeds jute.maxbuffer or is invalid</source>
         <translation>%1 读到了超过 jute.maxbuffer 或无效的记录</translation>
-    </message>
-    <message>
-        <source>If the length is plausible, raise jute.maxbuffer above it on all servers. Otherwise a file is damaged, or another program has connected to a server&apos;s port.</source>
-        <translation>如果该长度合理，请在所有服务器上把 jute.maxbuffer 调到比它更大。否则说明文件已损坏，或有其他程序连接了服务器的端口。</translation>
     </message>
     <message>
         <source>%1 could not write, because its disk was full</source>
@@ -10933,14 +10885,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1：从 %2 到其日志结束（至少 %3）</translation>
     </message>
     <message>
-        <source>No current problem with elections was found.</source>
-        <translation>未发现当前存在选举问题。</translation>
-    </message>
-    <message>
-        <source>The result is inconclusive: these lines show neither a lasting problem nor that all servers are serving. Use longer logs, from all servers.</source>
-        <translation>无法得出结论：这些日志既未表明存在持续的问题，也未表明所有服务器都在提供服务。请提供所有服务器的更长的日志。</translation>
-    </message>
-    <message>
         <source>Epoch %1: server %2, from %3</source>
         <translation>纪元 %1：服务器 %2，自 %3 起</translation>
     </message>
@@ -11037,22 +10981,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请添加所有服务器自上次启动以来的日志。检查是否有过半数的服务器在运行，以及它们的 server.N 行是否一致。</translation>
     </message>
     <message>
-        <source>The log of %1 has no states or votes, which are logged at the level INFO. It may not show that a problem has ended.</source>
-        <translation>%1 的日志中没有状态和选票（它们以 INFO 级别记录），因此可能看不出问题已经结束。</translation>
-    </message>
-    <message>
-        <source>This log does not show whether server %1 is running. Add the log of server %1.</source>
-        <translation>此日志未表明服务器 %1 是否在运行。请添加服务器 %1 的日志。</translation>
-    </message>
-    <message>
-        <source>No log was identified as that of server %1. It would show whether that server is running.</source>
-        <translation>未识别出服务器 %1 的日志。该日志可以表明它是否在运行。</translation>
-    </message>
-    <message>
-        <source>Only messages of a ZooKeeper client were found in %1. They do not show why an election failed. Use the logs of the ZooKeeper servers.</source>
-        <translation>在 %1 中只找到 ZooKeeper 客户端的消息，它们无法说明选举为何失败。请使用 ZooKeeper 服务器的日志。</translation>
-    </message>
-    <message>
         <source>No messages of a ZooKeeper server were found in %1. Use the server&apos;s text log, such as zookeeper.log, zookeeper.out or the output of its container. For transaction logs, use &quot;viv inspect&quot;.</source>
         <translation>在 %1 中未找到 ZooKeeper 服务器的消息。请使用服务器的文本日志，例如 zookeeper.log、zookeeper.out 或其容器的输出。事务日志请用“viv inspect”查看。</translation>
     </message>
@@ -11065,16 +10993,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>在 %1 中未找到 ZooKeeper 服务器的消息。</translation>
     </message>
     <message>
-        <source>The time often jumps back in %1, so the result is unreliable. Use a separate file for each server, with the oldest line first.</source>
-        <translation>%1 中的时间多次倒退，因此结果不可靠。请为每台服务器使用单独的文件，并按时间从早到晚排列。</translation>
-    </message>
-    <message>
         <source>%1 has more than %2 different prefixes. Lines with further prefixes were ignored.</source>
         <translation>%1 中不同的前缀超过 %2 个，带有其余前缀的行已被忽略。</translation>
-    </message>
-    <message>
-        <source>%1 has too many events, so only its start and its end were analysed. The counts, leaders and outages are incomplete.</source>
-        <translation>%1 的事件过多，只分析了开头和结尾。次数、Leader 和中断时段并不完整。</translation>
     </message>
     <message>
         <source>Election at %1</source>
@@ -11107,10 +11027,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The server in %1</source>
         <translation>日志 %1 中的服务器</translation>
-    </message>
-    <message>
-        <source>Only the first %1 logs were analysed. Use the logs of one ensemble.</source>
-        <translation>只分析了前 %1 份日志。请只提供一个集群的日志。</translation>
     </message>
     <message>
         <source>The servers report the cause only in their logs, so run &quot;viv explain&quot; on those. Typical causes are names that do not resolve, blocked quorum or election ports, and different server lists.</source>
@@ -11161,24 +11077,12 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>ID 较小的服务器总是会关闭自己的连接，随后应由对方反向建立连接。</translation>
     </message>
     <message>
-        <source>The log %1 was not read completely: %2</source>
-        <translation>日志 %1 未能完整读取：%2</translation>
-    </message>
-    <message>
         <source>%1 had no leader before a gap in its log, and no later line shows that it recovered</source>
         <translation>%1 在日志中断之前没有 Leader，之后的日志也未表明它已恢复</translation>
     </message>
     <message>
-        <source>Several logs have no states or votes, which are logged at the level INFO. They may not show that a problem has ended.</source>
-        <translation>多份日志中没有状态和选票（它们以 INFO 级别记录），因此可能看不出问题已经结束。</translation>
-    </message>
-    <message>
         <source>%1: from %2 to a gap in its log (at least %3)</source>
         <translation>%1：从 %2 到日志中断处（至少 %3）</translation>
-    </message>
-    <message>
-        <source>The result is inconclusive, because a log was not read completely.</source>
-        <translation>有日志未能完整读取，因此无法得出结论。</translation>
     </message>
     <message>
         <source>%1 is an archive. Unpack it, and use the folder that has the logs.</source>
@@ -11195,10 +11099,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>A data file ends unexpectedly. A crash or a full disk may have left an empty transaction log.</source>
         <translation>某个数据文件意外结束。崩溃或磁盘写满可能留下了空的事务日志。</translation>
-    </message>
-    <message>
-        <source>%1 received TLS or HTTP on its plaintext client port</source>
-        <translation>%1 的明文客户端端口收到了 TLS 或 HTTP 请求</translation>
     </message>
     <message>
         <source>Point TLS clients to secureClientPort, and HTTP checks to the AdminServer or the metrics port.</source>
@@ -11479,6 +11379,462 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>it was created in the meantime</source>
         <translation>它是在此期间创建的</translation>
+    </message>
+    <message>
+        <source>Maximum size of a request, which also limits the size of a znode&apos;s value. Apache ZooKeeper ignores it in zoo.cfg, and needs the JVM option -Djute.maxbuffer.</source>
+        <translation>请求大小的上限，同时也限制节点值的大小。Apache ZooKeeper 会忽略 zoo.cfg 中的这一项，需要使用 JVM 选项 -Djute.maxbuffer。</translation>
+    </message>
+    <message>
+        <source>%1 repeatedly lost its election connection to server %2</source>
+        <translation>%1 与服务器 %2 的选举连接反复断开</translation>
+    </message>
+    <message>
+        <source>%1 could not log in with its JAAS configuration</source>
+        <translation>%1 无法使用其 JAAS 配置登录</translation>
+    </message>
+    <message>
+        <source>Check that the file in -Djava.security.auth.login.config has the section Server, and for logins between servers also QuorumServer and QuorumLearner. With Kerberos, check that the server&apos;s user can read the keytab, and that &quot;klist -k KEYTAB&quot; lists the principal.</source>
+        <translation>请检查 -Djava.security.auth.login.config 指定的文件中是否有 Server 段；服务器之间的登录还需要 QuorumServer 和 QuorumLearner 段。使用 Kerberos 时，请检查运行服务器的用户能否读取 keytab，以及“klist -k KEYTAB”是否列出了该主体。</translation>
+    </message>
+    <message>
+        <source>%1 could not load its TLS key store or trust store</source>
+        <translation>%1 无法加载 TLS 密钥库或信任库</translation>
+    </message>
+    <message>
+        <source>Check the location, password and type in the ssl.keyStore and ssl.trustStore settings, or in those of ssl.quorum, and that the server&apos;s user can read the files.</source>
+        <translation>请检查 ssl.keyStore 和 ssl.trustStore（或 ssl.quorum 的对应配置项）中的位置、密码和类型，以及运行服务器的用户能否读取这些文件。</translation>
+    </message>
+    <message>
+        <source>%1 cannot use secureClientPort without Netty</source>
+        <translation>%1 未使用 Netty，因此无法使用 secureClientPort</translation>
+    </message>
+    <message>
+        <source>Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg.</source>
+        <translation>请在 zoo.cfg 中设置 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory。</translation>
+    </message>
+    <message>
+        <source>%1 exited, because its AdminServer could not start</source>
+        <translation>%1 因 AdminServer 无法启动而退出</translation>
+    </message>
+    <message>
+        <source>Usually another program uses its port, which is 8080 by default. Set admin.serverPort in zoo.cfg to a free port, or set admin.enableServer=false.</source>
+        <translation>通常是其他程序占用了它的端口（默认为 8080）。请在 zoo.cfg 中把 admin.serverPort 设为空闲端口，或设置 admin.enableServer=false。</translation>
+    </message>
+    <message>
+        <source>Read the whole message in the log, and the lines before it.</source>
+        <translation>请阅读日志中的完整消息及其前面的几行。</translation>
+    </message>
+    <message>
+        <source>%1 found data files in the wrong directory</source>
+        <translation>%1 发现数据文件位于错误的目录中</translation>
+    </message>
+    <message>
+        <source>Check whether dataDir or dataLogDir has changed. Back up both. Then move the log.* files to version-2 in dataLogDir, and the snapshot.* files to version-2 in dataDir.</source>
+        <translation>请检查 dataDir 或 dataLogDir 是否有改动。先备份这两个目录，再把 log.* 文件移到 dataLogDir 的 version-2 中，把 snapshot.* 文件移到 dataDir 的 version-2 中。</translation>
+    </message>
+    <message>
+        <source>Back up dataDir and dataLogDir of every server, and compare them with &quot;viv inspect diff&quot;.</source>
+        <translation>请备份每台服务器的 dataDir 和 dataLogDir，并用“viv inspect diff”比较它们。</translation>
+    </message>
+    <message>
+        <source>%1 was restarted while it was receiving the leader&apos;s data</source>
+        <translation>%1 在接收 Leader 的数据时被重启</translation>
+    </message>
+    <message>
+        <source>Find out what stops the process, for example with &quot;kubectl describe pod&quot; or &quot;dmesg&quot;. If it is a liveness probe, allow more time for the start. If it is a memory limit, raise it.</source>
+        <translation>请查明是什么终止了该进程，例如使用“kubectl describe pod”或“dmesg”。如果是存活探针，请为启动留出更多时间；如果是内存限制，请调高它。</translation>
+    </message>
+    <message>
+        <source>%1 discarded its transactions after %2 to match the leader</source>
+        <translation>%1 为了与 Leader 保持一致，丢弃了 %2 之后的事务</translation>
+    </message>
+    <message>
+        <source>If the other servers have lost their data or were restored from a backup, committed writes were lost, and only a backup has them. Otherwise these transactions were never committed.</source>
+        <translation>如果其他服务器丢失了数据或是从备份恢复的，那么已提交的写入已经丢失，只能从备份中找回。否则，这些事务从未被提交。</translation>
+    </message>
+    <message>
+        <source>Its last transaction was %1.</source>
+        <translation>它的最后一个事务是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 exited, because it is ahead of the leader and cannot truncate its log</source>
+        <translation>%1 领先于 Leader 且无法截断日志，因此已退出</translation>
+    </message>
+    <message>
+        <source>Do not delete this server&apos;s data, which may be the only copy of some writes. Check that dataLogDir has its transaction logs.</source>
+        <translation>不要删除这台服务器的数据，它可能是某些写入的唯一副本。请检查 dataLogDir 中是否有它的事务日志。</translation>
+    </message>
+    <message>
+        <source>%1 has different data than the leader had</source>
+        <translation>%1 的数据与 Leader 当时的数据不一致</translation>
+    </message>
+    <message>
+        <source>Only if the other servers have a quorum and the correct data, stop this server and move its version-2 directories aside, so that it copies the leader&apos;s data.</source>
+        <translation>只有当其他服务器达到法定人数且数据正确时，才可以停止这台服务器并移走它的 version-2 目录，让它复制 Leader 的数据。</translation>
+    </message>
+    <message>
+        <source>The digest of its tree does not match the digest in a transaction. The server does not stop because of that.</source>
+        <translation>它的数据树摘要与事务中的摘要不一致。服务器不会因此停止。</translation>
+    </message>
+    <message>
+        <source>%1 became the leader without the ensemble&apos;s earlier data</source>
+        <translation>%1 在缺少集群原有数据的情况下成为了 Leader</translation>
+    </message>
+    <message>
+        <source>Unless the data was reset on purpose, stop the clients, and back up dataDir and dataLogDir of every server. Do not restart a server that still has the data, because the leader can make it truncate its log. Check that all volumes are persistent, and restore the data from that server or a backup.</source>
+        <translation>除非数据是有意重置的，否则请停止客户端，并备份每台服务器的 dataDir 和 dataLogDir。不要重启仍保有数据的服务器，因为 Leader 可能让它截断日志。请检查所有存储卷是否持久化，并从该服务器或备份恢复数据。</translation>
+    </message>
+    <message>
+        <source>Server %1 had transactions up to %2 from an earlier leader with the same epoch.</source>
+        <translation>服务器 %1 拥有直到 %2 的事务，它们来自纪元相同的前一个 Leader。</translation>
+    </message>
+    <message>
+        <source>An earlier leader had the same or a later epoch, unless the logs belong to different ensembles.</source>
+        <translation>除非这些日志属于不同的集群，否则此前已有 Leader 使用过相同或更大的纪元。</translation>
+    </message>
+    <message>
+        <source>Check the free disk space, back up dataDir and dataLogDir, and run &quot;viv inspect check zoo.cfg&quot;. Only if the other servers have a quorum and the current data, move this server&apos;s version-2 directories aside so that it copies the leader&apos;s data.</source>
+        <translation>请检查磁盘剩余空间，备份 dataDir 和 dataLogDir，然后运行“viv inspect check zoo.cfg”。只有当其他服务器达到法定人数且拥有最新数据时，才可以移走这台服务器的 version-2 目录，让它复制 Leader 的数据。</translation>
+    </message>
+    <message>
+        <source>Run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. For a large record, add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with more than the logged length, and restart them. Apache ZooKeeper ignores this setting in zoo.cfg. If the files are sound, another program may have connected to the quorum port.</source>
+        <translation>请运行“viv inspect check zoo.cfg”，它能区分记录过大和文件损坏。如果是记录过大，请在所有服务器的 SERVER_JVMFLAGS 中添加 -Djute.maxbuffer=BYTES（取值大于日志中的长度）并重启。Apache ZooKeeper 会忽略 zoo.cfg 中的这一项。如果文件完好，可能是其他程序连接了同步端口。</translation>
+    </message>
+    <message>
+        <source>The largest one had %1 bytes.</source>
+        <translation>其中最大的一个有 %1 字节。</translation>
+    </message>
+    <message>
+        <source>a client</source>
+        <translation>某个客户端</translation>
+    </message>
+    <message>
+        <source>%1 disconnected %2 for a request that exceeded jute.maxbuffer</source>
+        <translation>%1 断开了与 %2 的连接，因为其请求超过了 jute.maxbuffer</translation>
+    </message>
+    <message>
+        <source>Make the client send smaller values or fewer operations at once. Otherwise add -Djute.maxbuffer=BYTES to the JVM options of all servers and Java clients. Apache ZooKeeper ignores this setting in zoo.cfg.</source>
+        <translation>请让客户端发送较小的值，或减少单次发送的操作数。否则，请在所有服务器和 Java 客户端的 JVM 选项中添加 -Djute.maxbuffer=BYTES。Apache ZooKeeper 会忽略 zoo.cfg 中的这一项。</translation>
+    </message>
+    <message>
+        <source>%1 refused connections from %2, which had reached maxClientCnxns</source>
+        <translation>%1 拒绝了来自 %2 的连接，因为其连接数已达到 maxClientCnxns</translation>
+    </message>
+    <message>
+        <source>Check whether that client opens connections without closing them. If many clients share the address, as behind a proxy or NAT, raise maxClientCnxns in zoo.cfg.</source>
+        <translation>请检查该客户端是否只建立连接而不关闭。如果许多客户端共用该地址（例如位于代理或 NAT 之后），请在 zoo.cfg 中调高 maxClientCnxns。</translation>
+    </message>
+    <message>
+        <source>%1 refused connections, because it had reached maxCnxns</source>
+        <translation>%1 因连接数已达到 maxCnxns 而拒绝连接</translation>
+    </message>
+    <message>
+        <source>Find the clients with the most connections, with the command &quot;cons&quot;. If they need them all, raise maxCnxns in zoo.cfg.</source>
+        <translation>请用“cons”命令找出连接最多的客户端。如果这些连接都是必需的，请在 zoo.cfg 中调高 maxCnxns。</translation>
+    </message>
+    <message>
+        <source>The limit is %1.</source>
+        <translation>上限为 %1。</translation>
+    </message>
+    <message>
+        <source>a server</source>
+        <translation>某台服务器</translation>
+    </message>
+    <message>
+        <source>%1 could not resolve the name of %2</source>
+        <translation>%1 无法解析 %2 的主机名</translation>
+    </message>
+    <message>
+        <source>%1 could not connect to %2</source>
+        <translation>%1 无法连接到 %2</translation>
+    </message>
+    <message>
+        <source>Check the client&apos;s connect string, and run &quot;viv health&quot; with it on the client&apos;s machine.</source>
+        <translation>请检查客户端的连接字符串，并在客户端所在的机器上用它运行“viv health”。</translation>
+    </message>
+    <message>
+        <source>%1 rejected a SASL login, because the user is not in its JAAS file</source>
+        <translation>%1 拒绝了一次 SASL 登录，因为该用户不在其 JAAS 文件中</translation>
+    </message>
+    <message>
+        <source>Correct the user name in the client, or add user_NAME=&quot;PASSWORD&quot; to the section Server of the JAAS file on all servers, and restart them.</source>
+        <translation>请更正客户端中的用户名；或在所有服务器的 JAAS 文件的 Server 段中添加 user_NAME=&quot;PASSWORD&quot;，然后重启。</translation>
+    </message>
+    <message>
+        <source>%1 rejected a client that failed to authenticate</source>
+        <translation>%1 拒绝了一个认证失败的客户端</translation>
+    </message>
+    <message>
+        <source>Compare the section Client of the client&apos;s JAAS file with the section Server of the servers&apos; file. With Kerberos, check the principals, keytabs and clocks.</source>
+        <translation>请比较客户端 JAAS 文件的 Client 段和服务器 JAAS 文件的 Server 段。使用 Kerberos 时，请检查主体、keytab 和时钟。</translation>
+    </message>
+    <message>
+        <source>%1 received another protocol, such as TLS or HTTP, on its plaintext client port</source>
+        <translation>%1 在明文客户端端口上收到了 TLS 或 HTTP 等其他协议</translation>
+    </message>
+    <message>
+        <source>Look for a long garbage collection in the client at this time. If it had none, check the network, and add the servers&apos; logs.</source>
+        <translation>请查看客户端在此时是否发生了长时间的垃圾回收。如果没有，请检查网络，并添加服务器的日志。</translation>
+    </message>
+    <message>
+        <source>A pause that is longer than the session timeout ends the session. Check the client&apos;s machine for long garbage collections, swapping, CPU limits or a suspension.</source>
+        <translation>暂停时间超过会话超时会导致会话结束。请检查客户端所在的机器是否存在长时间的垃圾回收、内存交换、CPU 限制或挂起。</translation>
+    </message>
+    <message>
+        <source>%1 received nothing from its server for up to %2</source>
+        <translation>%1 最长有 %2 未收到服务器的任何数据</translation>
+    </message>
+    <message>
+        <source>%1 lost its session and its ephemeral znodes, because the session expired</source>
+        <translation>%1 的会话已过期，会话及其临时节点均已丢失</translation>
+    </message>
+    <message>
+        <source>%1 disconnected, because a response exceeded its jute.maxbuffer</source>
+        <translation>%1 因响应超过其 jute.maxbuffer 而断开连接</translation>
+    </message>
+    <message>
+        <source>Add -Djute.maxbuffer=BYTES to the client&apos;s JVM options, with more than that length. Then find the large value or child list, and reduce it. A length of hundreds of megabytes usually means that the port is not a plaintext client port.</source>
+        <translation>请在客户端的 JVM 选项中添加 -Djute.maxbuffer=BYTES（取值大于该长度），然后找出过大的值或子节点列表并缩减它。如果长度达到数百 MB，通常说明该端口不是明文客户端端口。</translation>
+    </message>
+    <message>
+        <source>%1 could not use its JAAS configuration, so it did not log in with SASL</source>
+        <translation>%1 无法使用其 JAAS 配置，因此没有通过 SASL 登录</translation>
+    </message>
+    <message>
+        <source>Add or correct the section Client in the file that -Djava.security.auth.login.config names. If ZooKeeper needs no SASL, set -Dzookeeper.sasl.client=false.</source>
+        <translation>请在 -Djava.security.auth.login.config 指定的文件中添加或更正 Client 段。如果 ZooKeeper 不需要 SASL，请设置 -Dzookeeper.sasl.client=false。</translation>
+    </message>
+    <message>
+        <source>%1 failed to log in with SASL</source>
+        <translation>%1 的 SASL 登录失败</translation>
+    </message>
+    <message>
+        <source>%1 rejected the certificate of %2, which has expired or is not valid yet</source>
+        <translation>%1 拒绝了 %2 的证书，该证书已过期或尚未生效</translation>
+    </message>
+    <message>
+        <source>Renew the rejected certificate, or that of its CA. &quot;keytool -list -v -keystore FILE&quot; shows the dates. Check the other certificates too, because they often expire together.</source>
+        <translation>请更新被拒绝的证书或其 CA 的证书。“keytool -list -v -keystore FILE”可以显示有效期。证书往往同时过期，因此也请检查其他证书。</translation>
+    </message>
+    <message>
+        <source>%1 does not trust the certificate of %2</source>
+        <translation>%1 不信任 %2 的证书</translation>
+    </message>
+    <message>
+        <source>Add the CA that issued that certificate to the trust store, or use a certificate from a CA that is already in it.</source>
+        <translation>请把签发该证书的 CA 添加到信任库，或改用信任库中已有的 CA 所签发的证书。</translation>
+    </message>
+    <message>
+        <source>%1 received no certificate from %2</source>
+        <translation>%1 没有收到 %2 的证书</translation>
+    </message>
+    <message>
+        <source>Give the other side a key store with a certificate from a trusted CA.</source>
+        <translation>请为对方配置密钥库，其中的证书须由受信任的 CA 签发。</translation>
+    </message>
+    <message>
+        <source>%1 presented a certificate that %2 rejected</source>
+        <translation>%1 出示的证书被 %2 拒绝</translation>
+    </message>
+    <message>
+        <source>Check that the certificate has not expired and has the right host name, and that the other side&apos;s trust store has its CA. The other side&apos;s log has the exact reason.</source>
+        <translation>请检查证书是否过期、主机名是否正确，以及对方的信任库中是否有其 CA。确切原因记录在对方的日志中。</translation>
+    </message>
+    <message>
+        <source>%1 has no TLS version or cipher suite in common with %2</source>
+        <translation>%1 与 %2 没有共同的 TLS 版本或密码套件</translation>
+    </message>
+    <message>
+        <source>Compare the enabledProtocols and ciphersuites settings of both sides, and check that the server&apos;s key store has a private key.</source>
+        <translation>请比较双方的 enabledProtocols 和 ciphersuites 配置，并检查服务器的密钥库中是否有私钥。</translation>
+    </message>
+    <message>
+        <source>another server</source>
+        <translation>另一台服务器</translation>
+    </message>
+    <message>
+        <source>%1 received data without TLS on an election or quorum port</source>
+        <translation>%1 在选举端口或同步端口上收到了未使用 TLS 的数据</translation>
+    </message>
+    <message>
+        <source>Give all servers the same sslQuorum setting. If they have it, find the health check or scanner that connects to these ports.</source>
+        <translation>请为所有服务器设置相同的 sslQuorum。如果已经相同，请找出连接这些端口的健康检查或扫描程序。</translation>
+    </message>
+    <message>
+        <source>the server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>%1 could not complete a TLS handshake with %2</source>
+        <translation>%1 未能完成与 %2 的 TLS 握手</translation>
+    </message>
+    <message>
+        <source>The other side&apos;s log may have the reason. Check that only clients with TLS use secureClientPort.</source>
+        <translation>对方的日志中可能记录了原因。请确保只有启用了 TLS 的客户端使用 secureClientPort。</translation>
+    </message>
+    <message>
+        <source>%1 received a connection without TLS on its secure client port</source>
+        <translation>%1 在安全客户端端口上收到了未使用 TLS 的连接</translation>
+    </message>
+    <message>
+        <source>Point the client or health check to clientPort, or enable TLS in it. A Java client needs -Dzookeeper.client.secure=true and -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty.</source>
+        <translation>请让该客户端或健康检查改用 clientPort，或为其启用 TLS。Java 客户端需要 -Dzookeeper.client.secure=true 和 -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty。</translation>
+    </message>
+    <message>
+        <source>Each of servers %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>%1, first at %2</source>
+        <translation>%1，首次出现于 %2</translation>
+    </message>
+    <message>
+        <source>%1 is compressed with %2, which is not supported. Decompress it with &quot;%2 -d&quot;.</source>
+        <translation>%1 使用 %2 压缩，不支持该格式。请先用“%2 -d”解压。</translation>
+    </message>
+    <message>
+        <source>Only messages of a ZooKeeper client were found in %1, and none of them states a known cause. Use the logs of the ZooKeeper servers.</source>
+        <translation>在 %1 中只找到了 ZooKeeper 客户端的消息，且其中没有已知的原因。请使用 ZooKeeper 服务器的日志。</translation>
+    </message>
+    <message>
+        <source>%1 has the newest line first. Export it with the oldest line first, or reverse it with &quot;tac&quot;.</source>
+        <translation>%1 以最新的一行开头。请按从旧到新的顺序导出，或用“tac”反转它。</translation>
+    </message>
+    <message>
+        <source>The log %1 was not read completely: %2.</source>
+        <translation>日志 %1 未能完整读取：%2。</translation>
+    </message>
+    <message>
+        <source>The time often jumps back in %1, so the result is unreliable.</source>
+        <translation>%1 中的时间经常回跳，因此结果不可靠。</translation>
+    </message>
+    <message>
+        <source>Use a separate file for each server, with the oldest line first.</source>
+        <translation>请为每台服务器使用单独的文件，并以最早的一行开头。</translation>
+    </message>
+    <message>
+        <source>%1 has too many events, so only its start and its end were analysed.</source>
+        <translation>%1 中的事件过多，因此只分析了开头和结尾。</translation>
+    </message>
+    <message>
+        <source>Use a shorter part of the log.</source>
+        <translation>请使用较短的一段日志。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 logs were analysed.</source>
+        <translation>只分析了前 %1 份日志。</translation>
+    </message>
+    <message>
+        <source>Use the logs of one ensemble.</source>
+        <translation>请使用同一个集群的日志。</translation>
+    </message>
+    <message>
+        <source>This client</source>
+        <translation>此客户端</translation>
+    </message>
+    <message>
+        <source>The client in %1</source>
+        <translation>%1 中的客户端</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>Add the logs of all servers, from their last start.</source>
+        <translation>请添加所有服务器自上次启动以来的日志。</translation>
+    </message>
+    <message>
+        <source>No log was identified as that of server %1.</source>
+        <translation>没有识别出服务器 %1 的日志。</translation>
+    </message>
+    <message>
+        <source>No logs were identified as those of servers %1.</source>
+        <translation>没有识别出服务器 %1 的日志。</translation>
+    </message>
+    <message>
+        <source>No log of a server was found.</source>
+        <translation>没有找到服务器的日志。</translation>
+    </message>
+    <message>
+        <source>The logs do not show whether there are other servers.</source>
+        <translation>日志未表明是否还有其他服务器。</translation>
+    </message>
+    <message>
+        <source>Several logs have no states or votes, which are logged at the level INFO.</source>
+        <translation>多份日志中没有状态或选票，它们是以 INFO 级别记录的。</translation>
+    </message>
+    <message>
+        <source>The log of %1 has no states or votes, which are logged at the level INFO.</source>
+        <translation>%1 的日志中没有状态或选票，它们是以 INFO 级别记录的。</translation>
+    </message>
+    <message>
+        <source>Add later lines, or check the present state with &quot;viv health&quot;.</source>
+        <translation>请添加之后的日志，或用“viv health”检查当前状态。</translation>
+    </message>
+    <message>
+        <source>The log of %1 does not show that it is serving at the end.</source>
+        <translation>%1 的日志未表明它在日志结束时正在提供服务。</translation>
+    </message>
+    <message>
+        <source>Another log shows that %1 was unreachable or had no leader, and none shows that it recovered.</source>
+        <translation>另一份日志表明 %1 曾无法访问或没有 Leader，而没有日志表明它已恢复。</translation>
+    </message>
+    <message>
+        <source>The log of %1 ends before that of %2 begins.</source>
+        <translation>%1 的日志在 %2 的日志开始之前就已结束。</translation>
+    </message>
+    <message>
+        <source>%1 is serving at the end of its log.</source>
+        <translation>%1 在日志结束时正在提供服务。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are serving at the end of their logs.</source>
+        <translation>服务器 %1 在各自的日志结束时正在提供服务。</translation>
+    </message>
+    <message>
+        <source>All %1 logs show a server that is serving at the end.</source>
+        <translation>全部 %1 份日志都表明其服务器在日志结束时正在提供服务。</translation>
+    </message>
+    <message>
+        <source>A recent error in the logs is unknown to Vivarium.</source>
+        <translation>日志中最近有一个 Vivarium 无法识别的错误。</translation>
+    </message>
+    <message>
+        <source>The result is inconclusive.</source>
+        <translation>无法得出结论。</translation>
+    </message>
+    <message>
+        <source>No current problem was found.</source>
+        <translation>未发现当前存在的问题。</translation>
+    </message>
+    <message>
+        <source>Delete the children that are no longer needed, or spread them over several parents. Otherwise raise the JVM option -Djute.maxbuffer on every server and client. Clients that list too many children lose their connection.</source>
+        <translation>请删除不再需要的子节点，或把它们分散到多个父节点下；否则请在所有服务器和客户端上调大 JVM 选项 -Djute.maxbuffer。客户端列出过多子节点时会断开连接。</translation>
+    </message>
+    <message>
+        <source>Compress or split the value, or store it elsewhere. Otherwise raise the JVM option -Djute.maxbuffer on every server and client. Clients that exceed the limit lose their connection.</source>
+        <translation>请压缩或拆分这个值，或把它存到别处；否则请在所有服务器和客户端上调大 JVM 选项 -Djute.maxbuffer。超过上限的客户端会断开连接。</translation>
+    </message>
+    <message>
+        <source>Start all servers with the JVM option -Djute.maxbuffer=%1 or more, or repair the directory into a copy.</source>
+        <translation>请使用 JVM 选项 -Djute.maxbuffer=%1（或更大的值）启动所有服务器，或将目录修复到副本。</translation>
+    </message>
+    <message>
+        <source>Make the value smaller, or raise the JVM option -Djute.maxbuffer on all servers and clients. If it is already higher, run the check with that limit.</source>
+        <translation>请减小该值，或在所有服务器和客户端上调高 JVM 选项 -Djute.maxbuffer。如果已经调高，请使用该限制进行检查。</translation>
+    </message>
+    <message>
+        <source>To keep oversized values, repair with a higher jute.maxbuffer, and start the servers with the same -Djute.maxbuffer. Otherwise the copy differs from the other members at the same zxid, so it must replace the data of all members.</source>
+        <translation>如需保留超大的值，请使用更高的 jute.maxbuffer 进行修复，并用相同的 -Djute.maxbuffer 启动服务器。否则副本与其他成员在同一 zxid 上的数据不同，因此必须用它替换所有成员的数据。</translation>
+    </message>
+    <message>
+        <source>the value has %1 {byte|bytes}, which is too large for ZooKeeper&apos;s default request limit of 1 MB. Use a smaller value, or raise the JVM option -Djute.maxbuffer on every server.</source>
+        <translation>该值有 %1 字节，超出了 ZooKeeper 默认的 1 MB 请求上限。请使用较小的值，或在每台服务器上调高 JVM 选项 -Djute.maxbuffer。</translation>
+    </message>
+    <message>
+        <source>%1 lost a connection on its quorum port, and no later line shows that all followers are still connected.</source>
+        <translation>%1 的同步端口上有连接断开，之后的日志未表明所有 Follower 仍保持连接。</translation>
     </message>
 </context>
 <context>
@@ -18866,6 +19222,10 @@ This lab runs in another process.</source>
         <source>Show lines</source>
         <translation>显示日志行</translation>
     </message>
+    <message>
+        <source>Related: %1</source>
+        <translation>相关：%1</translation>
+    </message>
 </context>
 <context>
     <name>viv::FindingCards</name>
@@ -20943,10 +21303,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>服务器日志</translation>
     </message>
     <message>
-        <source>To find out why an election failed, drop, open or paste the text logs of one or more servers. An excerpt is often enough. The logs stay on this computer.</source>
-        <translation>要查明选举失败的原因，请拖放、打开或粘贴一台或多台服务器的文本日志。通常一个片段就够了。日志不会离开本机。</translation>
-    </message>
-    <message>
         <source>Replay</source>
         <translation>回放</translation>
     </message>
@@ -20985,6 +21341,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>These logs were added earlier. If they belong to another ensemble, click Close logs first.</source>
         <translation>这些日志是之前添加的。如果它们属于另一个集群，请先单击“关闭日志”。</translation>
+    </message>
+    <message>
+        <source>To find the cause of a problem, drop, open or paste the text logs of one or more servers or clients. An excerpt is often enough. The logs stay on this computer.</source>
+        <translation>要查找问题的原因，请拖放、打开或粘贴一台或多台服务器或客户端的文本日志。通常一个片段就足够。日志不会离开本机。</translation>
     </message>
 </context>
 <context>

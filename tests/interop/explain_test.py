@@ -2,9 +2,11 @@
 
 staged_incidents.py recorded the logs. VIV_SEEDS sets the number of fragments of each incident.
 """
+import bz2
 import datetime
 import gzip
 import json
+import lzma
 import os
 import pathlib
 import random
@@ -18,6 +20,7 @@ from seeds import seed_range
 
 VIV = os.path.abspath(os.environ.get("VIV", "build/release/bin/viv"))
 RECORDED = sorted((pathlib.Path(__file__).parent.parent / "vectors/logs").glob("*/*.log.gz"))
+EXCERPTS = sorted((pathlib.Path(__file__).parent.parent / "vectors/log-excerpts").glob("*.log.gz"))
 TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3})"
 HEADER = re.compile(TIME + r" \[myid:\d*\] - (\w+) +\[(.*?):([\w$]+)@\d+\] - (.*)")
 
@@ -35,9 +38,18 @@ TRUTH = {
     "server-lists-differ": ("server-lists-differ", True, STUCK | {"no-followers", "leader-lost"}),
     "disk-full": ("disk-full", True, {"fatal-error", "data-unreadable"}),
 }
+EXCERPT_TRUTH = {
+    "killed-while-synchronising": ("sync-interrupted", True, {"no-leader"}),
+    "rollback-fails": ("rollback-failed", True, {"fatal-error", "log-rolled-back", "sync-interrupted", "no-leader"}),
+    "digest-mismatch": ("digest-mismatch", True, set()),
+    "two-volumes-lost": ("epoch-reused", True, {"digest-mismatch", "log-rolled-back", "two-leaders"}),
+    "restarted-twice": (None, False, set()),
+}
+HEALTHY = {"rolling-restart", "leader-paused", "restarted-twice"}  # All servers serve at the end, with the right data.
+NEVER_SERVED = {"killed-while-synchronising": 1, "rollback-fails": 3, "peer-name-unresolved": 1, "own-name-loopback": 1}
 # Servers start and stop in every incident, and a fragment may lack an exception. These are true as information.
 HARMLESS = {"election-port-refused", "election-port-unreachable", "quorum-port-refused", "quorum-port-unreachable", "leader-lost",
-            "no-callback", "election-connection-closed", "election-undone", "other-error"}
+            "no-callback", "election-connection-closed", "election-undone", "other-error", "sync-interrupted"}
 
 
 def json_line(line):
@@ -99,14 +111,14 @@ def true_leaders(text):
     return sorted(leaders, key=lambda each: each["epoch"])
 
 
-def recorded():
-    for file in RECORDED:
+def recorded(files=RECORDED):
+    for file in files:
         yield file.parent.name, file.name.removesuffix(".log.gz"), gzip.decompress(file.read_bytes()).decode()
 
 
 class IncidentChecks(unittest.TestCase):
     def assert_nothing_false(self, result, incident, text):
-        cause, _, symptoms = TRUTH[incident]
+        cause, _, symptoms = (TRUTH | EXCERPT_TRUTH)[incident]
         for finding in result["findings"]:
             allowed = {cause} | symptoms | (HARMLESS if finding["severity"] == "info" else set())
             if "election-port-refused" in allowed and len(finding["lines"]) == 1:  # The fragment ends before the exception.
@@ -210,6 +222,64 @@ class Recorded(IncidentChecks):
                         self.assertIn([each["id"] for each in result["servers"]], ([2 if incident == "duplicate-myid" else sid], [None]))
 
 
+def without_a_part(logs, generator):
+    """Removes one server's log, or the start, the end or a range of it. Returns the rest and a description."""
+    sid = generator.choice(list(logs))
+    first, last = sorted(generator.sample(range(len(logs[sid]) + 1), 2))
+    first, last = generator.choice([(0, len(logs[sid])), (0, last), (first, len(logs[sid])), (first, last), (first, last)])
+    return logs | {sid: logs[sid][:first] + logs[sid][last:]}, (sid, first, last)
+
+
+def splices_elections(lines, first, last):
+    """Returns true if the missing range starts during an election. What remains can be the valid log of another history."""
+    steps = re.findall(r"LOOKING(?: at|$)|Have quorum of|- broadcast|serving clients in", "\n".join(lines[:first]), re.M)
+    return last < len(lines) and bool(steps) and steps[-1].startswith("LOOKING")
+
+
+class WithheldEvidence(IncidentChecks):
+    """A result may stay right or become inconclusive if evidence is missing, but never clean or false."""
+
+    def test_complete_logs_give_a_plain_verdict(self):
+        for release, incident, text in recorded(RECORDED + EXCERPTS):
+            with self.subTest(release=release, incident=incident):
+                result = explain(text)
+                self.assertNotIn("adjusted", str(result["missing"]))
+                assessment = result["assessment"]
+                if incident in HEALTHY:
+                    self.assertEqual((assessment["outcome"], assessment["omissions"]), ("none-found", []))
+                elif incident == "leader-killed":  # Apache's logs cannot distinguish that from a restart in progress.
+                    self.assertEqual([each["id"] for each in assessment["omissions"]], ["outdated-log"])
+                else:
+                    self.assertEqual(assessment["outcome"], "found")
+                    self.assertEqual(result["findings"][0]["id"], (TRUTH | EXCERPT_TRUTH)[incident][0])
+
+    def test_one_cause_is_one_diagnosis(self):
+        for release, incident, text in recorded(RECORDED + EXCERPTS):
+            if incident not in HEALTHY | {"leader-killed", "duplicate-myid", "server-lists-differ"}:  # In these, a server is also down.
+                with self.subTest(release=release, incident=incident):
+                    self.assertEqual({each["diagnosis"] for each in explain(text)["findings"] if each["severity"] != "info"}, {0})
+
+    def test_a_missing_part_never_gives_a_clean_or_false_result(self):
+        for release, incident, text in recorded(RECORDED + EXCERPTS):
+            for seed in seed_range(15):
+                logs, (sid, first, last) = without_a_part(by_server(text), random.Random(f"{release} {incident} {seed}"))
+                with self.subTest(release=release, incident=incident, seed=seed, sid=sid, first=first, last=last):
+                    result = explain("".join(f"zk{each} | {line}\n" for each, lines in logs.items() for line in lines))
+                    if result is None:
+                        continue
+
+                    # The other logs of this recording have no trace of the failure, so its own must reach that moment.
+                    ends_before_failure = (release, incident) == ("3.4.13", "disk-full") and "No space" not in "".join(logs[1])
+                    if not logs[sid] or not (incident in HEALTHY or ends_before_failure):
+                        self.assertNotEqual(result["assessment"]["outcome"], "none-found")
+                    self.assertNotIn("adjusted", str(result["missing"]))
+                    self.assertNotIn((NEVER_SERVED.get(incident), True), [(each["server"] or 0, each["ended"]) for each in result["outages"]])
+
+                    if not splices_elections(by_server(text)[sid], first, last):
+                        has_leaders_logs = len(logs) > 1  # Only those logs prove who the leaders were.
+                        self.assert_nothing_false(result if has_leaders_logs else result | {"leaders": []}, incident, text)
+
+
 class FailedStarts(unittest.TestCase):
     """Explains the output of a real server that cannot start, by itself and after the log of a server that was killed."""
 
@@ -274,7 +344,7 @@ class Inputs(unittest.TestCase):
         for length in random.Random(1).sample(range(len(data) // 2, len(data)), 10):
             ran = run("-", data=data[:length])
             self.assertEqual(ran.returncode, 1)
-            self.assertIn(b"inconclusive, because a log was not read completely", ran.stdout)
+            self.assertIn(b"inconclusive. The log standard input was not read completely", ran.stdout)
 
     def test_an_archive_must_be_unpacked(self):
         (self.folder / "zk.log").write_text(self.text)
@@ -283,6 +353,37 @@ class Inputs(unittest.TestCase):
             self.assertEqual((ran.returncode, ran.stdout), (1, b""))
             self.assertIn(b"is an archive. Unpack it", ran.stderr)
         self.assertEqual(run(self.folder).stdout.count(b"is an archive"), 3)
+
+    def test_all_members_of_a_gzip_file_are_read(self):
+        data = self.text.encode()
+        self.assertEqual(run("-", data=gzip.compress(data[:5000]) + gzip.compress(data[5000:])).stdout, run("-", data=data).stdout)
+
+    def test_other_compressions_are_named(self):
+        for program, data in (("xz", lzma.compress(b"log")), ("bzip2", bz2.compress(b"log")), ("zstd", b"\x28\xb5\x2f\xfd")):
+            self.assertIn(f"compressed with {program}".encode(), run("-", data=data).stderr)
+
+    def test_a_log_with_the_newest_line_first_is_refused(self):
+        for release, incident, text in recorded():
+            with self.subTest(release=release, incident=incident):
+                ran = run("-", data="\n".join(reversed(text.splitlines())).encode())
+                self.assertEqual((ran.returncode, ran.stdout), (1, b""))
+                self.assertIn(b"newest line first", ran.stderr)
+
+    def test_json_logs_keep_their_times(self):
+        forms = [lambda time: {"@timestamp": time.strftime("%Y-%m-%dT%H:%M:%S.%f123Z")},
+                 lambda time: {"timeMillis": round(time.timestamp() * 1000)},
+                 lambda time: {"timestamp": time.timestamp()},
+                 lambda time: {"instant": {"epochSecond": int(time.timestamp()), "nanoOfSecond": time.microsecond * 1000}}]
+
+        def converted(line, form):
+            if not (parts := re.match(TIME + r" \[myid:\d*\] - (\w+) +\[(.*?):([\w$]+)@\d+\] - ?(.*)", line)):
+                return line
+            time = datetime.datetime.fromisoformat(parts[1]).replace(tzinfo=datetime.timezone.utc)
+            return json.dumps(form(time) | {"level": parts[2], "thread": parts[3], "message": parts[5]})
+
+        lines = by_server(self.text)[1]
+        for form in forms:
+            self.assertEqual(explain("\n".join(converted(line, form) for line in lines))["outages"], explain("\n".join(lines))["outages"])
 
     def test_other_input_is_an_error(self):
         for data in (b"", b"2026-03-01 10:00:00,000 ERROR No space left on device\nLOOKING\n", random.Random(1).randbytes(100000)):

@@ -1,10 +1,11 @@
-// viv explain: reads the servers' text logs, and prints why an election failed.
+// viv explain: reads text logs, and prints the causes of the problems in them.
 #include "viv/commands.h"
 
 #include "viv/common/terminal.h"
 #include "viv/health/health_text.h"
 #include "viv/inspect/inspect.h"
 
+#include "base/verdict_json.h"
 #include "explain/explain.h"
 
 #include <boost/json/array.hpp>
@@ -37,23 +38,28 @@ Result<void> readLogFromStandardInput(const explain::Input::Consumer& take) {
                  Sentence::data("Cannot read standard input. Pass the log's path instead.")};
 }
 
-std::string logFindingText(const explain::Finding& finding, bool namesSources,
-                           std::set<std::string>& printed) {
-    constexpr const char* kLabels[] = {"Info", "Warning", "Critical"};
+// Returns the title and the extent, for use after a colon.
+std::string logFindingTitle(const explain::Finding& finding) {
     std::string title = finding.title.english();
     title[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(title[0])));
-    if (finding.extent) title += " (" + finding.extent.english() + ")";
-    std::string text = fmt::format(
-        "\n{}: {}\n", finding.clearing ? "Past" : kLabels[static_cast<int>(finding.severity)], title);
+    return finding.extent ? title + " (" + finding.extent.english() + ")" : title;
+}
 
-    for (const explain::SourceLine& line : finding.lines)
+std::string diagnosisText(const explain::Diagnosis& diagnosis, bool namesSources) {
+    constexpr const char* kLabels[] = {"Info", "Warning", "Critical"};
+    const explain::Finding& cause = diagnosis.cause;
+    std::string text =
+        fmt::format("{}: {}\n", cause.clearing ? "Past" : kLabels[static_cast<int>(cause.severity)],
+                    logFindingTitle(cause));
+
+    for (const explain::SourceLine& line : cause.lines)
         text +=
             fmt::format("  {}line {}: {}\n", namesSources ? *line.source + ", " : "", line.number, line.text);
+    text += healthParagraph("", cause.evidence) + healthParagraph("", cause.remedy);
 
-    // Several servers often have the same problem, whose advice is printed once.
-    if (printed.insert(finding.evidence.english() + finding.remedy.english()).second)
-        text += healthParagraph("", finding.evidence) + healthParagraph("", finding.remedy);
-    return text;
+    for (const explain::Finding& related : diagnosis.related)
+        text += "  Related: " + logFindingTitle(related) + "\n";
+    return text + "\n";
 }
 
 template <class Item, class Text>
@@ -68,14 +74,15 @@ std::string latestItemsText(const std::string& heading, const std::vector<Item>&
 }
 
 std::string explanationText(const explain::Explanation& explanation, bool namesSources) {
-    std::string text;
+    std::string current, past;
+    for (const explain::Diagnosis& diagnosis : explanation.diagnoses)
+        (diagnosis.cause.clearing ? past : current) += diagnosisText(diagnosis, namesSources);
+
+    const Sentence verdict = explain::verdictText(explanation.verdict);
+    std::string text = current + (verdict ? verdict.english() + "\n\n" : "") + past;
+    if (explanation.servers.empty()) text.pop_back();
     for (const explain::ServerSummary& server : explanation.servers)
         text += server.text.english() + "\n";
-    if (explanation.verdict) text += "\n" + explanation.verdict.english() + "\n";
-
-    std::set<std::string> printed;
-    for (const explain::Finding& finding : explanation.findings)
-        text += logFindingText(finding, namesSources, printed);
 
     text += latestItemsText("Leaders", explanation.leaders, explain::leaderText);
     text += latestItemsText("Outages (times in which a server was starting, was stopped or had no quorum)",
@@ -106,6 +113,7 @@ boost::json::object logFindingJson(const explain::Finding& finding) {
     object["peer"] = serverIdJson(finding.peer);
     object["likely"] = finding.isLikely;
     object["count"] = finding.count;
+    object["diagnosis"] = finding.diagnosis;
     object["lines"] = std::move(lines);
     return object;
 }
@@ -129,16 +137,21 @@ std::string explanationJson(const explain::Explanation& explanation) {
                                  {"from", logTimeJson(outage.from)},
                                  {"to", logTimeJson(outage.to)},
                                  {"ended", outage.end == explain::Outage::End::Recovery}});
+    const Verdict& verdict = explanation.verdict;
+    for (const Verdict::Omission& omission : verdict.omissions())
+        missing.push_back(object{{"message", omission.reason.english()}});
     for (const Sentence& note : explanation.notes)
         missing.push_back(object{{"message", note.english()}});
 
     object all;
     all["servers"] = std::move(servers);
-    all["verdict"] = explanation.verdict ? value(explanation.verdict.english()) : value();
+    all["verdict"] =
+        verdict.outcome() == Verdict::Outcome::Found ? value() : value(verdict.summary().english());
     all["findings"] = std::move(findings);
     all["leaders"] = std::move(leaders);
     all["outages"] = std::move(outages);
     all["missing"] = std::move(missing);
+    addAssessment(all, verdict);
     return boost::json::serialize(all) + "\n";
 }
 
@@ -164,16 +177,17 @@ int runExplain(ExplainArguments arguments) {
     if (!explanation) return failInspection(explanation.error());
     std::cout << (arguments.json ? explanationJson(*explanation)
                                  : explanationText(*explanation, inputs.size() > 1));
-    if (!explanation->verdict) return kExplainFindings;
-    return explanation->hasUnreadInput ? kExplainUnread : 0;
+
+    const Verdict& verdict = explanation->verdict;
+    if (verdict.outcome() == Verdict::Outcome::Found) return kExplainFindings;
+    return verdict.hasOmission(explain::kUnreadLog) || explanation->servers.empty() ? kExplainUnread : 0;
 }
 
 } // namespace
 
 void addExplainCommand(CLI::App& program, Action& chosen) {
     const auto arguments = std::make_shared<ExplainArguments>();
-    CLI::App& command =
-        *program.add_subcommand("explain", "Explain a failed election from the servers' logs");
+    CLI::App& command = *program.add_subcommand("explain", "Find the causes of problems in ZooKeeper's logs");
     command.add_option(
         "LOG", arguments->paths,
         "Text logs of Apache ZooKeeper or Vivarium: files, gzip files, folders, or - for standard input");

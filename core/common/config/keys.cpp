@@ -218,7 +218,8 @@ std::vector<Key> dataKeys() {
          number(ZK_AT(snapCount), {2, kMost, Core::tr("transactions"), kDecoded, kRaised}),
          Core::tr("Number of transactions after which the server writes a snapshot.")},
         {"jute.maxbuffer", "1048575", number(ZK_AT(jutemaxbuffer), {1, kMost, Core::tr("bytes"), kDecoded}),
-         Core::tr("Maximum size of a request, which also limits the size of a znode's value.")},
+         Core::tr("Maximum size of a request, which also limits the size of a znode's value. Apache ZooKeeper "
+                  "ignores it in zoo.cfg, and needs the JVM option -Djute.maxbuffer.")},
         {"forceSync", "yes", onOff<Switch::Words::No>(ZK_AT(forceSync)),
          Core::tr("Flushes each write to disk before acknowledging it. If this is off, a power failure can "
                   "lose acknowledged writes.")},

@@ -2,8 +2,11 @@
 
 #include "base/address.h"
 #include "base/time_format.h"
+#include "health/rules_wording.h"
 
 namespace zk::explain {
+
+using health::rules::followedBy;
 
 namespace {
 
@@ -25,17 +28,6 @@ Cause consequence(std::string_view id, Weight weight, Sentence title, Sentence r
             std::move(title),
             std::move(remedy),
             std::move(evidence)};
-}
-
-Cause tlsProblem(const Server& server) {
-    return {"tls-failed",
-            Weight::Fault,
-            Ending::Joined,
-            Rank::Peer,
-            Core::tr("%1 could not complete a TLS handshake on an election or quorum port", server.subject),
-            Core::tr("Check that all servers have the same sslQuorum setting, that their certificates have "
-                     "not expired, and that they trust each other's certificates. The other server's log may "
-                     "have the exact reason.")};
 }
 
 Cause unresolvedName(const Server& server, const std::string& host, std::optional<Sid> peer) {
@@ -80,7 +72,7 @@ Cause dialProblem(const Server& server, const Entry& entry, std::optional<Sid> p
                          (entry.address.find('/') == std::string::npos ||
                           entry.address.find("<unresolved>") != std::string::npos);
     if (entry.failure == Failure::Unresolved || lacksIp) return unresolvedName(server, at.host(), peer);
-    if (entry.failure == Failure::Tls) return tlsProblem(server);
+    if (isTls(entry.failure)) return peerTlsProblem(server, entry, peer);
 
     const bool isRefused = entry.failure == Failure::Refused;
     const bool isOrdinary = isRefused || entry.failure <= Failure::Closed;
@@ -188,19 +180,19 @@ std::optional<Cause> connectionProblem(const Server& server, const Entry& entry,
     case Kind::NameUnresolved: return unresolvedName(server, Endpoint(entry.address).host(), peer);
     case Kind::BindFailed: return bindProblem(server, entry);
     case Kind::LeaderLost:
-        if (entry.failure == Failure::Tls) return tlsProblem(server);
+        if (isTls(entry.failure)) return peerTlsProblem(server, entry, peer);
         return entry.stage == Stage::Connecting ? dialProblem(server, entry, peer)
                                                 : lostLeader(server, entry, peer);
     case Kind::HandshakeFailed:
-        return entry.failure == Failure::Tls ? std::optional(tlsProblem(server)) : std::nullopt;
+        return isTls(entry.failure) ? std::optional(peerTlsProblem(server, entry, peer)) : std::nullopt;
     case Kind::ChannelBroken:
-        if (entry.failure == Failure::Tls) return tlsProblem(server);
+        if (isTls(entry.failure)) return peerTlsProblem(server, entry, peer);
         return Cause{
             "election-connection-closed",
             Weight::Transient,
             Ending::PeerHeard,
             Rank::Consequence,
-            Core::tr("%1 lost its election connection to server %2", who, *peer),
+            Core::tr("%1 repeatedly lost its election connection to server %2", who, *peer),
             Core::tr("Check that server %1 is running. If a proxy such as Istio accepts its connections, set "
                      "quorumListenOnAllIPs=true, or exclude the election and quorum ports from the proxy.",
                      *peer)};
@@ -243,7 +235,7 @@ std::optional<Cause> quorumProblem(const Server& server, const Entry& entry) {
     const Sentence& who = server.subject;
     switch (entry.kind) {
     case Kind::LearnerLost:
-        if (entry.failure == Failure::Tls) return tlsProblem(server);
+        if (isTls(entry.failure)) return peerTlsProblem(server, entry, {});
         if (entry.failure != Failure::Silent) return std::nullopt;
         return Cause{
             "follower-silent",
@@ -311,6 +303,24 @@ std::optional<Cause> securityProblem(const Server& server, const Entry& entry) {
                           Core::tr("%1 logged a failed SASL login between servers", who),
                           Core::tr("Compare the quorum.auth settings, and the QuorumServer and QuorumLearner "
                                    "sections of the JAAS files, on all servers."));
+    case Kind::JaasInvalid:
+        return fatalProblem(
+            "jaas-invalid", Core::tr("%1 could not log in with its JAAS configuration", who),
+            Core::tr(
+                "Check that the file in -Djava.security.auth.login.config has the section Server, and for "
+                "logins between servers also QuorumServer and QuorumLearner. With Kerberos, check that the "
+                "server's user can read the keytab, and that \"klist -k KEYTAB\" lists the principal."));
+    case Kind::KeyStoreInvalid:
+        return ownProblem(
+            "key-store-invalid", Weight::Fault, Ending::Quiet,
+            Core::tr("%1 could not load its TLS key store or trust store", who),
+            Core::tr(
+                "Check the location, password and type in the ssl.keyStore and ssl.trustStore settings, or "
+                "in those of ssl.quorum, and that the server's user can read the files."));
+    case Kind::NettyRequired:
+        return fatalProblem(
+            "tls-needs-netty", Core::tr("%1 cannot use secureClientPort without Netty", who),
+            Core::tr("Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg."));
     case Kind::ForeignProtocol:
         return consequence("invalid-handshake", Weight::Change,
                            Core::tr("%1 received an invalid handshake on its election port", who),
@@ -320,46 +330,21 @@ std::optional<Cause> securityProblem(const Server& server, const Entry& entry) {
     }
 }
 
-std::optional<Cause> clientProblem(const Server& server, const Entry& entry) {
+Cause exitProblem(const Server& server, const Entry& entry) {
     const Sentence& who = server.subject;
-    switch (entry.kind) {
-    case Kind::ClientAhead:
-        return Cause{"client-ahead",
-                     Weight::Notice,
-                     Ending::Quiet,
-                     Rank::Consequence,
-                     Core::tr("%1 refused a client that has seen a later zxid", who),
-                     Core::tr("If this lasts, the server has probably lost data, or the client belongs to "
-                              "another ensemble. Check that dataDir is persistent. If the data was reset on "
-                              "purpose, restart the client.")};
-    case Kind::ClientOverLimit:
-        return Cause{"client-over-limit",
-                     Weight::Notice,
-                     Ending::Quiet,
-                     Rank::Consequence,
-                     Core::tr("%1 disconnected a client that exceeded a limit", who),
-                     Core::tr("\"Too many connections\" refers to maxClientCnxns. \"Len error\" or \"packet "
-                              "length\" means a "
-                              "request that exceeds jute.maxbuffer, or another protocol on the client port. "
-                              "Neither affects elections.")};
-    case Kind::ClientProtocol:
-        return Cause{"client-wrong-protocol",
-                     Weight::Notice,
-                     Ending::Quiet,
-                     Rank::Consequence,
-                     Core::tr("%1 received TLS or HTTP on its plaintext client port", who),
-                     Core::tr("Point TLS clients to secureClientPort, and HTTP checks to the AdminServer or "
-                              "the metrics port.")};
-    case Kind::SessionExpired:
-        return Cause{"sessions-expiring",
-                     Weight::Notice,
-                     Ending::Quiet,
-                     Rank::Consequence,
-                     Core::tr("%1 expired a session, because no heartbeat arrived within its timeout", who),
-                     Core::tr("Search the clients' logs for the session ID. The client may have exited, "
-                              "paused or lost its network.")};
-    default: return std::nullopt;
-    }
+    if (entry.stage == Stage::StartingAdminServer)
+        return fatalProblem(
+            entry.failure == Failure::InUse ? "port-in-use" : "admin-server-failed",
+            Core::tr("%1 exited, because its AdminServer could not start", who),
+            Core::tr(
+                "Usually another program uses its port, which is 8080 by default. Set admin.serverPort in "
+                "zoo.cfg to a free port, or set admin.enableServer=false."));
+
+    if (entry.stage == Stage::Loading) return *causeOf(server, {{Kind::DataUnreadable, entry.failure}}, {});
+    if (entry.failure >= Failure::InUse || entry.failure == Failure::Unresolved)
+        return bindProblem(server, entry);
+    return consequence("fatal-error", Weight::Fatal, Core::tr("%1 logged a fatal error", who),
+                       Core::tr("Read the whole message in the log, and the lines before it."));
 }
 
 std::optional<Cause> configurationProblem(const Server& server, const Entry& entry) {
@@ -403,13 +388,13 @@ std::optional<Cause> configurationProblem(const Server& server, const Entry& ent
                            Core::tr("%1 exited, because it could not load its configuration", who),
                            Core::tr("Correct the problem that the message names. \"viv server check\" "
                                     "validates a zoo.cfg file."));
-    case Kind::Exited:
-        if (entry.stage == Stage::Loading)
-            return causeOf(server, {{Kind::DataUnreadable, entry.failure}}, {});
-        if (entry.failure >= Failure::InUse || entry.failure == Failure::Unresolved)
-            return bindProblem(server, entry);
-        return consequence("fatal-error", Weight::Fatal, Core::tr("%1 logged a fatal error", who),
-                           Core::tr("Read the whole message in the log."));
+    case Kind::DirectoriesSwapped:
+        return fatalProblem(
+            "directories-swapped", Core::tr("%1 found data files in the wrong directory", who),
+            Core::tr(
+                "Check whether dataDir or dataLogDir has changed. Back up both. Then move the log.* files "
+                "to version-2 in dataLogDir, and the snapshot.* files to version-2 in dataDir."));
+    case Kind::Exited: return exitProblem(server, entry);
     case Kind::OtherError:
         return consequence("other-error", Weight::Notice,
                            Core::tr("%1 logged an error that Vivarium cannot explain", who),
@@ -418,13 +403,77 @@ std::optional<Cause> configurationProblem(const Server& server, const Entry& ent
     }
 }
 
+std::optional<Cause> synchronisationProblem(const Server& server, const Entry& entry) {
+    const Sentence& who = server.subject;
+    const Sentence compareData = Core::tr(
+        "Back up dataDir and dataLogDir of every server, and compare them with \"viv inspect diff\".");
+
+    switch (entry.kind) {
+    case Kind::Starting:
+        if (entry.stage != Stage::Synchronising) return std::nullopt;
+        return ownProblem(
+            "sync-interrupted", Weight::Fault, Ending::Joined,
+            Core::tr("%1 was restarted while it was receiving the leader's data", who),
+            Core::tr("Find out what stops the process, for example with \"kubectl describe pod\" or "
+                     "\"dmesg\". If it is "
+                     "a liveness probe, allow more time for the start. If it is a memory limit, raise it."));
+    case Kind::Synchronising:
+        if (entry.stage != Stage::Truncating) return std::nullopt;
+        return consequence(
+            "log-rolled-back", Weight::Change,
+            Core::tr("%1 discarded its transactions after %2 to match the leader", who, hex(entry.vote.zxid)),
+            Core::tr(
+                "If the other servers have lost their data or were restored from a backup, committed writes "
+                "were lost, and only a backup has them. Otherwise these transactions were never committed."),
+            entry.learnerZxid > entry.vote.zxid
+                ? Core::tr("Its last transaction was %1.", hex(entry.learnerZxid))
+                : Sentence());
+    case Kind::RollbackFailed:
+        return fatalProblem(
+            "rollback-failed",
+            Core::tr("%1 exited, because it is ahead of the leader and cannot truncate its log", who),
+            followedBy(
+                Core::tr(
+                    "Do not delete this server's data, which may be the only copy of some writes. Check that "
+                    "dataLogDir has its transaction logs."),
+                compareData));
+    case Kind::DigestMismatch:
+        return ownProblem(
+            "digest-mismatch", Weight::Fatal, Ending::DataCopied,
+            Core::tr("%1 has different data than the leader had", who),
+            followedBy(
+                compareData,
+                Core::tr(
+                    "Only if the other servers have a quorum and the correct data, stop this server and move "
+                    "its version-2 directories aside, so that it copies the leader's data.")),
+            Core::tr("The digest of its tree does not match the digest in a transaction. The server does not "
+                     "stop because of that."));
+    case Kind::EpochReused:
+        return ownProblem(
+            "epoch-reused", Weight::Fatal, Ending::Aged,
+            Core::tr("%1 became the leader without the ensemble's earlier data", who),
+            Core::tr(
+                "Unless the data was reset on purpose, stop the clients, and back up dataDir and dataLogDir "
+                "of every "
+                "server. Do not restart a server that still has the data, because the leader can make it "
+                "truncate its log. "
+                "Check that all volumes are persistent, and restore the data from that server or a backup."),
+            entry.peer
+                ? Core::tr("Server %1 had transactions up to %2 from an earlier leader with the same epoch.",
+                           *entry.peer, hex(entry.learnerZxid))
+                : Core::tr("An earlier leader had the same or a later epoch, unless the logs belong to "
+                           "different ensembles."));
+    default: return std::nullopt;
+    }
+}
+
 std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
     const Sentence& who = server.subject;
-    const Sentence checkData =
-        Core::tr("Check the free disk space, back up the data directory, and run \"viv inspect check\" on "
-                 "it. Only if the other servers "
-                 "have a quorum and the current data, move this server's version-2 directories aside so that "
-                 "it copies the leader's data.");
+    const Sentence checkData = Core::tr(
+        "Check the free disk space, back up dataDir and dataLogDir, and run \"viv inspect check zoo.cfg\". "
+        "Only if the other servers have a quorum and the current data, move this server's version-2 "
+        "directories aside so that "
+        "it copies the leader's data.");
 
     switch (entry.kind) {
     case Kind::EpochFilesInvalid:
@@ -453,11 +502,14 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
                           Core::tr("Check that the path exists, that its volume is writable, and that the "
                                    "server's user may write to it."));
     case Kind::PacketTooLarge:
-        return ownProblem(
-            "record-too-large", Weight::Fault, Ending::Joined,
-            Core::tr("%1 read a record that exceeds jute.maxbuffer or is invalid", who),
-            Core::tr("If the length is plausible, raise jute.maxbuffer above it on all servers. Otherwise a "
-                     "file is damaged, or another program has connected to a server's port."));
+        return ownProblem("record-too-large", Weight::Fault, Ending::Joined,
+                          Core::tr("%1 read a record that exceeds jute.maxbuffer or is invalid", who),
+                          Core::tr("Run \"viv inspect check zoo.cfg\", which distinguishes a large record "
+                                   "from a damaged file. For a "
+                                   "large record, add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all "
+                                   "servers, with more than the logged length, and restart them. "
+                                   "Apache ZooKeeper ignores this setting in zoo.cfg. If the files are "
+                                   "sound, another program may have connected to the quorum port."));
     case Kind::DiskFull:
         return ownProblem(
             "disk-full", Weight::Fatal, Ending::Quiet,
@@ -487,9 +539,10 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
 } // namespace
 
 std::optional<Cause> causeOf(const Server& server, const Entry& entry, std::optional<Sid> peer) {
+    if (server.isClient || isLoggedByClient(entry.kind)) return problemInClient(server, entry);
     if (auto cause = connectionProblem(server, entry, peer)) return cause;
-    for (const auto problem :
-         {quorumProblem, securityProblem, clientProblem, configurationProblem, machineProblem})
+    for (const auto problem : {quorumProblem, securityProblem, clientProblem, configurationProblem,
+                               synchronisationProblem, machineProblem})
         if (auto cause = problem(server, entry)) return cause;
     return std::nullopt;
 }

@@ -6,22 +6,27 @@
 
 namespace zk::explain {
 
-// What shows that a problem has ended. A restart after which it does not recur always does.
+// What shows that a problem has ended. Unless data was lost, a restart after which it does not recur
+// always does.
 enum class Ending {
     PeerHeard, // A message from the other server arrives.
     Joined,    // The server joins a quorum.
     Reached,   // The server accepts a connection from another server, or joins a quorum.
     Quiet,     // The message is not repeated for several minutes.
     Restarted,
+    Connected,  // The client has a session.
+    DataCopied, // Data was lost, and the server has joined with a snapshot from the leader.
+    Aged,       // Data was lost, and the server has been serving for hours since.
 };
 
 // How much one occurrence means.
 enum class Weight {
-    Fatal,     // The server cannot take part in the ensemble.
-    Fault,     // It does not occur in a healthy ensemble.
-    Change,    // It also occurs in a planned restart, and explains an outage.
-    Transient, // It also occurs in a healthy start, so it matters only if it lasts.
-    Notice,    // It does not affect elections.
+    Fatal,       // The server cannot take part in the ensemble, or has lost data.
+    Fault,       // It does not occur in a healthy ensemble.
+    Change,      // It also occurs in a planned restart, and explains an outage.
+    Transient,   // It also occurs in a healthy start, so it matters only if it lasts.
+    ClientFault, // A client cannot work, but the server is not affected.
+    Notice,      // The server is not affected, and the message can be harmless.
 };
 
 // Findings of equal severity are sorted by this rank.
@@ -39,5 +44,13 @@ struct Cause {
 
 // Returns the problem that the entry shows, if any. `peer` is the other server involved, if it is known.
 std::optional<Cause> causeOf(const Server& server, const Entry& entry, std::optional<Sid> peer);
+
+// These are parts of causeOf(). They return what a server logs about clients, and what a client logs.
+std::optional<Cause> clientProblem(const Server& server, const Entry& entry);
+std::optional<Cause> problemInClient(const Server& client, const Entry& entry);
+
+// Returns the problem for a failed TLS handshake between servers, or between a server and a client.
+Cause peerTlsProblem(const Server& server, const Entry& entry, std::optional<Sid> peer);
+Cause clientTlsProblem(const Server& writer, Failure failure);
 
 } // namespace zk::explain

@@ -38,15 +38,36 @@ struct Delivery {
     LogTime receiverAge; // The receiver had been logging for this long.
 };
 
+bool isWholeZone(LogTime offset) {
+    return std::chrono::abs(offset - std::chrono::round<ZoneStep>(offset)) <= kLoggingDelay;
+}
+
+// A server that restarts sends the same vote again, and its log may lack the earlier run. Each sending is
+// therefore paired with the receipt that needs the smallest assumption about the clocks.
+bool isLikelierDelay(LogTime one, LogTime other) {
+    const auto doubt = [](LogTime delay) {
+        return std::tuple(!isWholeZone(delay), delay < -kLoggingDelay,
+                          isWholeZone(delay) ? std::chrono::abs(delay) : delay);
+    };
+    return doubt(one) < doubt(other);
+}
+
 std::optional<Delivery> fastestDelivery(const Server& sender, const Server& receiver) {
     const auto sent = firstSendings(sender);
-    std::optional<Delivery> fastest;
+    std::map<VoteKey, Delivery> deliveries;
     for (const Entry& entry : receiver.entries) {
         if (entry.peer != sender.id || entry.peerState != trace::ServerState::Looking) continue;
         const auto found = sent.find(keyOf(entry.vote));
-        if (found != sent.end() && (!fastest || *entry.time - found->second < fastest->delay))
-            fastest = Delivery{*entry.time - found->second, *entry.time - *receiver.from()};
+        if (found == sent.end()) continue;
+
+        const Delivery delivery{*entry.time - found->second, *entry.time - *receiver.from()};
+        Delivery& paired = deliveries.try_emplace(found->first, delivery).first->second;
+        if (isLikelierDelay(delivery.delay, paired.delay)) paired = delivery;
     }
+
+    std::optional<Delivery> fastest;
+    for (const auto& [vote, delivery] : deliveries)
+        if (!fastest || delivery.delay < fastest->delay) fastest = delivery;
     return fastest;
 }
 
@@ -58,15 +79,17 @@ std::optional<LogTime> clockOffset(const Server& reference, const Server& other)
     // The vote to the server that was already running has not waited.
     const bool prefersThere = !back || (there && there->receiverAge > back->receiverAge);
     const LogTime estimate = prefersThere ? there->delay : -back->delay;
-    const LogTime zone = std::chrono::round<ZoneStep>(estimate);
-    if (std::chrono::abs(estimate - zone) <= kLoggingDelay) return zone;
+    if (isWholeZone(estimate)) return std::chrono::round<ZoneStep>(estimate);
+    if (!there || !back) return std::nullopt;
 
     const auto isPossible = [&](LogTime offset) {
-        return (!there || offset <= there->delay + kLoggingDelay) &&
-               (!back || offset >= -back->delay - kLoggingDelay);
+        return offset <= there->delay + kLoggingDelay && offset >= -back->delay - kLoggingDelay;
     };
-    if (isPossible(0ms)) return there && back ? std::optional(0ms) : std::nullopt;
-    return isPossible(estimate) ? std::optional(estimate) : std::nullopt;
+    if (isPossible(0ms)) return 0ms;
+
+    // Only a prompt exchange in both directions shows that the votes belong to the same election.
+    const bool isExchange = there->delay + back->delay <= kLongElection;
+    return isExchange && isPossible(estimate) ? std::optional(estimate) : std::nullopt;
 }
 
 void shiftClock(Server& server, LogTime offset, const Server& reference, std::vector<Sentence>& notes) {

@@ -39,14 +39,10 @@ Sentence finalStatusText(const Status& status) {
 }
 
 ServerSummary summaryOf(const Server& server, const std::vector<Leader>& leaders) {
-    const bool wasReplaced = server.status().state == trace::ServerState::Leading &&
-                             server.status().hasJoined == true && !server.leaders.empty() &&
-                             leaders.back().server != server.id &&
-                             leaders.back().epoch > server.leaders.back().epoch;
+    const std::optional<Sid> successor = successorOf(server, leaders);
     const Sentence status =
-        wasReplaced
-            ? Core::tr("Its log ends while it leads, but server %1 led a later epoch.", leaders.back().server)
-            : finalStatusText(server.status());
+        successor ? Core::tr("Its log ends while it leads, but server %1 led a later epoch.", *successor)
+                  : finalStatusText(server.status());
 
     const Sentence heading =
         server.from() ? Core::tr("%1, %2.", server.subject, periodText(*server.from(), *server.to()))
@@ -69,6 +65,13 @@ std::vector<Leader> leadersOf(const std::vector<Server>& servers) {
         }
     }
 
+    // If lines are missing from a follower's log, it can pair a leader with the epoch of the next one.
+    std::set<std::int64_t> provenEpochs;
+    for (const Leader& leader : leaders)
+        if (leader.since) provenEpochs.insert(leader.epoch);
+    std::erase_if(leaders,
+                  [&](const Leader& each) { return !each.since && provenEpochs.contains(each.epoch); });
+
     if (epochsIncrease)
         std::ranges::stable_sort(leaders, {}, &Leader::epoch);
     else if (std::ranges::all_of(leaders, [](const Leader& each) { return each.since.has_value(); }))
@@ -77,10 +80,13 @@ std::vector<Leader> leadersOf(const std::vector<Server>& servers) {
 }
 
 std::vector<Outage> outagesOf(const std::vector<Server>& servers) {
+    constexpr LogTime kShortestOutage =
+        std::chrono::milliseconds(100); // Clients do not notice a shorter one.
     std::vector<Outage> outages;
     for (const Server& server : servers) {
         for (Outage outage : server.outages) {
             if (outage.from == outage.to || server.status().state == trace::ServerState::Standalone) continue;
+            if (outage.end == Outage::End::Recovery && *outage.to - *outage.from < kShortestOutage) continue;
 
             const Sentence length = durationText(*outage.to - *outage.from);
             if (outage.end == Outage::End::Recovery)
@@ -100,20 +106,6 @@ std::vector<Outage> outagesOf(const std::vector<Server>& servers) {
     return outages;
 }
 
-Sentence verdictOf(const std::vector<Server>& servers, const Explanation& result) {
-    const std::vector<Finding>& findings = result.findings;
-    if (!findings.empty() && findings.front().severity > health::Severity::Info) return {};
-    if (result.hasUnreadInput)
-        return Core::tr("The result is inconclusive, because a log was not read completely.");
-
-    const auto hasJoined = [](const Server& each) { return each.status().hasJoined == true; };
-    const auto isOpen = [](const Finding& each) { return !each.clearing && each.peer; };
-    if (std::ranges::all_of(servers, hasJoined) && std::ranges::none_of(findings, isOpen))
-        return Core::tr("No current problem with elections was found.");
-    return Core::tr("The result is inconclusive: these lines show neither a lasting problem nor that all "
-                    "servers are serving. Use longer logs, from all servers.");
-}
-
 } // namespace
 
 Result<Explanation> explainLogs(const std::vector<Input>& inputs, const inspect::OnProgress& progress) {
@@ -121,15 +113,22 @@ Result<Explanation> explainLogs(const std::vector<Input>& inputs, const inspect:
     auto streams = readInputs(inputs, progress, result);
     if (!streams) return streams.error();
 
-    std::vector<Server> servers = groupByServer(std::move(*streams), result.notes);
+    std::vector<Server> clients = clientsIn(*streams);
+    for (Server& client : clients)
+        followStates(client, {});
+
+    std::vector<Server> servers = groupByServer(*streams, result);
     alignClocks(servers, result.notes);
-    std::ranges::for_each(servers, followStates);
+    for (Server& server : servers)
+        followStates(server, servers);
+
+    diagnose(servers, clients, result);
+    if (servers.empty() && result.findings.empty()) return noServerLog({clients.front().source}, true);
 
     result.leaders = leadersOf(servers);
     for (const Server& server : servers)
         result.servers.push_back(summaryOf(server, result.leaders));
-    result.findings = diagnose(servers, result.notes);
-    result.verdict = verdictOf(servers, result);
+    assess(servers, result);
     result.outages = outagesOf(servers);
     result.states = stateHistory(servers);
     result.elections = loggedElections(servers);

@@ -1,9 +1,10 @@
-// Explains an ensemble's elections from the text logs of its servers.
+// Explains an ensemble's problems and elections from the text logs of its servers and clients.
 //
 // The results are plain values that may be passed between threads. All text that comes from a log is valid
 // UTF-8 without control characters. The functions block, use no network, and may be called on any thread.
 #pragma once
 
+#include "base/verdict.h"
 #include "ensemble/ensemble.h"
 #include "explain/layout.h"
 #include "health/history.h"
@@ -26,6 +27,14 @@ struct Finding : health::Finding {
     std::uint64_t count = 0;
     Sentence extent; // States how often and until when, such as "41 times, until the end".
     std::vector<SourceLine> lines;
+    std::size_t diagnosis = 0; // The index of the Diagnosis that includes this finding.
+};
+
+// One cause, as it is shown to the user. A finding that several servers share is merged into one, whose title
+// names them all, and whose lines and remedy are those of one of them.
+struct Diagnosis {
+    Finding cause;
+    std::vector<Finding> related = {}; // These are its consequences, and the same problem with other servers.
 };
 
 // A leader that a quorum has accepted.
@@ -64,15 +73,21 @@ struct Election {
 // If the logs' clocks could be compared, all times are on the clock of the first server.
 struct Explanation {
     std::vector<ServerSummary> servers;
-    std::vector<Finding> findings; // Current problems are first, and causes precede their symptoms.
-    Sentence verdict;              // Empty if there is a warning or a critical finding.
-    std::vector<Leader> leaders;   // The earliest leader is first.
+    std::vector<Diagnosis> diagnoses; // Current problems are first, in the order of their severity.
+    std::vector<Finding> findings;    // Has each server's own findings, in the order of the diagnoses.
+    Verdict verdict;                  // Its outcome is Found if there is a warning or a critical finding.
+    std::vector<Leader> leaders;      // The earliest leader is first.
     std::vector<Outage> outages;
-    std::vector<Sentence> notes;     // These state what the logs do not show, and what was skipped.
+    std::vector<Sentence> notes;     // These state which files were skipped, and which times were adjusted.
     health::MetricHistory states;    // Has the phases of each server whose log has timestamps.
     std::vector<Election> elections; // The latest elections whose votes were logged, oldest first.
-    bool hasUnreadInput = false;     // True if an input was not read to its end. A note names it.
+
+    // Returns true if the first diagnosis is of a problem that has not ended. It then precedes the verdict.
+    bool hasCurrentDiagnosis() const { return !diagnoses.empty() && !diagnoses.front().cause.clearing; }
 };
+
+// The ID of the verdict's omission for an input that was not read to its end.
+inline constexpr std::string_view kUnreadLog = "unread-log";
 
 // A log, which may be compressed with gzip.
 struct Input {
@@ -82,7 +97,7 @@ struct Input {
     std::string name;
     std::function<Result<void>(const Consumer&)> read;
     std::uint64_t bytes = 0; // The size, or 0 if it is unknown.
-    bool isOptional = false; // If true, a failure to read it is a note instead of an error.
+    bool isOptional = false; // If true, a failure to read it is an omission instead of an error.
 };
 
 inline constexpr std::size_t kMostFiles = 10'000;
@@ -94,8 +109,15 @@ Input textInput(std::string name, std::string text);
 Result<std::vector<Input>> inputsAt(const std::string& path);
 
 // Fails if an input cannot be read or is an archive, with inspect::cancelled(), or with Errc::Malformed if no
-// input contains messages of a ZooKeeper server.
+// input contains messages of a ZooKeeper server or a problem of a client.
 Result<Explanation> explainLogs(const std::vector<Input>& inputs, const inspect::OnProgress& progress = {});
+
+// Returns the reasons for the verdict's omissions, followed by their remedies. The result may be empty.
+Sentence omissionsText(const Verdict& verdict);
+
+// Returns the headline and omissionsText(). The headline of a problem is left out, because its diagnosis is
+// shown instead.
+Sentence verdictText(const Verdict& verdict);
 
 // Returns a time such as "2026-03-01 10:02:11", without the date if the log has none.
 std::string timeText(LogTime time);

@@ -14,12 +14,25 @@ namespace {
 // Compressed data can expand a thousandfold, so it is decompressed in small pieces.
 constexpr std::size_t kInputPieceBytes = 16 * 1024;
 
-// The headers of an archive would be mistaken for parts of the logs in it.
-bool startsArchive(std::string_view bytes) {
+// Returns an error if the bytes start a file that must be unpacked first. The headers of an archive would be
+// mistaken for parts of the logs in it.
+Result<void> checkFormat(std::string_view bytes, const std::string& name) {
     constexpr std::size_t kTarMagicOffset = 257;
     const bool isTar = bytes.find('\0') < kTarMagicOffset && bytes.size() > kTarMagicOffset &&
                        bytes.substr(kTarMagicOffset).starts_with("ustar");
-    return isTar || bytes.starts_with("PK\3\4");
+    if (isTar || bytes.starts_with("PK\3\4"))
+        return Error{Errc::Malformed,
+                     Core::tr("%1 is an archive. Unpack it, and use the folder that has the logs.", name)};
+
+    constexpr std::pair<std::string_view, std::string_view> kCompressions[] = {
+        {"\3757zXZ", "xz"}, {"\x28\xB5\x2F\xFD", "zstd"}, {"BZh", "bzip2"}};
+    for (const auto& [magic, program] : kCompressions)
+        if (bytes.starts_with(magic))
+            return Error{
+                Errc::Malformed,
+                Core::tr("%1 is compressed with %2, which is not supported. Decompress it with \"%2 -d\".",
+                         name, program)};
+    return {};
 }
 
 // Passes one input's bytes to a reader.
@@ -27,7 +40,7 @@ class InputDecoder {
   public:
     InputDecoder(std::string name, LogReader& reader) : name_(std::move(name)), reader_(reader) {}
 
-    // Returns false if the compressed data is damaged, or the input is an archive.
+    // Returns false if the compressed data is damaged, or the format is not supported.
     bool add(std::string_view bytes) {
         if (!std::exchange(hasStarted_, true) &&
             storage::compressionOfContents(bytes) == storage::Compression::Gz)
@@ -38,8 +51,8 @@ class InputDecoder {
             bytes = expanded_;
         }
 
-        if (!bytes.empty() && !isArchive_) isArchive_ = startsArchive(bytes);
-        if (isArchive()) return false;
+        if (!bytes.empty() && !std::exchange(hasCheckedFormat_, true)) format_ = checkFormat(bytes, name_);
+        if (!format_) return false;
 
         text_.clear();
         decoder_.add(bytes, text_);
@@ -47,7 +60,7 @@ class InputDecoder {
         return status_.has_value();
     }
 
-    bool isArchive() const { return isArchive_ == true; }
+    const Result<void>& format() const { return format_; }
 
     Result<void> finish() {
         text_.clear();
@@ -61,9 +74,8 @@ class InputDecoder {
     LogReader& reader_;
     TextDecoder decoder_;
     std::unique_ptr<storage::Decompressor> gzip_;
-    Result<void> status_;
-    std::optional<bool> isArchive_; // Empty until the first bytes have been decompressed.
-    bool hasStarted_ = false;
+    Result<void> status_, format_;
+    bool hasStarted_ = false, hasCheckedFormat_ = false;
 };
 
 Input fileInput(const std::string& file, bool isOptional) {
@@ -73,20 +85,21 @@ Input fileInput(const std::string& file, bool isOptional) {
     return {file, read, unknown ? 0 : bytes, isOptional};
 }
 
+} // namespace
+
 Error noServerLog(const std::vector<std::string>& names, bool isClientLog) {
     const Sentence list = health::rules::listText(names);
     if (isClientLog)
-        return {Errc::Malformed,
-                Core::tr("Only messages of a ZooKeeper client were found in %1. They do not show why an "
-                         "election failed. Use the logs of the ZooKeeper servers.",
-                         list)};
+        return {
+            Errc::Malformed,
+            Core::tr("Only messages of a ZooKeeper client were found in %1, and none of them states a known "
+                     "cause. Use the logs of the ZooKeeper servers.",
+                     list)};
     return {Errc::Malformed, Core::tr("No messages of a ZooKeeper server were found in %1. Use the server's "
                                       "text log, such as zookeeper.log, zookeeper.out or the output of its "
                                       "container. For transaction logs, use \"viv inspect\".",
                                       list)};
 }
-
-} // namespace
 
 Input textInput(std::string name, std::string text) {
     const auto shared = std::make_shared<const std::string>(std::move(text));
@@ -126,7 +139,6 @@ Result<std::vector<Input>> inputsAt(const std::string& path) {
 
 Result<std::vector<Stream>> readInputs(const std::vector<Input>& inputs, const inspect::OnProgress& progress,
                                        Explanation& result) {
-    std::vector<Sentence>& notes = result.notes;
     inspect::Progress state;
     for (const Input& input : inputs)
         state.total += input.bytes;
@@ -134,7 +146,7 @@ Result<std::vector<Stream>> readInputs(const std::vector<Input>& inputs, const i
     LogReader reader;
     std::vector<std::string> skipped;
     std::optional<Error> unreadable;
-    bool sawClient = false, isCancelled = false;
+    bool isCancelled = false;
     for (const Input& input : inputs) {
         const std::string name = health::singleLineUtf8(input.name);
         state.stage = Core::tr("Reading %1", name);
@@ -151,31 +163,32 @@ Result<std::vector<Stream>> readInputs(const std::vector<Input>& inputs, const i
             return true;
         });
         if (isCancelled) return inspect::cancelled();
-        if (decoder.isArchive())
-            read =
-                Error{Errc::Malformed,
-                      Core::tr("%1 is an archive. Unpack it, and use the folder that has the logs.", name)};
+        if (!decoder.format()) read = decoder.format();
         if (!read && !input.isOptional) return read.error();
 
         if (read) read = decoder.finish();
         const LogReader::Content content = reader.end();
-        sawClient = sawClient || content == LogReader::Content::ClientLog;
+        if (read && content == LogReader::Content::NewestFirst)
+            read = Error{Errc::Malformed, Core::tr("%1 has the newest line first. Export it with the oldest "
+                                                   "line first, or reverse it with \"tac\".",
+                                                   name)};
+
         if (!read) {
             unreadable = read.error();
-            result.hasUnreadInput = true;
-            notes.push_back(Core::tr("The log %1 was not read completely: %2", name,
-                                     health::singleLineUtf8(read.error().message())));
-        } else if (content != LogReader::Content::ServerLog) {
+            std::string reason = health::singleLineUtf8(read.error().message());
+            if (reason.ends_with('.')) reason.pop_back();
+            result.verdict.omit(
+                {std::string(kUnreadLog), Core::tr("The log %1 was not read completely: %2.", name, reason)});
+        } else if (content == LogReader::Content::Other) {
             skipped.push_back(name);
         }
     }
 
-    std::vector<Stream> streams = reader.takeStreams();
-    if (streams.empty()) return unreadable.value_or(noServerLog(skipped, sawClient));
+    std::vector<Stream> streams = reader.takeStreams(result.verdict);
+    if (streams.empty()) return unreadable.value_or(noServerLog(skipped, false));
     if (!skipped.empty())
-        notes.push_back(Core::tr("No messages of a ZooKeeper server were found in %1.",
-                                 health::rules::listText(skipped)));
-    std::ranges::copy(reader.omissions(), std::back_inserter(notes));
+        result.notes.push_back(Core::tr("No messages of a ZooKeeper server were found in %1.",
+                                        health::rules::listText(skipped)));
     return streams;
 }
 

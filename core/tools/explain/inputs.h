@@ -5,8 +5,11 @@
 
 namespace zk::explain {
 
-// Records in `result` which inputs were skipped or are damaged. Fails like explainLogs().
+// Records in `result` which inputs were skipped, and which could not be read. Fails like explainLogs().
 Result<std::vector<Stream>> readInputs(const std::vector<Input>& inputs, const inspect::OnProgress& progress,
                                        Explanation& result);
+
+// Returns the error for inputs that have neither a server's messages nor a problem of a client.
+Error noServerLog(const std::vector<std::string>& names, bool isClientLog);
 
 } // namespace zk::explain

@@ -1,10 +1,12 @@
 #include "explain/layout.h"
 
 #include "base/parse.h"
+#include "base/time_format.h"
 
 #include <boost/json/parse.hpp>
 
 #include <algorithm>
+#include <cmath>
 
 namespace zk::explain {
 
@@ -167,25 +169,64 @@ bool namesException(std::string_view text) {
     return false;
 }
 
+// Returns the value of the first key that has a string.
+std::optional<std::string> jsonText(const boost::json::object& object,
+                                    std::initializer_list<const char*> keys) {
+    for (const char* const key : keys)
+        if (const auto* const value = object.if_contains(key); value != nullptr && value->is_string())
+            return std::string(value->get_string());
+    return std::nullopt;
+}
+
+// Returns the number that the key has, or 0.
+double jsonNumber(const boost::json::object& object, const char* key) {
+    const auto* const value = object.if_contains(key);
+    return value != nullptr && value->is_number() ? value->to_number<double>() : 0;
+}
+
+// Returns the time in the form of a server's own header. A number is the time since 1970 in any usual unit.
+std::string jsonTime(const boost::json::object& object) {
+    if (auto text = jsonText(object, {"@timestamp", "timestamp", "time"})) {
+        if (hasShape(*text, "0000-00-00T")) (*text)[10] = ' ';
+        return *text;
+    }
+
+    double time = 0;
+    for (const char* const key : {"@timestamp", "timestamp", "time", "timeMillis"})
+        time = std::max(time, jsonNumber(object, key));
+    if (const auto* const instant = object.if_contains("instant"); instant != nullptr && instant->is_object())
+        time = jsonNumber(instant->get_object(), "epochSecond") +
+               jsonNumber(instant->get_object(), "nanoOfSecond") / 1e9;
+
+    constexpr double kMillisecondsIn2100 = 4.1e12;
+    for (const double unit : {1e3, 1.0, 1e-3, 1e-6})
+        if (time > 0 && time * unit < kMillisecondsIn2100)
+            return utcText({std::llround(time * unit)}, "%Y-%m-%d %H:%M:%S,%L");
+    return {};
+}
+
+std::string jsonException(const boost::json::object& object) {
+    const auto* const thrown = object.if_contains("thrown"); // Log4j 2 writes an object.
+    if (thrown == nullptr || !thrown->is_object())
+        return jsonText(object, {"error.stack_trace", "stack_trace", "stacktrace", "exception"}).value_or("");
+    return jsonText(thrown->get_object(), {"name"}).value_or("") + ": " +
+           jsonText(thrown->get_object(), {"message"}).value_or("");
+}
+
 std::optional<std::string> linesOfJson(std::string_view text) {
     boost::system::error_code invalid;
     const boost::json::value parsed = boost::json::parse(text, invalid);
     if (invalid || !parsed.is_object()) return std::nullopt;
-    const auto field = [&parsed](std::initializer_list<const char*> keys) {
-        for (const char* const key : keys)
-            if (const auto* const value = parsed.get_object().if_contains(key); value && value->is_string())
-                return std::string(value->get_string());
-        return std::string();
-    };
+    const boost::json::object& object = parsed.get_object();
 
-    const std::string message = field({"message", "msg", "log", "MESSAGE", "textPayload"});
-    const std::string level = field({"log.level", "level"});
-    if (message.empty()) return std::nullopt;
-    if (level.empty()) return message;
-    return field({"@timestamp", "timestamp", "time"}) + " " + level + " [" +
-           field({"process.thread.name", "thread_name", "thread"}) + ":" +
-           field({"log.logger", "logger_name", "logger"}) + "] - " + message + "\n" +
-           field({"error.stack_trace", "stack_trace", "stacktrace", "exception"});
+    auto message = jsonText(object, {"message", "msg", "log", "MESSAGE", "textPayload"});
+    const auto level = jsonText(object, {"log.level", "level"});
+    if (!message || !level) return message;
+
+    const auto thread = jsonText(object, {"process.thread.name", "thread_name", "threadName", "thread"});
+    const auto logger = jsonText(object, {"log.logger", "logger_name", "loggerName", "logger"});
+    return jsonTime(object) + " " + *level + " [" + thread.value_or("") + ":" + logger.value_or("") + "] - " +
+           *message + "\n" + jsonException(object);
 }
 
 } // namespace

@@ -22,6 +22,7 @@ enum class Field {
     Peer,
     Leader,
     Zxid,
+    LearnerZxid,
     Round,
     Epoch,
     Ms,
@@ -32,8 +33,9 @@ enum class Field {
     Any,
     Alone
 };
-constexpr std::string_view kFieldNames[] = {"",   "self",  "peer",      "leader",  "zxid", "round", "epoch",
-                                            "ms", "state", "peerState", "address", "name", "*",     "alone"};
+constexpr std::string_view kFieldNames[] = {"",      "self",  "peer", "leader", "zxid",      "learnerZxid",
+                                            "round", "epoch", "ms",   "state",  "peerState", "address",
+                                            "name",  "*",     "alone"};
 
 // A text without spaces, and the placeholder after it.
 struct Token {
@@ -123,6 +125,7 @@ class Cursor {
         case Field::Peer: return number(message.peer.emplace());
         case Field::Leader: return number(message.vote.leader);
         case Field::Zxid: return number(message.vote.zxid.value);
+        case Field::LearnerZxid: return number(message.learnerZxid.value);
         case Field::Round: return number(message.vote.round);
         case Field::Epoch: return number(message.vote.peerEpoch);
         case Field::Ms: return number(message.ms) && message.ms >= 0 && message.ms <= INT32_MAX;

@@ -1,4 +1,4 @@
-// The log messages of Apache ZooKeeper 3.4 to 3.9 and of Vivarium that explain an election. One table
+// The log messages of Apache ZooKeeper 3.4 to 3.9 and of Vivarium, and of Apache's Java client. One table
 // describes them, independently of the log's layout. The functions may be called on any thread.
 #pragma once
 
@@ -39,12 +39,17 @@ enum class Kind {
     NoVotes,
     AwaitingCallback,
     LearnerConnected,
+    LearnerCompared,
+    LearnerSynchronised,
+    PhaseChanged,
+    SnapshotWritten,
+    DataLoaded,
     SessionOpened,
     ProposalReceived,
     Reconfigured,
     NotServing,
 
-    // The remaining kinds may indicate a problem, and have a case in causes.cpp. These concern connections.
+    // The remaining kinds may indicate a problem, and have a case in causeOf(). These concern connections.
     ElectionDialFailed,
     QuorumDialFailed,
     HandshakeFailed,
@@ -61,17 +66,22 @@ enum class Kind {
     DuplicateId,
 
     // Most of these are specific causes. They replace the general problems nearby, such as Exited, that
-    // isRedundant() in findings.cpp lists.
+    // isRedundant() in problems.cpp lists.
     IdNotListed,
     IdMissing,
     UnknownPeer,
     ListsDiffer,
     InvalidConfiguration,
+    JaasInvalid,
+    KeyStoreInvalid,
+    NettyRequired,
+    DirectoriesSwapped,
     LeaderBehind,
     FollowerAhead,
     EpochFilesInvalid,
     SnapshotMissing,
     LogTruncated,
+    RollbackFailed,
     DataUnreadable,
     DataInaccessible,
     PacketTooLarge,
@@ -83,22 +93,73 @@ enum class Kind {
     SlowDisk,
     Paused,
     ZxidExhausted,
+    DigestMismatch,
+    EpochReused, // No message has this kind. followStates() concludes it from LearnerCompared.
     SessionExpired,
     ClientAhead,
-    ClientOverLimit,
+    AddressLimitReached,
+    ConnectionLimitReached,
+    RequestTooLarge,
     ClientProtocol,
+    ClientTlsFailed,
+    ClientLoginRejected,
+    UnknownUser,
     OtherError,
+
+    // A client logs these.
+    Connected,
+    ConnectFailed,
+    ServerSilent,
+    SessionLost,
+    ResponseTooLarge,
+    JaasUnusable,
+    OwnLoginFailed,
 };
+
+constexpr bool isLoggedByClient(Kind kind) {
+    return kind >= Kind::Connected;
+}
 
 constexpr bool changesState(Kind kind) {
     return kind >= Kind::Starting && kind < Kind::Listening;
 }
 
 // Why an operation failed. If a message has several failures, the last one in this list is its cause.
-enum class Failure { Unknown, Closed, Tls, Silent, Timeout, NoRoute, Refused, Unresolved, InUse, NotLocal };
+enum class Failure {
+    Unknown,
+    Closed,
+    Tls, // The log does not give one of the following reasons.
+    NotTls,
+    NoCommonCipher,
+    OwnCertificateRejected,
+    CertificateMissing,
+    CertificateUntrusted,
+    CertificateExpired,
+    Silent,
+    Timeout,
+    NoRoute,
+    Refused,
+    Unresolved,
+    InUse,
+    NotLocal,
+};
 
-// How far a server had come when it failed.
-enum class Stage { Unknown, Connecting, Registering, Synchronising, Loading };
+constexpr bool isTls(Failure failure) {
+    return failure >= Failure::Tls && failure <= Failure::CertificateExpired;
+}
+
+// What a server was doing.
+enum class Stage {
+    Unknown,
+    Connecting,
+    Registering,
+    Synchronising,
+    ReceivingSnapshot,
+    Truncating,
+    Loading,
+    StartingAdminServer,
+    Exiting,
+};
 
 // A message and its values. The values that it does not contain keep their defaults.
 struct Message {
@@ -108,7 +169,8 @@ struct Message {
     std::optional<trace::ServerState> state = {}, peerState = {};
     std::optional<Sid> self = {}, peer = {};
     trace::Vote vote = {};    // Other messages than votes also store their zxid and their epoch here.
-    std::int64_t ms = 0;      // A duration, or the length of a rejected request.
+    Zxid learnerZxid = {};    // The last zxid of a learner before it synchronises.
+    std::int64_t ms = 0;      // A duration, the length of a rejected packet, or a limit.
     std::string address = {}; // "host", "host:port" or Java's "host/IP:port".
 };
 
@@ -116,6 +178,7 @@ struct Message {
 // breaks are ignored, so that wrapped lines match. These placeholders capture values:
 //
 //   {self} {peer} {leader} {zxid} {round} {epoch} {ms}   A decimal number, or a hexadecimal one after 0x.
+//   {learnerZxid}                                        The same.
 //   {state} {peerState}                                  A state, such as LOOKING.
 //   {address} {name}                                     A host with a port, and a host without one.
 //   {*}                                                  Any short text.

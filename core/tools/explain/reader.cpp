@@ -19,7 +19,7 @@ constexpr std::size_t kExceptionDistance = 2;
 bool repeats(const Message& one, const Message& other) {
     return one.kind == other.kind && one.peer == other.peer && one.failure == other.failure &&
            one.state == other.state && one.peerState == other.peerState && one.vote == other.vote &&
-           one.address == other.address;
+           one.learnerZxid == other.learnerZxid && one.address == other.address;
 }
 
 // Corrects the kind of a message whose meaning depends on its values.
@@ -32,11 +32,14 @@ void reinterpret(Message& message) {
     if (hasInvalidPeer && (message.kind == Kind::UnknownPeer || message.kind == Kind::ChannelBroken))
         message = {.kind = Kind::ForeignProtocol, .self = message.self};
 
-    // On the client port, it takes them for a length.
-    constexpr std::int64_t kTlsHandshake = 0x1603, kHttpGet = 0x47455420;
-    if (message.kind == Kind::ClientOverLimit &&
-        (message.ms >> 16 == kTlsHandshake || message.ms == kHttpGet))
-        message.kind = Kind::ClientProtocol;
+    // On the client port, it takes them for a length. TLS and all text protocols give at least this one.
+    constexpr std::int64_t kTlsHandshake = 0x16030000;
+    if (message.kind == Kind::RequestTooLarge && message.ms >= kTlsHandshake)
+        message = {.kind = Kind::ClientProtocol};
+
+    // Each connection of a client has another port.
+    if (message.kind == Kind::RequestTooLarge || message.kind == Kind::AddressLimitReached)
+        message.address = Endpoint(message.address).host();
 }
 
 // Apache logs a failure of its main loop as a warning, with the same words as a client's disconnection.
@@ -62,6 +65,44 @@ void ignoreRefusedProcess(std::vector<Match>& matches, std::vector<Entry>& earli
     if (start != earlier.rend() && start->kind == Kind::Starting) start->kind = Kind::Routine;
 }
 
+// The exit code that follows a fatal error adds nothing to it.
+void ignoreExplainedExit(std::vector<Match>& matches, const std::vector<Entry>& earlier) {
+    if (matches.empty() || matches.front().message.stage != Stage::Exiting) return;
+
+    const auto last = std::find_if(earlier.rbegin(), earlier.rend(), [](const Entry& each) {
+        return changesState(each.kind) || each.state == trace::ServerState::Crashed;
+    });
+    if (last != earlier.rend() && last->state == trace::ServerState::Crashed)
+        matches.front().message = {Kind::Routine};
+}
+
+// Servers, clients and other programs all use Netty, which also reports other failures than those of TLS.
+void attributeNettyFailures(std::vector<Match>& matches, bool isFromClient) {
+    std::erase_if(matches, [](const Match& each) {
+        return each.message.kind == Kind::ClientTlsFailed && each.message.failure < Failure::Tls;
+    });
+    for (Match& match : matches)
+        if (isFromClient && match.message.kind == Kind::ClientTlsFailed)
+            match.message.kind = Kind::ConnectFailed;
+}
+
+// Removes the entries of a client from the stream, and returns them. A program's other errors are not about
+// ZooKeeper, so they only show that it was running.
+std::vector<Entry> takeClientEntries(std::vector<Entry>& entries, bool isServer) {
+    const auto isFromClient = [](const Entry& each) { return isLoggedByClient(each.kind); };
+    if (isServer) {
+        std::vector<Entry> taken;
+        std::ranges::copy_if(entries, std::back_inserter(taken), isFromClient);
+        std::erase_if(entries, isFromClient);
+        return taken;
+    }
+
+    for (Entry& entry : entries)
+        if (!isFromClient(entry) && entry.kind != Kind::Paused)
+            static_cast<Message&>(entry) = {Kind::Routine};
+    return std::exchange(entries, {});
+}
+
 } // namespace
 
 std::size_t LogReader::Record::rowAt(std::size_t offset) const {
@@ -72,7 +113,6 @@ std::size_t LogReader::Record::rowAt(std::size_t offset) const {
 void LogReader::begin(std::string source) {
     source_ = std::make_shared<const std::string>(std::move(source));
     line_ = 1;
-    sawClient_ = false;
 }
 
 void LogReader::add(std::string_view text) {
@@ -96,42 +136,51 @@ LogReader::Content LogReader::end() {
     addLine(std::exchange(partialLine_, {}));
 
     Content content = Content::Other;
+    bool isReversed = false;
     for (const auto& [label, stream] : std::exchange(labels_, {})) {
         flush(*stream);
         stream->record = Record();
+
+        const bool runsBackwards = stream->stepsBack > 1 && stream->stepsBack > 3 * stream->stepsForward;
+        if (runsBackwards && (stream->isServer || stream->isClient)) {
+            isReversed = true;
+            stream->isServer = stream->isClient = false;
+        }
+
         if (stream->isServer)
             content = Content::ServerLog;
+        else if (stream->isClient)
+            content = std::min(content, Content::ClientLog);
         else
             entries_ -= stream->entries.size();
     }
+
     latest_ = nullptr;
-    std::erase_if(streams_, [](const OpenStream& each) { return !each.isServer; });
-    return content == Content::Other && sawClient_ ? Content::ClientLog : content;
+    std::erase_if(streams_, [](const OpenStream& each) { return !each.isServer && !each.isClient; });
+    return isReversed ? Content::NewestFirst : content;
 }
 
-std::vector<Stream> LogReader::takeStreams() {
+std::vector<Stream> LogReader::takeStreams(Verdict& verdict) {
     std::vector<Stream> taken;
-    for (Stream& stream : streams_) {
+    for (OpenStream& stream : streams_) {
         constexpr std::uint64_t kManySections = 10;
-        if (!stream.entries.empty() && stream.entries.back().section > kManySections)
-            omissions_[stream.source] =
-                Core::tr("The time often jumps back in %1, so the result is unreliable. Use a separate file "
-                         "for each server, with the oldest line first.",
-                         stream.source);
+        if (stream.isServer && stream.section > kManySections)
+            omissions_[stream.source] = {
+                "unordered-log",
+                Core::tr("The time often jumps back in %1, so the result is unreliable.", stream.source),
+                Core::tr("Use a separate file for each server, with the oldest line first.")};
 
-        stream.label = health::singleLineUtf8(stream.label);
+        const std::string label = health::singleLineUtf8(stream.label);
         std::ranges::sort(stream.entries, {}, &Entry::order);
-        taken.push_back(std::move(stream));
+        if (auto entries = takeClientEntries(stream.entries, stream.isServer); !entries.empty())
+            taken.push_back({stream.source, label, std::move(entries), true});
+        if (!stream.entries.empty()) taken.push_back({stream.source, label, std::move(stream.entries)});
     }
-    streams_.clear();
-    return taken;
-}
 
-std::vector<Sentence> LogReader::omissions() const {
-    std::vector<Sentence> all;
-    for (const auto& [source, omission] : omissions_)
-        all.push_back(omission);
-    return all;
+    streams_.clear();
+    for (auto& [source, omission] : std::exchange(omissions_, {}))
+        verdict.omit(std::move(omission));
+    return taken;
 }
 
 void LogReader::addLine(std::string_view text) {
@@ -176,9 +225,10 @@ LogReader::OpenStream* LogReader::streamOf(const Line& line) {
     if (const auto known = labels_.find(line.label); known != labels_.end()) return known->second;
 
     if (labels_.size() == kMostLabels) {
-        omissions_[*source_] =
+        omissions_[*source_] = {
+            "log-limit",
             Core::tr("%1 has more than %2 different prefixes. Lines with further prefixes were ignored.",
-                     *source_, kMostLabels);
+                     *source_, kMostLabels)};
         return nullptr;
     }
     streams_.push_back({{*source_, std::string(line.label)}});
@@ -196,6 +246,7 @@ void LogReader::setTime(OpenStream& stream, LogTime time, Line::Clock clock) {
         if (time + 12h < *stream.time) time += 24h;
     }
 
+    if (stream.time && time != *stream.time) ++(time > *stream.time ? stream.stepsForward : stream.stepsBack);
     if (stream.time && time + kLargestReordering < *stream.time) {
         ++stream.section;
         forgetWriter(stream);
@@ -210,11 +261,13 @@ void LogReader::forgetWriter(OpenStream& stream) {
     stream.recent.clear();
 }
 
-void LogReader::identifyWriter(OpenStream& stream) {
+// Returns true if a client has logged the current record.
+bool LogReader::identifyWriter(OpenStream& stream) {
+    bool isFromClient = false;
     for (const Match& match : matches_) {
         const Message& message = match.message;
-        if (message.kind == Kind::Client)
-            sawClient_ = true;
+        if (message.kind == Kind::Client || isLoggedByClient(message.kind))
+            isFromClient = stream.isClient = true;
         else if (message.kind != Kind::Detail && !match.isGeneric)
             stream.isServer = true;
 
@@ -224,11 +277,12 @@ void LogReader::identifyWriter(OpenStream& stream) {
 
     const auto named =
         std::ranges::find_if(matches_, [](const Match& each) { return each.message.self.has_value(); });
-    if (named == matches_.end() || named->message.self == stream.self) return;
+    if (named == matches_.end() || named->message.self == stream.self) return isFromClient;
     if (stream.self) forgetWriter(stream);
     stream.self = named->message.self;
     for (std::size_t index = stream.anonymousFrom; index < stream.entries.size(); ++index)
         stream.entries[index].self = stream.self;
+    return isFromClient;
 }
 
 // Moves the values of each detail into the preceding message, and removes everything but the messages.
@@ -259,8 +313,10 @@ void LogReader::flush(OpenStream& stream) {
     Record& record = stream.record;
     if (record.rows.empty()) return;
     findMessages(record.text, matches_);
-    identifyWriter(stream);
+    const bool isFromClient = identifyWriter(stream);
     attachDetails(record);
+    attributeNettyFailures(matches_, isFromClient);
+    ignoreExplainedExit(matches_, stream.entries);
     ignoreRefusedProcess(matches_, stream.entries);
 
     if (record.level == Line::Level::Debug) matches_.clear();
@@ -269,7 +325,10 @@ void LogReader::flush(OpenStream& stream) {
             record.level == Line::Level::Normal && record.rows.size() > 1 &&
             isMainLoopFailure(std::string_view(record.text).substr(0, record.rows[1].offset));
         const Kind kind = record.level == Line::Level::Error || hasFailed ? Kind::OtherError : Kind::Routine;
-        matches_.push_back({{kind}, record.afterLevel, record.afterLevel});
+        const std::size_t thread =
+            kind == Kind::OtherError ? record.text.find("] - ", record.afterLevel) : std::string::npos;
+        const std::size_t begin = thread < record.text.find('\n') ? thread + 4 : record.afterLevel;
+        matches_.push_back({{kind}, begin, begin});
     }
 
     // Vivarium logs the reason for a new state after it, and may have logged that reason just before.
@@ -372,9 +431,11 @@ void LogReader::discardMiddle() {
 
     longest.recent.clear();
     longest.anonymousFrom = entries.size();
-    omissions_[longest.source] = Core::tr("%1 has too many events, so only its start and its end were "
-                                          "analysed. The counts, leaders and outages are incomplete.",
-                                          longest.source);
+    omissions_[longest.source] = {"log-limit",
+                                  Core::tr("%1 has too many events, so only its start and its end were "
+                                           "analysed.",
+                                           longest.source),
+                                  Core::tr("Use a shorter part of the log.")};
 }
 
 } // namespace zk::explain

@@ -24,10 +24,11 @@ struct Entry : Message {
     std::vector<SourceLine> lines = {};
 };
 
-// The lines of one source that have the same label.
+// The lines of one source that have the same label, and that either a server or a client has logged.
 struct Stream {
     std::string source, label;
     std::vector<Entry> entries = {};
+    bool isClient = false;
 };
 
 class LogReader {
@@ -39,17 +40,16 @@ class LogReader {
     // The lines of further labels in one source are ignored.
     static constexpr std::size_t kMostLabels = 1000;
 
-    enum class Content { ServerLog, ClientLog, Other };
+    // A log whose newest line is first is ignored, because its states and stack traces would be misread.
+    enum class Content { ServerLog, ClientLog, NewestFirst, Other };
 
     // Call these three functions for each source. The text is UTF-8 with LF, and may be split anywhere.
     void begin(std::string source);
     void add(std::string_view text);
     Content end();
 
-    // Returns the streams that servers wrote, with their entries in order.
-    std::vector<Stream> takeStreams();
-    // Returns sentences about what was ignored because of the limits.
-    std::vector<Sentence> omissions() const;
+    // Returns the streams, with their entries in order, and records what was ignored because of the limits.
+    std::vector<Stream> takeStreams(Verdict& verdict);
 
   private:
     // A message with its continuation lines and its stack trace. Without headers, it has many messages.
@@ -75,7 +75,8 @@ class LogReader {
         std::optional<LogTime> time = {};
         std::optional<Sid> self = {};
         std::uint64_t section = 0;
-        std::size_t anonymousFrom = 0;        // The entries from this index on receive the next ID.
+        std::uint64_t stepsForward = 0, stepsBack = 0; // These count how the time changes between messages.
+        std::size_t anonymousFrom = 0;                 // The entries from this index on receive the next ID.
         std::vector<std::size_t> recent = {}; // The indices of the entries that a message may repeat.
     };
 
@@ -84,7 +85,7 @@ class LogReader {
     OpenStream* streamOf(const Line& line);
     static void setTime(OpenStream& stream, LogTime time, Line::Clock clock);
     static void forgetWriter(OpenStream& stream);
-    void identifyWriter(OpenStream& stream);
+    bool identifyWriter(OpenStream& stream);
     void attachDetails(const Record& record);
     void flush(OpenStream& stream);
     void store(OpenStream& stream, const Match& match);
@@ -99,8 +100,7 @@ class LogReader {
     std::vector<Match> matches_;
     std::uint64_t line_ = 0, order_ = 0;
     std::size_t entries_ = 0;
-    bool sawClient_ = false;
-    std::map<std::string, Sentence> omissions_; // The key is the source.
+    std::map<std::string, Verdict::Omission> omissions_; // The key is the source.
 };
 
 } // namespace zk::explain

@@ -1,5 +1,7 @@
 #include "explain/servers.h"
 
+#include "base/join.h"
+
 #include <algorithm>
 
 namespace zk::explain {
@@ -141,10 +143,10 @@ void nameServer(Server& server, const std::vector<Server>& all) {
 
 } // namespace
 
-std::vector<Server> groupByServer(std::vector<Stream> streams, std::vector<Sentence>& notes) {
+std::vector<Server> groupByServer(std::vector<Stream>& streams, Explanation& result) {
     std::vector<Server> parts, servers;
     for (Stream& stream : streams)
-        splitStream(std::move(stream), parts);
+        if (!stream.isClient) splitStream(std::move(stream), parts);
     std::ranges::stable_sort(parts, {}, &Server::from);
 
     std::set<std::string> reordered;
@@ -158,8 +160,8 @@ std::vector<Server> groupByServer(std::vector<Stream> streams, std::vector<Sente
             continue;
         }
         if (servers.size() == kMostServers) {
-            notes.push_back(Core::tr("Only the first %1 logs were analysed. Use the logs of one ensemble.",
-                                     kMostServers));
+            result.verdict.omit({"log-limit", Core::tr("Only the first %1 logs were analysed.", kMostServers),
+                                 Core::tr("Use the logs of one ensemble.")});
             break;
         }
 
@@ -176,9 +178,10 @@ std::vector<Server> groupByServer(std::vector<Stream> streams, std::vector<Sente
     }
 
     for (const std::string& source : reordered)
-        notes.push_back(Core::tr("The parts of %1 were sorted by time. If the server's clock was set back, "
-                                 "explain the last part separately.",
-                                 source));
+        result.notes.push_back(
+            Core::tr("The parts of %1 were sorted by time. If the server's clock was set back, "
+                     "explain the last part separately.",
+                     source));
 
     // The text around a pasted log is not another server.
     const auto isUninformative = [](const Server& server) {
@@ -191,6 +194,39 @@ std::vector<Server> groupByServer(std::vector<Stream> streams, std::vector<Sente
     for (Server& server : servers)
         nameServer(server, servers);
     return servers;
+}
+
+std::vector<Server> clientsIn(std::vector<Stream>& streams) {
+    std::vector<Server> clients;
+    for (Stream& stream : streams) {
+        if (!stream.isClient) continue;
+
+        Server& client =
+            clients.emplace_back(Server{{}, stream.source, stream.label, std::move(stream.entries)});
+        completeTimes(client.entries);
+        client.isClient = true;
+        client.subject =
+            streams.size() == 1 ? Core::tr("This client") : Core::tr("The client in %1", client.origin());
+    }
+    return clients;
+}
+
+std::optional<Sid> successorOf(const Server& server, const std::vector<Leader>& leaders) {
+    const bool leads =
+        server.status().state == trace::ServerState::Leading && server.status().hasJoined == true;
+    if (!leads || server.leaders.empty()) return std::nullopt;
+
+    const Leader& last = leaders.back();
+    return last.server != server.id && last.epoch > server.leaders.back().epoch ? std::optional(last.server)
+                                                                                : std::nullopt;
+}
+
+Sentence idListText(const std::set<Sid>& ids) {
+    if (ids.size() == 1) return toSentence(*ids.begin());
+
+    const std::vector<Sid> first(ids.begin(), std::prev(ids.end()));
+    return Core::tr("%1 and %2", joinWith(first, ", ", [](Sid id) { return std::to_string(id); }),
+                    *ids.rbegin());
 }
 
 const Server* findServer(const std::vector<Server>& servers, std::optional<Sid> id) {

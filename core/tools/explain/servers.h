@@ -4,12 +4,17 @@
 
 #include "explain/reader.h"
 
+#include <algorithm>
+
 namespace zk::explain {
 
 // A healthy election takes less time than this.
 inline constexpr LogTime kLongElection = std::chrono::seconds(10);
 // If a log shows nothing else, failures that are further apart than this belong to different incidents.
 inline constexpr LogTime kUnrelatedTime = std::chrono::hours(6);
+
+// Clocks that could be compared may still differ by this much.
+inline constexpr LogTime kClockError = std::chrono::seconds(2);
 
 // What a server's log has shown up to some entry.
 struct Status {
@@ -18,7 +23,7 @@ struct Status {
     std::optional<Sid> leader = {};
 };
 
-// Everything that one server has logged. Either all entries have a time, or none has.
+// Everything that one server or client has logged. Either all entries have a time, or none has.
 struct Server {
     std::optional<Sid> id;
     std::string source, label;
@@ -26,12 +31,18 @@ struct Server {
     Sentence name = {}, subject = {}; // These are "server 1" and, for the start of a sentence, "Server 1".
     std::string twin = {};            // Names the log of another server that had this ID at the same time.
     std::size_t clock = 0;            // Servers whose clocks could be compared have the same number.
+    bool isClient = false;
 
     // followStates() sets the remaining members.
     bool omitsStates = false;          // True if the log has no states or votes, as at the level WARN.
     std::vector<Status> statuses = {}; // Status n applies before entry n. The last one applies at the end.
     std::vector<Leader> leaders = {};
     std::vector<Outage> outages = {};
+    std::vector<std::size_t> joinings = {}; // The indices of the entries at which the server joined a quorum.
+    // True if the server has lacked a leader for longer than a healthy election takes, and no later entry
+    // shows a recovery. Gaps in the log, and the time in which the server loads its data or is not running,
+    // neither count nor reset the duration.
+    bool hasLastingOutage = false;
 
     std::optional<LogTime> from() const { return entries.front().time; }
     std::optional<LogTime> to() const { return entries.back().time; }
@@ -39,6 +50,16 @@ struct Server {
     const std::string& origin() const { return label.empty() ? source : label; }
     // Returns the time from an entry to the end of the log, or 0 if there are no timestamps.
     LogTime timeAfter(std::size_t index) const { return to() ? *to() - *entries[index].time : LogTime(); }
+    std::span<const Entry> after(std::size_t index) const { return std::span(entries).subspan(index + 1); }
+    bool joinsAt(std::size_t index) const { return std::ranges::binary_search(joinings, index); }
+    // Returns true if the log shows that the lasting outage continues until its end.
+    bool isStuck() const { return hasLastingOutage && status().hasJoined == false; }
+    // Returns the other server that an entry is about, if it is known.
+    std::optional<Sid> peerAt(std::size_t index) const {
+        const Entry& entry = entries[index];
+        const bool isAboutLeader = entry.kind == Kind::LeaderLost || entry.kind == Kind::QuorumDialFailed;
+        return entry.peer || !isAboutLeader ? entry.peer : statuses[index].leader;
+    }
     // Returns true if the entry is a vote that this server has sent. Apache also sends each vote to itself.
     bool isOwnVote(const Entry& entry) const {
         return entry.kind == Kind::VoteSent || (entry.kind == Kind::VoteReceived && entry.peer == id);
@@ -49,25 +70,34 @@ struct Server {
 inline constexpr std::size_t kMostServers = 100;
 
 // Separates the servers within each stream, and joins the rotated logs of each server. Sorts them by ID.
-std::vector<Server> groupByServer(std::vector<Stream> streams, std::vector<Sentence>& notes);
+// Ignores the streams of clients. Records in `result` what it has reordered or omitted.
+std::vector<Server> groupByServer(std::vector<Stream>& streams, Explanation& result);
+
+// Returns one element for each stream of a client.
+std::vector<Server> clientsIn(std::vector<Stream>& streams);
 
 // Shifts the times of servers whose votes prove that their clocks differ, and adds a note for each.
 void alignClocks(std::vector<Server>& servers, std::vector<Sentence>& notes);
 
-// Derives the server's statuses, the leaders that it has seen, and its outages.
-void followStates(Server& server);
+// Derives the server's statuses, the leaders that it has seen, and its outages. The entries of `all` can
+// show that it has completed a synchronisation.
+void followStates(Server& server, const std::vector<Server>& all);
 
-// Returns true if the server has lacked a leader for longer than a healthy election takes, and no later entry
-// shows a recovery. Gaps in the log, and the time in which the server loads its data or is not running,
-// neither count nor reset the duration.
-bool hasLastingOutage(const Server& server);
+// Sets the findings and the diagnoses of the result.
+void diagnose(const std::vector<Server>& servers, const std::vector<Server>& clients, Explanation& result);
 
-// Returns the findings in their final order, and adds a note for each log that would help.
-std::vector<Finding> diagnose(const std::vector<Server>& servers, std::vector<Sentence>& notes);
+// Completes the verdict of a result that has its findings and leaders.
+void assess(const std::vector<Server>& servers, Explanation& result);
 
 // These return Explanation::states and Explanation::elections.
 health::MetricHistory stateHistory(const std::vector<Server>& servers);
 std::vector<Election> loggedElections(const std::vector<Server>& servers);
+
+// Returns the leader of a later epoch if the server's log ends while it leads.
+std::optional<Sid> successorOf(const Server& server, const std::vector<Leader>& leaders);
+
+// Returns a text such as "1, 2 and 3". There must be at least one ID.
+Sentence idListText(const std::set<Sid>& ids);
 
 // Returns the only server with this ID, or null.
 const Server* findServer(const std::vector<Server>& servers, std::optional<Sid> id);

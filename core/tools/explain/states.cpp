@@ -43,7 +43,7 @@ std::vector<bool> coveredByRepetitions(const std::vector<Entry>& entries) {
 
 class StateTracker {
   public:
-    explicit StateTracker(Server& server) : server_(server) {}
+    StateTracker(Server& server, const std::vector<Server>& all) : server_(server), all_(all) {}
 
     void run() {
         server_.omitsStates = std::ranges::none_of(server_.entries, showsState);
@@ -59,6 +59,8 @@ class StateTracker {
             takeState(entry);
             take(entry, index);
             updateOutage(entry);
+            if (server_.statuses.back().hasJoined != true && status_.hasJoined == true)
+                server_.joinings.push_back(index);
         }
         server_.statuses.push_back(status_);
     }
@@ -96,6 +98,8 @@ class StateTracker {
         votes_.clear();
         ownVote_.reset();
         lastLeader_.reset();
+        isSynchronising_ = false;
+        learners_.reset();
     }
 
     void takeState(const Entry& entry) {
@@ -110,6 +114,9 @@ class StateTracker {
         status_ = {entry.state, entry.state == ServerState::Standalone};
         changedAt_ = entry.time;
         epoch_ = 0;
+        isSynchronising_ = false;
+        learners_.reset();
+        if (entry.state == ServerState::Leading && !isHint) learners_.emplace();
         if (entry.state == ServerState::Looking) {
             votes_.clear();
             ownVote_.reset();
@@ -124,31 +131,26 @@ class StateTracker {
         lastLeader_.reset();
     }
 
-    void take(const Entry& entry, std::size_t index) {
+    void take(Entry& entry, std::size_t index) {
         switch (entry.kind) {
-        case Kind::Starting:
-            if (status_.state == ServerState::Standalone && status_.hasJoined == true && isNear(entry)) break;
-            mayStillRun_ = status_.state != ServerState::Stopped && status_.state != ServerState::Crashed &&
-                           (mayStillRun_ || status_.hasJoined.has_value());
-            status_ = {.hasJoined = false};
-            changedAt_ = entry.time;
-            break;
+        case Kind::Starting: takeStart(entry); break;
         case Kind::State:
             if (!status_.hasJoined) status_.hasJoined = false;
+            if (entry.state == ServerState::Looking) ownZxid_ = entry.vote.zxid;
             break;
+        case Kind::PhaseChanged: logsPhases_ = true; break;
+        case Kind::LearnerCompared: takeLearner(entry); break;
         case Kind::VoteSent:
         case Kind::VoteReceived: takeVote(entry); break;
         case Kind::Decided: decision_ = entry.vote.leader; break;
-        case Kind::EpochAdopted: epoch_ = entry.vote.peerEpoch; break;
-        case Kind::Synchronising:
-            if (completesSynchronisation(index)) join(entry);
-            break;
+        case Kind::EpochAdopted: takeEpoch(entry.vote.peerEpoch); break;
+        case Kind::Synchronising: takeSynchronisation(entry, index); break;
         case Kind::Established:
             if (entry.vote.zxid.counter() == 0) epoch_ = entry.vote.zxid.epoch();
             join(entry);
             break;
         case Kind::Serving:
-            epoch_ = std::max(epoch_, entry.vote.peerEpoch);
+            if (entry.vote.peerEpoch > 0) takeEpoch(entry.vote.peerEpoch);
             join(entry);
             break;
         case Kind::SessionOpened:
@@ -163,12 +165,38 @@ class StateTracker {
         case Kind::QuorumLost:
         case Kind::NoFollowers:
         case Kind::FollowersNotSynced:
-            failedToSynchronise_ = entry.stage == Stage::Synchronising;
             takeState({{.kind = Kind::State, .state = ServerState::Looking}, entry.time});
             if (server_.omitsStates) forget();
             break;
         default: break;
         }
+    }
+
+    // The epoch changes only with an election, so a change shows that the log lacks one.
+    void takeEpoch(std::int64_t epoch) {
+        if (epoch_ != 0 && epoch_ != epoch) status_ = {.hasJoined = status_.hasJoined};
+        epoch_ = epoch;
+    }
+
+    // Marks a start that has interrupted a synchronisation with that stage.
+    void takeStart(Entry& entry) {
+        if (status_.state == ServerState::Standalone && status_.hasJoined == true && isNear(entry)) return;
+        if (isSynchronising_ && status_.hasJoined == false) entry.stage = Stage::Synchronising;
+
+        mayStillRun_ = status_.state != ServerState::Stopped && status_.state != ServerState::Crashed &&
+                       (mayStillRun_ || status_.hasJoined.has_value());
+        status_ = {.hasJoined = false};
+        changedAt_ = entry.time;
+        isSynchronising_ = logsPhases_ = false;
+    }
+
+    // Only this leader creates the transactions of its epoch. A learner that has more of them when it first
+    // connects must have them from an earlier leader with the same epoch.
+    void takeLearner(Entry& entry) {
+        const bool isFirstConnection = learners_ && learners_->insert(*entry.peer).second;
+        const Zxid last = entry.learnerZxid;
+        const bool isFromThisEpoch = epoch_ > 0 && last.epoch() == epoch_ && last.counter() > 0;
+        if (isFirstConnection && isFromThisEpoch && last > entry.vote.zxid) entry.kind = Kind::EpochReused;
     }
 
     // These messages override a state that was logged long before. However, a server in read-only mode also
@@ -229,22 +257,56 @@ class StateTracker {
         return leading.empty() ? std::optional(ownVote_->leader) : std::nullopt;
     }
 
-    // ZooKeeper 3.4 logs only the start of a synchronisation, and its failure.
-    bool completesSynchronisation(std::size_t index) const {
-        const auto later = std::span(server_.entries).subspan(index + 1);
+    // Later releases log the end of a synchronisation. ZooKeeper 3.4 logs only its start and its failure.
+    void takeSynchronisation(Entry& entry, std::size_t index) {
+        entry.learnerZxid = ownZxid_;
+        isSynchronising_ = true;
+
+        const auto later = server_.after(index);
         const auto next = std::ranges::find_if(later, changesState, &Entry::kind);
-        if (next == later.end()) return !failedToSynchronise_;
-        return next->kind == Kind::Starting || next->kind == Kind::Exited ||
-               (next->kind == Kind::LeaderLost && next->stage != Stage::Synchronising);
+        const std::span<const Entry> during(later.begin(), next);
+        const bool logsEnd = logsPhases_ || std::ranges::count(during, Kind::PhaseChanged, &Entry::kind) > 0;
+        const bool isLast = next == later.end();
+        const bool mayBeComplete = isLast || next->kind == Kind::Starting || next->kind == Kind::Exited ||
+                                   (next->kind == Kind::LeaderLost && next->stage != Stage::Synchronising);
+        const bool lacksSnapshot = entry.stage == Stage::ReceivingSnapshot &&
+                                   std::ranges::count(during, Kind::SnapshotWritten, &Entry::kind) == 0;
+        if (logsEnd || !mayBeComplete || lacksSnapshot) return;
+
+        const bool followedLeader = !isLast && next->kind == Kind::LeaderLost;
+        const bool outlastsTimeouts =
+            !during.empty() && entry.time && during.back().time > *entry.time + kQuietTime;
+        if (followedLeader || outlastsTimeouts ||
+            isConfirmedByLeader(entry, isLast ? std::nullopt : next->time))
+            join(entry);
+        else
+            status_.hasJoined.reset();
+    }
+
+    bool isConfirmedByLeader(const Entry& start, std::optional<LogTime> end) const {
+        const auto confirms = [&](const Server& other) {
+            if (other.clock != server_.clock || !start.time) return false;
+
+            const auto first =
+                std::ranges::lower_bound(other.entries, *start.time - kClockError, {}, &Entry::time);
+            const auto last = std::ranges::upper_bound(
+                first, other.entries.end(), end.value_or(*start.time + kQuietTime), {}, &Entry::time);
+            return std::any_of(first, last, [this](const Entry& each) {
+                return each.kind == Kind::LearnerSynchronised && each.peer == server_.id;
+            });
+        };
+        return std::ranges::any_of(all_, confirms);
     }
 
     void join(const Entry& entry) {
         if (status_.state == ServerState::Looking) status_ = {}; // The log omits the decision.
+        const bool isRepeated =
+            status_.hasJoined == true && entry.vote.peerEpoch == 0 && entry.kind == Kind::Serving;
         status_.hasJoined = true;
         changedAt_ = entry.time;
-        failedToSynchronise_ = false;
+        isSynchronising_ = false;
         lastLeader_ = status_.leader;
-        if (status_.leader)
+        if (status_.leader && !isRepeated)
             addLeader(*status_.leader, epoch_, status_.leader == server_.id ? entry.time : std::nullopt);
 
         // A synchronisation that was only assumed to be complete may have left the epoch unchanged.
@@ -269,6 +331,7 @@ class StateTracker {
     }
 
     Server& server_;
+    const std::vector<Server>& all_;
     Status status_;
     std::optional<LogTime> changedAt_;
     std::map<Sid, const Entry*> votes_; // The latest vote of each other server in this election.
@@ -277,14 +340,12 @@ class StateTracker {
     std::int64_t epoch_ = 0, assumedFrom_ = 0; // These epochs are 0 if they are unknown.
     std::optional<LogTime> lastElection_; // The time of the latest entry for which showsElection() is true.
     bool mayStillRun_ = false; // True if the log does not show that the previous process has ended.
-    bool failedToSynchronise_ = false;
+    bool isSynchronising_ = false;
+    bool logsPhases_ = false; // True if this process logs when it starts to serve.
+    Zxid ownZxid_;            // The server's last zxid at the start of the election, or 0 if it is unknown.
+    // The servers that have connected to this leader. Empty if the log lacks the start of its term.
+    std::optional<std::set<Sid>> learners_;
 };
-
-} // namespace
-
-void followStates(Server& server) {
-    StateTracker(server).run();
-}
 
 bool hasLastingOutage(const Server& server) {
     constexpr int kManyFailedElections = 3;
@@ -300,6 +361,7 @@ bool hasLastingOutage(const Server& server) {
     };
 
     bool isWaiting = false;
+    LogTime unconfirmed{};
     for (std::size_t index = 0; index < server.entries.size(); ++index) {
         const Entry& entry = server.entries[index];
         const Status &before = server.statuses[index], &after = server.statuses[index + 1];
@@ -309,7 +371,10 @@ bool hasLastingOutage(const Server& server) {
         const bool precedesStart = entry.kind == Kind::Routine && index + 1 < server.entries.size() &&
                                    server.entries[index + 1].kind == Kind::Starting;
         if (entry.kind == Kind::Starting || precedesStart || entry.followsGap) isWaiting = false;
-        if (isWaiting) wait.time += step;
+
+        // Other messages than those of an election do not show that the wait has continued.
+        unconfirmed = isWaiting ? unconfirmed + step : LogTime();
+        if (showsElection(entry)) wait.time += std::exchange(unconfirmed, {});
 
         // A log of warnings cannot show a recovery, except by no longer showing the outage.
         const bool hasFaded =
@@ -329,6 +394,13 @@ bool hasLastingOutage(const Server& server) {
 
     const bool isFirstAttemptToJoin = hasRole(server.status()) && wait.failedElections == 0;
     return wait.lasts() && !isFirstAttemptToJoin;
+}
+
+} // namespace
+
+void followStates(Server& server, const std::vector<Server>& all) {
+    StateTracker(server, all).run();
+    server.hasLastingOutage = hasLastingOutage(server);
 }
 
 } // namespace zk::explain

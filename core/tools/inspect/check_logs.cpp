@@ -277,9 +277,10 @@ void LogChecker::reportRefusedRecord(Position position) {
         finding.problem = Core::tr("Transaction %1 has %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper "
                                    "reads at most %4 bytes.",
                                    zxid, place.bytes, run_.report.options.maxBuffer, run_.apacheLimit());
-        finding.remedy = Core::tr("Set jute.maxbuffer to at least %1 on all servers, or repair the directory "
-                                  "into a copy.",
-                                  place.bytes);
+        finding.remedy = Core::tr(
+            "Start all servers with the JVM option -Djute.maxbuffer=%1 or more, or repair the directory "
+            "into a copy.",
+            place.bytes);
         finding.apacheError = "Unreasonable length";
     } else {
         finding.kind = Finding::Kind::LogRecord;

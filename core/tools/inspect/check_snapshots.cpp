@@ -248,7 +248,8 @@ void SnapshotChecker::reportLargeValues(const tree::DataTree& tree, const TreeSu
             .problem = Core::tr("The value of %1 has %2 bytes, which exceeds jute.maxbuffer (%3).", path,
                                 bytes, run_.report.options.maxBuffer),
             .consequence = Core::tr("A client with the same limit is disconnected when it reads the value."),
-            .remedy = Core::tr("Make the value smaller, or raise jute.maxbuffer on all servers and clients. "
+            .remedy = Core::tr("Make the value smaller, or raise the JVM option -Djute.maxbuffer on all "
+                               "servers and clients. "
                                "If it is already higher, run the check with that limit.")};
 
         if (const Position count = directory_.countUpTo(znode->persisted().mzxid); count > state.first) {
@@ -356,19 +357,21 @@ Result<void> SnapshotChecker::chooseForApache(std::size_t newest, std::size_t la
     else if (reachOf(*run_.apache.snapshot) < files_[newest].zxid)
         effect.incomplete = kApacheServers;
 
-    run_.add({.severity = Finding::Severity::Warning,
-              .kind = Finding::Kind::Oversized,
-              .file = files_[newest].path,
-              .problem = Core::tr("%1 contains a value of %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper "
-                                  "reads at most %4 bytes.",
-                                  fileNameIn(files_[newest].path), largestValue,
-                                  run_.report.options.maxBuffer, run_.apacheLimit()),
-              .consequence = Core::tr("Apache ZooKeeper skips this snapshot and loads an older one."),
-              .remedy = Core::tr("Set jute.maxbuffer to at least %1 on all servers, or repair the directory "
-                                 "into a copy.",
-                                 largestValue),
-              .apacheError = "Not able to find valid snapshots"},
-             effect);
+    run_.add(
+        {.severity = Finding::Severity::Warning,
+         .kind = Finding::Kind::Oversized,
+         .file = files_[newest].path,
+         .problem = Core::tr("%1 contains a value of %2 bytes. With jute.maxbuffer=%3, Apache ZooKeeper "
+                             "reads at most %4 bytes.",
+                             fileNameIn(files_[newest].path), largestValue, run_.report.options.maxBuffer,
+                             run_.apacheLimit()),
+         .consequence = Core::tr("Apache ZooKeeper skips this snapshot and loads an older one."),
+         .remedy = Core::tr(
+             "Start all servers with the JVM option -Djute.maxbuffer=%1 or more, or repair the directory "
+             "into a copy.",
+             largestValue),
+         .apacheError = "Not able to find valid snapshots"},
+        effect);
     return {};
 }
 

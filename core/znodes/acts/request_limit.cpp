@@ -11,7 +11,7 @@ bool exceedsDefaultLimit(std::string_view path, std::size_t valueBytes) {
 
 Sentence oversizedValueText(std::size_t valueBytes) {
     return Core::tr("the value has %1 {byte|bytes}, which is too large for ZooKeeper's default request limit "
-                    "of 1 MB. Use a smaller value, or raise jute.maxbuffer on every server.",
+                    "of 1 MB. Use a smaller value, or raise the JVM option -Djute.maxbuffer on every server.",
                     valueBytes);
 }
 

@@ -33,7 +33,7 @@ QString findingButtonText(zk::health::Finding::Page page) {
 
 FindingCard::FindingCard(QWidget* parent)
     : QFrame(parent), title_(new QLabel(this)), evidence_(new QLabel(this)), remedy_(new QLabel(this)),
-      since_(new QLabel(this)), lines_(new QLabel(this)),
+      since_(new QLabel(this)), lines_(new QLabel(this)), related_(new QLabel(this)),
       showRemedy_(new QPushButton(tr("What to do"), this)), showPage_(new QPushButton(this)) {
     setObjectName(QStringLiteral("card"));
     title_->setFont(inBold(scaled(font(), 1.06)));
@@ -44,12 +44,15 @@ FindingCard::FindingCard(QWidget* parent)
     lines_->setObjectName(QStringLiteral("sourceLines"));
     lines_->setFont(fixedFont());
     lines_->hide();
+    related_->setObjectName(QStringLiteral("relatedFindings"));
+    related_->hide();
+    makeQuiet(*related_);
     makeQuiet(*evidence_);
     makeQuiet(*since_);
 
     auto* texts = new QVBoxLayout;
     texts->setSpacing(3);
-    for (QLabel* label : {title_, evidence_, remedy_, lines_}) {
+    for (QLabel* label : {title_, evidence_, remedy_, related_, lines_}) {
         label->setWordWrap(true);
         label->setMinimumWidth(160); // A long path must not widen the page.
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -103,12 +106,22 @@ void FindingCard::setFinding(const zk::health::Finding& finding) {
     showPage_->setAccessibleDescription(title_->text());
 }
 
-void FindingCard::setLogFinding(const zk::explain::Finding& finding) {
+void FindingCard::setDiagnosis(const zk::explain::Diagnosis& diagnosis, bool showsRemedy) {
+    const auto titleOf = [](const zk::explain::Finding& each) {
+        return each.extent ? tr("%1 (%2)").arg(fromCore(each.title), fromCore(each.extent))
+                           : fromCore(each.title);
+    };
+    const zk::explain::Finding& finding = diagnosis.cause;
     setFinding(finding);
     since_->hide();
-    QString title = title_->text();
-    if (finding.extent) title = tr("%1 (%2)").arg(title, fromCore(finding.extent));
-    title_->setText(finding.clearing ? tr("Past: %1").arg(title) : title);
+    showRemedy_->setChecked(showsRemedy);
+    title_->setText(finding.clearing ? tr("Past: %1").arg(titleOf(finding)) : titleOf(finding));
+
+    QStringList related;
+    for (const zk::explain::Finding& each : diagnosis.related)
+        related += tr("Related: %1").arg(titleOf(each));
+    related_->setText(related.join(u'\n'));
+    related_->setVisible(!related.isEmpty());
 
     QStringList lines;
     for (const zk::explain::SourceLine& line : finding.lines)
@@ -120,7 +133,8 @@ void FindingCard::setLogFinding(const zk::explain::Finding& finding) {
     makeLink(*showPage_);
     showPage_->setText(tr("Show lines"));
     showPage_->setCheckable(true);
-    showPage_->setChecked(finding.id == "fatal-error"); // Only its lines state the cause.
+    showPage_->setChecked(finding.id == "fatal-error" ||
+                          finding.id == "other-error"); // Only lines state the cause.
     showPage_->setVisible(!lines.isEmpty());
 }
 
@@ -190,11 +204,15 @@ void FindingCards::setReport(const zk::health::Report& report, bool loginFailed)
 
 void FindingCards::setExplanation(const zk::explain::Explanation& explanation) {
     qDeleteAll(std::exchange(cards_, {}));
-    for (const zk::explain::Finding& finding : explanation.findings)
-        cards_.emplace_back(new FindingCard(this))->setLogFinding(finding);
+    for (const zk::explain::Diagnosis& diagnosis : explanation.diagnoses) {
+        const bool isMainProblem = cards_.empty() && explanation.hasCurrentDiagnosis();
+        cards_.emplace_back(new FindingCard(this))->setDiagnosis(diagnosis, isMainProblem);
+    }
 
-    status_->setStatus(HealthLevel::Unknown, fromCore(explanation.verdict), {});
-    status_->setVisible(!explanation.verdict.empty());
+    const zk::Verdict& verdict = explanation.verdict;
+    status_->setStatus(verdict.isClean() ? HealthLevel::Healthy : HealthLevel::Unknown,
+                       fromCore(verdict.headline()), fromCore(zk::explain::omissionsText(verdict)));
+    status_->setVisible(!explanation.hasCurrentDiagnosis());
     arrangeCards();
 }
 

@@ -11,8 +11,8 @@ class QPushButton;
 class QVBoxLayout;
 
 namespace zk::explain {
+struct Diagnosis;
 struct Explanation;
-struct Finding;
 } // namespace zk::explain
 
 namespace viv {
@@ -24,8 +24,8 @@ class FindingCard : public QFrame {
     explicit FindingCard(QWidget* parent = nullptr);
 
     void setFinding(const zk::health::Finding& finding);
-    // Shows a finding from logs, with a button that reveals its lines.
-    void setLogFinding(const zk::explain::Finding& finding);
+    // Shows a cause from logs above its related findings, with a button that reveals its lines.
+    void setDiagnosis(const zk::explain::Diagnosis& diagnosis, bool showsRemedy);
     // Shows a status without any buttons, instead of a finding.
     void setStatus(HealthLevel level, const QString& title, const QString& detail);
     const zk::health::Finding& finding() const { return finding_; }
@@ -42,7 +42,7 @@ class FindingCard : public QFrame {
 
     zk::health::Finding finding_;
     HealthLevel level_ = HealthLevel::Unknown;
-    QLabel *title_, *evidence_, *remedy_, *since_, *lines_;
+    QLabel *title_, *evidence_, *remedy_, *since_, *lines_, *related_;
     QPushButton *showRemedy_, *showPage_;
 };
 
@@ -58,7 +58,7 @@ class FindingCards : public QWidget {
     // Shows the findings. A finding that persists keeps its card, including its focus and expanded remedy. If
     // the login has failed, the znodes cannot be checked, so the ensemble is never shown as healthy.
     void setReport(const zk::health::Report& report, bool loginFailed);
-    // Shows the findings and the verdict of server logs.
+    // Shows the diagnoses of server logs. The verdict precedes them only if no problem is current.
     void setExplanation(const zk::explain::Explanation& explanation);
 
   Q_SIGNALS:

@@ -114,6 +114,7 @@ QWidget* LogsPage::makeResult() {
     result_ = new QWidget(this);
     servers_ = makeLogText("logServers", result_);
     findings_ = new FindingCards(result_);
+    verdict_ = makeLogText("logVerdict", result_);
     notes_ = makeLogText("logNotes", result_);
     makeQuiet(*notes_);
     states_ = new HistoryPlot(result_);
@@ -135,7 +136,7 @@ QWidget* LogsPage::makeResult() {
     }
 
     auto* column = makeInnerColumn(result_, 10);
-    for (QWidget* part : std::initializer_list<QWidget*>{servers_, findings_, notes_, states_})
+    for (QWidget* part : std::initializer_list<QWidget*>{findings_, verdict_, servers_, notes_, states_})
         column->addWidget(part);
     column->addLayout(lists);
     return result_;
@@ -202,8 +203,8 @@ void LogsPage::refresh() {
     const zk::explain::Explanation* const explanation = analysis_.explanation();
     progress_->setProblem(fromCore(analysis_.problem()));
     names_->setText(listed(analysis_.names()));
-    hint_->setText(tr("To find out why an election failed, drop, open or paste the text logs of one or more "
-                      "servers. An excerpt is often enough. The logs stay on this computer."));
+    hint_->setText(tr("To find the cause of a problem, drop, open or paste the text logs of one or more "
+                      "servers or clients. An excerpt is often enough. The logs stay on this computer."));
     hint_->setVisible(explanation == nullptr);
     result_->setVisible(explanation != nullptr);
     clear_->setVisible(explanation != nullptr);
@@ -212,6 +213,8 @@ void LogsPage::refresh() {
 
     servers_->setText(latestLogItems(explanation->servers, &zk::explain::ServerSummary::text));
     findings_->setExplanation(*explanation);
+    verdict_->setText(fromCore(zk::explain::verdictText(explanation->verdict)));
+    verdict_->setVisible(explanation->hasCurrentDiagnosis() && !verdict_->text().isEmpty());
     notes_->setText(latestLogItems(explanation->notes));
     notes_->setVisible(!explanation->notes.empty());
     leaders_->setText(latestLogItems(explanation->leaders, zk::explain::leaderText));

@@ -1,7 +1,6 @@
 // The causes that the recorded incidents of tests/interop/explain_test.py do not show, and the limits.
-#include "base/join.h"
-#include "base/time_format.h"
 #include "explain/servers.h"
+#include "tests/core/tools/explain/logged.h"
 #include "tests/seeds.h"
 
 #include <gtest/gtest.h>
@@ -10,29 +9,6 @@
 
 namespace zk::explain {
 namespace {
-
-// Returns a line that a server logged this many seconds into its log.
-std::string logged(std::int64_t second, const std::string& message, Sid server = 1) {
-    return utcText({1'772'359'200'000 + second * 1000}, "%Y-%m-%d %H:%M:%S,%L") +
-           " [myid:" + std::to_string(server) + "] - WARN  [main:Class@1] - " + message + "\n";
-}
-
-Explanation explained(const std::string& text) {
-    return explainLogs({textInput("log", text)}).value();
-}
-
-// Returns a text such as "critical disk-full, past leader-lost".
-std::string findingsIn(const std::string& text) {
-    return joinWith(explained(text).findings, ", ", [](const Finding& each) {
-        return std::string(each.clearing ? "past" : name(each.severity)) + " " + each.id;
-    });
-}
-
-const std::string kRefused = "Cannot open channel to 2 at election address "
-                             "zk2/10.0.0.2:3888\njava.net.ConnectException: Connection refused";
-const std::string kSilence =
-    "Exception when following the leader\njava.net.SocketTimeoutException: Read timed out";
-const std::string kJoined = "Peer state changed: following - broadcast";
 
 const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"name-unresolved", "Failed to resolve address: zk3\njava.net.UnknownHostException: zk3"},
@@ -99,6 +75,33 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"client-over-limit", "Too many connections from /10.0.0.9 - max is 60"},
     {"client-over-limit", "too many connections from this address (maxClientCnxns is 60)"},
     {"client-over-limit", "packet length 2000000 is out of range; jute.maxbuffer is 1048575"},
+    {"client-over-limit", "Error accepting new connection: Too many connections max allowed is 500"},
+    {"client-wrong-protocol", "Len error -720899"},
+    {"client-login-failed",
+     "Client failed to SASL authenticate: javax.security.sasl.SaslException: DIGEST-MD5"},
+    {"client-login-failed", "User 'app' not found in list of DIGEST-MD5 authenticateable users."},
+    {"client-tls-failed", "Unsuccessful handshake with session 0x0"},
+    {"jaas-invalid",
+     "Unexpected exception, exiting abnormally\njava.io.IOException: Could not configure server because SASL "
+     "configuration did not allow the  ZooKeeper server to authenticate itself properly"},
+    {"jaas-invalid", "Unexpected exception, exiting abnormally\njava.io.IOException: No JAAS configuration "
+                     "section named 'Server' was found in '/conf/jaas.conf'."},
+    {"key-store-invalid",
+     "org.apache.zookeeper.common.X509Exception$SSLContextException: Failed to create KeyManager"},
+    {"tls-needs-netty", "Unexpected exception, exiting abnormally\njava.lang.UnsupportedOperationException: "
+                        "SSL isn't supported in NIOServerCnxn"},
+    {"directories-swapped",
+     "Unable to access datadir, exiting "
+     "abnormally\norg.apache.zookeeper.server.persistence.FileTxnSnapLog$SnapDirContentCheckException: "
+     "Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct."},
+    {"admin-server-failed", "Unable to start AdminServer, exiting abnormally"},
+    {"port-in-use", "Unable to start AdminServer, exiting abnormally\nCaused by: java.net.BindException: "
+                    "Address already in use"},
+    {"fatal-error", "Exiting JVM with code 14"},
+    {"fatal-error", "Committing zxid 0x200000005 but next pending txn 0x200000004"},
+    {"fatal-error", "Got unexpected packet from leader: PING, exiting ... "},
+    {"rollback-failed", "Not able to truncate the log 0x100000007"},
+    {"log-rolled-back", "Truncating log to get in sync with the leader 0x100000007"},
     {"sessions-expiring", "Expiring session 0x100, timeout of 6000ms exceeded"},
 };
 
@@ -171,7 +174,7 @@ TEST(LogFindings, OnlyARecoveryEndsALastingOutage) {
             if (message == kRefused) ++refusals;
 
             const Explanation result = explained(log);
-            ASSERT_FALSE(result.verdict) << log;
+            ASSERT_EQ(result.verdict.outcome(), Verdict::Outcome::Found) << log;
             ASSERT_FALSE(result.outages.empty()) << log;
             ASSERT_EQ(countedRefusals(), refusals) << log;
         }
@@ -243,7 +246,7 @@ TEST(LogFindings, AnOutageDoesNotOutlastItsEvidence) {
     for (const std::string& loss : {kSilence, refusal, std::string("LOOKING")}) {
         const Explanation result =
             explained(logged(0, loss) + logged(0, kRefused) + logged(9000, "Unable to read additional data"));
-        EXPECT_TRUE(result.verdict) << loss;
+        EXPECT_EQ(result.verdict.outcome(), Verdict::Outcome::CannotTell) << loss;
         EXPECT_TRUE(result.outages.empty()) << loss;
     }
     EXPECT_EQ(findingsIn(logged(0, refusal) + logged(9000, refusal)), "");
@@ -297,8 +300,8 @@ TEST(LogLimits, RepetitionsAreCountedAndEndlessEventsLoseTheirMiddle) {
     EXPECT_EQ(explained(repeated).findings.at(0).count, LogReader::kMostEntries);
 
     const Explanation cut = explained(changing + logged(1, "No space left on device"));
-    EXPECT_EQ(joinWith(cut.findings, " ", &Finding::id), "unknown-server disk-full");
-    EXPECT_TRUE(cut.notes.at(0).english().starts_with("log has too many events"));
+    EXPECT_EQ(joinWith(cut.findings, " ", &Finding::id), "disk-full unknown-server");
+    EXPECT_TRUE(cut.verdict.omissions().at(0).reason.english().starts_with("log has too many events"));
 }
 
 TEST(LogLimits, FurtherPrefixesAndServersAreReported) {
@@ -308,8 +311,9 @@ TEST(LogLimits, FurtherPrefixesAndServersAreReported) {
 
     const Explanation cut = explained(log);
     EXPECT_EQ(cut.servers.size(), kMostServers);
-    EXPECT_TRUE(cut.notes.at(0).english().starts_with("log has more than 1000 different prefixes"));
-    EXPECT_TRUE(cut.notes.at(1).english().starts_with("Only the first 100"));
+    EXPECT_TRUE(cut.verdict.omissions().at(0).reason.english().starts_with(
+        "log has more than 1000 different prefixes"));
+    EXPECT_TRUE(cut.verdict.omissions().at(1).reason.english().starts_with("Only the first 100"));
 }
 
 TEST(LogReplay, ApachesVotesAreSentOnlyIfTheirReceiptWasLogged) {

@@ -45,7 +45,7 @@ TEST(LogMessages, ARowAboutAnotherServerCapturesItsId) {
 
 TEST(LogMessages, EachProblemHasACauseThatTheManualLists) {
     for (const Pattern& pattern : patterns()) {
-        if (pattern.meaning.kind <= Kind::NotServing) continue;
+        if (pattern.meaning.kind <= Kind::NotServing || pattern.meaning.kind == Kind::Connected) continue;
 
         // Some messages show a problem only together with a failure.
         Entry entry{pattern.meaning};

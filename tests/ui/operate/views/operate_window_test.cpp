@@ -189,6 +189,7 @@ TEST_F(OperateWindow, AFindingLeadsToTheLogsAndAPastedLogShowsItsLines) {
     QGuiApplication::clipboard()->setText(QLatin1String(kUnresolvedPeerLog));
     QTest::keySequence(page.focusWidget(), QKeySequence::Paste);
     ASSERT_TRUE(wait([this] { return texts("findingTitle").starts_with("Server 1 cannot resolve zk3"); }));
+    EXPECT_TRUE(texts("remedy").starts_with("Check the server.3 line"));
     press("showPage");
     EXPECT_TRUE(texts("sourceLines").ends_with(":2: java.net.UnknownHostException: <b>zk3</b>"));
     EXPECT_EQ(shownChild<QLabel>(window(), "sourceLines")->textFormat(), Qt::PlainText);
@@ -249,7 +250,7 @@ TEST_F(OperateWindow, FetchedLogsAreExplainedEvenIfOneIsMissing) {
     press("fetchLogs");
 
     ASSERT_TRUE(wait([this] { return texts("findingTitle").starts_with("Server 1 cannot resolve zk3"); }));
-    EXPECT_NE(texts("logNotes").find("zk-1 is waiting to start"), std::string::npos);
+    EXPECT_NE(texts("logVerdict").find("zk-1 is waiting to start"), std::string::npos);
     EXPECT_TRUE(page.analysis().names().contains(QStringLiteral("pasted text 1")));
 }
 

@@ -1,0 +1,154 @@
+// Groups the findings of all servers, so that one cause is shown once.
+#include "explain/problems.h"
+#include "health/rules_wording.h"
+
+namespace zk::explain {
+
+namespace {
+
+using Group = std::vector<const RankedFinding*>;
+
+// A refused or closed connection, or a missing response, is the least specific evidence about a peer.
+bool isVague(const RankedFinding& each) {
+    return each.rank == Rank::Peer && each.weight == Weight::Transient;
+}
+
+// Returns true if the finding usually results from another problem.
+bool isSymptom(const RankedFinding& each) {
+    return isVague(each) || each.rank == Rank::Consequence;
+}
+
+bool isLossOfHistory(const RankedFinding& each) {
+    return each.finding.id == "epoch-reused";
+}
+
+// Returns true if the findings have the same title or remedy, apart from the names and numbers in it.
+// The two sides of a failed TLS handshake describe it differently.
+bool hasSameCause(const RankedFinding& one, const RankedFinding& other) {
+    const Finding &first = one.finding, &second = other.finding;
+    const bool hasSameWording =
+        first.title.text() == second.title.text() || first.remedy.text() == second.remedy.text();
+    return first.id == second.id && first.clearing == second.clearing &&
+           (hasSameWording || first.id == "tls-failed");
+}
+
+// Returns true if the two problems concern the same servers in a way that lets the first cause the second.
+bool reaches(const RankedFinding& cause, const RankedFinding& symptom) {
+    const Finding &first = cause.finding, &second = symptom.finding;
+    const bool isAtWriter = cause.writer == symptom.writer;
+    const bool isAtPeer = second.peer && first.server == second.peer;
+    if (cause.writer->isClient || symptom.writer->isClient) return isAtWriter && !isSymptom(cause);
+    if (cause.weight >= Weight::ClientFault || symptom.weight >= Weight::ClientFault) return false;
+
+    // A follower's timeout explains why its leader stepped down, but not the follower's other problems.
+    if (cause.rank == Rank::Consequence && cause.weight != Weight::Fatal)
+        return first.peer && first.peer == second.server && !second.peer && symptom.weight != Weight::Fatal;
+
+    // An exit results only from the server's own trouble, such as a full disk.
+    if (symptom.weight == Weight::Fatal) return isAtWriter && cause.rank == Rank::OwnSetup;
+
+    // A refused connection results only from that peer, or from the path to it. A peer that does not call
+    // back may also be unable to reach this server.
+    const bool isOnPath = isAtWriter && first.peer == second.peer;
+    const bool preventsCallback = isAtWriter && cause.rank == Rank::OwnSetup && second.id == "no-callback";
+    if (isVague(symptom)) return !isVague(cause) && (isAtPeer || isOnPath || preventsCallback);
+
+    const bool concernsQuorum = !second.peer && first.severity == health::Severity::Critical;
+    return isAtPeer || isAtWriter || concernsQuorum;
+}
+
+bool canExplain(const RankedFinding& cause, const RankedFinding& symptom) {
+    const Finding &first = cause.finding, &second = symptom.finding;
+    const bool isAtSameTime = std::abs(first.since.ms - second.since.ms) <= kLongRestart.count();
+    if (isLossOfHistory(cause) && (second.id == "digest-mismatch" || second.id == "log-rolled-back"))
+        return isAtSameTime;
+
+    const bool areBothCurrent = !first.clearing && !second.clearing;
+    const bool areBothPast = first.clearing && second.clearing && isAtSameTime;
+    return isSymptom(symptom) && (areBothCurrent || areBothPast) && reaches(cause, symptom);
+}
+
+// Returns the title with `subject` in the place of the finding's own server.
+Sentence titleAbout(const RankedFinding& each, const Sentence& subject) {
+    std::vector<Sentence> values = each.finding.title.values();
+    std::ranges::replace(values, each.writer->subject, subject);
+    return Sentence::phrase(std::string(each.finding.title.text()), std::move(values));
+}
+
+// Returns true if one sentence can describe both findings. "Up to 9 s" also covers a shorter duration.
+bool canMerge(const RankedFinding& one, const RankedFinding& other) {
+    const bool hasDistinctIds =
+        one.finding.server && other.finding.server && one.finding.server != other.finding.server;
+    if (!hasDistinctIds || !hasSameCause(one, other) || one.finding.severity != other.finding.severity)
+        return false;
+
+    const bool differsInAmount = one.amount > 0 && one.finding.title.text() == other.finding.title.text() &&
+                                 one.finding.client == other.finding.client;
+    return differsInAmount || titleAbout(one, other.writer->subject) == other.finding.title;
+}
+
+Finding merged(const Group& same) {
+    const RankedFinding& example = *std::ranges::max(same, {}, &RankedFinding::amount);
+    if (same.size() == 1) return example.finding;
+
+    Finding all = example.finding;
+    all.count = 0;
+    std::set<Sid> servers;
+    for (const RankedFinding* const each : same) {
+        servers.insert(*each->finding.server);
+        all.count += each->finding.count;
+        all.since.ms = std::min(all.since.ms, each->finding.since.ms);
+    }
+
+    all.title = titleAbout(example, Core::tr("Each of servers %1", idListText(servers)));
+    all.extent = Core::tr("%1 times", health::rules::grouped(static_cast<double>(all.count)));
+    if (all.since.ms != 0)
+        all.extent = Core::tr("%1, first at %2", all.extent, timeText(LogTime(all.since.ms)));
+    return all;
+}
+
+// Adds the finding to the first group for which `fits` returns true, or else to a new one.
+void addToGroup(std::vector<Group>& groups, const RankedFinding& finding,
+                const std::function<bool(const Group&)>& fits) {
+    const auto found = std::ranges::find_if(groups, fits);
+    (found != groups.end() ? *found : groups.emplace_back()).push_back(&finding);
+}
+
+Diagnosis diagnosisOf(const Group& group) {
+    std::vector<Group> sentences;
+    for (const RankedFinding* const each : group)
+        addToGroup(sentences, *each, [each](const Group& same) { return canMerge(*same.front(), *each); });
+
+    Diagnosis diagnosis{merged(sentences.front())};
+    for (const Group& same : std::span(sentences).subspan(1))
+        diagnosis.related.push_back(merged(same));
+    return diagnosis;
+}
+
+} // namespace
+
+void groupByCause(std::vector<RankedFinding> findings, Explanation& result) {
+    std::ranges::stable_sort(findings, {}, [](const RankedFinding& each) {
+        const bool isAboutClients = each.weight >= Weight::ClientFault;
+        const bool isSecondary = isSymptom(each) && each.weight != Weight::Fatal;
+        return std::tuple(-static_cast<int>(each.finding.severity), each.finding.clearing, isAboutClients,
+                          !isLossOfHistory(each), isSecondary, each.rank, isVague(each), each.weight);
+    });
+
+    // The order puts each cause before its symptoms, so that a group's first finding is its most serious one.
+    std::vector<Group> groups;
+    for (const RankedFinding& each : findings) {
+        const auto explainsIt = [&each](const RankedFinding* other) { return canExplain(*other, each); };
+        addToGroup(groups, each, [&](const Group& group) {
+            return hasSameCause(*group.front(), each) || std::ranges::any_of(group, explainsIt);
+        });
+    }
+
+    for (const Group& group : groups) {
+        for (const RankedFinding* const each : group)
+            result.findings.emplace_back(each->finding).diagnosis = result.diagnoses.size();
+        result.diagnoses.push_back(diagnosisOf(group));
+    }
+}
+
+} // namespace zk::explain

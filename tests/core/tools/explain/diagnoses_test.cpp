@@ -1,0 +1,124 @@
+// How findings are grouped by their cause, and the causes that concern clients and TLS.
+#include "tests/core/tools/explain/logged.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::explain {
+namespace {
+
+// Returns the title of each diagnosis, with the IDs of its related findings in brackets.
+std::string diagnosesIn(const std::string& text) {
+    return joinWith(explained(text).diagnoses, "\n", [](const Diagnosis& each) {
+        const std::string related = joinWith(each.related, " ", &Finding::id);
+        return each.cause.title.english() + (related.empty() ? "" : " [" + related + "]");
+    });
+}
+
+std::string loggedByClient(int second, const std::string& message) {
+    return "[2026-03-01 10:00:" + std::to_string(10 + second) + ",000] WARN " + message +
+           " (org.apache.zookeeper.ClientCnxn)\n";
+}
+
+TEST(LogDiagnoses, ServersAreMergedAndConsequencesAreNested) {
+    std::string log;
+    for (const Sid server : {1, 2, 3})
+        log += logged(0, "LOOKING", server) +
+               logged(1, "java.io.IOException: Unreasonable length = 2700048", server);
+    log += logged(20, kRefused) + logged(30, "Timeout while waiting for epoch", 3);
+
+    EXPECT_EQ(diagnosesIn(log), "Each of servers 1, 2 and 3 read a record that exceeds jute.maxbuffer or is "
+                                "invalid [election-port-refused no-followers]");
+    EXPECT_EQ(explained(log).findings.size(), 5U);
+}
+
+TEST(LogDiagnoses, IndependentProblemsStaySeparate) {
+    const std::string log =
+        logged(0, "LOOKING") + logged(20, "fsync-ing the write ahead log in SyncThread:1 took 4000ms") +
+        logged(20, kRefused) + logged(20, "Too many connections from /10.0.0.9 - max is 60");
+    EXPECT_EQ(diagnosesIn(log),
+              "Server 1 waited up to 4 s for its disk\n"
+              "Server 1 cannot connect to the election port of server 2\n"
+              "Server 1 refused connections from 10.0.0.9, which had reached maxClientCnxns");
+}
+
+TEST(LogDiagnoses, AConnectionThatAStopHasClosedIsNotReported) {
+    const std::string closed = "Connection broken for id 2, my id = 1\njava.io.EOFException";
+    const std::string stuck =
+        logged(0, "LOOKING") + logged(25, "Notification time out: 25600") + logged(30, closed);
+    EXPECT_EQ(findingsIn(stuck + logged(60, kStarted) + logged(61, "Unable to load database on disk")),
+              "critical data-unreadable");
+    EXPECT_EQ(findingsIn(stuck + logged(40, closed) + logged(50, closed)),
+              "critical election-connection-closed");
+}
+
+TEST(LogDiagnoses, ATlsFailureNamesItsReasonAndTheRightSide) {
+    const std::pair<std::string, std::string> reasons[] = {
+        {"PKIX path validation failed: java.security.cert.CertPathValidatorException: validity check failed",
+         "Server 1 rejected the certificate of %1, which has expired or is not valid yet"},
+        {"PKIX path building failed: unable to find valid certification path to requested target",
+         "Server 1 does not trust the certificate of %1"},
+        {"Received fatal alert: certificate_unknown", "Server 1 presented a certificate that %1 rejected"},
+        {"Empty client certificate chain", "Server 1 received no certificate from %1"},
+        {"no cipher suites in common", "Server 1 has no TLS version or cipher suite in common with %1"}};
+
+    for (const auto& [reason, title] : reasons) {
+        const std::string exception = "javax.net.ssl.SSLHandshakeException: " + reason;
+        EXPECT_EQ(diagnosesIn(logged(
+                      0, "Cannot open secure channel to 2 at election address /10.0.0.2:3888\n" + exception)),
+                  Sentence::phrase(title, {toSentence("server 2")}).english());
+        EXPECT_EQ(
+            diagnosesIn(logged(0, "Unsuccessful handshake with session 0x0", 1, "ERROR") +
+                        logged(0, "Exception caught\nio.netty.handler.codec.DecoderException: " + exception)),
+            Sentence::phrase(title, {toSentence("a client")}).english());
+    }
+}
+
+TEST(LogDiagnoses, AnExpiredCertificateExplainsWhyItsServerCannotJoin) {
+    const std::string rejecting =
+        logged(0, "LOOKING") +
+        logged(0, "Cannot open channel to 3 at election address "
+                  "/10.0.0.3:3888\njavax.net.ssl.SSLHandshakeException: validity check failed") +
+        logged(1, kJoined) +
+        logged(30, "Accepted TLS connection from /10.0.0.3:38612 - NONE - TLS_AES_256_GCM_SHA384");
+    const std::string rejected =
+        logged(0, "LOOKING", 3) + logged(30,
+                                         "Cannot open channel to 1 at election address "
+                                         "/10.0.0.1:3888\njava.net.SocketException: Broken pipe",
+                                         3);
+    EXPECT_EQ(diagnosesIn(rejecting + rejected),
+              "Server 1 rejected the certificate of server 3, which has expired or is not "
+              "valid yet [election-port-unreachable tls-failed]");
+}
+
+TEST(LogDiagnoses, AClientsLogShowsItsOwnCauses) {
+    const std::pair<std::string, std::string> causes[] = {
+        {"response-too-large", "java.io.IOException: Packet len1500000 is out of range!"},
+        {"client-paused", "Detected pause in JVM or host machine (eg GC): pause of approximately 95000ms"},
+        {"client-timed-out",
+         "Client session timed out, have not heard from server in 9000ms for session id 0x1"},
+        {"client-session-expired", "Unable to reconnect to ZooKeeper service, session 0x1 has expired"},
+        {"client-jaas-invalid", "SASL configuration failed. Will continue connection to Zookeeper server"},
+        {"client-login-failed", "SASL authentication with Zookeeper Quorum member failed."},
+        {"client-connect-failed", "Socket error occurred: zk1/10.0.0.1:2181: Connection refused"},
+        {"client-tls-failed",
+         "Exception caught\nio.netty.handler.codec.DecoderException: javax.net.ssl.SSLHandshakeException"}};
+
+    for (const auto& [id, message] : causes) {
+        EXPECT_EQ(findingsIn(loggedByClient(0, message)), "warning " + id);
+        EXPECT_TRUE(explained(loggedByClient(0, message)).servers.empty()) << id;
+    }
+}
+
+TEST(LogDiagnoses, AClientsOtherErrorsAndItsNormalStartAreIgnored) {
+    const std::string client =
+        loggedByClient(0, "Socket error occurred: zk1/10.0.0.1:2181: Connection refused") +
+        loggedByClient(2, "Session establishment complete on server zk1/10.0.0.1:2181") +
+        "ERROR java.lang.OutOfMemoryError\nERROR Exiting JVM with code 1\n"
+        "ERROR io.netty.handler.codec.DecoderException: javax.net.ssl.SSLHandshakeException\n";
+    EXPECT_FALSE(explainLogs({textInput("client", client)}));
+    EXPECT_TRUE(explainLogs({textInput("client", client), textInput("server", logged(0, kJoined))})
+                    ->findings.empty());
+}
+
+} // namespace
+} // namespace zk::explain

@@ -1,0 +1,111 @@
+// The evidence that a clean verdict needs. tests/interop/explain_test.py withholds parts of real logs.
+#include "tests/core/tools/explain/logged.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::explain {
+namespace {
+
+// Returns the outcome and the IDs of the omissions, such as "cannot-tell missing-log".
+std::string assessed(const std::string& text) {
+    const Verdict verdict = explained(text).verdict;
+    std::string all(name(verdict.outcome()));
+    for (const Verdict::Omission& omission : verdict.omissions())
+        all += " " + omission.id;
+    return all;
+}
+
+// Servers 2 and 3 serve, and server 1 is left to the test.
+const std::string kOthersServe = logged(0, kJoined, 2) + logged(0, kJoined, 3);
+
+TEST(LogVerdict, EachServerMustBeShownToServe) {
+    EXPECT_EQ(assessed(kOthersServe + logged(0, kJoined)), "none-found");
+    EXPECT_EQ(assessed(kOthersServe + logged(0, "Established session 0x1")), "none-found");
+    EXPECT_EQ(assessed(kOthersServe), "cannot-tell missing-log");
+    EXPECT_EQ(assessed(kOthersServe + logged(0, "FOLLOWING")), "cannot-tell not-serving");
+    EXPECT_EQ(assessed(kOthersServe + logged(0, "Got zxid 0x100000001 expected 0x1")),
+              "cannot-tell no-states");
+}
+
+TEST(LogVerdict, ASynchronisationIsCompleteOnlyWithEvidence) {
+    const std::string start = kOthersServe + logged(0, "FOLLOWING");
+    const std::string snapshot = start + logged(1, "Getting a snapshot from leader 0x1");
+    const std::string diff = start + logged(1, "Getting a diff from the leader 0x1");
+    const std::string later = logged(400, "Processing srvr command");
+
+    EXPECT_EQ(assessed(snapshot + later), "cannot-tell not-serving");
+    EXPECT_EQ(assessed(diff), "cannot-tell not-serving");
+    EXPECT_EQ(assessed(diff + logged(1, "Peer state changed: following - synchronization - diff") + later),
+              "cannot-tell not-serving");
+
+    // ZooKeeper 3.4 would have logged a failure by now.
+    EXPECT_EQ(assessed(diff + later), "none-found");
+    EXPECT_EQ(assessed(snapshot + logged(2, "Snapshotting: 0x1 to snapshot.1") + later), "none-found");
+}
+
+TEST(LogVerdict, AStandaloneServerMustHaveLoadedItsData) {
+    const std::string start =
+        logged(0, "Either no config or no quorum defined in config, running in standalone mode");
+    EXPECT_EQ(assessed(start), "cannot-tell not-serving");
+    EXPECT_EQ(assessed(start + logged(5, "Using checkIntervalMs=60000 maxPerMinute=10000")), "none-found");
+}
+
+TEST(LogVerdict, AnotherLogCanShowThatALogEndsTooEarly) {
+    const std::string all = kOthersServe + logged(0, kJoined);
+    const std::string loss = logged(60, "Connection broken for id 3, my id = 1");
+    EXPECT_EQ(assessed(kOthersServe + logged(90'000, kJoined)), "cannot-tell outdated-log outdated-log");
+    EXPECT_EQ(assessed(all + loss), "cannot-tell outdated-log");
+    EXPECT_EQ(assessed(all + loss + logged(61, "Follower sid: 3 : info")), "none-found");
+    EXPECT_EQ(assessed(all + logged(60, "Unexpected exception in LearnerHandler:\njava.io.EOFException")),
+              "cannot-tell outdated-log");
+}
+
+TEST(LogVerdict, ARecentUnknownErrorPreventsACleanVerdict) {
+    const std::string log = kOthersServe + logged(0, kJoined) + logged(5, "Something broke", 1, "ERROR");
+    EXPECT_EQ(assessed(log), "cannot-tell unknown-error");
+    EXPECT_EQ(findingsIn(log + logged(900, "Established session 0x1")), "past other-error");
+}
+
+TEST(LogVerdict, AnExitIsQuotedWithTheErrorBeforeIt) {
+    const std::string log = logged(0, kJoined) + logged(5, "Something broke", 1, "ERROR");
+    const Explanation result = explained(log + logged(5, "Exiting JVM with code 1", 1, "ERROR"));
+    ASSERT_EQ(result.findings.size(), 1U);
+    EXPECT_EQ(joinWith(result.findings[0].lines, "; ", &SourceLine::text),
+              "Something broke; Exiting JVM with code 1");
+    EXPECT_EQ(findingsIn(logged(0, kJoined) + logged(5, "Exiting JVM with code 0")), "");
+}
+
+TEST(LogVerdict, OnlyACopyOfTheLeadersDataEndsADigestMismatch) {
+    const std::string log = logged(0, "First digest mismatch on txn: 1") + logged(60, kStarted);
+    const std::string joined = logged(62, kJoined) + logged(90'000, "Established session 0x1");
+    EXPECT_EQ(findingsIn(log + logged(61, "Getting a diff from the leader") + joined),
+              "critical digest-mismatch");
+    EXPECT_EQ(findingsIn(log + logged(61, "Getting a snapshot from leader") + joined),
+              "past digest-mismatch");
+}
+
+TEST(LogVerdict, AnEpochThatStartsAgainShowsLostData) {
+    const auto term = [](int second, const std::string& zxid) {
+        return logged(second, kStarted) + logged(second, "LEADING") +
+               logged(
+                   second,
+                   "Have quorum of supporters, sids: [ 1,2 ]; starting up and setting last processed zxid: " +
+                       zxid) +
+               logged(second + 5, "Peer state changed: leading - broadcast");
+    };
+    EXPECT_EQ(findingsIn(term(0, "0x700000000") + term(60, "0x100000000")), "critical epoch-reused");
+    EXPECT_EQ(findingsIn(term(0, "0x700000000") + term(60, "0x800000000")), "");
+
+    // A follower that reconnects can have proposals that this leader has not committed yet.
+    const auto learner = [](const std::string& zxid) {
+        return logged(9, "Synchronizing with Learner sid: 2 maxCommittedLog=0x100000006 minCommittedLog=0x1 "
+                         "peerLastZxid=" +
+                             zxid);
+    };
+    EXPECT_EQ(findingsIn(term(0, "0x100000000") + learner("0x100000009")), "critical epoch-reused");
+    EXPECT_EQ(findingsIn(term(0, "0x100000000") + learner("0x0") + learner("0x100000009")), "");
+    EXPECT_EQ(findingsIn(term(0, "0x200000000") + learner("0x100000009")), "");
+}
+
+} // namespace
+} // namespace zk::explain
