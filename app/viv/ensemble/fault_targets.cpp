@@ -1,6 +1,7 @@
 #include "viv/ensemble/fault_targets.h"
 
 #include "base/parse.h"
+#include "base/session_id.h"
 #include "net/clock.h"
 
 #include <CLI/CLI.hpp>
@@ -77,9 +78,9 @@ std::string serverWordProblem(const std::string& word) {
 }
 
 std::string sessionWordProblem(const std::string& word) {
-    if (parseSessionId(word) || word == "all" || word.starts_with('/')) return {};
+    if (parseTypedSessionId(word) || word == "all" || word.starts_with('/')) return {};
     return "\"" + withoutControls(shortened(word, trace::kForeignLimit)) +
-           "\" is not a valid session ID. Specify up to 16 hexadecimal digits, such as 0x1000a3f4c2b0001, "
+           "\" is not a valid session ID. Specify a hexadecimal or decimal ID, such as 0x1000a3f4c2b0001, "
            "the path of an ephemeral znode, or all.";
 }
 
@@ -100,7 +101,7 @@ Result<std::vector<Sid>> resolveServers(const ensemble::Ensemble& lab,
 }
 
 Result<std::vector<SessionId>> resolveSessions(ensemble::Ensemble& lab, const std::string& word) {
-    if (const auto id = parseSessionId(word)) return std::vector{*id};
+    if (const auto id = parseTypedSessionId(word)) return std::vector{*id};
     if (word.starts_with('/')) {
         const auto owner = ephemeralOwner(lab, word);
         if (!owner) return owner.error();

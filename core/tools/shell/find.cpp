@@ -5,6 +5,7 @@
 #include "acts/znode_kind.h"
 #include "base/error_message.h"
 #include "base/parse.h"
+#include "base/session_id.h"
 #include "base/verdict_json.h"
 #include "shell/decoding.h"
 #include "shell/print.h"
@@ -89,7 +90,7 @@ Result<void> addNumberTest(FindQuery& query, const std::string& option, const st
 }
 
 Result<void> addOwnerTest(FindQuery& query, const std::string& text) {
-    const auto session = parseSessionId(text);
+    const auto session = parseTypedSessionId(text);
     if (!session)
         return makeError(
             Core::tr("\"%1\" is not a valid session ID. Use a hexadecimal ID such as 0x1000a3c0001.", text));

@@ -110,7 +110,8 @@ SessionTable::Rows SessionTable::matching(Rows rows) const {
         for (char& each : server)
             if (each >= 'A' && each <= 'Z') each = char(each - 'A' + 'a');
 
-        if (session->host == wanted || client == wanted || server == wanted)
+        if (std::to_string(session->id) == wanted || session->host == wanted || client == wanted ||
+            server == wanted)
             exact.push_back(session);
         else if ((zk::hex(session->id) + '\n' + client + '\n' + server).find(wanted) != std::string::npos)
             partial.push_back(session);

@@ -1,5 +1,7 @@
 #include "base/parse.h"
 
+#include "base/session_id.h"
+
 #include <gtest/gtest.h>
 
 namespace zk {
@@ -26,6 +28,13 @@ TEST(Parse, SessionIdsAreUnsignedHexadecimal) {
     EXPECT_EQ(parseSessionId(hex(SessionId{-2})), -2);
     for (const char* const text : {"", "0x", "-1", "0x1g", " 1", "0x10000000000000000"})
         EXPECT_EQ(parseSessionId(text), std::nullopt) << text;
+}
+
+TEST(Parse, ATypedSessionIdMayBeDecimal) {
+    EXPECT_EQ(parseTypedSessionId("72058297697075201"), 72058297697075201);
+    EXPECT_EQ(parseTypedSessionId("-72057594037927935"), -72057594037927935);
+    EXPECT_EQ(parseTypedSessionId("100000123450001"), 0x100000123450001) << "this also reads as hexadecimal";
+    EXPECT_EQ(parseTypedSessionId("0x72058297697075201"), std::nullopt);
 }
 
 TEST(Parse, SplittingKeepsEmptyParts) {
