@@ -241,20 +241,6 @@
 <context>
     <name>viv::ComparePage</name>
     <message numerus="yes">
-        <source>%Ln znodes could not be fully compared.</source>
-        <translation>
-            <numerusform>%Ln znode could not be fully compared.</numerusform>
-            <numerusform>%Ln znodes could not be fully compared.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln ephemeral znodes were skipped.</source>
-        <translation>
-            <numerusform>%Ln ephemeral znode was skipped.</numerusform>
-            <numerusform>%Ln ephemeral znodes were skipped.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln parent znodes are copied too, because they are missing at the destination.</source>
         <translation>
             <numerusform>%Ln parent znode is copied too, because it is missing at the destination.</numerusform>

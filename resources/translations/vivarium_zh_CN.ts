@@ -4697,10 +4697,6 @@
         <translation>诊断结果</translation>
     </message>
     <message>
-        <source>No problems were found.</source>
-        <translation>未发现问题。</translation>
-    </message>
-    <message>
         <source>No member has been polled yet.</source>
         <translation>尚未轮询任何成员。</translation>
     </message>
@@ -4907,10 +4903,6 @@
     <message>
         <source>fsync takes %1 there.</source>
         <translation>该服务器的 fsync 耗时 %1。</translation>
-    </message>
-    <message>
-        <source>fsync exceeded the server&apos;s warning threshold %1 times in the last %2.</source>
-        <translation>最近 %2内，fsync 有 %1 次超过服务器的警告阈值。</translation>
     </message>
     <message>
         <source>It is %1 transactions behind.</source>
@@ -6901,10 +6893,6 @@
         <translation>文件存在问题。</translation>
     </message>
     <message>
-        <source>The directory is sound. A server would start on it with all data.</source>
-        <translation>目录完好。服务器可以启动，且数据完整。</translation>
-    </message>
-    <message>
         <source>No server would start on this directory.</source>
         <translation>任何服务器都无法用此目录启动。</translation>
     </message>
@@ -7149,18 +7137,6 @@
         <translation>正在比较日志</translation>
     </message>
     <message>
-        <source>The members have not diverged.</source>
-        <translation>各成员之间没有分歧。</translation>
-    </message>
-    <message>
-        <source>The members have no zxid in common, so nothing was compared.</source>
-        <translation>各成员没有共同的 zxid，因此未进行任何比较。</translation>
-    </message>
-    <message>
-        <source>%1 has no zxid in common with another member, and was not compared.</source>
-        <translation>%1 与其他成员没有共同的 zxid，因此未进行比较。</translation>
-    </message>
-    <message>
         <source>Decide which member has the correct data. Stop the other one, move its version-2 directory aside, and let it resynchronise.</source>
         <translation>请确定哪个成员的数据正确，然后停止另一个成员，移走它的 version-2 目录，让它重新同步。</translation>
     </message>
@@ -7179,10 +7155,6 @@
     <message>
         <source>This is normal if %1 stopped before the transaction was committed. It discards the transaction when it rejoins the ensemble.</source>
         <translation>如果 %1 在该事务提交之前就已停止，这是正常现象。它重新加入集群时会丢弃该事务。</translation>
-    </message>
-    <message>
-        <source>The logs agree, but the trees of %1 and %2 differ at zxid %3. The cause is in a snapshot, or is older than the logs that they share.</source>
-        <translation>日志一致，但 %1 和 %2 在 zxid %3 处的数据树不同。原因在快照中，或早于它们共有的日志。</translation>
     </message>
     <message>
         <source>A comparison needs the directories of at least two members, or a lab with several servers.</source>
@@ -8481,10 +8453,6 @@
         <translation>未发送 snapshot 命令，因为它可能损坏此服务器正在使用的数据。Apache ZooKeeper 3.9.0 至 3.9.3 会把部分日志重放到运行中的节点树（ZOOKEEPER-4872）。请改为打开服务器数据目录的副本，或者升级到 3.9.4 或更高版本。</translation>
     </message>
     <message>
-        <source>Not all members are known to be serving.</source>
-        <translation>无法确认所有成员都在提供服务。</translation>
-    </message>
-    <message>
         <source>Add the client address of every server to the connect string. If none of them responds, check from another machine whether the servers are running.</source>
         <translation>请将每台服务器的客户端地址添加到连接字符串中。如果它们都没有响应，请从另一台机器检查服务器是否在运行。</translation>
     </message>
@@ -9747,10 +9715,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Digests were not checked for %1, because mntr does not count mismatches there. Different data on the servers can go unnoticed.</source>
         <translation>%1 的 mntr 不统计摘要不一致的次数，因此未检查摘要。服务器之间的数据差异可能无法被发现。</translation>
-    </message>
-    <message>
-        <source>This check requires ZooKeeper 3.6 or later.</source>
-        <translation>此项检查需要 ZooKeeper 3.6 或更高版本。</translation>
     </message>
     <message>
         <source>%1 leads to several servers in turn, so their metrics are missing, their digests were not checked, and their sessions are incomplete.</source>
@@ -11835,6 +11799,342 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 lost a connection on its quorum port, and no later line shows that all followers are still connected.</source>
         <translation>%1 的同步端口上有连接断开，之后的日志未表明所有 Follower 仍保持连接。</translation>
+    </message>
+    <message>
+        <source>The number of voters is unknown, so only the listed servers were checked.</source>
+        <translation>投票成员的数量未知，因此只检查了列出的服务器。</translation>
+    </message>
+    <message>
+        <source>The check covered only %1 of the %2 voters.</source>
+        <translation>%2 个投票成员中，只检查了 %1 个。</translation>
+    </message>
+    <message>
+        <source>These servers are not known to be serving: %1.</source>
+        <translation>无法确定这些服务器是否在提供服务：%1。</translation>
+    </message>
+    <message>
+        <source>%1 {problem was|problems were} found.</source>
+        <translation>发现 %1 个问题。</translation>
+    </message>
+    <message>
+        <source>Disks, lag and load are checked from the third poll on.</source>
+        <translation>磁盘、滞后和负载从第三次轮询起才会检查。</translation>
+    </message>
+    <message>
+        <source>No problems found.</source>
+        <translation>未发现问题。</translation>
+    </message>
+    <message>
+        <source>The check is incomplete.</source>
+        <translation>检查不完整。</translation>
+    </message>
+    <message>
+        <source>No problems found in the available data.</source>
+        <translation>在可获取的数据中未发现问题。</translation>
+    </message>
+    <message>
+        <source>Renew the certificates, also those of the quorum ports if they were issued together. Unless the servers reload their key stores, restart one at a time, and wait for it to rejoin.</source>
+        <translation>请续期证书；如果 quorum 端口的证书是同时签发的，也一并续期。除非服务器会重新加载密钥库，否则请逐台重启，并等待每台重新加入集群。</translation>
+    </message>
+    <message>
+        <source>No fsync has completed there for %1, although the ensemble has committed writes.</source>
+        <translation>尽管集群已提交写入，该服务器已有 %1 没有完成任何 fsync。</translation>
+    </message>
+    <message>
+        <source>A recent fsync took %1 there.</source>
+        <translation>该服务器最近一次 fsync 耗时 %1。</translation>
+    </message>
+    <message>
+        <source>%1 recent {fsync|fsyncs} exceeded the server&apos;s warning threshold.</source>
+        <translation>最近有 %1 次 fsync 超过了服务器的警告阈值。</translation>
+    </message>
+    <message>
+        <source>Writes are stalled</source>
+        <translation>写入已停滞</translation>
+    </message>
+    <message>
+        <source>Requests are waiting, but nothing has been committed for at least %1, and the monitor cannot open a session. The usual cause is a blocked or very slow disk.</source>
+        <translation>有请求在等待，但至少已有 %1 没有任何提交，监控也无法建立会话。常见原因是磁盘阻塞或极慢。</translation>
+    </message>
+    <message>
+        <source>Renew the server&apos;s certificate, and restart the server unless it reloads its key store. Other clients that verify it cannot connect either. If the certificate is valid, correct this machine&apos;s clock.</source>
+        <translation>请续期服务器的证书；除非服务器会重新加载密钥库，否则还需重启。其他验证该证书的客户端同样无法连接。如果证书仍然有效，请校正本机的时钟。</translation>
+    </message>
+    <message>
+        <source>A server&apos;s certificate expires in %1</source>
+        <translation>服务器证书将在 %1 后过期</translation>
+    </message>
+    <message>
+        <source>Clients will then be unable to connect. Affected servers: %1.</source>
+        <translation>届时客户端将无法连接。受影响的服务器：%1。</translation>
+    </message>
+    <message>
+        <source>Specify the AdminServer port, or add %1 to 4lw.commands.whitelist.</source>
+        <translation>请指定 AdminServer 端口，或把 %1 添加到 4lw.commands.whitelist。</translation>
+    </message>
+    <message>
+        <source>Add %1 to 4lw.commands.whitelist.</source>
+        <translation>请把 %1 添加到 4lw.commands.whitelist。</translation>
+    </message>
+    <message>
+        <source>Add %1 to four_letter_word_white_list.</source>
+        <translation>请把 %1 添加到 four_letter_word_white_list。</translation>
+    </message>
+    <message>
+        <source>Missing information: %1.</source>
+        <translation>缺少的信息：%1。</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>replication lag</source>
+        <translation>复制滞后</translation>
+    </message>
+    <message>
+        <source>disks, digests, watches</source>
+        <translation>磁盘、摘要、监听</translation>
+    </message>
+    <message>
+        <source>sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>limits</source>
+        <translation>限额</translation>
+    </message>
+    <message>
+        <source>Only %1 was checked, and not the lab&apos;s other servers.</source>
+        <translation>只检查了 %1，未检查实验集群的其他服务器。</translation>
+    </message>
+    <message>
+        <source>To check another server, choose its directory.</source>
+        <translation>要检查其他服务器，请选择它的目录。</translation>
+    </message>
+    <message>
+        <source>No snapshots were found for %1.</source>
+        <translation>未找到 %1 的快照。</translation>
+    </message>
+    <message>
+        <source>If this is a dataLogDir, choose the server&apos;s dataDir, and specify this one as the log directory (--log-dir).</source>
+        <translation>如果这是 dataLogDir，请选择服务器的 dataDir，并把此目录指定为日志目录（--log-dir）。</translation>
+    </message>
+    <message>
+        <source>The file is not damaged.</source>
+        <translation>文件没有损坏。</translation>
+    </message>
+    <message>
+        <source>The directory is sound. A server would start on it with all data up to zxid %1.</source>
+        <translation>目录完好。服务器可以用它启动，并拥有直到 zxid %1 的全部数据。</translation>
+    </message>
+    <message>
+        <source>If the server&apos;s user cannot open the file either, the server may not start.</source>
+        <translation>如果运行服务器的用户也无法打开该文件，服务器可能无法启动。</translation>
+    </message>
+    <message>
+        <source>Check the directory for details.</source>
+        <translation>请检查该目录以了解详情。</translation>
+    </message>
+    <message>
+        <source>The trees of %1 and %2 could not be compared exactly at zxid %3.</source>
+        <translation>无法在 zxid %3 处精确比较 %1 和 %2 的节点树。</translation>
+    </message>
+    <message>
+        <source>Compare directories that were copied at the same time, with all snapshots and logs.</source>
+        <translation>请比较同一时间复制的目录，并包含全部快照和日志。</translation>
+    </message>
+    <message>
+        <source>If these are the members&apos; complete directories, they serve different data. If files were left out of a copy, add them and compare again.</source>
+        <translation>如果这些是成员的完整目录，那么它们提供的数据不同。如果复制时遗漏了文件，请补齐后重新比较。</translation>
+    </message>
+    <message>
+        <source>The %1 members have not diverged up to zxid %2, the last one that they all have.</source>
+        <translation>截至 %1 个成员共有的最后一个 zxid %2，它们没有分歧。</translation>
+    </message>
+    <message>
+        <source>The comparison is incomplete. The transactions that the members share are identical.</source>
+        <translation>比较不完整。各成员共有的事务完全相同。</translation>
+    </message>
+    <message>
+        <source>The comparison is incomplete. The members have no logged transaction in common.</source>
+        <translation>比较不完整。各成员的日志中没有共同的事务。</translation>
+    </message>
+    <message>
+        <source>The trees of %1 and %2 differ in %3 {znode|znodes} at zxid %4.</source>
+        <translation>在 zxid %4 处，%1 和 %2 的节点树有 %3 个节点不同。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 znodes are listed.</source>
+        <translation>只列出前 %1 个节点。</translation>
+    </message>
+    <message>
+        <source>Its files do not contain zxid %1.</source>
+        <translation>它的文件中没有 zxid %1。</translation>
+    </message>
+    <message>
+        <source>No transaction logs were found for %1, so changes after its last snapshot are unknown.</source>
+        <translation>未找到 %1 的事务日志，因此无法得知最后一个快照之后的更改。</translation>
+    </message>
+    <message>
+        <source>If the server has a dataLogDir, specify it as the log directory (--log-dir), or choose the server&apos;s zoo.cfg.</source>
+        <translation>如果服务器配置了 dataLogDir，请把它指定为日志目录（--log-dir），或选择服务器的 zoo.cfg。</translation>
+    </message>
+    <message>
+        <source>The logs end before zxid %1, which a snapshot has reached, so later logs may be missing.</source>
+        <translation>快照已到达 zxid %1，而日志在此之前就结束了，因此可能缺少较新的日志。</translation>
+    </message>
+    <message>
+        <source>Add the newest logs from the server&apos;s dataLogDir (--log-dir). There are none if the server has only just received the snapshot from its leader.</source>
+        <translation>请补上服务器 dataLogDir 中最新的日志（--log-dir）。如果服务器刚从 Leader 收到该快照，则没有这样的日志。</translation>
+    </message>
+    <message>
+        <source>Try again as the user that runs the server.</source>
+        <translation>请以运行服务器的用户身份重试。</translation>
+    </message>
+    <message>
+        <source>If the server has a dataLogDir, do not empty it. It may hold changes that the copy lacks.</source>
+        <translation>如果服务器配置了 dataLogDir，请不要清空它，其中可能有副本缺少的更改。</translation>
+    </message>
+    <message>
+        <source>The recovered tree may not be exact.</source>
+        <translation>恢复出的节点树可能不精确。</translation>
+    </message>
+    <message>
+        <source>The copy will lack some data.</source>
+        <translation>副本将缺少部分数据。</translation>
+    </message>
+    <message>
+        <source>The repair loses no transactions up to zxid %1, where the files end.</source>
+        <translation>这些文件到 zxid %1 为止，修复不会丢失其中的任何事务。</translation>
+    </message>
+    <message>
+        <source>The copy ends at zxid %1, and may lack data.</source>
+        <translation>副本到 zxid %1 为止，可能缺少数据。</translation>
+    </message>
+    <message>
+        <source>The directory cannot be repaired, because some of its files cannot be opened. Correct their permissions, or move them aside if they are lost.</source>
+        <translation>无法修复该目录，因为其中有文件无法打开。请更正这些文件的权限；如果它们已无法读取，请将其移走。</translation>
+    </message>
+    <message>
+        <source>%1 {deletion was|deletions were} found.</source>
+        <translation>找到 %1 次删除。</translation>
+    </message>
+    <message>
+        <source>The logs have gaps or unreadable parts, which were not searched.</source>
+        <translation>日志中有缺口或无法读取的部分，这些部分未被搜索。</translation>
+    </message>
+    <message>
+        <source>Search the directory of another member.</source>
+        <translation>请搜索其他成员的目录。</translation>
+    </message>
+    <message>
+        <source>The logs begin at %1.</source>
+        <translation>日志从 %1 开始。</translation>
+    </message>
+    <message>
+        <source>If the znode was deleted earlier, search an older backup.</source>
+        <translation>如果节点是在此之前删除的，请搜索更早的备份。</translation>
+    </message>
+    <message>
+        <source>The logs, which end at zxid %1, contain no matching deletion.</source>
+        <translation>日志到 zxid %1 为止，其中没有匹配的删除。</translation>
+    </message>
+    <message>
+        <source>No matching deletion was found from zxid %1 to %2.</source>
+        <translation>在 zxid %1 到 %2 之间未找到匹配的删除。</translation>
+    </message>
+    <message>
+        <source>The sizes of znodes have not been checked yet.</source>
+        <translation>尚未检查节点的大小。</translation>
+    </message>
+    <message>
+        <source>Sizes were checked in a sample of %1 {znode|znodes}.</source>
+        <translation>只抽样检查了 %1 个节点的大小。</translation>
+    </message>
+    <message>
+        <source>Sizes were not checked in %1 protected {subtree|subtrees}.</source>
+        <translation>有 %1 棵受保护的子树未检查节点大小。</translation>
+    </message>
+    <message>
+        <source>%1 {znode differs|znodes differ}.</source>
+        <translation>有 %1 个节点不同。</translation>
+    </message>
+    <message>
+        <source>The two subtrees have the same znodes, values and ACLs.</source>
+        <translation>两棵子树的节点、值和 ACL 都相同。</translation>
+    </message>
+    <message>
+        <source>No differences were found in what was compared.</source>
+        <translation>在已比较的部分中未发现差异。</translation>
+    </message>
+    <message>
+        <source>%1 {znode|znodes} could not be fully compared.</source>
+        <translation>有 %1 个节点无法完整比较。</translation>
+    </message>
+    <message>
+        <source>If an ACL denies access, authenticate and compare again.</source>
+        <translation>如果是 ACL 拒绝访问，请认证后重新比较。</translation>
+    </message>
+    <message>
+        <source>The file or folder lacks znodes that were skipped when it was written or read.</source>
+        <translation>文件或文件夹缺少在写入或读取时被跳过的节点。</translation>
+    </message>
+    <message>
+        <source>Compare with a complete export.</source>
+        <translation>请与完整的导出文件比较。</translation>
+    </message>
+    <message>
+        <source>The ACLs of %1 {znode|znodes} were not compared, because the file or folder has none.</source>
+        <translation>有 %1 个节点的 ACL 未比较，因为文件或文件夹中没有 ACL。</translation>
+    </message>
+    <message>
+        <source>%1 {parent was|parents were} not compared, because the file has only {its|their} descendants.</source>
+        <translation>有 %1 个父节点未比较，因为文件中只有其后代节点。</translation>
+    </message>
+    <message>
+        <source>%1 ephemeral {znode was|znodes were} skipped.</source>
+        <translation>已跳过 %1 个临时节点。</translation>
+    </message>
+    <message>
+        <source>The scan did not finish.</source>
+        <translation>扫描未完成。</translation>
+    </message>
+    <message>
+        <source>%1 {subtree|subtrees} could not be listed.</source>
+        <translation>有 %1 棵子树无法列出。</translation>
+    </message>
+    <message>
+        <source>All values in this subtree are empty.</source>
+        <translation>此子树中的所有值都为空。</translation>
+    </message>
+    <message>
+        <source>The values that were measured are empty.</source>
+        <translation>已测量的值都为空。</translation>
+    </message>
+    <message>
+        <source>No znode in this subtree has children.</source>
+        <translation>此子树中没有任何节点有子节点。</translation>
+    </message>
+    <message>
+        <source>No list of children was measured.</source>
+        <translation>未测量任何子节点列表。</translation>
+    </message>
+    <message>
+        <source>The state of %1 of the %2 voters is unknown.</source>
+        <translation>%2 个投票成员中，有 %1 个状态未知。</translation>
+    </message>
+    <message>
+        <source>This user cannot open %1 {file|files} of %2.</source>
+        <translation>当前用户无法打开 %2 的 %1 个文件。</translation>
+    </message>
+    <message>
+        <source>The check is incomplete. The files reach zxid %1, and are not damaged.</source>
+        <translation>检查不完整。这些文件到 zxid %1 为止，没有损坏。</translation>
+    </message>
+    <message>
+        <source>Checking the digests requires ZooKeeper 3.6 or later.</source>
+        <translation>检查摘要需要 ZooKeeper 3.6 或更高版本。</translation>
     </message>
 </context>
 <context>
@@ -16068,10 +16368,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>检查失败。</translation>
     </message>
     <message>
-        <source>No problems found</source>
-        <translation>未发现问题</translation>
-    </message>
-    <message>
         <source>Problems appear here with their causes and remedies.</source>
         <translation>问题及其原因和处理方法会显示在这里。</translation>
     </message>
@@ -16106,6 +16402,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Show %1 in History</source>
         <translation>在历史中显示 %1</translation>
+    </message>
+    <message>
+        <source>There are no findings.</source>
+        <translation>没有检查结果。</translation>
     </message>
 </context>
 <context>
@@ -16162,14 +16462,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>无法修复。</translation>
     </message>
     <message>
-        <source>The copy will lack some data. The original is not changed.</source>
-        <translation>副本将缺少部分数据。原目录不会被修改。</translation>
-    </message>
-    <message>
-        <source>The repair loses no transactions. The original is not changed.</source>
-        <translation>修复不会丢失任何事务。原目录不会被修改。</translation>
-    </message>
-    <message>
         <source>The discarded transactions change these znodes, among others:</source>
         <translation>被丢弃的事务修改了以下节点（仅列出一部分）：</translation>
     </message>
@@ -16184,6 +16476,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Use %1 as the server&apos;s data directory.</source>
         <translation>请将 %1 用作服务器的数据目录。</translation>
+    </message>
+    <message>
+        <source>The original is not changed.</source>
+        <translation>原目录不会被修改。</translation>
+    </message>
+    <message>
+        <source>Write the copy anyway</source>
+        <translation>仍然写入副本</translation>
     </message>
 </context>
 <context>
@@ -17038,10 +17338,6 @@ The rest of the value cannot be shown. %1</source>
         <translation>正在比较…</translation>
     </message>
     <message>
-        <source>The two subtrees have the same znodes, values and ACLs.</source>
-        <translation>两棵子树的节点、值和 ACL 完全相同。</translation>
-    </message>
-    <message>
         <source>There is no result.</source>
         <translation>没有结果。</translation>
     </message>
@@ -17072,18 +17368,6 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>%1 is not compared as a part of %2.</source>
         <translation>%1 不作为 %2 的一部分参与比较。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln znodes could not be fully compared.</source>
-        <translation>
-            <numerusform>有 %Ln 个节点无法完整比较。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln ephemeral znodes were skipped.</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个临时节点。</numerusform>
-        </translation>
     </message>
     <message>
         <source>You have changed znodes since then, so the result may be out of date.</source>
@@ -18080,10 +18364,6 @@ Missing parents are created as persistent znodes with this ACL.</source>
     <message>
         <source>The logs have not been read yet.</source>
         <translation>日志尚未读取。</translation>
-    </message>
-    <message>
-        <source>The logs contain no matching deletion. If the znode was deleted before the logs begin, open an older backup.</source>
-        <translation>日志中没有匹配的删除记录。如果该节点在日志开始之前就已被删除，请打开更早的备份。</translation>
     </message>
     <message>
         <source>ephemeral</source>
@@ -19232,10 +19512,6 @@ This lab runs in another process.</source>
     <message>
         <source>Findings</source>
         <translation>诊断结果</translation>
-    </message>
-    <message>
-        <source>No problems found</source>
-        <translation>未发现问题</translation>
     </message>
     <message>
         <source>Last checked at %1.</source>
@@ -26748,14 +27024,6 @@ A scan sends one read request per znode. It does not read values or change anyth
         <translation>数据包上限（jute.maxbuffer）：%1 字节</translation>
     </message>
     <message>
-        <source>All values in this subtree are empty.</source>
-        <translation>此子树中的所有值均为空。</translation>
-    </message>
-    <message>
-        <source>No znode in this subtree has children.</source>
-        <translation>此子树中没有节点含有子节点。</translation>
-    </message>
-    <message>
         <source>Show the c&amp;hildren</source>
         <translation>显示子节点(&amp;H)</translation>
     </message>
@@ -27743,10 +28011,6 @@ An address appears if Operate has recorded the session.</source>
     <message>
         <source>Treemap of the scan results</source>
         <translation>扫描结果的矩形树图</translation>
-    </message>
-    <message>
-        <source>All values in this subtree are empty.</source>
-        <translation>此子树中的所有值均为空。</translation>
     </message>
 </context>
 <context>

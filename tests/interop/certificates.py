@@ -1,6 +1,7 @@
 """Certificates for the interop tests, made with the openssl program in a folder of the test's own."""
 import pathlib
 import subprocess
+import time
 
 DAY = ["-days", "2"]
 
@@ -35,6 +36,20 @@ class Authority:
         openssl("x509", "-req", "-in", request, "-CA", self.certificate, "-CAkey", self.key, "-CAcreateserial", *until,
                 "-out", certificate, "-extfile", config, "-extensions", "ext")
         both.write_text(key.read_text() + certificate.read_text())
+        return both
+
+    def issue_between(self, name, start, end):
+        """Like issue(), for a certificate that is valid between two times, in seconds since 1970."""
+        both = self.issue(name)
+        config, index, certificate = (self.folder / f"{name}.{ending}" for ending in ("ca", "index", "crt"))
+        index.write_text("")
+        config.write_text(f"[ca]\ndefault_ca = own\n[own]\ndatabase = {index}\nnew_certs_dir = {self.folder}\nrand_serial = yes\n"
+                          "default_md = sha256\npolicy = any\n[any]\ncommonName = supplied\n")
+        start, end = (time.strftime("%Y%m%d%H%M%SZ", time.gmtime(moment)) for moment in (start, end))
+        openssl("ca", "-batch", "-notext", "-config", config, "-cert", self.certificate, "-keyfile", self.key,
+                "-in", self.folder / f"{name}.csr", "-startdate", start, "-enddate", end, "-out", certificate,
+                "-extfile", self.folder / f"{name}.cnf", "-extensions", "ext")
+        both.write_text((self.folder / f"{name}.key").read_text() + certificate.read_text())
         return both
 
 

@@ -21,6 +21,7 @@ import signal
 import socket
 import struct
 import subprocess
+import tempfile
 import threading
 import time
 import unittest
@@ -28,6 +29,7 @@ import zlib
 
 import peers
 import proxy
+from certificates import Authority
 from raw import PingingClient, text
 
 SLOW_DISK = pathlib.Path(peers.VIV).with_name("slow_disk.so")
@@ -488,6 +490,28 @@ class Misconfigured(Incidents):
             stale.config.write_text(correct)
             stale.start()
             watch.until("a tolerated failure", lambda report: report["quorum"]["tolerated"] == 1)
+
+
+class Secured(Incidents):
+    def check_with_certificate(self, not_after):
+        """Returns the findings of one check of a server whose certificate expires that many seconds from now."""
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        authority, port = Authority(folder.name), peers.free_ports(1)[0]
+        own = authority.issue_between("server", time.time() - 30 * 86400, time.time() + not_after)
+        config = f"secureClientPort={port}\nsecureClientPortAddress=127.0.0.1\nssl.keyStore.location={own}\nssl.clientAuth=none\n"
+        netty = ["-Dzookeeper.serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory"]
+        with peers.Ensemble(["apache"], extra=config, java=netty) as ensemble:
+            ensemble.start()
+            peers.wait_for("the secure port", lambda: socket.create_connection(("127.0.0.1", port), timeout=5).close() is None)
+            done = subprocess.run([peers.VIV, "health", "-server", f"127.0.0.1:{port}", "--json", "--timeout", "20", "--interval", "0.25",
+                                   "--trust", authority.certificate], capture_output=True, text=True, timeout=120)
+        return {each["id"]: each for each in json.loads(done.stdout)["findings"]}
+
+    @covers("certificate-expiring")
+    def test_a_certificate_expires(self):
+        self.assertIn("expires in", self.check_with_certificate(86400)["certificate-expiring"]["title"])
+        self.assertIn("Renew the server's certificate", self.check_with_certificate(-60)["quorum-unknown"]["remedy"])
 
 
 class Coverage(unittest.TestCase):

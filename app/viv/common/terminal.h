@@ -14,6 +14,8 @@ Terminals terminals();
 
 // Returns true if standard input and standard error are terminals, so that the user can answer a question.
 bool canAskUser();
+// Prints the question on standard error, and returns true if the user answers yes. Ctrl+D declines.
+bool askYesOrNo(const std::string& question);
 // Returns true if a user started this program directly, and not through a script. Windows cannot distinguish
 // the two, so the result is always false there.
 bool wasStartedByHand();

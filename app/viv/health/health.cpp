@@ -22,7 +22,6 @@ namespace zk::viv {
 namespace {
 
 constexpr int kHealthUsage = 2, kHealthUnreachable = 3, kHealthFindings = 4;
-constexpr std::size_t kCheckRounds = 3;         // Rates need two polls, and some findings need two rates.
 constexpr std::chrono::seconds kSurveyWait{15}; // How much longer a check waits for the survey.
 constexpr std::size_t kQueuedReports = 16, kReportedEvents = 1000;
 
@@ -106,7 +105,7 @@ Result<health::MonitorOptions> monitorOptionsOf(const HealthArguments& arguments
 // member.
 bool endsCheck(const health::Report& report, const health::MonitorOptions& options, Duration elapsed) {
     const Duration enough = options.timeout + 2 * options.interval + std::chrono::seconds(1);
-    const bool polled = report.rounds >= kCheckRounds || (report.rounds > 0 && elapsed >= enough);
+    const bool polled = report.rounds >= health::kRoundsOfACheck || (report.rounds > 0 && elapsed >= enough);
     return (polled && (report.surveyed || !report.quorum.exists)) || elapsed >= enough + kSurveyWait;
 }
 
@@ -183,12 +182,7 @@ int runHealth(const HealthArguments& arguments) {
         if (!std::cout) return 1; // main() prints the error.
         // The first report is saved even with --watch, so that an unwritable file is noticed at once.
         if (!std::exchange(printed, true) && !save()) return 1;
-        if (arguments.watch) continue;
-
-        if (!report->surveyed && report->quorum.exists)
-            std::cerr << "Warning: the sizes of znodes were not checked, because the survey did not finish "
-                         "in time.\n";
-        return checkStatus(*report);
+        if (!arguments.watch) return checkStatus(*report);
     }
     return !printed || save() ? 0 : 1;
 }
@@ -260,7 +254,8 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
     addTlsOptions(command, arguments->tls);
 
     command.footer(
-        "Exit status:\n  0    healthy, or --watch was stopped\n  1    the output or the report cannot "
+        "Exit status:\n  0    no problem was found, or --watch was stopped\n  1    the output or the report "
+        "cannot "
         "be written\n  2    invalid options\n  3    no server is reachable\n  4    there is a warning "
         "or a critical finding");
     command.callback([arguments, &chosen] { chosen = [arguments] { return runHealth(*arguments); }; });

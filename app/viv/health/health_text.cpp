@@ -1,6 +1,7 @@
 #include "viv/health/health_text.h"
 
 #include "base/bytes.h"
+#include "base/verdict_json.h"
 #include "shell/local_time.h"
 
 #include <boost/json/array.hpp>
@@ -133,6 +134,13 @@ boost::json::object memberJson(const health::Member& member) {
     return object;
 }
 
+std::string omissionsText(const Verdict& verdict) {
+    std::string text;
+    for (const Verdict::Omission& omission : verdict.omissions())
+        text += healthParagraph("", omission.reason);
+    return text + healthParagraph("Remedy: ", verdict.remedy());
+}
+
 } // namespace
 
 std::string healthParagraph(const std::string& label, const Sentence& message) {
@@ -177,7 +185,11 @@ std::string healthText(const health::Report& report) {
         if (member.state == health::State::Unknown && member.reachable && member.problem)
             text += "\nUnknown state:\n" + healthParagraph("", member.problem);
 
-    if (report.foundNoProblems()) text += "\nNo problems found.\n";
+    const Verdict verdict = report.verdict();
+    const bool hasHeadline =
+        report.foundNoProblems() || (verdict.outcome() == Verdict::Outcome::CannotTell && verdict.headline());
+    if (hasHeadline) text += "\n" + verdict.headline().english() + "\n" + omissionsText(verdict);
+
     for (const health::Finding& finding : report.findings) {
         constexpr const char* kLabels[] = {"INFO", "WARNING", "CRITICAL"};
         text += fmt::format("\n{}: {} [{}]\n", kLabels[static_cast<int>(finding.severity)],
@@ -185,11 +197,8 @@ std::string healthText(const health::Report& report) {
         text += healthParagraph("", finding.evidence) + healthParagraph("Remedy: ", finding.remedy);
     }
 
-    for (const health::Gap& gap : report.gaps) {
-        text += "\nMissing information:\n" + healthParagraph("", gap.missing) +
-                healthParagraph("Remedy: ", gap.remedy);
-        if (!gap.setting.empty()) text += "    " + gap.setting + "\n";
-    }
+    if (!hasHeadline && !verdict.omissions().empty())
+        text += "\nLimits of this check:\n" + omissionsText(verdict);
     return text;
 }
 
@@ -214,6 +223,7 @@ std::string healthJson(const health::Report& report) {
     object["members"] = std::move(members);
     object["findings"] = std::move(findings);
     object["missing"] = std::move(missing);
+    addAssessment(object, report.verdict());
     return boost::json::serialize(object) + "\n";
 }
 

@@ -45,6 +45,10 @@ class InspectProgressLine {
 };
 
 void warnAboutDamage(const inspect::DataDirectory& directory) {
+    if (const auto omission = inspect::missingLogs(directory.files());
+        omission && !directory.files().singleFile)
+        warnInspection(Core::tr("%1 %2", omission->reason, omission->remedy));
+
     constexpr std::size_t kMostOfEach = 5;
     const std::size_t places = std::min(directory.damage().size(), kMostOfEach);
     const std::size_t gaps = std::min(directory.gaps().size(), kMostOfEach);
@@ -126,7 +130,7 @@ int inspectLog(const InspectLogArguments& arguments) {
     }
 
     if (const Sentence range = inspect::describeRange(shown, **directory)) std::cerr << range << "\n";
-    if ((*directory)->files().logs.empty())
+    if ((*directory)->files().singleFile && (*directory)->files().logs.empty())
         warnInspection(Sentence::data("There are no transaction logs in " + arguments.directory +
                                       ". If the server has a dataLogDir, name it with --log-dir."));
 
@@ -252,6 +256,11 @@ int failInspection(const Error& error) {
 
 void warnInspection(const Sentence& text) {
     std::cerr << "Warning: " << withoutControls(text.english()) << "\n";
+}
+
+void printVerdict(std::ostream& out, const Verdict& verdict) {
+    out << asPrintableUtf8(verdict.summary()) << "\n";
+    if (const Sentence remedy = verdict.remedy()) out << asPrintableUtf8(remedy) << "\n";
 }
 
 void addInspectCommand(CLI::App& program, Action& chosen) {

@@ -6,6 +6,7 @@
 
 #include "inspect/directory.h"
 #include "inspect/moment.h"
+#include "inspect/omissions.h"
 
 namespace zk::viv {
 
@@ -28,8 +29,8 @@ void addAtOption(CLI::App& command, InspectArguments& arguments);
 // function that does the work, and print afterwards.
 inspect::OnProgress terminalProgress();
 
-// Finds the files and reads the logs, with progress. Prints warnings about damage and gaps on standard error,
-// unless `warn` is false.
+// Finds the files and reads the logs, with progress. Prints warnings about missing logs and damage on
+// standard error, unless `warn` is false.
 Result<std::shared_ptr<const inspect::DataDirectory>> openInspected(const InspectArguments& arguments,
                                                                     bool warn = true);
 // Returns the zxid that --at names, or the last one if the option was not given.
@@ -51,6 +52,8 @@ Result<inspect::TypedRange> inspectedRange(const RangeOption& from, const RangeO
 int failInspection(const Error& error);
 // Prints "Warning: " and the text on standard error, without control characters.
 void warnInspection(const Sentence& text);
+// Prints the verdict's summary, and its remedy on a second line.
+void printVerdict(std::ostream& out, const Verdict& verdict);
 
 // Each of these adds subcommands to `parent`, which is viv inspect.
 void addInspectTreeCommands(CLI::App& parent, Action& chosen);

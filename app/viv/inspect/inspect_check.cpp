@@ -1,6 +1,9 @@
 // The subcommands of viv inspect that look for problems and differences: check and diff.
 #include "viv/inspect/inspect.h"
 
+#include "viv/common/terminal.h"
+
+#include "base/verdict_json.h"
 #include "inspect/diverge.h"
 #include "inspect/moment.h"
 #include "inspect/past_tree.h"
@@ -53,21 +56,24 @@ boost::json::object checkFindingJson(const inspect::Finding& finding) {
 
 boost::json::object checkReportJson(const inspect::CheckReport& report) {
     boost::json::array verdicts, findings;
-    for (const inspect::Verdict& verdict : report.verdicts)
-        verdicts.push_back(boost::json::object{{"server", inspect::name(verdict.server)},
-                                               {"mode", verdict.member ? "member" : "standalone"},
-                                               {"outcome", inspect::name(verdict.outcome)},
-                                               {"problem", asPrintableUtf8(verdict.reason)}});
+    for (const inspect::StartPrediction& prediction : report.predictions)
+        verdicts.push_back(boost::json::object{{"server", inspect::name(prediction.server)},
+                                               {"mode", prediction.member ? "member" : "standalone"},
+                                               {"outcome", inspect::name(prediction.outcome)},
+                                               {"problem", asPrintableUtf8(prediction.reason)}});
     for (const inspect::Finding& finding : report.findings)
         findings.push_back(checkFindingJson(finding));
 
-    return {{"sound", report.isClean()},
-            {"message", report.summary().english()},
-            {"recoverableZxid", report.recoverable ? optionalZxidJson(report.recoverable->zxid) : nullptr},
-            {"digestsCompared", report.digestsCompared},
-            {"verdicts", std::move(verdicts)},
-            {"findings", std::move(findings)},
-            {"omittedFindings", report.omittedFindings}};
+    boost::json::object out{
+        {"sound", report.hasOnlyNotes()},
+        {"message", asPrintableUtf8(report.verdict.summary())},
+        {"recoverableZxid", report.recoverable ? optionalZxidJson(report.recoverable->zxid) : nullptr},
+        {"digestsCompared", report.digestsCompared},
+        {"verdicts", std::move(verdicts)},
+        {"findings", std::move(findings)},
+        {"omittedFindings", report.omittedFindings}};
+    addAssessment(out, report.verdict);
+    return out;
 }
 
 boost::json::object repairPlanJson(const inspect::RepairPlan& plan) {
@@ -78,36 +84,38 @@ boost::json::object repairPlanJson(const inspect::RepairPlan& plan) {
                                              {"count", range.count()},
                                              {"readable", range.readable}});
 
-    return {{"zxid", hex(plan.state.zxid)},
-            {"znodes", plan.state.znodes},
-            {"exact", plan.state.doubts.empty()},
-            {"lostRanges", std::move(ranges)},
-            {"discarded", plan.lostReadable},
-            {"missing", plan.lostMissing},
-            {"paths", checkedTextsJson(plan.lostPaths)},
-            {"morePaths", plan.morePaths},
-            {"emptied", checkedTextsJson(plan.state.oversized)},
-            {"losses", checkedTextsJson(plan.losses)},
-            {"notes", checkedTextsJson(plan.notes)},
-            {"directory", nullptr}};
+    boost::json::object out{{"zxid", hex(plan.state.zxid)},
+                            {"znodes", plan.state.znodes},
+                            {"exact", plan.state.doubts.empty()},
+                            {"lostRanges", std::move(ranges)},
+                            {"discarded", plan.lostReadable},
+                            {"missing", plan.lostMissing},
+                            {"paths", checkedTextsJson(plan.lostPaths)},
+                            {"morePaths", plan.morePaths},
+                            {"emptied", checkedTextsJson(plan.state.oversized)},
+                            {"losses", checkedTextsJson(plan.losses)},
+                            {"notes", checkedTextsJson(plan.notes)},
+                            {"directory", nullptr}};
+    addAssessment(out, plan.verdict);
+    return out;
 }
 
 void printCheckReport(const inspect::CheckReport& report, const inspect::DataDirectory& directory) {
-    std::cout << report.summary() << "\n"
-              << fmt::format("Snapshots: {}. Logs: {}. Transactions: {}. Digests compared: {}.\n",
+    printVerdict(std::cout, report.verdict);
+    std::cout << fmt::format("Snapshots: {}. Logs: {}. Transactions: {}. Digests compared: {}.\n",
                              directory.files().snapshots.size(), directory.files().logs.size(),
                              directory.size(), report.digestsCompared);
 
     const auto printRow = [](const std::string& server, const std::string& alone, const std::string& member) {
         std::cout << fmt::format("{:34}{:24}{}\n", server, alone, member);
     };
-    if (!report.isClean() && !report.verdicts.empty()) {
+    if (!report.hasOnlyNotes() && !report.predictions.empty()) {
         std::cout << "\n";
         printRow("Server", "Standalone", "Ensemble member");
-        for (std::size_t index = 0; index + 1 < report.verdicts.size(); index += 2)
-            printRow(inspect::describe(report.verdicts[index].server).english(),
-                     inspect::describe(report.verdicts[index].outcome).english(),
-                     inspect::describe(report.verdicts[index + 1].outcome).english());
+        for (std::size_t index = 0; index + 1 < report.predictions.size(); index += 2)
+            printRow(inspect::describe(report.predictions[index].server).english(),
+                     inspect::describe(report.predictions[index].outcome).english(),
+                     inspect::describe(report.predictions[index + 1].outcome).english());
     }
 
     for (const inspect::Finding& finding : report.findings) {
@@ -125,7 +133,8 @@ void printCheckReport(const inspect::CheckReport& report, const inspect::DataDir
 
 void printRepairPlan(const inspect::RepairPlan& plan) {
     std::cout << "\nRepair plan\n" << plan.contents << "\n";
-    std::cout << (plan.losses.empty() ? "The repair loses no transactions.\n" : "The repair loses:\n");
+    printVerdict(std::cout, plan.verdict);
+    if (!plan.losses.empty()) std::cout << "The repair loses:\n";
     for (const Sentence& loss : plan.losses)
         std::cout << "  " << asPrintableUtf8(loss) << "\n";
     if (!plan.lostPaths.empty()) std::cout << "The discarded transactions change these znodes:\n";
@@ -137,6 +146,15 @@ void printRepairPlan(const inspect::RepairPlan& plan) {
     std::cout.flush();
 }
 
+// Warns if the repair may lack logs, and asks if there is a terminal. Returns false if the user declines.
+bool confirmRepair(const inspect::RepairPlan& plan) {
+    if (!plan.mayLackLogs()) return true;
+
+    std::cerr << "Warning: The copy will lack any transactions after zxid " << hex(plan.state.zxid)
+              << ". If the server has a dataLogDir, name it with --log-dir.\n";
+    return !canAskUser() || askYesOrNo("Write the copy anyway?");
+}
+
 // Prints the plan or adds it to `json`, and then writes the copy if one was requested.
 Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataDirectory& directory,
                            const inspect::CheckReport& report, boost::json::object& json) {
@@ -145,6 +163,10 @@ Result<void> planAndRepair(const CheckArguments& arguments, const inspect::DataD
     json["repair"] = repairPlanJson(*plan);
     if (!arguments.json) printRepairPlan(*plan);
     if (!arguments.repairInto) return {};
+    if (!confirmRepair(*plan))
+        return Error{make_error_code(boost::system::errc::operation_canceled),
+                     Sentence::data("No copy was written.")};
+
     const auto written = inspect::repairInto(directory, *plan, *arguments.repairInto, terminalProgress());
     if (!written) return written;
     json["repair"].as_object()["directory"] = asPrintableUtf8(*arguments.repairInto);
@@ -173,7 +195,7 @@ int inspectCheck(const CheckArguments& arguments) {
     if (arguments.json) std::cout << boost::json::serialize(json) << "\n";
 
     if (!repaired) return failInspection(repaired.error());
-    return report->isClean() || arguments.repairInto ? 0 : kProblemsFoundStatus;
+    return report->hasOnlyNotes() || arguments.repairInto ? 0 : kProblemsFoundStatus;
 }
 
 // Returns the aspects in which a znode that exists on both sides differs.
@@ -310,17 +332,19 @@ boost::json::object memberComparisonJson(const inspect::MemberComparison& result
                                          {"znodes", std::move(znodes)}};
     }
 
-    return {{"diverged", result.divergence.has_value()},
-            {"message", asPrintableUtf8(result.summary)},
-            {"divergence", std::move(divergence)},
-            {"members", std::move(members)},
-            {"transactionsCompared", result.transactionsCompared},
-            {"treesCompared", result.treesCompared},
-            {"notes", checkedTextsJson(result.notes)}};
+    boost::json::object out{{"diverged", result.divergence.has_value()},
+                            {"message", asPrintableUtf8(result.verdict.summary())},
+                            {"divergence", std::move(divergence)},
+                            {"members", std::move(members)},
+                            {"transactionsCompared", result.transactionsCompared},
+                            {"treesCompared", result.treesCompared},
+                            {"notes", checkedTextsJson(result.notes)}};
+    addAssessment(out, result.verdict);
+    return out;
 }
 
 void printMemberComparison(const inspect::MemberComparison& result) {
-    std::cout << asPrintableUtf8(result.summary) << "\n";
+    printVerdict(std::cout, result.verdict);
     if (result.advice) std::cout << asPrintableUtf8(result.advice) << "\n";
     for (const Sentence& note : result.notes)
         std::cout << asPrintableUtf8(note) << "\n";
@@ -393,7 +417,7 @@ void addInspectDiffCommand(CLI::App& parent, Action& chosen) {
         ->needs("--at");
 
     command->footer(
-        "Exit status: 4 if the members have diverged, and 0 if they have not or if --at is given.");
+        "Exit status: 4 if the members have diverged, and 0 if no divergence was found or if --at is given.");
     command->callback([&chosen, arguments] {
         chosen = [arguments] {
             return arguments->at.empty() ? diffMembers(*arguments) : diffMoments(*arguments);
@@ -421,7 +445,7 @@ void addInspectCheckCommands(CLI::App& parent, Action& chosen) {
         ->excludes("--plan");
 
     command->footer(
-        "Exit status: 0 if the directory is sound or a repaired copy was written, 4 if the directory "
+        "Exit status: 0 if no problem was found or a repaired copy was written, 4 if the directory "
         "has problems, and 1 if the command failed.");
     command->callback([&chosen, arguments] { chosen = [arguments] { return inspectCheck(*arguments); }; });
 

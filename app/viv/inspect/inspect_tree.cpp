@@ -338,28 +338,36 @@ int inspectHistory(const PastArguments& arguments) {
     return 0;
 }
 
+std::string deletionLine(const inspect::Deletion& deletion) {
+    std::string details = Core::tr("%1 {znode|znodes}", deletion.znodes).english();
+    if (deletion.ephemeral) details += ", ephemeral";
+    if (deletion.recreated) details += ", created again";
+    if (deletion.olderSiblings > 0)
+        details += fmt::format(", latest of {} sequential znodes", deletion.olderSiblings + 1);
+
+    return fmt::format("{}  {:<18}  --at {:<12}  {} ({})\n", inspect::isoTime(deletion.time),
+                       hex(deletion.session), hex(deletion.lastIntact), deletion.path, details);
+}
+
 int inspectDeleted(const PastArguments& arguments) {
-    const auto directory = openInspected(arguments);
+    const auto directory = openInspected(arguments, false);
     if (!directory) return failInspection(directory.error());
 
-    const inspect::DeletionLimits limits{arguments.limit,
-                                         arguments.hasLimit ? 0 : inspect::kNotableDeletions};
+    // A person gets the likeliest deletions first, and one line for the turnover of each lock or queue.
+    const bool isRanked = !arguments.hasLimit && !arguments.json;
+    const inspect::DeletionLimits limits{arguments.limit, arguments.hasLimit ? 0 : inspect::kNotableDeletions,
+                                         isRanked};
     auto found = inspect::findDeleted(**directory, arguments.text, limits, terminalProgress());
     if (!found) return failInspection(found.error());
-    std::ranges::stable_sort(*found, std::greater(), &inspect::Deletion::zxid);
+    if (!isRanked) std::ranges::stable_sort(*found, std::greater(), &inspect::Deletion::zxid);
 
-    if (found->empty()) std::cerr << "The logs contain no matching deletion.\n";
     for (const inspect::Deletion& deletion : *found) {
         boost::json::object out = deletionJson(deletion);
         out["recreated"] = deletion.recreated;
         if (arguments.json)
             printPastJson(out);
         else
-            std::cout << fmt::format(
-                "{}  {:<18}  --at {:<12}  {} ({}{}{})\n", inspect::isoTime(deletion.time),
-                hex(deletion.session), hex(deletion.lastIntact), deletion.path,
-                Core::tr("%1 {znode|znodes}", deletion.znodes).english(),
-                deletion.ephemeral ? ", ephemeral" : "", deletion.recreated ? ", created again" : "");
+            std::cout << deletionLine(deletion);
     }
 
     std::set<std::pair<Zxid, std::string>> roots;
@@ -370,6 +378,11 @@ int inspectDeleted(const PastArguments& arguments) {
     }
     if (found->size() >= arguments.limit)
         std::cerr << "There may be other deletions. Use --limit to see more.\n";
+    if (std::ranges::any_of(*found, &inspect::Deletion::olderSiblings))
+        std::cerr << "To list each sequential znode, use --limit.\n";
+
+    const Verdict verdict = inspect::deletionVerdict(**directory, found->size());
+    if (found->empty() || !verdict.omissions().empty()) printVerdict(std::cerr, verdict);
     return 0;
 }
 
@@ -416,9 +429,11 @@ void addInspectTreeCommands(CLI::App& parent, Action& chosen) {
     addPastPathOptions(history, *arguments, "The znode, which may have been deleted", true);
     addPastLimitOption(history, *arguments, "List at most this many of the newest versions");
 
-    CLI::App& deleted = add("deleted", "Find deleted znodes by name, newest first", inspectDeleted);
+    CLI::App& deleted = add("deleted", "Find deleted znodes by name", inspectDeleted);
     deleted.add_option("TEXT", arguments->text, "List only the paths that contain this text, ignoring case");
-    addPastLimitOption(deleted, *arguments, "List at most this many deletions");
+    addPastLimitOption(
+        deleted, *arguments,
+        "List this many of the latest deletions, instead of exact matches and large subtrees first");
 
     CLI::App& exporter =
         add("export", "Export a subtree as it was, for the shell's import command", inspectExport);

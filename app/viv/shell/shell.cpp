@@ -76,15 +76,8 @@ Result<void> permitRootDeletion(const client::ConnectString& connect, bool asksU
                                              "Check the path. To delete every znode, use viv shell.")};
     if (!asksUser) return {};
 
-    std::cerr << "Delete all znodes of " << toString(connect.servers) << connect.chroot
-              << "? This cannot be undone. [y/N] ";
-    std::string line;
-    std::getline(std::cin, line);
-    std::cin.clear(); // Ctrl+D declines, and the shell continues.
-    std::clearerr(stdin);
-
-    const std::string response = lowered(trimmed(line));
-    if (response == "y" || response == "yes") return {};
+    const std::string target = toString(connect.servers) + connect.chroot;
+    if (askYesOrNo("Delete all znodes of " + target + "? This cannot be undone.")) return {};
     return Error{refused, Sentence::data("Nothing was deleted.")};
 }
 

@@ -154,16 +154,11 @@ class HtmlReportWriter {
     void writeFindings() {
         add("<h2>", text(Core::tr("Findings")), "</h2>\n");
 
-        if (report_.findings.empty()) {
-            const bool polled = std::ranges::any_of(
-                report_.members, [](const Member& member) { return member.polled.ms != 0; });
-            Sentence status = Core::tr("No member has been polled yet.");
-            if (report_.foundNoProblems())
-                status = Core::tr("No problems were found.");
-            else if (polled)
-                status = Core::tr("Not all members are known to be serving.");
-            add("<p>", text(status), "</p>\n");
-        }
+        const bool polled =
+            std::ranges::any_of(report_.members, [](const Member& member) { return member.polled.ms != 0; });
+        if (const Verdict verdict = report_.verdict(); verdict.outcome() != Verdict::Outcome::Found)
+            add("<p>", text(polled ? verdict.summary() : Core::tr("No member has been polled yet.")),
+                "</p>\n");
 
         for (const Finding& finding : report_.findings) {
             add("<article class='", name(finding.severity), "'>\n<h3>", text(finding.title), "</h3>\n");

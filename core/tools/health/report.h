@@ -2,6 +2,7 @@
 // and the archive consume it. A report is immutable once published, so any thread may read it.
 #pragma once
 
+#include "base/verdict.h"
 #include "health/sample.h"
 #include "health/sessions.h"
 
@@ -47,6 +48,7 @@ struct Member : MemberInfo {
     WallTime polled;       // The latest poll ended at this time, which is 0 before the first poll.
     Sentence problem;      // The cause, if the state is Unknown, Down or NotResponding.
     bool noAccess = false; // See Sample::noAccess.
+    ServerCertificate certificate;
     std::optional<Pod> pod;
     Product product = Product::Unknown;
     std::string version;
@@ -101,7 +103,21 @@ struct Gap {
     Sentence remedy;     // Explains in whole sentences how to enable the information.
     std::string setting; // The line to add to the servers' configuration, if there is one.
     bool affectsSessions = false;
+    // How the verdict states the gap. Several gaps may share one omission. It is empty if no check is
+    // affected.
+    std::optional<Verdict::Omission> omission = {};
 };
+
+// Returns a gap whose omission has the same wording.
+inline Gap gapInChecks(std::string id, Sentence missing, Sentence remedy, bool affectsSessions = false,
+                       Verdict::Omission::Effect effect = Verdict::Omission::Effect::NarrowsScope) {
+    return {missing, remedy, {}, affectsSessions, Verdict::Omission{std::move(id), missing, remedy, effect}};
+}
+
+// The ID of the omission for servers whose metrics cannot be read.
+inline constexpr const char* kMembersNotMonitored = "members-not-monitored";
+// Rates need two polls, and some findings need two rates.
+inline constexpr std::size_t kRoundsOfACheck = 3;
 
 struct Quorum {
     std::size_t voters = 0;    // The size of the ensemble, as far as it is known.
@@ -109,6 +125,7 @@ struct Quorum {
     bool exists = false;       // True if the ensemble is known to accept writes.
     std::size_t tolerated = 0; // The quorum survives the failure of this many more voters.
     Sentence summary;          // An example is "Quorum: 3 of 3 voters, tolerates 1 failure".
+    bool sizeKnown = true;     // False if `voters` is only the number of known members.
 };
 
 struct Report {
@@ -122,16 +139,15 @@ struct Report {
     std::vector<Finding> findings; // The most severe finding is first.
     std::vector<Event> events;     // The events since the previous report, oldest first.
     std::vector<Gap> gaps;
-    std::optional<std::uint16_t> adminPort; // The AdminServer port in use, which a pod may have declared.
-    SessionList sessions;                   // Never null in a report from a Tracker.
+    std::vector<Verdict::Omission> unchecked; // What the monitor itself has left out, such as in its survey.
+    std::optional<std::uint16_t> adminPort;   // The AdminServer port in use, which a pod may have declared.
+    SessionList sessions;                     // Never null in a report from a Tracker.
 
-    // Returns true if there is no finding, and all members are known to be in a quorum. An empty list of
-    // findings alone may only mean that the servers cannot be seen. Known defects do not count, because they
-    // describe the software and not its state.
-    bool foundNoProblems() const {
-        return std::ranges::count(findings, "known-defects", &Finding::id) == std::ssize(findings) &&
-               quorum.exists && std::ranges::all_of(members, isServing, &Member::state);
-    }
+    // Returns the verdict. Only a warning or a critical finding counts as a problem.
+    Verdict verdict() const;
+    // Returns true if the verdict is NoneFound, and there is no information to read either. Known defects do
+    // not count, because they describe the software and not its state.
+    bool foundNoProblems() const;
 };
 
 } // namespace zk::health

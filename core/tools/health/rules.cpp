@@ -60,10 +60,17 @@ const std::vector<Rule> kRules{
     {"login-rejected", Severity::Warning, 0, Page::None, checkLogin, "A session",
      "The servers reject the connection's credentials.",
      Core::tr("Correct the user name and the password, or renew the Kerberos ticket, and connect again.")},
-    {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`",
+    {"certificate-expiring", Severity::Warning, 0, Page::None, checkCertificates, "A TLS connection",
+     "The certificate of a server's client port expires within 14 days and within a tenth of its lifetime, "
+     "or "
+     "within five minutes.",
+     Core::tr("Renew the certificates, also those of the quorum ports if they were issued together. Unless "
+              "the servers reload their key stores, restart one at a time, and wait for it to rejoin.")},
+    {"slow-disk", Severity::Warning, 3, Page::Sessions, checkDisk, "`mntr`; `srvr` for stalled writes",
      "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
-     "another server, or at least 250 ms. It is critical from 500 ms. Before ZooKeeper 3.6: two syncs in 12 "
-     "polls exceed the server's warning threshold.",
+     "another server, or at least 250 ms; or a single fsync takes a second. It is critical if every fsync "
+     "takes 500 ms, if none completes during two polls with writes, or if nothing is committed while "
+     "requests wait and the monitor cannot open a session.",
      Core::tr("Look for other processes or volume limits that slow the disk down. To give the transaction "
               "log a disk of its own, stop the server, set dataLogDir, and move the log files into the "
               "version-2 directory there. Restarting a slow leader lets another server take over, but "

@@ -71,6 +71,7 @@ inline std::string subjectOf(const MemberTrend& member) {
 void checkQuorum(const Situation& situation, Alarm& alarm);
 void checkVisibility(const Situation& situation, Alarm& alarm);
 void checkLogin(const Situation& situation, Alarm& alarm);
+void checkCertificates(const Situation& situation, Alarm& alarm);
 void checkRivalLeaders(const Situation& situation, Alarm& alarm);
 void checkAgreement(const Situation& situation, Alarm& alarm);
 void checkServerLists(const Situation& situation, Alarm& alarm);
@@ -82,8 +83,10 @@ void checkEnsembleSize(const Situation& situation, Alarm& alarm);
 void checkLag(const Situation& situation, Alarm& alarm);
 void checkElections(const Situation& situation, Alarm& alarm);
 
-// These are defined in rules_load.cpp.
+// This is defined in rules_disk.cpp.
 void checkDisk(const Situation& situation, Alarm& alarm);
+
+// These are defined in rules_load.cpp.
 void checkExpiries(const Situation& situation, Alarm& alarm);
 void checkWrites(const Situation& situation, Alarm& alarm);
 void checkReads(const Situation& situation, Alarm& alarm);

@@ -1,4 +1,4 @@
-// The rules about slow disks and about what clients do.
+// The rules about what clients do.
 #include "base/time_format.h"
 #include "health/rules.h"
 #include "health/rules_wording.h"
@@ -13,30 +13,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int kRecentPolls = 12;
-
-// Returns the fsync times of the latest polls in which the member synced its log, lowest first.
-std::vector<double> recentSyncTimes(const Situation& situation, const MemberTrend& trend) {
-    std::vector<double> times;
-    for (std::size_t age = 0; trend.serves() && age < trend.readings.size(); ++age) {
-        const Reading& reading = trend.before(age);
-        if (times.size() == trend.lastingPolls() || reading.at < situation.ago(5 * kRecentPolls)) break;
-        if (reading.fsyncMs) times.push_back(*reading.fsyncMs);
-        if (!reading.continues) break;
-    }
-    std::sort(times.begin(), times.end());
-    return times;
-}
-
-// Returns the typical fsync time of the fastest other member.
-std::optional<double> bestOtherSyncTime(const Situation& situation, const MemberTrend& trend) {
-    std::optional<double> best;
-    for (const MemberTrend& other : situation.members) {
-        const std::vector<double> times = recentSyncTimes(situation, other);
-        if (&other != &trend && !times.empty() && (!best || times[times.size() / 2] < *best))
-            best = times[times.size() / 2];
-    }
-    return best;
-}
 
 // What the visible sessions reveal about the source of the writes.
 struct WriteSource {
@@ -150,42 +126,6 @@ std::string fastestGrowingParent(const Situation& situation, const WriteLoad& lo
 }
 
 } // namespace
-
-void checkDisk(const Situation& situation, Alarm& alarm) {
-    constexpr double kSlowMs = 100, kSlowAloneMs = 250, kCriticalMs = 500, kFactor = 5;
-    for (const MemberTrend& each : situation.members) {
-        if (!each.serves()) {
-            alarm.withdraw(subjectOf(each));
-            continue;
-        }
-
-        const std::vector<double> times = recentSyncTimes(situation, each);
-        const double leniency = alarm.active(subjectOf(each)) ? 0.5 : 1;
-        const double lowest = times.size() == each.lastingPolls() ? times.front() : 0;
-        const double slowSyncs = each.sumSince(situation.ago(kRecentPolls), &Reading::slowSyncs);
-
-        Sentence evidence;
-        if (lowest >= kSlowMs * leniency) {
-            const Sentence typical = latencyText(times[times.size() / 2] * 1ms);
-            if (const auto best = bestOtherSyncTime(situation, each); best && lowest >= kFactor * *best)
-                evidence = Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
-                                    latencyText(*best * 1ms));
-            else if (lowest >= kSlowAloneMs * leniency)
-                evidence = Core::tr("fsync takes %1 there.", typical);
-        } else if (times.empty() && slowSyncs >= 2) {
-            evidence = Core::tr("fsync exceeded the server's warning threshold %1 times in the last %2.",
-                                grouped(slowSyncs), durationText(situation.interval * kRecentPolls));
-        }
-        if (!evidence) continue;
-
-        if (const auto lag = situation.lag(each, each.before(0)); lag > 1)
-            evidence = followedBy(evidence, Core::tr("It is %1 transactions behind.", grouped(*lag)));
-        Finding& finding =
-            alarm.raise(each, Core::tr("Server %1 has a slow disk", shortName(each.member)), evidence);
-        finding.metric = Metric::Fsync;
-        if (lowest >= kCriticalMs) finding.severity = Severity::Critical;
-    }
-}
 
 void checkExpiries(const Situation& situation, Alarm& alarm) {
     double expired = 0, connections = 0;

@@ -31,6 +31,26 @@ Sentence describeProblem(const Member& member) {
                           : Core::tr("The last poll failed.");
 }
 
+Sentence accessRemedy(const Member& member) {
+    if (member.certificate.isOutOfDate)
+        return Core::tr(
+            "Renew the server's certificate, and restart the server unless it reloads its key store. "
+            "Other clients that verify it cannot connect either. If the certificate is valid, "
+            "correct this machine's clock.");
+    return Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
+}
+
+// Certificates that are renewed automatically are often valid for only a day, so the notice is relative.
+bool expiresSoon(const ServerCertificate& certificate, WallTime now) {
+    using std::chrono::milliseconds;
+    constexpr milliseconds kShortestNotice = std::chrono::minutes(5), kLongestNotice = std::chrono::days(14);
+    if (!certificate.validUntil) return false;
+
+    const milliseconds lifetime(certificate.validUntil->ms - certificate.validFrom.ms);
+    const milliseconds remaining(certificate.validUntil->ms - now.ms);
+    return remaining <= std::clamp(lifetime / 10, kShortestNotice, kLongestNotice);
+}
+
 // Returns true if the last two polls showed the same zxid and znode count. The server does not read the two
 // atomically, so they can be compared only while nothing is written.
 bool isUnchanged(const MemberTrend& trend) {
@@ -81,8 +101,7 @@ void checkVisibility(const Situation& situation, Alarm& alarm) {
     } else if (std::ranges::all_of(situation.members, &Member::noAccess, &MemberTrend::member)) {
         Finding& finding = alarm.raise(kEnsemble, Core::tr("This connection has no access to the servers"),
                                        describeProblem(situation.members.front().member));
-        finding.remedy =
-            Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
+        finding.remedy = accessRemedy(situation.members.front().member);
     } else if (std::ranges::all_of(situation.members, &MemberTrend::fails)) {
         alarm.raise(
             kEnsemble, Core::tr("No monitored server responds"),
@@ -103,6 +122,25 @@ void checkLogin(const Situation& situation, Alarm& alarm) {
         alarm.raise(kEnsemble, Core::tr("The login was rejected"),
                     Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
                              situation.loginProblem));
+}
+
+void checkCertificates(const Situation& situation, Alarm& alarm) {
+    std::vector<std::string> names;
+    std::int64_t firstExpiryMs = INT64_MAX;
+    for (const MemberTrend& each : situation.members) {
+        if (each.fails() || !expiresSoon(each.member.certificate, situation.time)) continue;
+        names.push_back(shortName(each.member));
+        firstExpiryMs = std::min(firstExpiryMs, each.member.certificate.validUntil->ms);
+    }
+
+    // An expired certificate makes the server inaccessible, which another rule reports.
+    if (names.empty() && std::ranges::any_of(situation.members, &MemberTrend::fails))
+        alarm.withdraw(kEnsemble);
+    if (names.empty()) return;
+
+    const std::chrono::milliseconds remaining(firstExpiryMs - situation.time.ms);
+    alarm.raise(kEnsemble, Core::tr("A server's certificate expires in %1", durationText(remaining)),
+                Core::tr("Clients will then be unable to connect. Affected servers: %1.", listText(names)));
 }
 
 void checkRivalLeaders(const Situation& situation, Alarm& alarm) {
@@ -191,6 +229,10 @@ void checkDown(const Situation& situation, Alarm& alarm) {
                 each, Core::tr("Server %1 cannot be reached from this machine", fullName(each.member)),
                 followedBy(Core::tr("The leader reports that all voters follow it."),
                            describeProblem(each.member)));
+            if (each.member.certificate.isOutOfDate) {
+                finding.remedy = accessRemedy(each.member);
+                continue;
+            }
             if (each.readings.empty() && each.member.inConfiguration) finding.severity = Severity::Info;
             finding.remedy =
                 Core::tr("To monitor it, allow connections to its client port, or use an SSH tunnel.");
@@ -202,8 +244,7 @@ void checkDown(const Situation& situation, Alarm& alarm) {
             Finding& finding = alarm.raise(
                 each, Core::tr("This connection has no access to server %1", fullName(each.member)),
                 describeProblem(each.member));
-            finding.remedy =
-                Core::tr("Correct the connection's settings or permissions. The servers may be healthy.");
+            finding.remedy = accessRemedy(each.member);
         } else if (each.member.state == State::Down) {
             alarm.raise(
                 each,

@@ -60,6 +60,13 @@ struct ClientConnection {
     std::string lastOperation;           // The server's abbreviation, such as "PING", "GETD" or "CREA".
 };
 
+// The certificate that a server presented on its client port.
+struct ServerCertificate {
+    WallTime validFrom;
+    std::optional<WallTime> validUntil; // Empty if the server presented no certificate.
+    bool isOutOfDate = false; // True if it was rejected because its chain has expired or is not yet valid.
+};
+
 struct Sample {
     Instant at;    // The first response arrived, or the poll failed, at this time.
     WallTime time; // This is `at` by this machine's wall clock.
@@ -68,6 +75,7 @@ struct Sample {
     // stop.
     Sentence problem;
     bool noAccess = false; // True if the state is Down only because of a certificate or a tunnel.
+    ServerCertificate certificate;
     Product product = Product::Unknown;
     std::string version; // The product's own version, such as "3.9.3". Empty if it is unknown.
     std::optional<Zxid> zxid;

@@ -41,6 +41,7 @@ struct Survey::Memory {
     std::vector<std::string> included;
     std::vector<ZnodeSize> largest;       // The previous result.
     std::map<std::string, Listed> listed; // For the znodes in `largest`, and for long lists.
+    SurveyCoverage coverage;
     std::size_t searches = 0;
     int runsSinceSearch = 0;
     Instant searchedAt;
@@ -99,6 +100,7 @@ class Survey::Run : public std::enable_shared_from_this<Run> {
         client_.exists(absolute(memory, path), nullptr,
                        [self = shared_from_this(), path, cost](Result<std::optional<jute::Stat>> stat) {
                            if (stat && *stat) self->measure(path, **stat, cost);
+                           if (!stat) ++self->coverage_.unlisted;
                            self->received(stat || concernsOneZnode(stat.error()));
                        });
     }
@@ -107,7 +109,12 @@ class Survey::Run : public std::enable_shared_from_this<Run> {
         const auto memory = memory_.lock();
         if (!memory) return;
         found_[path] = {path, stat.dataLength, stat.numChildren, 0, nextSequenceNumber(stat)};
-        if (!shouldList(*memory, path, stat.numChildren, cost > 0)) return;
+        if (cost > 0) ++coverage_.measured;
+        if (!shouldList(*memory, path, stat.numChildren, cost > 0)) {
+            if (cost > 0 && stat.numChildren > 0) coverage_.isSample = true;
+            return;
+        }
+
         names_ += stat.numChildren;
         // This is recorded first, so that a list that fails is not requested again in every run.
         memory->listed[path].children = stat.numChildren;
@@ -115,6 +122,8 @@ class Survey::Run : public std::enable_shared_from_this<Run> {
         client_.getChildren(absolute(*memory, path), nullptr,
                             [self = shared_from_this(), path, cost](Result<client::Children> children) {
                                 if (children) self->takeNames(path, children->names, cost);
+                                if (!children && !client::is(children.error(), jute::ErrorCode::NoNode))
+                                    ++self->coverage_.unlisted;
                                 self->received(children || concernsOneZnode(children.error()));
                             });
     }
@@ -159,6 +168,8 @@ class Survey::Run : public std::enable_shared_from_this<Run> {
     void finish(Memory& memory) {
         if (!interrupted_) memory.largest = largest(memory);
         if (!interrupted_ && searching_) {
+            memory.coverage = coverage_;
+            memory.coverage.isSample = coverage_.isSample || stats_ == kStatsPerSearch;
             ++memory.searches;
             memory.runsSinceSearch = 0;
             memory.searchedAt = now_;
@@ -203,6 +214,7 @@ class Survey::Run : public std::enable_shared_from_this<Run> {
     std::set<std::string> wanted_;                // The known znodes that have not been measured yet.
     std::multimap<double, std::string> frontier_; // The znodes that the search may visit, by cost.
     std::map<std::string, ZnodeSize> found_;
+    SurveyCoverage coverage_;
     std::size_t inFlight_ = 0, stats_ = 0;
     std::int64_t names_ = 0;
     bool searching_ = false, advancing_ = false, interrupted_ = false;
@@ -220,6 +232,10 @@ void Survey::include(const std::vector<std::string>& paths) {
         if (included.size() == kIncludedKept) included.erase(included.begin());
         included.push_back(path);
     }
+}
+
+const SurveyCoverage& Survey::coverage() const {
+    return memory_->coverage;
 }
 
 void Survey::run(client::Client& client, Instant now, std::function<void(std::vector<ZnodeSize>)> done) {

@@ -16,6 +16,13 @@ struct ZnodeSize {
     std::int64_t sequence = 0;  // The number that the next sequential child would get.
 };
 
+// What the latest search of the tree has left out.
+struct SurveyCoverage {
+    std::size_t measured = 0; // The znodes that it visited.
+    std::size_t unlisted = 0; // The znodes whose children it could not list, usually because of their ACLs.
+    bool isSample = false;    // True if it stopped at one of its limits.
+};
+
 class Survey {
   public:
     // A search requests at most this many stats, and lists only the znodes that have children.
@@ -40,6 +47,7 @@ class Survey {
     // unless the client or the survey is destroyed first. Znodes that cannot be read are omitted. If the
     // connection is lost, `done` receives the previous result. A call is ignored if a run is in progress.
     void run(client::Client& client, Instant now, std::function<void(std::vector<ZnodeSize>)> done);
+    const SurveyCoverage& coverage() const;
 
   private:
     struct Memory;

@@ -335,6 +335,11 @@ void Tracker::setLoginProblem(Sentence problem) {
     impl_->applyRules();
 }
 
+void Tracker::setWaitsForSession(bool waits) {
+    std::optional<Instant>& since = impl_->situation.waitsForSessionSince;
+    since = waits ? std::optional(since.value_or(impl_->situation.now)) : std::nullopt;
+}
+
 Report Tracker::report(Instant now, WallTime time) {
     return impl_->report(now, time);
 }

@@ -31,6 +31,8 @@ class Tracker {
     void setMonitorSession(SessionId id);
     // Records why the servers rejected the monitor's credentials. Pass an empty message if they did not.
     void setLoginProblem(Sentence problem);
+    // Records whether the monitor is trying to open or resume its session, and has not been refused.
+    void setWaitsForSession(bool waits);
     // Returns the report. The rules are applied whenever data arrives, so the findings do not depend on how
     // often this is called. Each event is returned once.
     Report report(Instant now, WallTime time);

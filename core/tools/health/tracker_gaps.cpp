@@ -47,23 +47,43 @@ Sentence whitelistRemedy(const Situation& situation) {
 
 void addUnsupportedCommands(const Situation& situation, std::vector<Gap>& gaps) {
     if (const auto who = serversThat(situation, lacksDirs))
-        gaps.push_back({Core::tr("Directory sizes are missing for %1.", who),
-                        Core::tr("Directory sizes require ZooKeeper 3.5.1 or later."),
-                        {},
-                        false});
+        gaps.push_back(gapInChecks("no-directory-sizes", Core::tr("Directory sizes are missing for %1.", who),
+                                   Core::tr("Directory sizes require ZooKeeper 3.5.1 or later.")));
     if (const auto who = serversThat(situation, isRelease34); who && !situation.voting.standalone)
-        gaps.push_back(
-            {Core::tr("The server list was not checked for %1, because ZooKeeper 3.4 does not report it.",
-                      who),
-             Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files."),
-             {},
-             false});
+        gaps.push_back(gapInChecks(
+            "no-server-list",
+            Core::tr("The server list was not checked for %1, because ZooKeeper 3.4 does not report it.",
+                     who),
+            Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files.")));
 }
 
+bool isKeeper(const Situation& situation) {
+    return std::ranges::any_of(situation.members,
+                               [](const auto& each) { return each.member.product == Product::Keeper; });
+}
+
+// Apache ZooKeeper refuses most commands by default, so the verdict states all of them in one short sentence.
+Verdict::Omission refusedCommandsOmission(const Situation& situation, const Sentence& topics,
+                                          const std::string& commands) {
+    Sentence remedy =
+        Core::tr("Specify the AdminServer port, or add %1 to 4lw.commands.whitelist.", commands);
+    if (std::ranges::any_of(situation.members, isRelease34))
+        remedy = Core::tr("Add %1 to 4lw.commands.whitelist.", commands);
+    if (isKeeper(situation)) remedy = Core::tr("Add %1 to four_letter_word_white_list.", commands);
+
+    return {"commands-not-allowed", Core::tr("Missing information: %1.", topics), remedy,
+            Verdict::Omission::Effect::NarrowsScope};
+}
+
+// Must be the first function that adds to `gaps`.
 void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
-    const bool keeper = std::ranges::any_of(
-        situation.members, [](const auto& each) { return each.member.product == Product::Keeper; });
-    const auto add = [&](Sentence missing, bool affectsSessions = false) {
+    const bool keeper = isKeeper(situation);
+    Sentence topics;
+    std::string commands;
+    const auto add = [&](Sentence missing, const Sentence& topic, std::string_view command) {
+        topics = topics ? Core::tr("%1, %2", topics, topic) : topic;
+        commands.append(commands.empty() ? "" : ",").append(command);
+
         // Liveness probes send ruok, so a line without it would make Kubernetes restart the servers.
         const std::string words = "srvr,mntr,cons,conf,dirs,ruok";
         gaps.push_back({std::move(missing),
@@ -74,7 +94,7 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
                                : whitelistRemedy(situation),
                         keeper ? "<four_letter_word_white_list>" + words + "</four_letter_word_white_list>"
                                : "4lw.commands.whitelist=" + words,
-                        affectsSessions});
+                        command == "cons"});
     };
 
     const auto servingThat = [&](auto lacks) {
@@ -89,24 +109,31 @@ void addRefusedCommands(const Situation& situation, std::vector<Gap>& gaps) {
 
     if (const auto who =
             servingThat([](const auto& each) { return each.readings.size() > 1 && !each.member.zxid; }))
-        add(Core::tr("The zxid and lag are missing for %1, because srvr is not allowed.", who));
+        add(Core::tr("The zxid and lag are missing for %1, because srvr is not allowed.", who),
+            Core::tr("replication lag"), "srvr");
 
     if (const auto who =
             servingThat([&](const auto& each) { return always(each, each.pollsWithoutMetrics); }))
         add(Core::tr("Disk, watch and expiry metrics are missing for %1, and digests were not checked, "
                      "because mntr is not allowed.",
-                     who));
+                     who),
+            Core::tr("disks, digests, watches"), "mntr");
 
     if (const auto who =
             servingThat([&](const auto& each) { return always(each, each.pollsWithoutClients); }))
-        add(Core::tr("Sessions are missing for %1, because cons is not allowed.", who), true);
+        add(Core::tr("Sessions are missing for %1, because cons is not allowed.", who), Core::tr("sessions"),
+            "cons");
 
     if (const auto who = servingThat([](const auto& each) {
             return each.readings.size() > 2 &&
                    (each.settings.empty() || (!each.directoryBytes && !lacksDirs(each)));
         }))
         add(Core::tr("Limits or directory sizes are missing for %1, because conf or dirs is not allowed.",
-                     who));
+                     who),
+            Core::tr("limits"), "conf,dirs");
+
+    for (Gap& gap : gaps)
+        gap.omission = refusedCommandsOmission(situation, topics, commands);
 }
 
 } // namespace
@@ -120,42 +147,40 @@ std::vector<Gap> Situation::gaps() const {
             return each.member.state != State::Standalone && each.metric("watch_count") &&
                    !each.metric("digest_mismatches_count");
         }))
-        all.push_back({Core::tr("Digests were not checked for %1, because mntr does not count mismatches "
-                                "there. Different data on the servers can go unnoticed.",
-                                who),
-                       Core::tr("This check requires ZooKeeper 3.6 or later."),
-                       {},
-                       false});
+        all.push_back(
+            gapInChecks("no-digests",
+                        Core::tr("Digests were not checked for %1, because mntr does not count mismatches "
+                                 "there. Different data on the servers can go unnoticed.",
+                                 who),
+                        Core::tr("Checking the digests requires ZooKeeper 3.6 or later.")));
 
     if (const auto who =
             serversThat(*this, [](const auto& each) { return each.serves() && each.hasUnlistedClients(); }))
-        all.push_back(
-            {Core::tr("Some sessions are missing for %1, because cons lists only the clients of one port, "
-                      "plain or TLS.",
-                      who),
-             Core::tr("Specify the AdminServer port. The AdminServer lists the clients of both ports."),
-             {},
-             true});
+        all.push_back(gapInChecks(
+            "unlisted-sessions",
+            Core::tr("Some sessions are missing for %1, because cons lists only the clients of one port, "
+                     "plain or TLS.",
+                     who),
+            Core::tr("Specify the AdminServer port. The AdminServer lists the clients of both ports."),
+            true));
 
     for (const MemberTrend& each : members) {
         const std::string name = fullName(each.member);
         if (voting.silentLeader == each.member.address)
-            all.push_back(
-                {Core::tr("Server %1 is assumed to be the leader with leaderServes=no, because it serves no "
-                          "clients and the other voters follow a leader. Its metrics and the followers' "
-                          "lag are missing.",
-                          name),
-                 Core::tr("Specify the AdminServer port."),
-                 {},
-                 false});
+            all.push_back(gapInChecks(
+                "silent-leader",
+                Core::tr("Server %1 is assumed to be the leader with leaderServes=no, because it serves no "
+                         "clients and the other voters follow a leader. Its metrics and the followers' "
+                         "lag are missing.",
+                         name),
+                Core::tr("Specify the AdminServer port.")));
         else if (each.member.shared)
-            all.push_back(
-                {Core::tr("%1 leads to several servers in turn, so their metrics are missing, their "
-                          "digests were not checked, and their sessions are incomplete.",
-                          client::toString(each.member.address)),
-                 Core::tr("Add the client address of every server to the connect string."),
-                 {},
-                 true});
+            all.push_back(gapInChecks(
+                kMembersNotMonitored,
+                Core::tr("%1 leads to several servers in turn, so their metrics are missing, their "
+                         "digests were not checked, and their sessions are incomplete.",
+                         client::toString(each.member.address)),
+                Core::tr("Add the client address of every server to the connect string."), true));
         else if (each.isAlias && each.readings.size() > 1)
             all.push_back(
                 {Core::tr("%1 is probably a second address of the leader, because both report the same "

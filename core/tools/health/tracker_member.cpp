@@ -94,6 +94,7 @@ void MemberTrend::takeState(const Sample& sample) {
     member.reachable = !fails();
     member.problem = sample.problem;
     member.noAccess = sample.noAccess;
+    member.certificate = sample.certificate;
     member.sources = sample.sources;
     member.zxid = sample.zxid;
 
@@ -113,6 +114,7 @@ Reading MemberTrend::read(const Sample& sample) {
     reading.zxid = sample.zxid;
     reading.znodes = sample.metric("znode_count");
     reading.watches = sample.metric("watch_count");
+    reading.outstanding = sample.metric("outstanding_requests");
     const auto decreased = [&](std::string_view key) {
         return sample.metric(key) && metrics.contains(key) && !increase(sample, key);
     };
@@ -130,8 +132,9 @@ Reading MemberTrend::read(const Sample& sample) {
     if (const auto packets = increase(sample, "packets_received"))
         reading.requestsPerSecond = *packets / seconds;
     reading.latencyMs = currentLatency(sample);
-    const auto syncs = increase(sample, "cnt_fsynctime"), syncMs = increase(sample, "sum_fsynctime");
-    if (syncs > 0 && syncMs) reading.fsyncMs = *syncMs / *syncs;
+    reading.syncs = increase(sample, "cnt_fsynctime");
+    if (const auto syncMs = increase(sample, "sum_fsynctime"); reading.syncs > 0 && syncMs)
+        reading.fsyncMs = *syncMs / *reading.syncs;
     reading.addedWatches = increase(sample, "watch_count").value_or(0);
     reading.expiredSessions = increase(sample, "stale_sessions_expired").value_or(0);
     reading.rejectedConnections = increase(sample, "connection_rejected").value_or(0);

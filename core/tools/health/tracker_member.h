@@ -14,9 +14,9 @@ struct Reading {
     Instant at;
     bool continues = false; // True unless the server stopped serving or restarted since the previous reading.
     std::optional<Zxid> zxid;
-    std::optional<double> znodes, watches;
+    std::optional<double> znodes, watches, outstanding;
     // These describe the time since the previous reading.
-    std::optional<double> latencyMs, fsyncMs, writesPerSecond, requestsPerSecond;
+    std::optional<double> latencyMs, syncs, fsyncMs, writesPerSecond, requestsPerSecond;
     double addedWatches = 0, expiredSessions = 0, rejectedConnections = 0, slowSyncs = 0, mismatches = 0;
     std::string
         watchingHost; // The address of the busiest session, if its requests explain the added watches.

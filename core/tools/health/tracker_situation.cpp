@@ -264,7 +264,7 @@ void Situation::countVotes() {
     result.standalone = quorum.exists && reference()->member.state == State::Standalone;
     const auto size = result.standalone ? std::optional<std::size_t>(1) : ensembleSize(*this);
     const auto counted = votersWithLeader(leader());
-    result.sizeKnown = size.has_value();
+    result.sizeKnown = quorum.sizeKnown = size.has_value();
     quorum.voters = size.value_or(std::max(tally.listed, counted.value_or(0)));
     result.seen = tally.serving + (result.silentLeader ? 1 : 0);
 

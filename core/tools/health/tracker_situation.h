@@ -89,8 +89,9 @@ struct Situation {
     Instant votersSettleAt;
     Voting voting;
     Sentence loginProblem; // Explains why the servers rejected the monitor's credentials, if they did.
-    std::deque<Instant> elections; // Holds the times of the latest elections, oldest first.
-    Series writes, watches;        // Transactions per second, and the watches on all members.
+    std::optional<Instant> waitsForSessionSince; // The monitor has been trying to connect since this time.
+    std::deque<Instant> elections;               // Holds the times of the latest elections, oldest first.
+    Series writes, watches;                      // Transactions per second, and the watches on all members.
     Trend znodeCount, dataBytes, zxidCounter;
     std::map<std::string, ZnodeTrend> znodes; // The key is the path.
     mutable SessionTracker sessions;          // This is mutable because listing the sessions updates a cache.

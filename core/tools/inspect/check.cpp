@@ -33,16 +33,89 @@ Sentence describeStartupEffect(StartupEffect effect, const std::string& apacheEr
     return (effect.incomplete & ~effect.stops) != 0 ? Core::tr("%1 %2", text, loss) : text;
 }
 
+Sentence describeProblems(const std::vector<StartPrediction>& predictions) {
+    if (predictions.empty()) return Core::tr("The file has problems.");
+
+    const auto count = [&predictions](StartPrediction::Outcome outcome) {
+        return static_cast<std::size_t>(std::ranges::count(predictions, outcome, &StartPrediction::outcome));
+    };
+    const std::size_t failing = count(StartPrediction::Outcome::Fails);
+    const bool incomplete = count(StartPrediction::Outcome::StartsIncomplete) > 0;
+
+    if (failing == predictions.size()) return Core::tr("No server would start on this directory.");
+    if (failing > 0 && incomplete)
+        return Core::tr("Some servers would not start on this directory, and others would lack data.");
+    if (failing > 0) return Core::tr("Some servers would not start on this directory.");
+    if (incomplete) return Core::tr("A server would start on this directory, but data would be missing.");
+    return Core::tr("A server would start on this directory, but the files have problems.");
+}
+
+// Records the files that the user may have left out. A missing last log leaves no trace in the other files.
+void omitMissingFiles(const DataDirectory& directory, Verdict& verdict) {
+    const Files& files = directory.files();
+    if (files.otherMembers > 0)
+        verdict.omit({"other-members",
+                      Core::tr("Only %1 was checked, and not the lab's other servers.", files.name),
+                      Core::tr("To check another server, choose its directory."),
+                      Verdict::Omission::Effect::NarrowsScope});
+
+    if (const auto omission = missingSnapshots(files)) return verdict.omit(*omission);
+    if (const auto omission = missingLogs(files)) return verdict.omit(*omission);
+
+    // The start of an epoch is not a transaction, so the logs need not reach a snapshot that is named after
+    // it.
+    const Zxid newest = files.snapshots.back().zxid;
+    const bool logsReachIt = directory.size() > 0 && directory.zxidAt(directory.size() - 1) >= newest;
+    if (!logsReachIt && newest.counter() != 0 && !verdict.hasOmission(kLogsEndEarly))
+        verdict.omit(logsEndingBefore(newest));
+}
+
+void concludeCheck(const DataDirectory& directory, CheckReport& report) {
+    if (!directory.files().singleFile) omitMissingFiles(directory, report.verdict);
+
+    if (!report.hasOnlyNotes()) return report.verdict.setFound(describeProblems(report.predictions));
+    if (directory.files().singleFile)
+        return report.verdict.setExamined(Core::tr("The file is sound."),
+                                          Core::tr("The file is not damaged."));
+
+    const std::string last = hex(report.recoverable ? report.recoverable->zxid : directory.lastZxid());
+    report.verdict.setExamined(
+        Core::tr("The directory is sound. A server would start on it with all data up to zxid %1.", last),
+        Core::tr("The check is incomplete. The files reach zxid %1, and are not damaged.", last));
+}
+
+// The server's user may be able to open what this one cannot, so nothing is predicted.
+CheckReport reportInaccessible(const Files& files, const std::vector<InaccessibleFile>& inaccessible,
+                               CheckOptions options) {
+    CheckReport report;
+    report.options = options;
+    report.verdict.omit(inaccessibleFilesOmission(files, inaccessible.size()));
+
+    for (const InaccessibleFile& file : inaccessible)
+        if (report.findings.size() < kMaxFindingsOfAKind)
+            report.findings.push_back(
+                {.severity = Finding::Severity::Warning,
+                 .kind = Finding::Kind::Unreadable,
+                 .file = file.path,
+                 .problem = file.error,
+                 .consequence =
+                     Core::tr("If the server's user cannot open the file either, the server may not "
+                              "start."),
+                 .remedy = Core::tr("Check the file's permissions and the disk, and run the check again.")});
+    report.omittedFindings = inaccessible.size() - report.findings.size();
+    return report;
+}
+
 } // namespace
 
 CheckRun::CheckRun(const DataDirectory& checked, CheckOptions options, const OnProgress& onProgress)
     : directory(checked), progress(onProgress) {
     report.options = options;
     if (checked.files().singleFile) return;
-    using enum Verdict::Server;
-    for (const Verdict::Server server : {Apache38, Apache39, Vivarium})
+    using enum StartPrediction::Server;
+    for (const StartPrediction::Server server : {Apache38, Apache39, Vivarium})
         for (const bool member : {false, true})
-            report.verdicts.push_back({server, member});
+            report.predictions.push_back({server, member});
 }
 
 void CheckRun::add(Finding finding, StartupEffect effect) {
@@ -52,14 +125,14 @@ void CheckRun::add(Finding finding, StartupEffect effect) {
         finding.consequence = describeStartupEffect(effect, finding.apacheError);
     }
 
-    for (std::size_t index = 0; index < report.verdicts.size(); ++index) {
-        Verdict& verdict = report.verdicts[index];
-        Verdict::Outcome outcome = Verdict::Outcome::Starts;
-        if ((effect.incomplete >> index & 1U) != 0) outcome = Verdict::Outcome::StartsIncomplete;
-        if ((effect.stops >> index & 1U) != 0) outcome = Verdict::Outcome::Fails;
-        if (outcome <= verdict.outcome) continue;
-        verdict.outcome = outcome;
-        verdict.reason = finding.problem;
+    for (std::size_t index = 0; index < report.predictions.size(); ++index) {
+        StartPrediction& prediction = report.predictions[index];
+        StartPrediction::Outcome outcome = StartPrediction::Outcome::Starts;
+        if ((effect.incomplete >> index & 1U) != 0) outcome = StartPrediction::Outcome::StartsIncomplete;
+        if ((effect.stops >> index & 1U) != 0) outcome = StartPrediction::Outcome::Fails;
+        if (outcome <= prediction.outcome) continue;
+        prediction.outcome = outcome;
+        prediction.reason = finding.problem;
     }
 
     if (++counts_[{finding.kind, finding.severity}] > kMaxFindingsOfAKind)
@@ -124,39 +197,25 @@ Sentence resynchroniseOrRepair() {
 }
 
 Result<CheckReport> check(const DataDirectory& directory, CheckOptions options, const OnProgress& progress) {
+    if (const auto inaccessible = inaccessibleFiles(directory.files()); !inaccessible.empty())
+        return reportInaccessible(directory.files(), inaccessible, options);
+
     CheckRun run(directory, options, progress);
     const bool wholeDirectory = !directory.files().singleFile;
     if (wholeDirectory) checkLayout(run);
     if (const auto done = checkSnapshots(run); !done) return done.error();
     if (const auto done = checkLogs(run); !done) return done.error();
     if (wholeDirectory) checkEpochs(run);
+
     run.report.omittedFindings += directory.unlistedDamage();
     std::ranges::stable_sort(run.report.findings, std::greater(), &Finding::severity);
+    concludeCheck(directory, run.report);
     return std::move(run.report);
 }
 
-bool CheckReport::isClean() const {
+bool CheckReport::hasOnlyNotes() const {
     return std::ranges::all_of(findings,
                                [](const Finding& each) { return each.severity == Finding::Severity::Note; });
-}
-
-Sentence CheckReport::summary() const {
-    if (verdicts.empty())
-        return isClean() ? Core::tr("The file is sound.") : Core::tr("The file has problems.");
-    if (isClean()) return Core::tr("The directory is sound. A server would start on it with all data.");
-
-    const auto count = [this](Verdict::Outcome outcome) {
-        return static_cast<std::size_t>(std::ranges::count(verdicts, outcome, &Verdict::outcome));
-    };
-    const std::size_t failing = count(Verdict::Outcome::Fails);
-    const bool incomplete = count(Verdict::Outcome::StartsIncomplete) > 0;
-
-    if (failing == verdicts.size()) return Core::tr("No server would start on this directory.");
-    if (failing > 0 && incomplete)
-        return Core::tr("Some servers would not start on this directory, and others would lack data.");
-    if (failing > 0) return Core::tr("Some servers would not start on this directory.");
-    if (incomplete) return Core::tr("A server would start on this directory, but data would be missing.");
-    return Core::tr("A server would start on this directory, but the files have problems.");
 }
 
 std::string_view name(Finding::Severity severity) {
@@ -189,20 +248,20 @@ std::string_view name(Finding::Kind kind) {
     return "layout";
 }
 
-std::string_view name(Verdict::Server server) {
+std::string_view name(StartPrediction::Server server) {
     switch (server) {
-    case Verdict::Server::Apache38: return "apache-3.8";
-    case Verdict::Server::Apache39: return "apache-3.9.3";
-    case Verdict::Server::Vivarium: break;
+    case StartPrediction::Server::Apache38: return "apache-3.8";
+    case StartPrediction::Server::Apache39: return "apache-3.9.3";
+    case StartPrediction::Server::Vivarium: break;
     }
     return "vivarium";
 }
 
-std::string_view name(Verdict::Outcome outcome) {
+std::string_view name(StartPrediction::Outcome outcome) {
     switch (outcome) {
-    case Verdict::Outcome::Starts: return "starts";
-    case Verdict::Outcome::StartsIncomplete: return "incomplete";
-    case Verdict::Outcome::Fails: break;
+    case StartPrediction::Outcome::Starts: return "starts";
+    case StartPrediction::Outcome::StartsIncomplete: return "incomplete";
+    case StartPrediction::Outcome::Fails: break;
     }
     return "fails";
 }
@@ -216,20 +275,20 @@ Sentence describe(Finding::Severity severity) {
     return Core::tr("Error");
 }
 
-Sentence describe(Verdict::Server server) {
+Sentence describe(StartPrediction::Server server) {
     switch (server) {
-    case Verdict::Server::Apache38: return Core::tr("Apache ZooKeeper 3.8 to 3.9.2");
-    case Verdict::Server::Apache39: return Core::tr("Apache ZooKeeper 3.9.3 and later");
-    case Verdict::Server::Vivarium: break;
+    case StartPrediction::Server::Apache38: return Core::tr("Apache ZooKeeper 3.8 to 3.9.2");
+    case StartPrediction::Server::Apache39: return Core::tr("Apache ZooKeeper 3.9.3 and later");
+    case StartPrediction::Server::Vivarium: break;
     }
     return Core::tr("Vivarium");
 }
 
-Sentence describe(Verdict::Outcome outcome) {
+Sentence describe(StartPrediction::Outcome outcome) {
     switch (outcome) {
-    case Verdict::Outcome::Starts: return Core::tr("Starts");
-    case Verdict::Outcome::StartsIncomplete: return Core::tr("Starts, but lacks data");
-    case Verdict::Outcome::Fails: break;
+    case StartPrediction::Outcome::Starts: return Core::tr("Starts");
+    case StartPrediction::Outcome::StartsIncomplete: return Core::tr("Starts, but lacks data");
+    case StartPrediction::Outcome::Fails: break;
     }
     return Core::tr("Does not start");
 }

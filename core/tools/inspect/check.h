@@ -6,7 +6,7 @@
 // with the real servers. The prediction assumes a valid configuration with the default storage settings.
 #pragma once
 
-#include "inspect/directory.h"
+#include "inspect/omissions.h"
 
 namespace zk::inspect {
 
@@ -53,8 +53,8 @@ std::string_view name(Finding::Kind kind);
 // Returns the severity's name for display.
 Sentence describe(Finding::Severity severity);
 
-// A Verdict predicts what one kind of server does when it starts on the directory.
-struct Verdict {
+// Predicts what one kind of server does when it starts on the files that were checked.
+struct StartPrediction {
     // Apache38 stands for 3.8.0 to 3.9.2, and Apache39 for 3.9.3 and later.
     enum class Server { Apache38, Apache39, Vivarium };
     enum class Outcome {
@@ -68,11 +68,11 @@ struct Verdict {
     Sentence reason = {}; // The problem that causes the outcome. Empty if the server starts normally.
 };
 // These return the names that JSON output uses, such as "apache-3.8" and "fails".
-std::string_view name(Verdict::Server server);
-std::string_view name(Verdict::Outcome outcome);
+std::string_view name(StartPrediction::Server server);
+std::string_view name(StartPrediction::Outcome outcome);
 // These return the names for display.
-Sentence describe(Verdict::Server server);
-Sentence describe(Verdict::Outcome outcome);
+Sentence describe(StartPrediction::Server server);
+Sentence describe(StartPrediction::Outcome outcome);
 
 // The latest state that the files can reproduce without skipping a transaction.
 struct Recoverable {
@@ -92,16 +92,17 @@ struct CheckReport {
     CheckOptions options;
     std::vector<Finding> findings; // The most severe come first.
     std::size_t omittedFindings = 0;
-    // Each server has a standalone verdict and then one as a member. A check of a single file has none.
-    std::vector<Verdict> verdicts;
+    // Each server has a prediction for standalone mode, and then one as a member. There are none for a single
+    // file, or if files cannot be opened.
+    std::vector<StartPrediction> predictions;
     std::optional<Recoverable> recoverable; // Empty if there is no state to start from.
     std::size_t digestsCompared = 0;
     bool misplacedFiles = false; // True if logs are in the snapshot directory, or the other way round.
+    Verdict verdict;
 
-    // Returns true if there are no findings other than notes.
-    bool isClean() const;
-    // Returns the result in one sentence.
-    Sentence summary() const;
+    // Returns true if there are no findings other than notes. Only the verdict shows whether the check was
+    // complete.
+    bool hasOnlyNotes() const;
 };
 
 // Verifies every snapshot, and replays the logs on the newest intact one. It holds one tree in memory at a

@@ -9,7 +9,8 @@
 
 namespace zk::inspect {
 
-// A set of servers. Each Verdict::Server has one bit for a standalone server, followed by one for a member.
+// A set of servers. Each StartPrediction::Server has one bit for a standalone server, followed by one for a
+// member.
 using ServerSet = unsigned;
 inline constexpr ServerSet kApache38Servers = 0b11, kApacheServers = 0b1111, kVivariumServers = 0b110000,
                            kMemberServers = 0b101010, kAllServers = 0b111111;

@@ -275,6 +275,7 @@ Result<std::optional<SnapshotCandidate>> SnapshotChecker::replaceFuzzy(Candidate
          .consequence = Core::tr("The tree mixes earlier and later states until a leader sends the "
                                  "remaining transactions. This is normal for a running or killed member."),
          .remedy = Core::tr("If this is a backup, add the logs that follow the snapshot.")});
+    if (!directory_.files().logs.empty()) run_.report.verdict.omit(logsEndingBefore(fuzzy.fuzzyUntil));
 
     const Position covered = directory_.countUpTo(file.zxid);
     if (covered == 0 || directory_.zxidAt(covered - 1) != file.zxid) {

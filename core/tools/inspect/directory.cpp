@@ -148,4 +148,8 @@ std::optional<Position> loggedPosition(const DataDirectory& directory, Zxid zxid
     return count - 1;
 }
 
+bool logsStartAtOrigin(const DataDirectory& directory) {
+    return directory.size() > 0 && (directory.zxidAt(0) == Zxid(0, 1) || directory.zxidAt(0) == Zxid(1, 1));
+}
+
 } // namespace zk::inspect

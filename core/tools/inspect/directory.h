@@ -113,5 +113,7 @@ class DataDirectory {
 
 // Returns the position of the transaction with exactly this zxid.
 std::optional<Position> loggedPosition(const DataDirectory& directory, Zxid zxid);
+// Returns true if the logs begin with the first transaction of a standalone server or of an ensemble.
+bool logsStartAtOrigin(const DataDirectory& directory);
 
 } // namespace zk::inspect

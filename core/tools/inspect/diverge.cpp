@@ -2,11 +2,11 @@
 
 #include "base/path.h"
 #include "inspect/check_run.h"
-#include "inspect/past_tree.h"
+#include "inspect/diverge_states.h"
+#include "inspect/moment.h"
 #include "storage/txn_log.h"
 
 #include <algorithm>
-#include <numeric>
 
 namespace zk::inspect {
 namespace {
@@ -61,6 +61,27 @@ bool isSameMember(const Files& one, const Files& other) {
                                        ignored);
 }
 
+// Records what the member lacks. Returns false if some of its files cannot be opened.
+bool omitMissingEvidence(const DataDirectory& member, const std::string& name, Verdict& verdict) {
+    Files files = member.files();
+    files.name = name;
+    if (const std::size_t count = inaccessibleFiles(files).size(); count > 0) {
+        verdict.omit(inaccessibleFilesOmission(files, count));
+        return false;
+    }
+
+    if (const auto omission = missingSnapshots(files)) verdict.omit(*omission);
+    if (const auto omission = missingLogs(files)) verdict.omit(*omission);
+    const auto hidesTransactions = [&](const Damage& damage) {
+        return mayHideTransactions(member, damage, {});
+    };
+    if (std::ranges::any_of(member.damage(), hidesTransactions))
+        verdict.omit({"damaged-logs",
+                      Core::tr("Parts of the logs of %1 cannot be read, and were not compared.", name),
+                      Core::tr("Check the directory for details.")});
+    return true;
+}
+
 class MemberComparer {
   public:
     MemberComparer(const MemberDirectories& members, const OnProgress& progress)
@@ -73,16 +94,19 @@ class MemberComparer {
     // Examines transactions that `owner` has from `position` on, and that `other` has skipped before
     // `otherNext`. Returns the position of the owner's next transaction that has to be compared.
     Position examineUnshared(std::size_t owner, Position position, std::size_t other, Position otherNext);
+    Result<void> compareAllStates();
     Result<void> compareStates(std::size_t behind, std::size_t ahead);
     void record(Divergence divergence);
     Result<void> listOperations(Zxid from);
-    void describeResult();
+    void describeAgreement();
+    void describeDivergence();
     const std::string& nameOf(std::size_t member) const { return result_.members[member].name; }
 
     const MemberDirectories& members_;
     const OnProgress& progress_;
     std::vector<std::vector<std::size_t>> hashes_;
-    std::vector<bool> compared_; // True for a member that has something in common with another.
+    std::vector<Zxid> committedEnds_; // The last zxid of each member, or the one before its uncommitted tail.
+    std::optional<Divergence> uncommitted_;
     MemberComparison result_;
 };
 
@@ -99,20 +123,17 @@ void MemberComparer::listMembers() {
                                    member->lastZxid(),
                                    {}});
 
-        const auto hidesTransactions = [&](const Damage& damage) {
-            return mayHideTransactions(*member, damage, {});
-        };
-        if (std::ranges::any_of(member->damage(), hidesTransactions))
-            result_.notes.push_back(Core::tr("Parts of the logs of %1 cannot be read, and were not compared.",
-                                             result_.members.back().name));
+        committedEnds_.push_back(member->lastZxid());
     }
-
-    compared_.resize(members_.size());
 }
 
 void MemberComparer::record(Divergence divergence) {
-    if (!result_.divergence || divergence.zxid < result_.divergence->zxid)
-        result_.divergence = std::move(divergence);
+    auto& lowest = divergence.kind == Divergence::Kind::Uncommitted ? uncommitted_ : result_.divergence;
+    if (divergence.kind == Divergence::Kind::Uncommitted) {
+        Zxid& end = committedEnds_[divergence.first];
+        end = std::min(end, zxidBefore(*members_[divergence.first], divergence.zxid));
+    }
+    if (!lowest || divergence.zxid < lowest->zxid) lowest = std::move(divergence);
 }
 
 Position MemberComparer::examineUnshared(std::size_t owner, Position position, std::size_t other,
@@ -146,7 +167,6 @@ Result<void> MemberComparer::compareLogs(std::size_t left, std::size_t right) {
             there = examineUnshared(right, there, left, here);
         } else {
             ++result_.transactionsCompared;
-            compared_[left] = compared_[right] = true;
             if (hashes_[left][here++] != hashes_[right][there++])
                 record({Divergence::Kind::Transaction, zxid, left, right});
         }
@@ -154,28 +174,44 @@ Result<void> MemberComparer::compareLogs(std::size_t left, std::size_t right) {
     return {};
 }
 
-// Trees that cannot be built exactly at the same zxid are not compared.
 Result<void> MemberComparer::compareStates(std::size_t behind, std::size_t ahead) {
-    const Zxid zxid = members_[behind]->lastZxid();
-    std::vector<std::shared_ptr<const PastTree>> trees;
-    for (const std::size_t member : {ahead, behind}) {
-        auto past = PastTree::at(members_[member], zxid, progress_);
-        if (!past && isCancelled(past.error())) return past.error();
-        if (!past || (*past)->accuracy() != Accuracy::Exact || (*past)->zxid() != zxid) return {};
-        trees.push_back(std::move(*past));
+    const Zxid zxid = committedEnds_[behind];
+    auto states = compareMemberStates(members_[behind], members_[ahead], zxid, progress_);
+    if (!states) return states.error();
+
+    if (states->outcome != Verdict::Outcome::CannotTell) ++result_.treesCompared;
+    if (states->outcome == Verdict::Outcome::NoneFound) return {};
+
+    for (const auto& [member, caveat] : {std::pair(behind, states->leftCaveat), {ahead, states->rightCaveat}})
+        if (caveat) result_.notes.push_back(Core::tr("%1: %2", nameOf(member), caveat));
+
+    if (states->outcome == Verdict::Outcome::CannotTell) {
+        result_.verdict.omit(
+            {"trees-not-compared",
+             Core::tr("The trees of %1 and %2 could not be compared exactly at zxid %3.", nameOf(behind),
+                      nameOf(ahead), hex(zxid)),
+             Core::tr(
+                 "Compare directories that were copied at the same time, with all snapshots and logs.")});
+        return {};
     }
 
-    ++result_.treesCompared;
-    compared_[behind] = compared_[ahead] = true;
+    record({Divergence::Kind::Tree, zxid, behind, ahead, std::move(states->znodes), states->differing});
+    if (states->leftCaveat || states->rightCaveat)
+        result_.notes.push_back(Core::tr(
+            "If these are the members' complete directories, they serve different data. If files were "
+            "left out of a copy, add them and compare again."));
+    return {};
+}
 
-    Divergence divergence{Divergence::Kind::Tree, zxid, behind, ahead};
-    const auto take = [&divergence](const ZnodeDifference& difference) {
-        divergence.znodes.push_back(difference);
-        return divergence.znodes.size() < kMaxDivergentZnodes;
-    };
-    if (const auto done = compareTrees(trees[1]->tree(), trees[0]->tree(), "/", take, progress_); !done)
-        return done;
-    if (!divergence.znodes.empty()) record(std::move(divergence));
+// Compares each member with the next more recent one, which is the likeliest to still have its last zxid.
+Result<void> MemberComparer::compareAllStates() {
+    std::vector<std::size_t> order;
+    for (std::size_t member = 0; member < members_.size(); ++member)
+        if (omitMissingEvidence(*members_[member], nameOf(member), result_.verdict)) order.push_back(member);
+
+    std::ranges::stable_sort(order, {}, [this](std::size_t member) { return committedEnds_[member]; });
+    for (std::size_t index = 0; index + 1 < order.size() && !result_.divergence; ++index)
+        if (const auto done = compareStates(order[index], order[index + 1]); !done) return done;
     return {};
 }
 
@@ -195,19 +231,18 @@ Result<void> MemberComparer::listOperations(Zxid from) {
     return {};
 }
 
-void MemberComparer::describeResult() {
-    if (!result_.divergence) {
-        const bool anything = result_.transactionsCompared > 0 || result_.treesCompared > 0;
-        result_.summary = anything ? Core::tr("The members have not diverged.")
-                                   : Core::tr("The members have no zxid in common, so nothing was compared.");
-        for (std::size_t index = 0; anything && index < members_.size(); ++index)
-            if (!compared_[index])
-                result_.notes.push_back(Core::tr("%1 has no zxid in common with another member, and was not "
-                                                 "compared.",
-                                                 nameOf(index)));
-        return;
-    }
+void MemberComparer::describeAgreement() {
+    if (result_.transactionsCompared == 0 && result_.treesCompared == 0) return;
 
+    result_.verdict.setExamined(
+        Core::tr("The %1 members have not diverged up to zxid %2, the last one that they all have.",
+                 members_.size(), hex(std::ranges::min(committedEnds_))),
+        result_.transactionsCompared > 0
+            ? Core::tr("The comparison is incomplete. The transactions that the members share are identical.")
+            : Core::tr("The comparison is incomplete. The members have no logged transaction in common."));
+}
+
+void MemberComparer::describeDivergence() {
     const std::string zxid = hex(result_.divergence->zxid);
     const std::string &first = nameOf(result_.divergence->first),
                       &second = nameOf(result_.divergence->second);
@@ -216,22 +251,24 @@ void MemberComparer::describeResult() {
 
     switch (result_.divergence->kind) {
     case Divergence::Kind::Transaction:
-        result_.summary = Core::tr("%1 and %2 have different transactions at zxid %3.", first, second, zxid);
+        result_.verdict.setFound(
+            Core::tr("%1 and %2 have different transactions at zxid %3.", first, second, zxid));
         break;
     case Divergence::Kind::Missing:
-        result_.summary = Core::tr("%1 has transaction %2, but %3 does not.", first, zxid, second);
+        result_.verdict.setFound(Core::tr("%1 has transaction %2, but %3 does not.", first, zxid, second));
         break;
     case Divergence::Kind::Uncommitted:
-        result_.summary = Core::tr("%1 has transaction %2, but %3 has started a new epoch without it.", first,
-                                   zxid, second);
+        result_.verdict.setFound(Core::tr("%1 has transaction %2, but %3 has started a new epoch without it.",
+                                          first, zxid, second));
         result_.advice = Core::tr("This is normal if %1 stopped before the transaction was committed. It "
                                   "discards the transaction when it rejoins the ensemble.",
                                   first);
         break;
     case Divergence::Kind::Tree:
-        result_.summary = Core::tr("The logs agree, but the trees of %1 and %2 differ at zxid %3. The cause "
-                                   "is in a snapshot, or is older than the logs that they share.",
-                                   first, second, zxid);
+        result_.verdict.setFound(Core::tr("The trees of %1 and %2 differ in %3 {znode|znodes} at zxid %4.",
+                                          first, second, result_.divergence->differingZnodes, zxid));
+        if (result_.divergence->differingZnodes > kMaxDivergentZnodes)
+            result_.notes.push_back(Core::tr("Only the first %1 znodes are listed.", kMaxDivergentZnodes));
         break;
     }
 }
@@ -248,17 +285,18 @@ Result<MemberComparison> MemberComparer::run() {
         for (std::size_t right = left + 1; right < members_.size(); ++right)
             if (const auto done = compareLogs(left, right); !done) return done.error();
     hashes_.clear();
-    if (result_.divergence) {
-        if (const auto done = listOperations(result_.divergence->zxid); !done) return done.error();
+
+    if (const auto done = compareAllStates(); !done) return done.error();
+    if (!result_.divergence) result_.divergence = uncommitted_;
+
+    if (!result_.divergence) {
+        describeAgreement();
+        return std::move(result_);
     }
 
-    std::vector<std::size_t> order(members_.size());
-    std::iota(order.begin(), order.end(), 0);
-    std::ranges::stable_sort(order, {}, [this](std::size_t index) { return members_[index]->lastZxid(); });
-    for (std::size_t index = 0; index + 1 < order.size() && !result_.divergence; ++index)
-        if (const auto done = compareStates(order[index], order[index + 1]); !done) return done.error();
-
-    describeResult();
+    describeDivergence();
+    if (result_.divergence->kind != Divergence::Kind::Tree)
+        if (const auto done = listOperations(result_.divergence->zxid); !done) return done.error();
     return std::move(result_);
 }
 

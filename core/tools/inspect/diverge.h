@@ -1,6 +1,7 @@
 // Finds where the histories of several members differ, and which znodes differ between two trees.
 #pragma once
 
+#include "base/verdict.h"
 #include "inspect/operations.h"
 #include "tree/data_tree.h"
 
@@ -36,6 +37,7 @@ struct Divergence {
     std::size_t first = 0, second = 0; // The indexes of the two members.
     // For Kind::Tree, this holds the first kMaxDivergentZnodes differences. `first` is the left side.
     std::vector<ZnodeDifference> znodes = {};
+    std::size_t differingZnodes = 0; // Counts all differences, including those that are not listed.
 };
 // Returns the name that JSON output uses, such as "uncommitted".
 std::string_view name(Divergence::Kind kind);
@@ -49,16 +51,19 @@ struct MemberComparison {
         std::vector<Operation> operations;
     };
     std::vector<Member> members;
-    std::optional<Divergence> divergence;   // This is the divergence with the lowest zxid.
+    // The divergence with the lowest zxid. Kind::Uncommitted is often harmless, so it hides no other kind.
+    std::optional<Divergence> divergence;
     std::uint64_t transactionsCompared = 0; // The count is summed over all pairs of members.
     std::size_t treesCompared = 0;          // The number of pairs whose trees were compared.
-    Sentence summary, advice;               // The advice is empty if there is no divergence.
+    Verdict verdict;                        // The outcome is Found if there is a divergence.
+    Sentence advice;                        // The advice is empty if there is no divergence.
     std::vector<Sentence> notes;
 };
 
 // Compares the logs of each pair of members. If they agree, it also compares the trees at the last zxid that
 // two members share, with two trees in memory. A member that is behind, has purged its logs, or has received
-// a snapshot from the leader has not diverged. Fails if there are fewer than two different directories.
+// a snapshot from the leader has not diverged. Agreement is reported only if the trees were compared.
+// Fails if there are fewer than two different directories.
 Result<MemberComparison> compareMembers(const std::vector<std::shared_ptr<const DataDirectory>>& members,
                                         const OnProgress& progress = {});
 

@@ -343,6 +343,7 @@ Result<Files> findFiles(const Location& location, const OnProgress& progress) {
         bestRank = {*last, reach};
         best = &member;
     }
+    best->otherMembers = members->size() - 1;
     return std::move(*best);
 }
 

@@ -33,7 +33,8 @@ struct Files {
     std::string snapshotDirectory, logDirectory;
     std::vector<DataFile> snapshots, logs; // Each list starts with the oldest file.
     std::optional<Sid> myid;
-    bool singleFile = false; // True if the location names one snapshot or log.
+    bool singleFile = false;      // True if the location names one snapshot or log.
+    std::size_t otherMembers = 0; // The number of a lab's servers that findFiles() did not choose.
 };
 
 // Lists the files at the location. For a lab, it chooses the server whose data is the most recent. It fails

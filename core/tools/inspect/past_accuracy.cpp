@@ -115,7 +115,8 @@ Result<AccuracyVerdict> judgeAccuracy(const DataDirectory& directory, const Fini
             Accuracy::Incomplete,
             Core::tr("This state does not match the digest in transaction %1. Transactions "
                      "may be missing, or this server's data differed from the leader's.",
-                     hex(directory.zxidAt(*evidence.lastDigest)))};
+                     hex(directory.zxidAt(*evidence.lastDigest))),
+            true};
     }
 
     // Transactions from this position on must fit the tree.

@@ -19,6 +19,7 @@ namespace zk::inspect {
 struct AccuracyVerdict {
     Accuracy accuracy = Accuracy::Exact;
     Sentence caveat = {};
+    bool contradictsDigest = false; // See PastTree::contradictsDigest().
 };
 
 // A replay on an intact snapshot, or on the empty tree, without a certain gap.

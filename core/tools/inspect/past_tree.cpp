@@ -19,11 +19,6 @@ struct RebuiltTree {
     bool damaged = false;
 };
 
-// Returns true if the logs begin with the first transaction of a standalone server or of an ensemble.
-bool logsStartAtOrigin(const DataDirectory& directory) {
-    return directory.size() > 0 && (directory.zxidAt(0) == Zxid(0, 1) || directory.zxidAt(0) == Zxid(1, 1));
-}
-
 // Returns the last zxid up to `wanted` that is known to have existed, even if its transaction is missing.
 Zxid existingZxid(const DataDirectory& directory, Zxid wanted) {
     std::optional<Zxid> before;
@@ -126,7 +121,8 @@ bool isBetterTree(const RebuiltTree& tree, const RebuiltTree& than) {
     return than.damaged && tree.tree->znodeCount() > than.tree->znodeCount();
 }
 
-Result<RebuiltTree> rebuildBestTree(const DataDirectory& directory, Zxid zxid, const OnProgress& progress) {
+Result<RebuiltTree> rebuildBestTree(const DataDirectory& directory, Zxid zxid, int maxAttempts,
+                                    const OnProgress& progress) {
     RebuiltTree best;
     Sentence unreadable;
     int attempts = 0;
@@ -141,7 +137,7 @@ Result<RebuiltTree> rebuildBestTree(const DataDirectory& directory, Zxid zxid, c
 
         if (!rebuilt->damaged) ++attempts;
         if (isBetterTree(*rebuilt, best)) best = std::move(*rebuilt);
-        if (best.verdict.accuracy == Accuracy::Exact || attempts == kRebuildAttempts) break;
+        if (best.verdict.accuracy == Accuracy::Exact || attempts == maxAttempts) break;
     }
 
     if (best.tree) return best;
@@ -162,14 +158,26 @@ std::string_view name(Accuracy accuracy) {
 
 Result<std::shared_ptr<const PastTree>> PastTree::at(std::shared_ptr<const DataDirectory> directory,
                                                      Zxid zxid, const OnProgress& progress) {
+    return rebuild(std::move(directory), zxid, kRebuildAttempts, progress);
+}
+
+Result<std::shared_ptr<const PastTree>> PastTree::asLoaded(std::shared_ptr<const DataDirectory> directory,
+                                                           Zxid zxid, const OnProgress& progress) {
+    return rebuild(std::move(directory), zxid, 1, progress);
+}
+
+Result<std::shared_ptr<const PastTree>> PastTree::rebuild(std::shared_ptr<const DataDirectory> directory,
+                                                          Zxid zxid, int attempts,
+                                                          const OnProgress& progress) {
     std::shared_ptr<PastTree> past(new PastTree);
     past->zxid_ = std::max(existingZxid(*directory, zxid), Zxid());
-    auto rebuilt = rebuildBestTree(*directory, past->zxid_, progress);
+    auto rebuilt = rebuildBestTree(*directory, past->zxid_, attempts, progress);
     if (!rebuilt) return rebuilt.error();
     past->directory_ = std::move(directory);
     past->tree_ = std::move(rebuilt->tree);
     past->accuracy_ = rebuilt->verdict.accuracy;
     past->caveat_ = rebuilt->verdict.caveat;
+    past->contradictsDigest_ = rebuilt->verdict.contradictsDigest;
     return std::shared_ptr<const PastTree>(std::move(past));
 }
 

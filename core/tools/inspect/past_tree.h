@@ -30,6 +30,10 @@ class PastTree {
     // is known only from later transactions has an open ACL and czxid 0. Fails if nothing can be read.
     static Result<std::shared_ptr<const PastTree>> at(std::shared_ptr<const DataDirectory> directory,
                                                       Zxid zxid, const OnProgress& progress = {});
+    // Like at(), but starts from the newest intact snapshot that is not after `zxid`, as a server does, even
+    // if an older one gives an exact tree. A fault in that snapshot therefore shows in the result.
+    static Result<std::shared_ptr<const PastTree>> asLoaded(std::shared_ptr<const DataDirectory> directory,
+                                                            Zxid zxid, const OnProgress& progress = {});
 
     const tree::DataTree& tree() const;
     const std::shared_ptr<const DataDirectory>& directory() const;
@@ -37,6 +41,8 @@ class PastTree {
     std::optional<WallTime> time() const; // Empty if the logs do not contain zxid().
     Accuracy accuracy() const;
     const Sentence& caveat() const; // Returns why the tree is not exact, or an empty message.
+    // Returns true if the logs have no gap, but the tree differs from the digest that the leader recorded.
+    bool contradictsDigest() const { return contradictsDigest_; }
 
     // Copies a subtree for an export or a restore. Ephemeral znodes are counted and left out, and /zookeeper
     // is left out. Containers and TTL znodes keep their type. Fails with NoNode if the path does not exist.
@@ -52,12 +58,17 @@ class PastTree {
 
   private:
     PastTree() = default;
+    // Tries at most `attempts` intact snapshots in search of an exact tree.
+    static Result<std::shared_ptr<const PastTree>> rebuild(std::shared_ptr<const DataDirectory> directory,
+                                                           Zxid zxid, int attempts,
+                                                           const OnProgress& progress);
 
     std::shared_ptr<const DataDirectory> directory_;
     std::unique_ptr<const tree::DataTree> tree_;
     Zxid zxid_;
     Accuracy accuracy_ = Accuracy::Exact;
     Sentence caveat_;
+    bool contradictsDigest_ = false;
 };
 
 // Calls `visit` for the znode at `root`, if it exists, and for its descendants, in the order of

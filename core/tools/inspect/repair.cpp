@@ -111,8 +111,23 @@ void describeRepair(const DataDirectory& directory, RepairPlan& plan) {
         plan.notes.push_back(Core::tr("%1 %2", doubt, Core::tr("The repair cannot correct this.")));
     for (const Sentence& defect : plan.state.defects)
         plan.notes.push_back(Core::tr("%1 %2", defect, Core::tr("The repair cannot correct this.")));
-    plan.notes.push_back(Core::tr("The logs and older snapshots are not copied. Keep the original for its "
-                                  "history, and start the server with an empty dataLogDir if it has one."));
+    plan.notes.push_back(
+        plan.mayLackLogs()
+            ? Core::tr("If the server has a dataLogDir, do not empty it. It may hold changes that the copy "
+                       "lacks.")
+            : Core::tr("The logs and older snapshots are not copied. Keep the original for its history, and "
+                       "start the server with an empty dataLogDir if it has one."));
+}
+
+void concludeRepair(RepairPlan& plan) {
+    const std::string last = hex(plan.state.zxid);
+    if (!plan.state.doubts.empty())
+        plan.verdict.omit({"inexact-tree", Core::tr("The recovered tree may not be exact.")});
+
+    if (!plan.losses.empty()) plan.verdict.setFound(Core::tr("The copy will lack some data."));
+    plan.verdict.setExamined(
+        Core::tr("The repair loses no transactions up to zxid %1, where the files end.", last),
+        Core::tr("The copy ends at zxid %1, and may lack data.", last));
 }
 
 // A copy that lacks transactions must not claim a later current epoch than its data has, because it would
@@ -126,7 +141,7 @@ void planRepairedEpochs(const DataDirectory& directory, RepairPlan& plan) {
 
     const std::int64_t oldCurrent = current ? current->value_or(0) : 0;
     const std::int64_t oldAccepted = accepted ? accepted->value_or(0) : 0;
-    const bool complete = plan.losses.empty() && plan.state.doubts.empty();
+    const bool complete = plan.verdict.isClean();
     RepairPlan::Epochs epochs;
     epochs.current = std::max(plan.state.zxid.epoch(), complete ? oldCurrent : 0);
     epochs.accepted = std::max({epochs.current, oldCurrent, oldAccepted, directory.lastZxid().epoch()});
@@ -200,6 +215,10 @@ Result<void> writeRepairedFiles(storage::Disk& disk, const std::string& folder, 
 
 Result<RepairPlan> planRepair(const DataDirectory& directory, const CheckReport& report,
                               const OnProgress& progress) {
+    if (report.verdict.hasOmission(kUnreadableFiles))
+        return Error{storage::Errc::Io,
+                     Core::tr("The directory cannot be repaired, because some of its files cannot be opened. "
+                              "Correct their permissions, or move them aside if they are lost.")};
     if (report.misplacedFiles)
         return Error{storage::Errc::Missing,
                      Core::tr("The directory cannot be repaired while files are in the wrong directory, "
@@ -212,9 +231,13 @@ Result<RepairPlan> planRepair(const DataDirectory& directory, const CheckReport&
 
     RepairPlan plan;
     plan.state = *report.recoverable;
+    for (const Verdict::Omission& omission : report.verdict.omissions())
+        if (omission.effect == Verdict::Omission::Effect::Inconclusive) plan.verdict.omit(omission);
+
     findLostRanges(directory, plan);
     if (const auto done = findLostPaths(directory, plan, progress); !done) return done.error();
     describeRepair(directory, plan);
+    concludeRepair(plan);
     planRepairedEpochs(directory, plan);
     return plan;
 }

@@ -33,13 +33,18 @@ struct RepairPlan {
     std::vector<std::string> lostPaths;
     bool morePaths = false;
 
-    // These describe the plan to the user. If `losses` is empty, the copy has all of the original's data.
+    // The outcome is Found if the copy lacks data, and CannotTell if it may.
+    Verdict verdict;
+    // These give the details.
     Sentence contents;
     std::vector<Sentence> losses, notes;
+
+    // Returns true if the server may have logs that were not given. The user should then confirm the repair.
+    bool mayLackLogs() const { return verdict.hasOmission(kNoLogs) || verdict.hasOmission(kLogsEndEarly); }
 };
 
 // Works out what a repair keeps and loses. `report` must be the result of checking `directory`. Fails if
-// there is no state to recover, or if files are in the wrong directory.
+// there is no state to recover, or if files are in the wrong directory or cannot be opened.
 Result<RepairPlan> planRepair(const DataDirectory& directory, const CheckReport& report,
                               const OnProgress& progress = {});
 

@@ -1,6 +1,7 @@
 // Finds what happened to znodes over time: the versions of one znode, deleted znodes, and later changes.
 #pragma once
 
+#include "base/verdict.h"
 #include "inspect/past_tree.h"
 
 namespace zk::inspect {
@@ -77,6 +78,8 @@ inline constexpr std::size_t kNotableDeletions = 20;
 // so those are not found.
 Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::string_view text,
                                           DeletionLimits limits, const OnProgress& progress = {});
+// Returns the verdict of a search in which findDeleted() returned this many deletions.
+Verdict deletionVerdict(const DataDirectory& directory, std::size_t found);
 // Returns the deletion of the znode, if that is the last thing that happened to it up to `zxid`.
 Result<std::optional<Deletion>> deletionBefore(const DataDirectory& directory, const std::string& path,
                                                Zxid zxid, const OnProgress& progress = {});

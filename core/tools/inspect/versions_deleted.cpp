@@ -1,7 +1,9 @@
 // Selects the deletions that a user is looking for, and the state from which to restore them.
 #include "base/characters.h"
+#include "inspect/check_run.h"
 #include "inspect/deletion_search.h"
 #include "inspect/moment.h"
+#include "inspect/omissions.h"
 #include "inspect/operations.h"
 #include "inspect/txn_index.h"
 
@@ -162,6 +164,36 @@ Result<std::vector<Deletion>> findDeleted(const DataDirectory& directory, std::s
     if (const auto searched = searchDeletions(directory, directory.size(), query, progress); !searched)
         return searched.error();
     return list.finish();
+}
+
+Verdict deletionVerdict(const DataDirectory& directory, std::size_t found) {
+    Verdict verdict;
+    if (found > 0) verdict.setFound(Core::tr("%1 {deletion was|deletions were} found.", found));
+
+    if (const auto omission = missingLogs(directory.files())) verdict.omit(*omission);
+    const auto hidesTransactions = [&](const Damage& damage) {
+        return mayHideTransactions(directory, damage, {});
+    };
+    if (const std::size_t count = inaccessibleFiles(directory.files()).size(); count > 0)
+        verdict.omit(inaccessibleFilesOmission(directory.files(), count));
+    else if (!directory.gaps().empty() || std::ranges::any_of(directory.damage(), hidesTransactions))
+        verdict.omit({"damaged-logs",
+                      Core::tr("The logs have gaps or unreadable parts, which were not searched."),
+                      Core::tr("Search the directory of another member.")});
+    if (directory.size() == 0) return verdict;
+
+    const Zxid first = directory.zxidAt(0), last = directory.zxidAt(directory.size() - 1);
+    if (const Zxid newest = directory.lastZxid(); newest > last && newest.counter() != 0)
+        verdict.omit(logsEndingBefore(newest));
+    if (!logsStartAtOrigin(directory) && found == 0)
+        verdict.omit({"older-logs", Core::tr("The logs begin at %1.", isoTime(directory.timeAt(0))),
+                      Core::tr("If the znode was deleted earlier, search an older backup."),
+                      Verdict::Omission::Effect::NarrowsScope});
+
+    verdict.setExamined(
+        Core::tr("The logs, which end at zxid %1, contain no matching deletion.", hex(last)),
+        Core::tr("No matching deletion was found from zxid %1 to %2.", hex(first), hex(last)));
+    return verdict;
 }
 
 Result<std::optional<Deletion>> deletionBefore(const DataDirectory& directory, const std::string& path,

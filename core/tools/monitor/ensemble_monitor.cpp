@@ -115,8 +115,8 @@ void EnsembleMonitor::describePods(health::Report& report) const {
                 member.pod = podsProblem_ ? health::Pod{each.name, {}, {}}
                                           : health::Pod{each.name, each.ready, each.restarts};
     if (podsProblem_)
-        report.gaps.push_back(
-            {Core::tr("The list of members may be outdated: %1.", podsProblem_), {}, {}, false});
+        report.gaps.push_back(health::gapInChecks(
+            "outdated-members", Core::tr("The list of members may be outdated: %1.", podsProblem_), {}));
 }
 
 void EnsembleMonitor::applyPlan() {
@@ -332,20 +332,47 @@ void EnsembleMonitor::publish() {
     roundOpen_ = false;
     if (session_ && session_->id() != 0) tracker_->setMonitorSession(session_->id());
     tracker_->setLoginProblem(isLoginRejected() ? session_->problem() : Sentence());
+    tracker_->setWaitsForSession(waitsForSession());
     health::Report report = tracker_->report(net::now(), net::wallNow());
     report.adminPort = options_.adminPort;
     if (followsPods()) describePods(report);
     if (isPolling() && discovered_) addGaps(report);
+    if (isPolling() && options_.survey) describeSurvey(report);
     onReport_(std::make_shared<const health::Report>(std::move(report)));
 }
 
+bool EnsembleMonitor::waitsForSession() const {
+    return session_ && !session_->isConnected() && !session_->hasFailedAuthentication();
+}
+
+void EnsembleMonitor::describeSurvey(health::Report& report) const {
+    if (!session_ || !report.quorum.exists) return;
+    const auto omit = [&report](const char* id, Sentence reason, Sentence remedy = {}) {
+        report.unchecked.push_back(
+            {id, std::move(reason), std::move(remedy), Verdict::Omission::Effect::NarrowsScope});
+    };
+
+    const health::SurveyCoverage& coverage = session_->surveyCoverage();
+    if (!report.surveyed)
+        omit("survey-unfinished", Core::tr("The sizes of znodes have not been checked yet."));
+    if (coverage.isSample)
+        omit("znode-limit",
+             Core::tr("Sizes were checked in a sample of %1 {znode|znodes}.", coverage.measured));
+    if (coverage.unlisted > 0)
+        omit("protected",
+             Core::tr("Sizes were not checked in %1 protected {subtree|subtrees}.", coverage.unlisted));
+}
+
 void EnsembleMonitor::addGaps(health::Report& report) const {
-    const auto add = [&report](Sentence missing, Sentence remedy, bool affectsSessions = false) {
-        report.gaps.push_back({std::move(missing), std::move(remedy), {}, affectsSessions});
+    const auto add = [&report](const char* id, Sentence missing, Sentence remedy,
+                               bool affectsSessions = false) {
+        report.gaps.push_back(
+            health::gapInChecks(id, std::move(missing), std::move(remedy), affectsSessions));
     };
 
     if (plan_.configured > plan_.membership.members.size())
-        add(Core::tr("Only %1 of the %2 servers in the ensemble's configuration can be monitored. The client "
+        add(health::kMembersNotMonitored,
+            Core::tr("Only %1 of the %2 servers in the ensemble's configuration can be monitored. The client "
                      "addresses of the others are unknown, or do not lead to them from this machine.",
                      plan_.membership.members.size(), plan_.configured),
             followsPods()
@@ -357,14 +384,21 @@ void EnsembleMonitor::addGaps(health::Report& report) const {
         return each.second.isMember && !each.second.poller->adminProblem().empty();
     });
     if (failed != targets_.end())
-        add(Core::tr("The AdminServer of %1 cannot be used: %2.", failed->first,
+        add("admin-server",
+            Core::tr("The AdminServer of %1 cannot be used: %2.", failed->first,
                      failed->second.poller->adminProblem()),
             adminServerAdvice(options_.adminTransport, options_.connection));
 
-    if (session_ && session_->problem() && report.quorum.exists && !isLoginRejected())
-        add(Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
-                     session_->problem()),
-            Core::tr("Check the connect string and the credentials."));
+    if (!session_ || !session_->problem() || !report.quorum.exists || isLoginRejected()) return;
+
+    // Unless the servers demand a login, they may be unable to open sessions for any client.
+    using enum Verdict::Omission::Effect;
+    report.gaps.push_back(
+        health::gapInChecks("no-session",
+                            Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
+                                     session_->problem()),
+                            Core::tr("Check the connect string and the credentials."), false,
+                            waitsForSession() ? Inconclusive : NarrowsScope));
 }
 
 void EnsembleMonitor::send(health::Command command, const std::optional<client::Address>& member,

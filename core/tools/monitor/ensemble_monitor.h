@@ -60,6 +60,8 @@ class EnsembleMonitor {
     void endDiscovery();
     void reportBy(Instant when);
     void publish();
+    bool waitsForSession() const;
+    void describeSurvey(health::Report& report) const;
     void addGaps(health::Report& report) const;
 
     net::Loop& loop_;

@@ -75,6 +75,7 @@ bool Exchange::retry() {
 
 void Exchange::handshakeFailed(net::TlsFault fault) {
     response_.noAccess = fault != net::TlsFault::Other && fault != net::TlsFault::Closed;
+    response_.certificate.isOutOfDate = fault == net::TlsFault::OutsideValidity;
 }
 
 // The dial and the handshake get a longer timeout than timer_, so that timedOut() reports every silence.
@@ -86,7 +87,10 @@ void Exchange::dial(const client::Address& at, const net::ProxySettings& proxies
         stream_ = std::move(*stream);
         if (direct) response_.ip = stream_->address();
         securing_ = tls_ != nullptr;
-        if (tls_) stream_->secure({tls_, server_.host, false, longer});
+        if (tls_) {
+            presented_ = std::make_shared<std::vector<CertificateInfo>>();
+            stream_->secure({tls_, server_.host, false, longer, presented_});
+        }
         stream_->start(*this, out_);
         if (stream_ && stream_->isOpen()) stream_->flush();
     };
@@ -146,6 +150,11 @@ void Exchange::finish(Response::Outcome outcome, Sentence problem) {
     dial_.reset();
     stream_.reset();
     alive_ = std::make_shared<bool>(true); // A late answer of the tunnel is now ignored.
+    if (presented_ && !presented_->empty()) {
+        response_.certificate.validFrom = {presented_->front().notBefore * 1000};
+        response_.certificate.validUntil = WallTime{presented_->front().notAfter * 1000};
+    }
+
     response_.outcome = outcome;
     response_.problem = std::move(problem);
     if (outcome != Response::Outcome::Received) response_.text = std::string();

@@ -2,6 +2,7 @@
 // until the server closes the connection. Use it on the loop's thread. Destroying it cancels it.
 #pragma once
 
+#include "base/certificate.h"
 #include "monitor/access.h"
 #include "net/proxy.h"
 
@@ -21,6 +22,7 @@ struct Response {
     Sentence problem; // Set unless the outcome is Received. It starts in lower case and has no full stop.
     std::string ip;   // The server's IP address, if it was contacted directly.
     bool noAccess = false; // See health::Sample::noAccess.
+    health::ServerCertificate certificate = {};
 };
 
 // The limit of a response, in MiB. It is enough for `cons` with about 80,000 clients.
@@ -56,6 +58,7 @@ class Exchange : private net::StreamUser {
     Done done_;
     const Sink sink_;
     std::shared_ptr<const net::TlsContext> tls_;
+    std::shared_ptr<std::vector<CertificateInfo>> presented_; // The server's certificates, its own first.
     std::string out_;
     std::string repeatable_; // Holds a copy of the request while one retry is still allowed.
     Response response_;

@@ -159,8 +159,11 @@ void OwnSession::survey(const std::vector<std::string>& paths) {
     // statusChanged() run first, so that the incomplete result is dropped.
     const auto ended = deferred([this](const std::vector<health::ZnodeSize>& znodes) {
         const bool isComplete = std::exchange(surveyState_, SurveyState::Idle) == SurveyState::Running;
+        if (!isComplete) return;
+
+        coverage_ = survey_->coverage();
         const auto notify = events_.surveyed;
-        if (isComplete) notify(znodes);
+        notify(znodes);
     });
     transport_->use([&](client::Client& client) { survey_->run(client, net::now(), deferred(ended)); });
 }

@@ -45,6 +45,9 @@ class OwnSession {
     // Starts a survey that includes these znodes, unless the session is disconnected or a survey is in
     // progress.
     void survey(const std::vector<std::string>& paths);
+    // Returns what the latest survey has left out.
+    const health::SurveyCoverage& surveyCoverage() const { return coverage_; }
+    bool isConnected() const { return server_.has_value(); }
     SessionId id() const { return id_; } // Returns 0 until a server has accepted the session.
     // Returns why the servers refuse the session, or an empty message. A lost connection does not count.
     const Sentence& problem() const { return problem_; }
@@ -71,6 +74,7 @@ class OwnSession {
     const Events events_;
     std::unique_ptr<net::Transport> transport_;
     std::unique_ptr<health::Survey> survey_;
+    health::SurveyCoverage coverage_;
     std::optional<client::Address> server_; // Empty while the session is disconnected.
     client::Address creator_;               // The server that created the session.
     SessionId id_ = 0;

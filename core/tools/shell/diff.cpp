@@ -1,5 +1,6 @@
 // diff: compares two subtrees, each on the server, in an export file or in a folder.
 #include "acts/compare.h"
+#include "base/verdict_json.h"
 #include "shell/subtrees.h"
 #include "tree/path.h"
 
@@ -44,9 +45,13 @@ Outcome diffOutcome(const DiffOperands& operands, const acts::CompareResult& res
     using Kind = acts::Difference::Kind;
     Outcome outcome;
     outcome.status = result.differing == 0 ? kStatusOk : kStatusDifferent;
+    const bool hasUncomparedZnodes =
+        result.differing > result.confirmed ||
+        std::ranges::count(result.differences, Kind::Unreadable, &acts::Difference::kind) > 0;
+    if (hasUncomparedZnodes || result.fileIsPartial) outcome.status = kStatusNotCompared;
+
     boost::json::array differences;
     for (const acts::Difference& difference : result.differences) {
-        if (difference.kind == Kind::Unreadable) outcome.status = kStatusNotCompared;
         const DifferenceName name = differenceName(difference.kind);
         const DiffOperand& operand = operands[difference.kind == Kind::OnlyRight ? 1 : 0];
         const std::string path = absolutePath(operand, difference.path);
@@ -60,27 +65,32 @@ Outcome diffOutcome(const DiffOperands& operands, const acts::CompareResult& res
             outcome.out +=
                 fmt::format("{}: {}{}\n", name.text, path, problem.empty() ? "" : " (" + problem + ")");
     }
+
+    const Verdict verdict = result.verdict();
     if (json) {
-        outcome.out = jsonLine({{"left", operands[0].side.root},
-                                {"right", operands[1].side.root},
-                                {"compared", result.compared},
-                                {"differing", result.differing},
-                                {"ephemerals", result.ephemerals},
-                                {"differences", differences}});
+        boost::json::object line({{"left", operands[0].side.root},
+                                  {"right", operands[1].side.root},
+                                  {"compared", result.compared},
+                                  {"differing", result.differing},
+                                  {"ephemerals", result.ephemerals},
+                                  {"differences", differences}});
+        addAssessment(line, verdict);
+        outcome.out = jsonLine(line);
     } else {
         outcome.out +=
             fmt::format("Znodes compared: {}. Differences: {}.\n", result.compared, result.differing);
         if (result.ephemerals > 0)
             outcome.out += fmt::format("Ephemeral znodes skipped: {}.\n", result.ephemerals);
+        for (const Verdict::Omission& omission : verdict.omissions())
+            if (omission.id != "ephemerals") outcome.err += omission.reason.english() + "\n";
     }
     if (result.differing > result.differences.size())
-        outcome.err = fmt::format("Only the first {} differences are listed.\n", result.differences.size());
+        outcome.err += fmt::format("Only the first {} differences are listed.\n", result.differences.size());
 
     for (const DiffOperand& operand : operands) {
         if (!operand.side.file || !operand.side.file->isFolder) continue;
         outcome.err += skippedText(*operand.side.file);
         if (operand.warning) outcome.err += operand.warning.english() + "\n";
-        if (operand.side.file->leftOut > 0) outcome.status = kStatusNotCompared;
     }
     return outcome;
 }

@@ -85,6 +85,7 @@ std::optional<Difference> differenceAt(const ComparedPath& each) {
 struct ComparedParent {
     std::string path;
     bool differs = false;               // True if it has been counted as a difference.
+    bool isIncomplete = false;          // True if it has been counted as unreadable.
     PerSide<std::size_t> expected = {}; // The numbers of children according to the stats.
     bool listed = false;
     PerSide<std::string> children = {}; // See ZnodeReply::children.
@@ -123,7 +124,7 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
           done_(std::move(done)) {
         batch_.push_back({"", {true, true}});
         for (const WhichSide side : kBothSides)
-            if (scope_.files[side]) omitted_[side] = uncomparablePaths(*scope_.files[side]);
+            if (scope_.files[side]) noteOmissionsOf(*scope_.files[side], side);
     }
 
     // Runs steps until one has to wait. If a reader replies at once, the loop continues instead of recursing.
@@ -140,6 +141,24 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
 
   private:
     using Step = void (SubtreeComparison::*)();
+
+    void noteOmissionsOf(const SubtreeContents& file, WhichSide side) {
+        omitted_[side] = uncomparablePaths(file);
+        const auto isCompared = [&](const std::string& path) {
+            return tree::isAtOrBelow(path, scope_.roots[side]);
+        };
+        if (file.isFolder ? file.leftOut > 0 : std::ranges::any_of(omitted_[side], isCompared))
+            counts_.fileIsPartial = true;
+    }
+
+    // Counts what is known about a znode, and what its comparison has left out.
+    void countEvidence(const ComparedPath& each, const std::optional<Difference>& difference) {
+        const ZnodeReply &left = each.znode.left, &right = each.znode.right;
+        if (difference && difference->kind != Difference::Kind::Unreadable) ++counts_.confirmed;
+        if (difference && difference->problem) ++counts_.unreadable;
+        if (each.foundOnBoth() && (left.acl.empty() || right.acl.empty())) ++counts_.withoutAcl;
+        if (!difference && !each.foundOnBoth()) ++counts_.implied;
+    }
 
     // Starts a batch for one side. `index` identifies the path or parent that a query belongs to.
     void add(WhichSide side, std::size_t index, const std::string& path, ZnodeQuery::Property property,
@@ -236,7 +255,9 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
                         Difference{each.path, Difference::Kind::Unreadable,
                                    Core::tr("It was skipped when the file or folder was written or read.")};
 
+            countEvidence(each, difference);
             const bool differs = difference.has_value();
+            const bool isIncomplete = differs && difference->problem;
             if (differs) {
                 difference->compared = {revisionOf(left.stat), revisionOf(right.stat)};
                 record(std::move(*difference), true);
@@ -246,7 +267,8 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
             if (left.status == ReplyStatus::Denied || right.status == ReplyStatus::Denied) continue;
             const PerSide<std::size_t> children{static_cast<std::size_t>(left.stat.numChildren),
                                                 static_cast<std::size_t>(right.stat.numChildren)};
-            if (children.left > 0 || children.right > 0) parents_.push_back({each.path, differs, children});
+            if (children.left > 0 || children.right > 0)
+                parents_.push_back({each.path, differs, isIncomplete, children});
         }
 
         if (options_.progressed) options_.progressed(counts_);
@@ -294,6 +316,7 @@ class SubtreeComparison : public std::enable_shared_from_this<SubtreeComparison>
 
                 record({parent.path, Difference::Kind::Unreadable, whyUnreadable(side, reply.status)},
                        !parent.differs);
+                if (!parent.isIncomplete) ++counts_.unreadable;
                 parent.children = {};
                 parent.listed = true;
             });
@@ -363,6 +386,42 @@ SideReader readerOfSide(const CompareSide& side) {
 }
 
 } // namespace
+
+Verdict CompareResult::verdict() const {
+    using enum Verdict::Omission::Effect;
+    Verdict made;
+    if (confirmed > 0) made.setFound(Core::tr("%1 {znode differs|znodes differ}.", confirmed));
+    made.setExamined(Core::tr("The two subtrees have the same znodes, values and ACLs."),
+                     Core::tr("No differences were found in what was compared."));
+
+    if (unreadable > 0)
+        made.omit({"unreadable", Core::tr("%1 {znode|znodes} could not be fully compared.", unreadable),
+                   Core::tr("If an ACL denies access, authenticate and compare again.")});
+    if (fileIsPartial)
+        made.omit({"partial-file",
+                   Core::tr("The file or folder lacks znodes that were skipped when it was written or read."),
+                   Core::tr("Compare with a complete export.")});
+    if (withoutAcl > 0)
+        made.omit(
+            {"no-acls",
+             Core::tr("The ACLs of %1 {znode|znodes} were not compared, because the file or folder has none.",
+                      withoutAcl),
+             {},
+             NarrowsScope});
+    if (implied > 0)
+        made.omit({"implied-parents",
+                   Core::tr("%1 {parent was|parents were} not compared, because the file has only "
+                            "{its|their} descendants.",
+                            implied),
+                   {},
+                   NarrowsScope});
+    if (ephemerals > 0)
+        made.omit({"ephemerals",
+                   Core::tr("%1 ephemeral {znode was|znodes were} skipped.", ephemerals),
+                   {},
+                   NarrowsScope});
+    return made;
+}
 
 std::string CompareScope::pathOn(WhichSide side, std::string_view relative) const {
     return relative.empty() ? roots[side] : tree::join(roots[side], relative.substr(1));

@@ -11,6 +11,7 @@
 
 #include "acts/compare_reader.h"
 #include "acts/overwrite.h"
+#include "base/verdict.h"
 
 namespace zk::acts {
 
@@ -59,6 +60,15 @@ struct CompareResult {
     // The first kMaxDifferences differences in tree order. The descendants of a znode that exists on only one
     // side are listed too. Those of a znode that cannot be read are not compared.
     std::vector<Difference> differences;
+
+    std::size_t unreadable = 0; // The znodes that could not be fully compared, whether they differ or not.
+    std::size_t confirmed = 0;  // The znodes that are known to differ.
+    std::size_t withoutAcl = 0; // The znodes whose ACL a file does not contain.
+    std::size_t implied = 0;    // The ancestors that a file does not contain, although it has descendants.
+    bool fileIsPartial = false; // True if znodes were skipped when a compared file was written or read.
+
+    // Returns the verdict of a finished comparison.
+    Verdict verdict() const;
 };
 
 // The roots of a comparison, and the parts of them that it leaves out.

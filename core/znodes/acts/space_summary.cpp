@@ -56,6 +56,25 @@ std::vector<const ZnodeUsage*> SpaceSummary::largestLists() const {
     return largestOfSummary(*this, &ZnodeUsage::listBytes, listResponseBytes(0, 0));
 }
 
+static Verdict emptyScanVerdict(const SpaceSummary& scan, Sentence complete, Sentence partial) {
+    Verdict verdict;
+    if (!scan.znodes.empty()) verdict.setExamined(std::move(complete), std::move(partial));
+    if (!scan.complete) verdict.omit({"stopped", Core::tr("The scan did not finish.")});
+    if (scan.unreadable > 0)
+        verdict.omit({"protected", Core::tr("%1 {subtree|subtrees} could not be listed.", scan.unreadable)});
+    return verdict;
+}
+
+Verdict SpaceSummary::noValuesVerdict() const {
+    return emptyScanVerdict(*this, Core::tr("All values in this subtree are empty."),
+                            Core::tr("The values that were measured are empty."));
+}
+
+Verdict SpaceSummary::noChildrenVerdict() const {
+    return emptyScanVerdict(*this, Core::tr("No znode in this subtree has children."),
+                            Core::tr("No list of children was measured."));
+}
+
 Growth SpaceSummary::growthTo(const ZnodeUsage& later, Figure figure) const {
     const std::int64_t now = figureOfUsage(later, figure);
     if (const ZnodeUsage* before = find(later.subtree.path))

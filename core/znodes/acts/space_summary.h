@@ -4,6 +4,7 @@
 #pragma once
 
 #include "acts/space_scan.h"
+#include "base/verdict.h"
 
 namespace zk::acts {
 
@@ -45,6 +46,9 @@ struct SpaceSummary {
     // Each of these returns at most kLargest znodes, largest first. Empty values and lists are left out.
     std::vector<const ZnodeUsage*> largestValues() const;
     std::vector<const ZnodeUsage*> largestLists() const;
+    // These return the verdicts of the two lists above, for use if the list is empty.
+    Verdict noValuesVerdict() const;
+    Verdict noChildrenVerdict() const;
     // Compares a measurement of a znode in a later scan with this one. Both scans must be complete.
     Growth growthTo(const ZnodeUsage& later, Figure figure) const;
 };

@@ -106,5 +106,24 @@ TEST_F(Scripts, InspectNamesTheWholeDeletionAndWarnsOfAPartialExport) {
     expectDocumentedFields(runViv({"inspect", "deleted", data("zoo"), "queue", "--json"}).out);
 }
 
+TEST_F(Scripts, InspectListsADeletedSubtreeBeforeTheTurnoverOfALock) {
+    runScript("viv shell -server $ZK <<< $'deleteall /app\\ncreate /lock'");
+    runScript("for n in 1 2 3; do echo create -e -s /lock/n-; done | viv shell -server $ZK");
+
+    const std::string listed = runScript("viv inspect deleted zoo >&2").err;
+    EXPECT_TRUE(has(listed.substr(0, listed.find('\n')), "/app (2 znodes)")) << listed;
+    EXPECT_TRUE(has(listed, "latest of 3 sequential znodes")) << listed;
+}
+
+TEST_F(Scripts, ARepairWithoutLogsAsksOnATerminalAndWarnsElsewhere) {
+    runScript("mkdir -p bare/version-2; cp $(find zoo* -name snapshot.0) bare/version-2");
+    const std::string repair = "viv inspect check bare --repair-into copy";
+
+    EXPECT_EQ(runOnTerminal(repair, "n\n"), 1);
+    const auto unasked = runScript(repair + " < /dev/null");
+    EXPECT_EQ(unasked.status, 0) << "the declined repair wrote nothing";
+    EXPECT_TRUE(has(unasked.err, "--log-dir"));
+}
+
 } // namespace
 } // namespace zk::viv

@@ -101,7 +101,7 @@ inline zk::health::Report healthyThreeMembers() {
     Report report;
     report.time = {QDateTime::currentMSecsSinceEpoch()};
     report.interval = std::chrono::seconds(5);
-    report.rounds = 2;
+    report.rounds = kRoundsOfACheck;
     report.surveyed = true;
     report.sessions = std::make_shared<const std::vector<SessionInfo>>();
     report.quorum = {3, 3, true, 1, zk::Sentence::data("Quorum: 3 of 3 voters, tolerates 1 failure")};

@@ -147,12 +147,9 @@ void CheckMembersDialog::showResult(const zk::inspect::MemberComparison& result)
     for (const zk::Sentence& note : result.notes)
         details += fromCore(note);
 
-    HealthLevel level =
-        result.transactionsCompared + result.treesCompared > 0 ? HealthLevel::Healthy : HealthLevel::Unknown;
-    if (result.divergence)
-        level =
-            result.divergence->kind == Divergent::Uncommitted ? HealthLevel::Warning : HealthLevel::Critical;
-    status_->setStatus(level, fromCore(result.summary), oneAfterTheOther(details));
+    const bool isOftenHarmless = result.divergence && result.divergence->kind == Divergent::Uncommitted;
+    status_->setVerdict(result.verdict, isOftenHarmless ? HealthLevel::Warning : HealthLevel::Critical,
+                        details);
 
     if (!result.divergence) {
         rows_->setHorizontalHeaderLabels({tr("Member"), tr("First logged zxid"), tr("Last zxid")});

@@ -25,17 +25,17 @@
 namespace viv {
 namespace {
 
-HealthLevel levelOfCheckReport(const zk::inspect::CheckReport& report) {
-    if (report.isClean()) return HealthLevel::Healthy;
-    return report.findings.front().severity == zk::inspect::Finding::Severity::Error ? HealthLevel::Critical
-                                                                                     : HealthLevel::Warning;
+HealthLevel levelOfFindings(const zk::inspect::CheckReport& report) {
+    const bool hasError =
+        !report.findings.empty() && report.findings.front().severity == zk::inspect::Finding::Severity::Error;
+    return hasError ? HealthLevel::Critical : HealthLevel::Warning;
 }
 
-HealthLevel levelOfOutcome(zk::inspect::Verdict::Outcome outcome) {
+HealthLevel levelOfOutcome(zk::inspect::StartPrediction::Outcome outcome) {
     switch (outcome) {
-    case zk::inspect::Verdict::Outcome::Starts: return HealthLevel::Healthy;
-    case zk::inspect::Verdict::Outcome::StartsIncomplete: return HealthLevel::Warning;
-    case zk::inspect::Verdict::Outcome::Fails: break;
+    case zk::inspect::StartPrediction::Outcome::Starts: return HealthLevel::Healthy;
+    case zk::inspect::StartPrediction::Outcome::StartsIncomplete: return HealthLevel::Warning;
+    case zk::inspect::StartPrediction::Outcome::Fails: break;
     }
     return HealthLevel::Critical;
 }
@@ -113,7 +113,7 @@ QLayout* CheckPage::makeActions() {
 }
 
 QWidget* CheckPage::makeVerdicts() {
-    using Server = zk::inspect::Verdict::Server;
+    using Server = zk::inspect::StartPrediction::Server;
     verdicts_ = new QWidget(this);
     auto* grid = new QGridLayout(verdicts_);
     grid->setContentsMargins(4, 0, 0, 0);
@@ -232,8 +232,8 @@ void CheckPage::startCheck() {
 
 void CheckPage::showReport() {
     findings_->setRowCount(0);
-    repair_->setEnabled(report_ && !report_->isClean());
-    table_->setEmptyText(report_ ? tr("No problems found")
+    repair_->setEnabled(report_ && !report_->hasOnlyNotes());
+    table_->setEmptyText(report_ ? tr("There are no findings.")
                                  : tr("Problems appear here with their causes and remedies."));
     showVerdicts();
 
@@ -249,7 +249,7 @@ void CheckPage::showReport() {
                                 countText(report_->digestsCompared))};
     if (report_->omittedFindings > 0)
         counts += tr("Similar findings that are not listed: %1.").arg(countText(report_->omittedFindings));
-    status_->setStatus(levelOfCheckReport(*report_), fromCore(report_->summary()), oneAfterTheOther(counts));
+    status_->setVerdict(report_->verdict, levelOfFindings(*report_), counts);
 
     for (const zk::inspect::Finding& finding : report_->findings) {
         const QString file = fromUtf8(finding.file);
@@ -270,17 +270,19 @@ void CheckPage::showReport() {
 }
 
 void CheckPage::showVerdicts() {
-    const bool any = report_ && report_->verdicts.size() == outcomes_.size();
+    // If logs are missing, "Starts" would describe only the remaining files.
+    const bool any = report_ && report_->predictions.size() == outcomes_.size() &&
+                     report_->verdict.outcome() != zk::Verdict::Outcome::CannotTell;
     for (std::size_t index = 0; any && index < outcomes_.size(); ++index) {
-        const zk::inspect::Verdict& verdict = report_->verdicts[index];
+        const zk::inspect::StartPrediction& prediction = report_->predictions[index];
         QLabel& label = *outcomes_[index];
-        const QString outcome = fromCore(zk::inspect::describe(verdict.outcome));
+        const QString outcome = fromCore(zk::inspect::describe(prediction.outcome));
         label.setText(outcome);
-        label.setToolTip(fromCore(verdict.reason));
+        label.setToolTip(fromCore(prediction.reason));
         label.setAccessibleName(
-            (verdict.member ? tr("%1 as an ensemble member: %2") : tr("%1, standalone: %2"))
-                .arg(fromCore(zk::inspect::describe(verdict.server)), outcome));
-        setTextColour(label, healthColour(levelOfOutcome(verdict.outcome), themeOf(*this)));
+            (prediction.member ? tr("%1 as an ensemble member: %2") : tr("%1, standalone: %2"))
+                .arg(fromCore(zk::inspect::describe(prediction.server)), outcome));
+        setTextColour(label, healthColour(levelOfOutcome(prediction.outcome), themeOf(*this)));
     }
     verdicts_->setVisible(any);
 }

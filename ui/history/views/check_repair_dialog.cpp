@@ -83,11 +83,9 @@ CheckRepairDialog::CheckRepairDialog(std::shared_ptr<const zk::inspect::DataDire
 }
 
 void CheckRepairDialog::showPlan() {
-    const bool loses = !plan_->losses.empty();
-    status_->setStatus(loses || !plan_->state.doubts.empty() ? HealthLevel::Warning : HealthLevel::Healthy,
-                       loses ? tr("The copy will lack some data. The original is not changed.")
-                             : tr("The repair loses no transactions. The original is not changed."),
-                       fromCore(plan_->contents));
+    status_->setVerdict(plan_->verdict, HealthLevel::Warning,
+                        {fromCore(plan_->contents), tr("The original is not changed.")});
+    if (plan_->mayLackLogs()) write_->setText(tr("Write the copy anyway"));
 
     QStringList paragraphs;
     const auto addList = [&paragraphs](const std::vector<zk::Sentence>& sentences) {

@@ -115,12 +115,15 @@ void DeletedDialog::search() {
             return zk::inspect::findDeleted(*files, text, {kMaxResults, zk::inspect::kNotableDeletions, true},
                                             report);
         },
-        [this](zk::Result<std::vector<zk::inspect::Deletion>> found) {
+        [this, files = open_.directory()](zk::Result<std::vector<zk::inspect::Deletion>> found) {
             display(found ? std::move(*found) : std::vector<zk::inspect::Deletion>());
             if (!found) return progress_->setProblem(fromCore(found.error().sentence()));
-            list_->setEmptyText(
-                tr("The logs contain no matching deletion. If the znode was deleted before the "
-                   "logs begin, open an older backup."));
+
+            const zk::Verdict verdict = zk::inspect::deletionVerdict(*files, deletions_.size());
+            list_->setEmptyText(oneAfterTheOther({fromCore(verdict.summary()), fromCore(verdict.remedy())}));
+            if (verdict.outcome() == zk::Verdict::Outcome::CannotTell) count_->setText({});
+            if (!deletions_.empty() && !verdict.omissions().empty())
+                count_->setText(fromCore(verdict.summary()));
         });
 }
 

@@ -1,6 +1,7 @@
 #include "ui/history/views/history_page.h"
 
 #include "inspect/moment.h"
+#include "inspect/omissions.h"
 #include "tree/path.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
@@ -278,6 +279,8 @@ void HistoryPage::showNotices() {
     if (!isVisible() || !files) return;
 
     QStringList faults;
+    if (const auto noLogs = zk::inspect::missingLogs(files->files()); noLogs && !files->files().singleFile)
+        faults += fromCore(noLogs->reason);
     if (!files->gaps().empty()) faults += tr("The logs have %Ln gaps.", nullptr, int(files->gaps().size()));
     if (files->damage().size() > 1)
         faults += tr("%Ln parts of the logs cannot be read.", nullptr, int(files->damage().size()));

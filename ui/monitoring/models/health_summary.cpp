@@ -53,7 +53,7 @@ HealthSummary summarizeHealth(const zk::health::Report& report) {
     } else if (serving + unknown < report.members.size()) { // A member has failed, but only just now.
         summary.level = HealthLevel::Warning;
         summary.text = HealthSummaryText::tr("%1 of %2").arg(serving).arg(report.members.size());
-    } else if (serving > 0 && unknown == 0) {
+    } else if (report.verdict().outcome() == zk::Verdict::Outcome::NoneFound) {
         summary.level = HealthLevel::Healthy;
         summary.text = HealthSummaryText::tr("healthy");
     } else {
@@ -90,6 +90,15 @@ HealthLevel healthLevelOf(zk::health::Severity severity) {
     if (severity == zk::health::Severity::Critical) return HealthLevel::Critical;
     if (severity == zk::health::Severity::Warning) return HealthLevel::Warning;
     return HealthLevel::Info;
+}
+
+HealthLevel healthLevelOf(const zk::Verdict& verdict, HealthLevel ifFound) {
+    switch (verdict.outcome()) {
+    case zk::Verdict::Outcome::Found: return ifFound;
+    case zk::Verdict::Outcome::NoneFound: return HealthLevel::Healthy;
+    case zk::Verdict::Outcome::CannotTell: break;
+    }
+    return HealthLevel::Unknown;
 }
 
 QString severityText(zk::health::Severity severity) {

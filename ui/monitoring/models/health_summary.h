@@ -15,7 +15,7 @@ namespace viv {
 enum class HealthLevel { Unknown, Healthy, Info, Warning, Critical };
 
 struct HealthSummary {
-    // An ensemble is Healthy only if all of its members are known to serve. The level is never Info.
+    // An ensemble is Healthy only if the report's verdict is NoneFound. The level is never Info.
     HealthLevel level = HealthLevel::Unknown;
     int problems = 0;   // Counts the findings that are warnings or worse.
     int responding = 0; // Counts the members that responded to their latest poll.
@@ -28,6 +28,8 @@ QString respondingText(const zk::health::Report& report);
 QString productsText(const zk::health::Report& report);
 
 HealthLevel healthLevelOf(zk::health::Severity severity);
+// Returns `ifFound` for a verdict that has found something, and otherwise Healthy or Unknown.
+HealthLevel healthLevelOf(const zk::Verdict& verdict, HealthLevel ifFound);
 QString severityText(zk::health::Severity severity);
 QColor healthColour(HealthLevel level, const Theme& theme);
 // Paints the level's icon. Each level has its own shape.

@@ -29,6 +29,16 @@ QString findingButtonText(zk::health::Finding::Page page) {
     return {};
 }
 
+// The page lists the gaps and their remedies in its footer, so they are not repeated here.
+QString scopeText(const zk::health::Report& report) {
+    QStringList sentences{FindingCards::tr("Last checked at %1.").arg(momentText(report.time))};
+    const zk::Verdict verdict = report.verdict();
+    for (const zk::Verdict::Omission& omission : verdict.omissions())
+        if (std::ranges::count(report.gaps, std::optional(omission), &zk::health::Gap::omission) == 0)
+            sentences += fromCore(omission.reason);
+    return oneAfterTheOther(sentences);
+}
+
 } // namespace
 
 FindingCard::FindingCard(QWidget* parent)
@@ -145,6 +155,18 @@ void FindingCard::setStatus(HealthLevel level, const QString& title, const QStri
     showPage_->hide();
 }
 
+void FindingCard::setVerdict(const zk::Verdict& verdict, HealthLevel ifFound, const QStringList& details) {
+    const zk::Sentence headline = verdict.headline();
+    QStringList sentences;
+    if (headline)
+        for (const zk::Verdict::Omission& omission : verdict.omissions())
+            sentences += fromCore(omission.reason);
+    sentences += fromCore(verdict.remedy());
+
+    setStatus(healthLevelOf(verdict, ifFound), fromCore(headline ? headline : verdict.summary()),
+              oneAfterTheOther(sentences + details));
+}
+
 void FindingCard::paintEvent(QPaintEvent* event) {
     QFrame::paintEvent(event);
     const Theme& theme = themeOf(*this);
@@ -241,14 +263,15 @@ void FindingCards::showStatus(const zk::health::Report& report, bool loginFailed
             HealthLevel::Unknown, tr("The checks are incomplete because the login failed"),
             tr("Without a session, the console cannot check the znodes or the configuration."));
     else if (summary.level == HealthLevel::Healthy)
-        status_->setStatus(summary.level, tr("No problems found"),
-                           tr("Last checked at %1.").arg(momentText(report.time)));
+        status_->setStatus(summary.level, fromCore(report.verdict().headline()), scopeText(report));
     else if (summary.level == HealthLevel::Warning)
         status_->setStatus(summary.level, tr("Not all servers are serving clients"),
                            tr("If this lasts, the cause and the remedy appear here."));
     else if (report.rounds == 0)
         status_->setStatus(summary.level, tr("Checking the servers…"),
                            tr("Problems appear here with their causes and remedies."));
+    else if (std::ranges::all_of(report.members, zk::health::isServing, &zk::health::Member::state))
+        status_->setVerdict(report.verdict(), HealthLevel::Warning, {});
     else
         status_->setStatus(summary.level, tr("The state of some servers is unknown"),
                            tr("The tooltip of each server shows the cause."));

@@ -28,6 +28,8 @@ class FindingCard : public QFrame {
     void setDiagnosis(const zk::explain::Diagnosis& diagnosis, bool showsRemedy);
     // Shows a status without any buttons, instead of a finding.
     void setStatus(HealthLevel level, const QString& title, const QString& detail);
+    // Shows the verdict's headline as a status, with its omissions, their remedies and then `details`.
+    void setVerdict(const zk::Verdict& verdict, HealthLevel ifFound, const QStringList& details);
     const zk::health::Finding& finding() const { return finding_; }
 
   Q_SIGNALS:

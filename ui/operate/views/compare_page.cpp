@@ -139,7 +139,7 @@ void ComparePage::start(const ComparisonJob::Request& request, std::vector<Diffe
 
     connect(comparison_, &ComparisonJob::progressed, this, &ComparePage::showStatus);
     connect(comparison_, &ComparisonJob::finished, this, [this](std::vector<Difference>& differences) {
-        list_->setEmptyText(tr("The two subtrees have the same znodes, values and ACLs."));
+        list_->setEmptyText(fromCore(comparison_->counts().verdict().summary()));
         model_->setDifferences(std::move(differences), std::exchange(checkedBefore_, {}));
         showStatus();
     });
@@ -226,10 +226,9 @@ QString ComparePage::resultText() const {
                 tr("%1 is not compared as a part of %2.").arg(fromUtf8(other), fromUtf8(scope.roots[side]));
     }
 
-    if (const int unreadable = model_->count(DifferenceModel::Filter::Unreadable); unreadable > 0)
-        sentences += tr("%Ln znodes could not be fully compared.", nullptr, unreadable);
-    if (counts.ephemerals > 0)
-        sentences += tr("%Ln ephemeral znodes were skipped.", nullptr, int(counts.ephemerals));
+    const zk::Verdict verdict = counts.verdict();
+    for (const zk::Verdict::Omission& omission : verdict.omissions())
+        sentences += fromCore(omission.reason);
     if (outdated_) sentences += tr("You have changed znodes since then, so the result may be out of date.");
     return oneAfterTheOther(sentences);
 }

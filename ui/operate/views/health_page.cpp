@@ -181,11 +181,12 @@ void HealthPage::refresh() {
     sources_->setText(sourcesText());
 
     footer_->setVisible(!report.gaps.empty() && !loginFailed); // The banner has the remedy.
-    if (!report.gaps.empty()) {
-        gaps_->setText(oneAfterTheOther(
-            {fromCore(report.gaps.front().missing),
-             report.gaps.size() > 1 ? tr("Other information is also missing.") : QString()}));
-    }
+    QStringList missing;
+    for (const zk::health::Gap& gap : report.gaps)
+        missing += fromCore(gap.omission ? gap.omission->reason : gap.missing);
+    missing.removeDuplicates();
+    if (missing.size() > 1) missing = {missing.front(), tr("Other information is also missing.")};
+    gaps_->setText(oneAfterTheOther(missing));
 
     // The archive has already received the events of this report.
     const std::int64_t now = report.time.ms != 0 ? report.time.ms : QDateTime::currentMSecsSinceEpoch();

@@ -248,12 +248,12 @@ void SpaceResults::updateControls() {
                                 : tr("Packet limit (jute.maxbuffer): %1 bytes")
                                       .arg(QLocale().toString(qint64(contents.packetLimit))));
 
-    if (subtrees)
+    if (subtrees || !contents.scan)
         table_->setEmptyText({});
     else if (contents.view == SpaceModel::View::Values)
-        table_->setEmptyText(tr("All values in this subtree are empty."));
+        table_->setEmptyText(fromCore(contents.scan->noValuesVerdict().summary()));
     else
-        table_->setEmptyText(tr("No znode in this subtree has children."));
+        table_->setEmptyText(fromCore(contents.scan->noChildrenVerdict().summary()));
 
     area_->setVisible(subtrees);
     areaLabel_->setVisible(subtrees);

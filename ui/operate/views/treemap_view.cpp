@@ -1,5 +1,6 @@
 #include "ui/operate/views/treemap_view.h"
 
+#include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
 #include "ui/operate/models/treemap_layout.h"
 #include "ui/operate/views/space_table.h"
@@ -167,7 +168,7 @@ void TreemapView::paintEvent(QPaintEvent*) {
     if (tiles().empty() && !rows_.rows().empty()) {
         painter.setPen(theme.quiet);
         painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                         tr("All values in this subtree are empty."));
+                         fromCore(rows_.contents().scan->noValuesVerdict().summary()));
     }
 
     const int current = currentTile();

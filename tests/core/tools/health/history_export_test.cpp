@@ -197,7 +197,7 @@ TEST(HistoryHtml, UsesTheLanguageAndTimeZoneAndOmitsEmptySections) {
     input.utcOffset = -std::chrono::minutes(210);
     const std::string html = htmlReport(input);
     for (const char* wanted : {"<h1>[Health report: shop]</h1>", "2025-03-02 00:16:40 UTC-03:30",
-                               "[No problems were found.]", "1\u00b71,000,000", "LEADING"})
+                               "[No problems found.]", "1\u00b71,000,000", "LEADING"})
         EXPECT_NE(html.find(wanted), std::string::npos) << wanted;
     for (const char* absent : {"[History]", "[Events]", "<svg"})
         EXPECT_EQ(html.find(absent), std::string::npos) << absent;

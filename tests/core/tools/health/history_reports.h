@@ -28,6 +28,7 @@ inline Report reportAt(std::int64_t seconds, int members = 3, std::int64_t inter
     report.time = second(seconds);
     report.interval = std::chrono::seconds(intervalSeconds);
     report.quorum.exists = true;
+    report.rounds = kRoundsOfACheck;
     for (int id = 1; id <= members; ++id) {
         Member& member = report.members.emplace_back();
         member.address = {"zk" + std::to_string(id), 2181};

@@ -105,6 +105,8 @@ class ModelledEnsemble {
     std::vector<Server> servers = std::vector<Server>(3);
     Product product = Product::Apache;
     bool srvrOnly = false;
+    std::map<std::size_t, std::string> refused; // By server index: "mntr", "cons" or "conf".
+    ServerCertificate certificate;
     std::string securePort = "-1";
     int unseenFollowers = 0; // The leader reports this many extra followers, which cannot be polled.
     Zxid zxid{7, 1000};
@@ -152,6 +154,13 @@ class ModelledEnsemble {
                     std::ranges::count(servers, State::Following, &Server::state) + unseenFollowers);
         }
 
+        if (const auto word = refused.find(index); word != refused.end()) {
+            if (word->second == "mntr") sample.metrics.clear();
+            if (word->second == "cons") sample.connections.reset();
+            if (word->second == "conf") sample.settings.clear();
+        }
+
+        sample.certificate = certificate;
         sample.metrics["znode_count"] = znodes + server.extraZnodes;
         return sample;
     }

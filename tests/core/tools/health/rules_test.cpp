@@ -4,8 +4,12 @@
 #include "modelled_ensemble.h"
 #include "tests/manual/generated.h"
 
+#include "tests/seeds.h"
+
 #include <gtest/gtest.h>
+
 #include <iterator>
+#include <random>
 
 namespace zk::health {
 namespace {
@@ -93,6 +97,10 @@ const ModelledIncident kModelledIncidents[] = {
     {"known-defects", Severity::Info, 1, [](Model& m) { m.servers[0].version = "3.9.6"; }, restoreServers,
      "Apache ZooKeeper 3.9.6 has known defects that can lose or expose data. Defects known on 2026-11-04: CVE-2026-100235, "
      "CVE-2026-100252, CVE-2026-100300, CVE-2026-115448. Some apply only to certain configurations. Distributions often backport"},
+    {"certificate-expiring", Severity::Warning, 1,
+     [](Model& m) { m.certificate = {{m.wallTime().ms - 90 * 86'400'000LL}, WallTime{m.wallTime().ms + 7'505'000}}; },
+     [](Model& m) { m.certificate = {}; },
+     "A server's certificate expires in 2 h. Clients will then be unable to connect. Affected servers: 1, 2, 3."},
     {"slow-disk", Severity::Critical, 4,
      [](Model& m) { m.writesPerSecond = 50, m.servers[1].fsyncMs = 840, m.servers[1].behind = 52; },
      [](Model& m) { m.servers[1].fsyncMs = 2, m.servers[1].behind = 0; },
@@ -102,7 +110,7 @@ const ModelledIncident kModelledIncidents[] = {
      [](Model& m) { for (auto& each : m.servers) each.fsyncMs = 2; }, "fsync takes 300 ms there."},
     {"slow-disk", Severity::Warning, 3,
      [](Model& m) { m.eachRound = [&m] { ++m.servers[0].metrics["fsync_threshold_exceed_count"]; }; },
-     restoreServers, "fsync exceeded the server's warning threshold 2 times in the last 60 s."},
+     restoreServers, "2 recent fsyncs exceeded the server's warning threshold."},
     {"member-lagging", Severity::Warning, 2,
      [](Model& m) { m.writesPerSecond = 50, m.eachRound = [&m] { m.servers[0].behind += 250; }; }, restoreServers,
      "It is 498 transactions behind, so its clients read stale data. The delay is at least 5 s."},
@@ -203,6 +211,9 @@ const HarmlessCondition kHarmlessConditions[] = {
          m.connect(0, "10.0.0.1", "GETD", 1000);
          m.eachRound = [&m] { m.writesPerSecond = 1000 - m.writesPerSecond; };
      }},
+    {"a certificate that is issued daily", [](Model& m) {
+         m.certificate = {{m.wallTime().ms - 16 * 3'600'000}, WallTime{m.wallTime().ms + 8 * 3'600'000}};
+     }},
     {"one election", [](Model& m) { m.elect(0); }},
     {"followers that still report the previous epoch", [](Model& m) { m.elect(2), m.servers[0].behind = (1LL << 32) - 1000; }},
     {"a few commits that are held back", [](Model& m) { m.servers[0].behind = 2; }},
@@ -268,6 +279,74 @@ TEST(Rules, HarmlessConditionsRaiseNothingInTenMinutes) {
                 << condition.what << ", after " << quietPolls << " polls";
         }
     }
+}
+
+// Hides one command of one server, all commands but srvr, or members. Returns the IDs of the omissions that
+// would state this.
+std::vector<std::string_view> withholdEvidence(Model& model, std::mt19937& random) {
+    const std::size_t server = random() % 3;
+    const char* const words[] = {"mntr", "cons", "conf"};
+    switch (random() % 4) {
+    case 0: model.refused[server] = words[random() % 3]; return {"commands-not-allowed"};
+    case 1: model.srvrOnly = true; return {"commands-not-allowed"};
+    case 2: model.monitor({server, (server + 1) % 3}, 3); break;
+    default:
+        model.srvrOnly = random() % 2 == 0;
+        model.monitor({server}, random() % 2 == 0 ? std::optional<std::size_t>(3) : std::nullopt);
+    }
+    return {"voters-unknown", kMembersNotMonitored};
+}
+
+TEST(WithheldEvidence, AnIncidentIsFoundOrItsEvidenceIsReportedAsMissing) {
+    for (const unsigned seed : test::SeedRange(400)) {
+        std::mt19937 random(seed);
+        const ModelledIncident& incident = kModelledIncidents[random() % std::size(kModelledIncidents)];
+        if (incident.severity == Severity::Info || incident.polls > 20) continue;
+        SCOPED_TRACE(incident.message);
+
+        // The evidence is missing from the start. The incident may then choose other members to monitor.
+        Model model;
+        std::mt19937 same = random;
+        withholdEvidence(model, same);
+        model.poll(10);
+        incident.begin(model);
+        const std::vector<std::string_view> ids = withholdEvidence(model, random);
+        const Verdict verdict = model.poll(incident.polls).verdict();
+        if (verdict.outcome() != Verdict::Outcome::NoneFound) continue;
+
+        EXPECT_TRUE(std::ranges::any_of(ids, [&](std::string_view id) { return verdict.hasOmission(id); }))
+            << verdict.summary();
+        EXPECT_LE(std::ranges::count(model.servers, State::Down, &Model::Server::state),
+                  model.unseenFollowers)
+            << verdict.summary();
+    }
+}
+
+TEST(WithheldEvidence, AHealthyEnsembleIsCleanAndNeverBecomesAProblem) {
+    for (const unsigned seed : test::SeedRange(50)) {
+        std::mt19937 random(seed);
+        Model complete, partial;
+        complete.writesPerSecond = partial.writesPerSecond = static_cast<std::int64_t>(random() % 10);
+        EXPECT_EQ(complete.poll(3).verdict().summary(), "No problems found.");
+
+        withholdEvidence(partial, random);
+        const Verdict verdict = partial.poll(3).verdict();
+        EXPECT_NE(verdict.outcome(), Verdict::Outcome::Found);
+        EXPECT_FALSE(verdict.isClean());
+    }
+}
+
+TEST(WithheldEvidence, TheDefaultWhitelistIsOneShortOmission) {
+    Model model;
+    model.srvrOnly = true;
+    const Verdict verdict = model.poll(3).verdict();
+
+    EXPECT_EQ(verdict.outcome(), Verdict::Outcome::NoneFound);
+    EXPECT_EQ(verdict.summary(),
+              "No problems found in the available data. Missing information: disks, digests, "
+              "watches, sessions, limits.");
+    EXPECT_EQ(verdict.remedy(),
+              "Specify the AdminServer port, or add mntr,cons,conf,dirs to 4lw.commands.whitelist.");
 }
 
 TEST(Rules, AFloodThatIsAlreadyRunningShowsInThreePolls) {

@@ -1,7 +1,10 @@
 #include "health/survey.h"
 #include "tests/core/znodes/acts/fake_client.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::health {
 namespace {
@@ -29,6 +32,7 @@ class SurveyedTree : public acts::FakeClient {
     }
     void getChildren(std::string path, client::Watcher, client::Callback<client::Children> done) override {
         ++listings[path];
+        if (path == protectedPath) return done(error(jute::ErrorCode::NoAuth));
         done(client::Children{names[path], znodes[path].stat});
     }
     // Returns the result of one run by path. It is empty if the run did not end.
@@ -43,11 +47,32 @@ class SurveyedTree : public acts::FakeClient {
 
     std::map<std::string, std::vector<std::string>> names{{"/", {"zookeeper"}}};
     std::map<std::string, int> listings;
+    std::string protectedPath;
     std::size_t stats = 0;
     bool holds = false;
     std::vector<std::function<void()>> held;
     Instant now;
 };
+
+TEST(WithheldEvidence, ASurveyFindsALargeValueOrReportsWhatItLeftOut) {
+    for (const unsigned seed : test::SeedRange(20)) {
+        std::mt19937 random(seed);
+        SurveyedTree client;
+        const int siblings = seed % 2 == 0 ? 10 : 5000;
+        const int before = static_cast<int>(random() % static_cast<unsigned>(siblings));
+        client.addChildren("/app/items", before);
+        client.add("/app/items/big").dataLength = 900'000;
+        client.addChildren("/app/items", siblings - before);
+        const char* const protectedPaths[] = {"", "/app", "/app/items"};
+        client.protectedPath = protectedPaths[random() % 3];
+
+        Survey survey("");
+        const bool isFound = client.measure(survey).contains("/app/items/big");
+        const bool isComplete = !survey.coverage().isSample && survey.coverage().unlisted == 0;
+        EXPECT_EQ(isComplete, siblings == 10 && client.protectedPath.empty());
+        EXPECT_TRUE(isFound || !isComplete);
+    }
+}
 
 TEST(Survey, MeasuresValuesListsAndSequenceNumbersBelowTheChroot) {
     SurveyedTree client;

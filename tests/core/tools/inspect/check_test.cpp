@@ -1,5 +1,5 @@
 // Tests the check and the repair of data directories. tests/interop/inspect_check_test.py compares the
-// verdicts with real servers.
+// predictions with real servers.
 #include "inspect/repair.h"
 
 #include "base/text_file.h"
@@ -34,8 +34,8 @@ class DirectoryCheck : public testing::Test {
     // Returns one letter for each verdict: S if the server starts, I if it lacks data, and F if it fails.
     static std::string outcomes(const CheckReport& checked) {
         std::string letters;
-        for (const Verdict& verdict : checked.verdicts)
-            letters += "SIF"[static_cast<int>(verdict.outcome)];
+        for (const StartPrediction& prediction : checked.predictions)
+            letters += "SIF"[static_cast<int>(prediction.outcome)];
         return letters;
     }
     std::uint64_t offsetOf(Zxid zxid) const {
@@ -71,7 +71,7 @@ TEST_F(DirectoryCheck, TheLeftoversOfAKilledServerAreSound) {
     builder.truncate(lastLog, fs::file_size(lastLog) + 65536);
     const CheckReport checked = report();
     EXPECT_EQ(checked.findings.size(), 2U);
-    EXPECT_TRUE(checked.isClean());
+    EXPECT_TRUE(checked.hasOnlyNotes());
     EXPECT_EQ(outcomes(checked), "SSSSSS");
 }
 
@@ -84,7 +84,7 @@ TEST_F(DirectoryCheck, AGapThatASnapshotCoversIsSound) {
     const CheckReport checked = report();
     ASSERT_EQ(checked.findings.size(), 1U);
     EXPECT_EQ(checked.findings[0].kind, Finding::Kind::Gap);
-    EXPECT_TRUE(checked.isClean());
+    EXPECT_TRUE(checked.hasOnlyNotes());
 }
 
 TEST_F(DirectoryCheck, ARepairDoesNotLoseWhatAFailedMultiNamed) {
@@ -104,7 +104,7 @@ TEST_F(DirectoryCheck, ABadChecksumStopsEveryServerAndTheRepairCutsThere) {
     EXPECT_EQ(finding.offset, offset);
     EXPECT_EQ(finding.apacheError, "CRC check failed");
     EXPECT_TRUE(finding.consequence && finding.remedy);
-    EXPECT_EQ(checked.verdicts[0].reason, finding.problem);
+    EXPECT_EQ(checked.predictions[0].reason, finding.problem);
 
     const RepairPlan planned = plan();
     EXPECT_EQ(planned.state.zxid, Zxid(1, 7));
@@ -137,7 +137,7 @@ TEST_F(DirectoryCheck, AWriteAfterInvalidQuotaUsageStopsApacheUntilASnapshotCove
     builder.setData(stats, "junk");
     builder.setData(stats, "count=1,bytes=5");
     builder.create("/n1/a");
-    EXPECT_TRUE(report().isClean());
+    EXPECT_TRUE(report().hasOnlyNotes());
 
     builder.setData(stats, "count=0,bytes=0 ");
     builder.create("/n2/outside");
@@ -148,9 +148,9 @@ TEST_F(DirectoryCheck, AWriteAfterInvalidQuotaUsageStopsApacheUntilASnapshotCove
     EXPECT_EQ(outcomes(report()), "FFFFSS");
     EXPECT_EQ(report().findings.at(0).zxid, fatal);
     EXPECT_TRUE(plan().losses.empty());
-    EXPECT_TRUE(repaired().isClean());
+    EXPECT_TRUE(repaired().hasOnlyNotes());
     builder.snapshot();
-    EXPECT_TRUE(report().isClean());
+    EXPECT_TRUE(report().hasOnlyNotes());
 }
 
 TEST_F(DirectoryCheck, AMisplacedQuotaZnodeStopsApacheInALogAndInASnapshot) {
@@ -160,7 +160,7 @@ TEST_F(DirectoryCheck, AMisplacedQuotaZnodeStopsApacheInALogAndInASnapshot) {
     EXPECT_EQ(outcomes(report()), "FFFFSS");
     EXPECT_TRUE(plan().notes.at(0).english().ends_with("The repair cannot correct this."));
     builder.remove("/zookeeper/quota/zookeeper_limits");
-    EXPECT_TRUE(repaired().isClean());
+    EXPECT_TRUE(repaired().hasOnlyNotes());
 }
 
 TEST_F(DirectoryCheck, AVeryDeepTreeStopsApache) {
@@ -172,7 +172,7 @@ TEST_F(DirectoryCheck, AVeryDeepTreeStopsApache) {
         builder.snapshot();
         return report();
     };
-    EXPECT_TRUE(reportAt(kDoubtfulDepth - 1).isClean());
+    EXPECT_TRUE(reportAt(kDoubtfulDepth - 1).hasOnlyNotes());
     const CheckReport doubtful = reportAt(kDoubtfulDepth);
     EXPECT_EQ(outcomes(doubtful), "SSSSSS");
     EXPECT_EQ(doubtful.findings.at(0).kind, Finding::Kind::Depth);
@@ -192,7 +192,7 @@ TEST_F(DirectoryCheck, DamageInFilesThatNoServerNeedsIsAWarning) {
     builder.overwrite(builder.snapshots() + "/snapshot.0", 40, "?");
     builder.snapshot();
     const CheckReport checked = report();
-    EXPECT_FALSE(checked.isClean());
+    EXPECT_FALSE(checked.hasOnlyNotes());
     EXPECT_EQ(checked.findings.at(1).severity, Finding::Severity::Warning);
     EXPECT_EQ(outcomes(checked), "SSSSSS");
     EXPECT_TRUE(plan().losses.empty());
@@ -210,7 +210,7 @@ TEST_F(DirectoryCheck, EpochFilesMatterOnlyToMembers) {
     EXPECT_EQ(outcomes(report()), "SFSFSS");
     DirectoryBuilder::writeFile(builder.snapshots() + "/acceptedEpoch", "");
     EXPECT_EQ(outcomes(report()), "SFSFSF");
-    EXPECT_TRUE(repaired().isClean());
+    EXPECT_TRUE(repaired().hasOnlyNotes());
 }
 
 TEST_F(DirectoryCheck, DigestsRevealALogThatIsMissingBetweenEpochs) {
@@ -249,9 +249,9 @@ TEST_F(DirectoryCheck, TheRepairAvoidsASnapshotThatIsAheadOfTheIntactLog) {
 TEST_F(DirectoryCheck, OversizedValuesDependOnTheLimit) {
     builder.setData("/n1", std::string(3 << 20, 'x'));
     EXPECT_EQ(outcomes(report()), "FFFFSS");
-    EXPECT_TRUE(report({4 << 20}).isClean());
+    EXPECT_TRUE(report({4 << 20}).hasOnlyNotes());
     EXPECT_EQ(plan().state.oversized, std::vector<std::string>{"/n1"});
-    EXPECT_TRUE(repaired().isClean());
+    EXPECT_TRUE(repaired().hasOnlyNotes());
     builder.setData("/n1", "small again");
     EXPECT_EQ(outcomes(report()), "FFFFSS");
     EXPECT_TRUE(plan().losses.empty());
@@ -266,7 +266,7 @@ TEST_F(DirectoryCheck, ASingleFileHasNoVerdicts) {
     for (const std::string& file : {middleLog, snapshot}) {
         const CheckReport checked = check(*DataDirectory::open(findFiles({file}).value()).value()).value();
         EXPECT_TRUE(checked.findings.empty()) << file;
-        EXPECT_TRUE(checked.verdicts.empty());
+        EXPECT_TRUE(checked.predictions.empty());
     }
 }
 
@@ -364,14 +364,14 @@ TEST_F(DirectoryCheck, TheVerdictMatchesOurServerAfterRandomDamage) {
         }
 
         const CheckReport checked = report();
-        for (const Verdict& verdict : {checked.verdicts.at(4), checked.verdicts.at(5)})
-            EXPECT_EQ(verdict.outcome != Verdict::Outcome::Fails,
-                      serverLoadsCopyOf(builder.path(), scratch, verdict.member))
-                << verdict.reason;
+        for (const StartPrediction& prediction : {checked.predictions.at(4), checked.predictions.at(5)})
+            EXPECT_EQ(prediction.outcome != StartPrediction::Outcome::Fails,
+                      serverLoadsCopyOf(builder.path(), scratch, prediction.member))
+                << prediction.reason;
 
         if (!checked.recoverable || seed % 4 != 0) continue;
         fs::remove_all(copy());
-        EXPECT_TRUE(repaired().isClean());
+        EXPECT_TRUE(repaired().hasOnlyNotes());
     }
 }
 

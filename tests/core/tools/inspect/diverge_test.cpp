@@ -102,6 +102,43 @@ TEST_F(ComparedMembers, ADifferenceThatIsOnlyInASnapshotIsFound) {
     EXPECT_EQ(divergence.znodes[0].path, "/left");
 }
 
+TEST_F(ComparedMembers, AFaultySnapshotIsNotHiddenByAnOlderOne) {
+    DirectoryBuilder faulty;
+    for (const char* const path : {"/a", "/b", "/x"})
+        faulty.create(path);
+    std::filesystem::copy_file(faulty.snapshot(), other.snapshot(),
+                               std::filesystem::copy_options::overwrite_existing);
+    onBoth("/d");
+
+    EXPECT_EQ(compared().divergence.value().differingZnodes, 2U);
+}
+
+TEST_F(ComparedMembers, AnUncommittedTailDoesNotHideADifferentTree) {
+    for (DirectoryBuilder* const member : {&one, &other}) {
+        member->setLogging(false);
+        member->create(member == &one ? "/left" : "/right");
+        member->snapshot();
+        member->setLogging(true);
+    }
+    onBoth("/d");
+    other.create("/uncommitted");
+    one.newEpoch();
+    one.create("/e");
+
+    EXPECT_EQ(compared().divergence.value().kind, Divergence::Kind::Tree);
+}
+
+TEST_F(ComparedMembers, AMemberThatIsOlderThanTheOthersFilesCannotBeJudged) {
+    one.create("/d");
+    one.snapshot();
+    one.create("/e");
+    std::filesystem::remove(one.logPath({1, 1}));
+    std::filesystem::remove(one.snapshots() + "/snapshot.0");
+
+    EXPECT_EQ(compared().verdict.outcome(), Verdict::Outcome::CannotTell);
+    EXPECT_TRUE(compared().verdict.hasOmission("trees-not-compared"));
+}
+
 TEST_F(ComparedMembers, ADirectoryIsNotComparedWithItself) {
     const auto members = openMembers({one.location(), {one.snapshots()}}).value();
     EXPECT_FALSE(compareMembers(members));

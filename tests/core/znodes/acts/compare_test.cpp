@@ -2,8 +2,11 @@
 #include "acts/compare_apply.h"
 
 #include "tests/core/znodes/undo/flaky_client.h"
+#include "tests/seeds.h"
 
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::acts {
 namespace {
@@ -133,6 +136,65 @@ TEST_F(CompareSubtrees, ComparesMaskedDigestsAsFarAsPossible) {
     ASSERT_EQ(run(), "/half:unreadable /hidden:unreadable /hidden/below:value /password:acl /user:acl "
                      "/value:value");
     EXPECT_FALSE(result.differences.back().problem.empty());
+}
+
+// Returns an export of the subtree /b. The subtree `skipped` is listed as an omission instead.
+std::shared_ptr<SubtreeContents> exportOfComparedSubtree(const ComparedServer& server,
+                                                         const std::string& skipped) {
+    auto file = std::make_shared<SubtreeContents>();
+    file->roots = {"/b"};
+    for (const auto& [path, znode] : server.znodes)
+        if (tree::isAtOrBelow(path, "/b") && (skipped.empty() || !tree::isAtOrBelow(path, skipped)))
+            file->znodes.push_back({path, znode.data, znode.acl, {}});
+    std::ranges::sort(file->znodes, tree::inTreeOrder, &Image::path);
+    if (!skipped.empty()) file->omissions.push_back({skipped, Sentence::data("it is protected.")});
+    return file;
+}
+
+TEST_F(CompareSubtrees, WithheldEvidenceNeverMakesDifferentSubtreesEqual) {
+    enum class Fault { None, Value, Acl, Extra };
+    enum class Withheld { Nothing, Permission, ChildList, PartOfExport, AclsOfExport };
+    for (const unsigned seed : test::SeedRange(300)) {
+        std::mt19937 random(seed);
+        server.znodes.clear();
+        server.refusals.clear();
+        server.tooManyChildren.clear();
+        std::vector<std::string> paths{""};
+        for (const char* const root : {"/a", "/b"})
+            server.add(root);
+        for (int index = 0; index < 6; ++index) {
+            paths.push_back(paths[random() % paths.size()] + "/n" + std::to_string(index));
+            addPair(paths.back().substr(1), "1", "1");
+        }
+
+        const auto fault = static_cast<Fault>(random() % 4);
+        const std::string faulty = "/b" + paths[1 + random() % 6];
+        if (fault == Fault::Value) server.znodes[faulty].data = "2";
+        if (fault == Fault::Acl) server.znodes[faulty].acl = {kAnyoneReads};
+        if (fault == Fault::Extra) server.add(faulty + "/extra");
+
+        const auto withheld = static_cast<Withheld>(random() % 5);
+        const bool hidesExtra = fault == Fault::Extra && random() % 2 == 0;
+        const std::string hidden = hidesExtra ? faulty + "/extra" : "/b" + paths[1 + random() % 6];
+        if (withheld == Withheld::Permission) server.refusals = {{hidden, jute::ErrorCode::NoAuth}};
+        if (withheld == Withheld::ChildList) server.tooManyChildren = tree::parentOf(hidden);
+        const auto file = exportOfComparedSubtree(server, withheld == Withheld::PartOfExport ? hidden : "");
+        if (withheld == Withheld::AclsOfExport)
+            for (Image& image : file->znodes)
+                image.acl.clear();
+
+        result = {};
+        run({"/a", &server}, withheld >= Withheld::PartOfExport ? CompareSide{"/b", nullptr, file}
+                                                                : CompareSide{"/b", &server});
+        const Verdict verdict = result.verdict();
+        const bool isFound = verdict.outcome() == Verdict::Outcome::Found;
+        EXPECT_EQ(verdict.isClean(), fault == Fault::None && withheld == Withheld::Nothing)
+            << verdict.summary();
+        EXPECT_FALSE(isFound && fault == Fault::None) << verdict.summary();
+        if (fault != Fault::None && verdict.outcome() == Verdict::Outcome::NoneFound) {
+            EXPECT_TRUE(fault == Fault::Acl && verdict.hasOmission("no-acls")) << verdict.summary();
+        }
+    }
 }
 
 TEST_F(CompareSubtrees, HandlesMissingAndNestedRoots) {

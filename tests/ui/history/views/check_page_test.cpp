@@ -64,6 +64,17 @@ class CheckPageTest : public testing::Test {
     zk::Zxid shownZxid;
 };
 
+TEST_F(CheckPageTest, PredictsNothingWithoutTheLogs) {
+    builder.close();
+    std::filesystem::remove(zk::pathOf(builder.logPath({1, 1})));
+    createPage();
+    ASSERT_TRUE(checked());
+
+    EXPECT_TRUE(
+        shownChild<QFrame>(*page, "card")->accessibleDescription().contains(QLatin1String("dataLogDir")));
+    EXPECT_EQ(shownChild<QLabel>(*page, "outcome"), nullptr);
+}
+
 TEST_F(CheckPageTest, ChecksWhenShownAndAgainOnRequest) {
     createPage();
     EXPECT_EQ(shownChild<QPushButton>(*page, "cancelCheck"), nullptr);
@@ -72,7 +83,7 @@ TEST_F(CheckPageTest, ChecksWhenShownAndAgainOnRequest) {
     EXPECT_EQ(page->report(), nullptr);
     ASSERT_TRUE(press("checkAgain"));
     ASSERT_TRUE(checked());
-    EXPECT_TRUE(page->report()->isClean());
+    EXPECT_TRUE(page->report()->hasOnlyNotes());
     EXPECT_FALSE(shownChild<QPushButton>(*page, "repairCopy")->isEnabled());
 
     builder.setData("/a", std::string(5000, 'x'));

@@ -154,7 +154,7 @@ TEST_F(OperateWindow, TheSidebarOpensAndSwitchesConnectionsWithoutLeaving) {
     ASSERT_TRUE(wait([this] { return monitors.started.size() == 2; }));
     monitors.publish(healthyThreeMembers());
     EXPECT_EQ(listed(), "CONNECTIONS|payments: 2 problems|staging: healthy");
-    EXPECT_EQ(texts("findingTitle"), "No problems found");
+    EXPECT_EQ(texts("findingTitle"), "No problems found.");
     EXPECT_EQ(texts("badge"), "");
 
     QTest::keyClick(&list(), Qt::Key_Up);

@@ -1,0 +1,88 @@
+#include "health/report.h"
+
+#include "health/rules_wording.h"
+
+namespace zk::health {
+namespace {
+
+using OmissionEffect = Verdict::Omission::Effect;
+
+// Records the voters that may have failed without a finding, and those whose metrics are not read.
+void omitUnseenVoters(const Report& report, Verdict& verdict) {
+    // As in the rules, a connect string with three servers is assumed to be complete.
+    constexpr std::size_t kPlausibleVoters = 3;
+    const Quorum& quorum = report.quorum;
+    const Sentence remedy = Core::tr("Add the client address of every server to the connect string.");
+    const auto polled = static_cast<std::size_t>(std::ranges::count_if(
+        report.members, [](const Member& member) { return !member.observer && !member.shared; }));
+
+    if (!quorum.sizeKnown)
+        verdict.omit(
+            {"voters-unknown",
+             Core::tr("The number of voters is unknown, so only the listed servers were checked."),
+             polled < kPlausibleVoters ? remedy : Sentence(),
+             polled < kPlausibleVoters ? OmissionEffect::Inconclusive : OmissionEffect::NarrowsScope});
+    else if (polled < quorum.voters && quorum.serving < quorum.voters)
+        verdict.omit({"voters-unknown",
+                      Core::tr("The state of %1 of the %2 voters is unknown.", quorum.voters - quorum.serving,
+                               quorum.voters),
+                      remedy});
+    else if (polled < quorum.voters && !verdict.hasOmission(kMembersNotMonitored))
+        verdict.omit({kMembersNotMonitored,
+                      Core::tr("The check covered only %1 of the %2 voters.", polled, quorum.voters), remedy,
+                      OmissionEffect::NarrowsScope});
+}
+
+void omitUnknownStates(const Report& report, Verdict& verdict) {
+    std::vector<std::string> names;
+    for (const Member& member : report.members) {
+        const auto isAboutMember = [&member](const Finding& finding) {
+            return finding.member == member.address && finding.severity > Severity::Info;
+        };
+        if (!isServing(member.state) && std::ranges::none_of(report.findings, isAboutMember))
+            names.push_back(rules::shortName(member));
+    }
+
+    if (!names.empty())
+        verdict.omit({"state-unknown",
+                      Core::tr("These servers are not known to be serving: %1.", rules::listText(names))});
+}
+
+} // namespace
+
+Verdict Report::verdict() const {
+    Verdict made;
+    for (const Gap& gap : gaps)
+        if (gap.omission) made.omit(*gap.omission);
+    for (const Verdict::Omission& omission : unchecked)
+        made.omit(omission);
+
+    const auto problems =
+        std::ranges::count_if(findings, [](const Finding& each) { return each.severity > Severity::Info; });
+    if (problems > 0) made.setFound(Core::tr("%1 {problem was|problems were} found.", problems));
+
+    // Without a quorum, the findings already name the servers that do not serve.
+    if (quorum.exists || problems == 0) omitUnknownStates(*this, made);
+    if (!quorum.exists) return made;
+
+    omitUnseenVoters(*this, made);
+    if (rounds < kRoundsOfACheck && problems == 0)
+        made.omit({"too-few-polls",
+                   Core::tr("Disks, lag and load are checked from the third poll on."),
+                   {},
+                   OmissionEffect::NarrowsScope});
+
+    const bool isInconclusive =
+        std::ranges::count(made.omissions(), OmissionEffect::Inconclusive, &Verdict::Omission::effect) > 0;
+    made.setExamined(Core::tr("No problems found."),
+                     isInconclusive ? Core::tr("The check is incomplete.")
+                                    : Core::tr("No problems found in the available data."));
+    return made;
+}
+
+bool Report::foundNoProblems() const {
+    return std::ranges::count(findings, "known-defects", &Finding::id) == std::ssize(findings) &&
+           verdict().outcome() == Verdict::Outcome::NoneFound;
+}
+
+} // namespace zk::health

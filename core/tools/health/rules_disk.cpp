@@ -1,0 +1,170 @@
+// The rule about slow disks. A server counts a sync only when it has completed, so the slowest disks show as
+// an absence of syncs.
+#include "base/time_format.h"
+#include "health/rules.h"
+#include "health/rules_wording.h"
+
+#include <algorithm>
+
+namespace zk::health::rules {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int kSyncHistoryPolls = 60;
+
+// Returns the fsync times of the latest polls in which the member synced its log, lowest first.
+std::vector<double> recentSyncTimes(const Situation& situation, const MemberTrend& trend) {
+    std::vector<double> times;
+    for (std::size_t age = 0; trend.serves() && age < trend.readings.size(); ++age) {
+        const Reading& reading = trend.before(age);
+        if (times.size() == trend.lastingPolls() || reading.at < situation.ago(kSyncHistoryPolls)) break;
+        if (reading.fsyncMs) times.push_back(*reading.fsyncMs);
+        if (!reading.continues) break;
+    }
+    std::sort(times.begin(), times.end());
+    return times;
+}
+
+// Returns the typical fsync time of the fastest other member.
+std::optional<double> bestOtherSyncTime(const Situation& situation, const MemberTrend& trend) {
+    std::optional<double> best;
+    for (const MemberTrend& other : situation.members) {
+        const std::vector<double> times = recentSyncTimes(situation, other);
+        if (&other != &trend && !times.empty() && (!best || times[times.size() / 2] < *best))
+            best = times[times.size() / 2];
+    }
+    return best;
+}
+
+// The evidence that one member's disk is slow. It is empty if there is none.
+struct SlowDisk {
+    Sentence evidence = {};
+    Severity severity = Severity::Warning;
+};
+
+// Finds syncs that were slow in each of the latest polls. `leniency` scales the limits.
+SlowDisk findSteadilySlowSyncs(const Situation& situation, const MemberTrend& trend, double leniency) {
+    constexpr double kSlowMs = 100, kSlowAloneMs = 250, kCriticalMs = 500, kFactor = 5;
+    const std::vector<double> times = recentSyncTimes(situation, trend);
+    if (times.size() < trend.lastingPolls() || times.front() < kSlowMs * leniency) return {};
+
+    const double lowest = times.front();
+    const Sentence typical = latencyText(times[times.size() / 2] * 1ms);
+    const Severity severity = lowest >= kCriticalMs ? Severity::Critical : Severity::Warning;
+    if (const auto best = bestOtherSyncTime(situation, trend); best && lowest >= kFactor * *best)
+        return {Core::tr("fsync takes %1 there and %2 on the fastest other server.", typical,
+                         latencyText(*best * 1ms)),
+                severity};
+    if (lowest >= kSlowAloneMs * leniency) return {Core::tr("fsync takes %1 there.", typical), severity};
+    return {};
+}
+
+// Finds a member that applies what the others have committed, while its own sync does not complete. One poll
+// with writes is not enough, because their sync may have been counted just before it.
+SlowDisk findUnfinishedSync(const MemberTrend& trend) {
+    constexpr auto kShortestStall = 1500ms;
+    // With forceSync=no, or syncEnabled=false on an observer, a server never syncs.
+    if (trend.member.observer || trend.metric("cnt_fsynctime").value_or(0) == 0) return {};
+
+    std::size_t pollsWithWrites = 0;
+    Instant since = trend.before(0).at;
+    for (std::size_t age = 0; age + 1 < trend.readings.size() && trend.before(age).syncs == 0; ++age) {
+        if (trend.before(age).writesPerSecond.value_or(0) == 0) continue;
+        ++pollsWithWrites;
+        since = trend.before(age + 1).at;
+    }
+
+    const Duration stalled = trend.before(0).at - since;
+    if (pollsWithWrites < 2 || stalled < kShortestStall) return {};
+    return {Core::tr("No fsync has completed there for %1, although the ensemble has committed writes.",
+                     durationText(stalled)),
+            Severity::Critical};
+}
+
+// Finds a single sync that took a second or more, or that exceeded the server's own threshold.
+SlowDisk findVerySlowSync(const MemberTrend& trend) {
+    constexpr double kVerySlowMs = 1000;
+    double longestMs = 0, overThreshold = 0;
+    for (std::size_t age = 0; age < std::min(trend.lastingPolls(), trend.readings.size()); ++age) {
+        const Reading& reading = trend.before(age);
+        longestMs = std::max(longestMs, reading.fsyncMs.value_or(0));
+        // The threshold is a second by default, but may have been lowered.
+        const bool mayHaveTakenASecond = !reading.fsyncMs || *reading.fsyncMs * *reading.syncs >= kVerySlowMs;
+        if (mayHaveTakenASecond) overThreshold += reading.slowSyncs;
+    }
+
+    if (longestMs >= kVerySlowMs)
+        return {Core::tr("A recent fsync took %1 there.", latencyText(longestMs * 1ms))};
+    if (overThreshold > 0)
+        return {Core::tr("%1 recent {fsync|fsyncs} exceeded the server's warning threshold.",
+                         grouped(overThreshold))};
+    return {};
+}
+
+// If the disks of a whole quorum are blocked, nothing is committed, and the ensemble looks idle. The
+// monitor's own request for a session is then the one write that is known to be waiting. This needs only
+// `srvr`.
+void checkStalledWrites(const Situation& situation, Alarm& alarm) {
+    constexpr auto kShortestWait = 3s;
+    const MemberTrend* reference = situation.reference();
+    if (!reference) return alarm.withdraw(kEnsemble);
+    if (!situation.waitsForSessionSince) return;
+
+    const Instant from = situation.now - std::max<Duration>(kShortestWait, 2 * situation.interval);
+    const auto holdsThroughout = [from](const MemberTrend& trend, auto condition) {
+        for (std::size_t age = 0; trend.serves() && age < trend.readings.size(); ++age) {
+            if (!condition(trend.before(age))) return false;
+            if (trend.before(age).at <= from) return true;
+        }
+        return false;
+    };
+    const auto hasLatestZxid = [reference](const Reading& reading) {
+        return reading.zxid && reading.zxid == reference->before(0).zxid;
+    };
+    const auto hasWaitingRequests = [&](const MemberTrend& trend) {
+        return holdsThroughout(trend, [](const Reading& reading) { return reading.outstanding > 0; });
+    };
+
+    const bool isStalled = *situation.waitsForSessionSince <= from &&
+                           holdsThroughout(*reference, hasLatestZxid) &&
+                           std::ranges::any_of(situation.members, hasWaitingRequests);
+    if (!isStalled) return;
+
+    Finding& finding = alarm.raise(
+        kEnsemble, Core::tr("Writes are stalled"),
+        Core::tr(
+            "Requests are waiting, but nothing has been committed for at least %1, and the monitor cannot "
+            "open a session. The usual cause is a blocked or very slow disk.",
+            durationText(situation.now - from)));
+    finding.severity = Severity::Critical;
+}
+
+} // namespace
+
+void checkDisk(const Situation& situation, Alarm& alarm) {
+    checkStalledWrites(situation, alarm);
+
+    for (const MemberTrend& each : situation.members) {
+        if (!each.serves()) {
+            alarm.withdraw(subjectOf(each));
+            continue;
+        }
+
+        SlowDisk slow = findSteadilySlowSyncs(situation, each, alarm.active(subjectOf(each)) ? 0.5 : 1);
+        if (!slow.evidence) slow = findUnfinishedSync(each);
+        if (!slow.evidence) slow = findVerySlowSync(each);
+        if (!slow.evidence) continue;
+
+        if (const auto lag = situation.lag(each, each.before(0)); lag > 1)
+            slow.evidence =
+                followedBy(slow.evidence, Core::tr("It is %1 transactions behind.", grouped(*lag)));
+        Finding& finding =
+            alarm.raise(each, Core::tr("Server %1 has a slow disk", shortName(each.member)), slow.evidence);
+        finding.metric = Metric::Fsync;
+        finding.severity = slow.severity;
+    }
+}
+
+} // namespace zk::health::rules

@@ -1,0 +1,32 @@
+// Describes the evidence that a data directory lacks, for the verdicts of the check, the repair, the
+// comparison and the searches. The functions do not block for long, and may be called on any thread.
+#pragma once
+
+#include "base/verdict.h"
+#include "inspect/directory.h"
+
+namespace zk::inspect {
+
+// The IDs of the omissions that callers react to.
+inline constexpr const char* kNoLogs = "no-logs";
+inline constexpr const char* kLogsEndEarly = "logs-end-early";
+inline constexpr const char* kUnreadableFiles = "unreadable-files";
+
+// Returns an omission if there are no logs. They are then often in a dataLogDir that the user did not name.
+std::optional<Verdict::Omission> missingLogs(const Files& files);
+// Returns an omission if there are no snapshots, which suggests that the user named only a dataLogDir.
+std::optional<Verdict::Omission> missingSnapshots(const Files& files);
+// Returns the omission for logs that end before `reached`, which is a zxid that a snapshot shows.
+Verdict::Omission logsEndingBefore(Zxid reached);
+
+// A file that exists, but that this process cannot open. The server's user may still be able to.
+struct InaccessibleFile {
+    std::string path;
+    Sentence error;
+};
+// Tries to open each snapshot, log and epoch file, and returns those that fail.
+std::vector<InaccessibleFile> inaccessibleFiles(const Files& files);
+// Returns the omission for that many inaccessible files.
+Verdict::Omission inaccessibleFilesOmission(const Files& files, std::size_t count);
+
+} // namespace zk::inspect

@@ -1,0 +1,85 @@
+// Tests that a single check, which polls three times in two seconds, notices syncs that take longer than
+// that.
+#include "health/tracker.h"
+#include "tests/seeds.h"
+
+#include <gtest/gtest.h>
+
+#include <cmath>
+#include <random>
+
+namespace zk::health {
+namespace {
+
+// A server that syncs without a pause, polled once per second.
+struct SyncingServer {
+    State state = State::Following;
+    double syncSeconds = 0.002;
+    double phase = 0; // The first poll comes this far into a sync, from 0 to 1.
+    int writesPerSecond = 5;
+    double outstanding = 0;
+    bool syncs = true, allowsMntr = true, monitorHasSession = true;
+
+    // Returns the severity of the finding slow-disk after that many polls, or nothing.
+    std::optional<Severity> severityAfter(int polls) const {
+        const client::Address address{"zk1", 2181};
+        Tracker tracker(std::chrono::seconds(1), kDefaultPacketLimit);
+        tracker.setMembership({{{address, 1}}, 3});
+        for (int second = 0; second < polls; ++second) {
+            tracker.addSample(address, sampleAt(second));
+            tracker.setWaitsForSession(!monitorHasSession);
+        }
+
+        for (const Finding& finding : tracker.report({}, {}).findings)
+            if (finding.id == "slow-disk") return finding.severity;
+        return std::nullopt;
+    }
+
+    Sample sampleAt(int second) const {
+        Sample sample;
+        sample.at = Instant() + std::chrono::seconds(100 + second);
+        sample.time = {(100 + second) * 1000};
+        sample.state = state;
+        sample.zxid = Zxid(1, static_cast<std::uint32_t>(1000 + second * writesPerSecond));
+        sample.metrics["outstanding_requests"] = outstanding;
+        if (!allowsMntr) return sample;
+
+        const double completed = writesPerSecond > 0 ? std::floor(phase + second / syncSeconds) : 0;
+        sample.metrics["watch_count"] = 0;
+        sample.metrics["cnt_fsynctime"] = syncs ? 50 + completed : 0;
+        sample.metrics["sum_fsynctime"] = syncs ? 100 + completed * syncSeconds * 1000 : 0;
+        return sample;
+    }
+};
+
+TEST(SlowDisk, IsFoundWhateverTheLengthAndPhaseOfItsSyncs) {
+    for (const unsigned seed : test::SeedRange(300)) {
+        std::mt19937 random(seed);
+        SyncingServer server;
+        server.syncSeconds = 0.3 * std::pow(1000, static_cast<double>(random() % 1000) / 1000);
+        server.phase = static_cast<double>(random() % 1000) / 1000;
+        EXPECT_TRUE(server.severityAfter(3 + static_cast<int>(random() % 10))) << server.syncSeconds << " s";
+    }
+}
+
+TEST(SlowDisk, AServerThatDoesNotNeedToSyncIsNotSlow) {
+    EXPECT_FALSE(SyncingServer{}.severityAfter(10));
+    EXPECT_FALSE(SyncingServer{.writesPerSecond = 0}.severityAfter(10));
+    EXPECT_FALSE(SyncingServer{.syncs = false}.severityAfter(10)) << "forceSync=no";
+    EXPECT_FALSE((SyncingServer{.state = State::Observing, .syncSeconds = 1e9}.severityAfter(10)));
+}
+
+TEST(SlowDisk, StalledWritesShowWithSrvrAlone) {
+    SyncingServer server{
+        .state = State::Standalone, .writesPerSecond = 0, .outstanding = 4, .allowsMntr = false};
+    EXPECT_FALSE(server.severityAfter(10)) << "the waiting requests may be reads";
+
+    server.monitorHasSession = false;
+    EXPECT_EQ(server.severityAfter(5), Severity::Critical);
+
+    server.outstanding = 0;
+    EXPECT_FALSE(server.severityAfter(10)) << "the monitor's request has not reached the server";
+}
+
+} // namespace
+} // namespace zk::health
