@@ -12136,6 +12136,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Checking the digests requires ZooKeeper 3.6 or later.</source>
         <translation>检查摘要需要 ZooKeeper 3.6 或更高版本。</translation>
     </message>
+    <message>
+        <source>%1 more findings</source>
+        <translation>另有 %1 项诊断结果</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

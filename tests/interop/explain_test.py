@@ -273,7 +273,8 @@ class WithheldEvidence(IncidentChecks):
                     if not logs[sid] or not (incident in HEALTHY or ends_before_failure):
                         self.assertNotEqual(result["assessment"]["outcome"], "none-found")
                     self.assertNotIn("adjusted", str(result["missing"]))
-                    self.assertNotIn((NEVER_SERVED.get(incident), True), [(each["server"] or 0, each["ended"]) for each in result["outages"]])
+                    recovered = [each["server"] for each in result["outages"] if each["ended"] and each["server"]]
+                    self.assertNotIn(NEVER_SERVED.get(incident), recovered)
 
                     if not splices_elections(by_server(text)[sid], first, last):
                         has_leaders_logs = len(logs) > 1  # Only those logs prove who the leaders were.

@@ -115,11 +115,15 @@ std::optional<Cause> problemInClient(const Server& client, const Entry& entry) {
                                           "it had none, check the network, and add the servers' logs.");
     switch (entry.kind) {
     case Kind::ConnectFailed: return connectProblem(client, entry);
-    case Kind::Paused:
-        return clientFault(
+    case Kind::Paused: {
+        Cause cause = clientFault(
             "client-paused", Core::tr("%1 was paused for up to %2", who, durationText(LogTime(entry.ms))),
             Core::tr("A pause that is longer than the session timeout ends the session. Check the client's "
                      "machine for long garbage collections, swapping, CPU limits or a suspension."));
+        constexpr LogTime kShortestSessionTimeout = std::chrono::seconds(4); // With the usual tickTime.
+        if (LogTime(entry.ms) < kShortestSessionTimeout) cause.weight = Weight::Notice;
+        return cause;
+    }
     case Kind::ServerSilent:
         return Cause{"client-timed-out",
                      Weight::ClientFault,

@@ -30,11 +30,15 @@ struct Finding : health::Finding {
     std::size_t diagnosis = 0; // The index of the Diagnosis that includes this finding.
 };
 
+inline constexpr std::size_t kMostRelated = 8;
+
 // One cause, as it is shown to the user. A finding that several servers share is merged into one, whose title
 // names them all, and whose lines and remedy are those of one of them.
 struct Diagnosis {
     Finding cause;
-    std::vector<Finding> related = {}; // These are its consequences, and the same problem with other servers.
+    // These are its consequences, and the same problem with other servers. If there are more than
+    // kMostRelated, the last one has only a title, which counts the rest.
+    std::vector<Finding> related = {};
 };
 
 // A leader that a quorum has accepted.

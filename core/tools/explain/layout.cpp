@@ -88,7 +88,8 @@ void skipIndentation(std::string_view& text) {
         text.remove_prefix(1);
 }
 
-// Removes "NAME |" of Docker Compose, or "[pod/NAME/CONTAINER]" of kubectl.
+// Removes "NAME |" of Docker Compose, or "[pod/NAME/CONTAINER]" of kubectl. Compose reports an exit without
+// the bar.
 void takeContainerPrefix(Line& line) {
     std::string_view rest = line.text;
     const std::string_view word = takeUntil(rest, ' ');
@@ -97,6 +98,9 @@ void takeContainerPrefix(Line& line) {
 
     if (word.starts_with("[pod/") && word.ends_with(']')) {
         line.label = word.substr(5, word.size() - 6);
+        line.text = rest;
+    } else if (rest.starts_with("exited with code")) {
+        line.label = word;
         line.text = rest;
     } else if (rest.starts_with('|') && std::ranges::any_of(word, isAsciiLetter) &&
                word.find(':') == kNowhere && levelNamed(word, true) == Line::Level::None) {

@@ -44,6 +44,7 @@ enum class Kind {
     PhaseChanged,
     SnapshotWritten,
     DataLoaded,
+    RoleEnded,
     SessionOpened,
     ProposalReceived,
     Reconfigured,

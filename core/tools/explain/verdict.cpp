@@ -19,6 +19,8 @@ const Entry* proofOfService(const Server& server) {
     const bool isStandalone = server.status().state == ServerState::Standalone;
     for (std::size_t index = server.entries.size(); index-- > server.joinings.back();) {
         const Entry& entry = server.entries[index];
+        if (entry.kind == Kind::RoleEnded) break;
+
         const bool hasLoaded =
             isStandalone && (entry.kind == Kind::DataLoaded || entry.kind == Kind::Serving);
         const bool hasJoined =

@@ -31,6 +31,16 @@ TEST(LogDiagnoses, ServersAreMergedAndConsequencesAreNested) {
     EXPECT_EQ(explained(log).findings.size(), 5U);
 }
 
+TEST(LogDiagnoses, FurtherRelatedFindingsAreCounted) {
+    std::string log;
+    for (std::size_t client = 0; client < kMostRelated + 2; ++client)
+        log += logged(0, "Too many connections from /10.0.0." + std::to_string(client) + " - max is 60");
+
+    const std::vector<Finding> related = explained(log).diagnoses.at(0).related;
+    ASSERT_EQ(related.size(), kMostRelated);
+    EXPECT_EQ(related.back().title, "2 more findings");
+}
+
 TEST(LogDiagnoses, IndependentProblemsStaySeparate) {
     const std::string log =
         logged(0, "LOOKING") + logged(20, "fsync-ing the write ahead log in SyncThread:1 took 4000ms") +
@@ -107,6 +117,11 @@ TEST(LogDiagnoses, AClientsLogShowsItsOwnCauses) {
         EXPECT_EQ(findingsIn(loggedByClient(0, message)), "warning " + id);
         EXPECT_TRUE(explained(loggedByClient(0, message)).servers.empty()) << id;
     }
+}
+
+TEST(LogDiagnoses, AShortPauseOfAClientIsOnlyInformation) {
+    EXPECT_EQ(findingsIn(loggedByClient(0, "Detected pause in JVM: pause of approximately 1200ms")),
+              "info client-paused");
 }
 
 TEST(LogDiagnoses, AClientsOtherErrorsAndItsNormalStartAreIgnored) {

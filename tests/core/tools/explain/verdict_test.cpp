@@ -66,6 +66,20 @@ TEST(LogVerdict, ARecentUnknownErrorPreventsACleanVerdict) {
     EXPECT_EQ(findingsIn(log + logged(900, "Established session 0x1")), "past other-error");
 }
 
+TEST(LogVerdict, AServerThatHasStoppedIsNotServing) {
+    const std::string all = kOthersServe + "zk1 | " + logged(0, kJoined);
+    for (const std::string message : {"Exiting JVM with code 0", "shutdown Follower", "Shutdown called"})
+        EXPECT_EQ(assessed(all + "zk1 | " + logged(5, message)), "cannot-tell not-serving") << message;
+
+    EXPECT_EQ(assessed(all + "zk1 exited with code 143\n"), "cannot-tell not-serving");
+    EXPECT_EQ(assessed(all + "zk1 exited with code 137\n"), "found");
+    EXPECT_EQ(assessed(all + "kafka exited with code 137\n"), "none-found");
+    EXPECT_EQ(assessed(all + "# A fatal error has been detected by the Java Runtime Environment:\n"),
+              "found");
+    EXPECT_EQ(assessed(all + "Exception in thread \"WorkerSender\" java.lang.Error\n"),
+              "cannot-tell unknown-error");
+}
+
 TEST(LogVerdict, AnExitIsQuotedWithTheErrorBeforeIt) {
     const std::string log = logged(0, kJoined) + logged(5, "Something broke", 1, "ERROR");
     const Explanation result = explained(log + logged(5, "Exiting JVM with code 1", 1, "ERROR"));
