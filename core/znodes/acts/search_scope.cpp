@@ -33,7 +33,8 @@ Verdict SearchScope::verdict() const {
     const std::string znodes = groupedDigits(searched);
     Verdict result;
     if (matches > 0)
-        result.setFound(Core::tr("%1 {match|matches} in %2 {znode|znodes}.", groupedDigits(matches), znodes));
+        result.setFound(Core::tr("%1 {match|matches}. %2 {znode was|znodes were} searched.",
+                                 groupedDigits(matches), znodes));
     if (searched > 0 || (endings.empty() && protectedSubtrees.count + unreadable.count == 0))
         result.setExamined(Core::tr("Nothing matches. %1 {znode was|znodes were} searched.", znodes),
                            Core::tr("No match in %1 {znode|znodes}.", znodes));
@@ -46,10 +47,10 @@ Verdict SearchScope::verdict() const {
                               groupedDigits(protectedSubtrees.count)),
                      Core::tr("Authenticate as a user who may read %1.", protectedSubtrees.firstPath)});
     if (unreadable.count > 0)
-        result.omit({std::string(kUnreadable),
-                     Core::tr("%1 {znode was|znodes were} not searched completely{:|, such as} %2.",
-                              groupedDigits(unreadable.count), unreadable.firstPath),
-                     Core::tr("%1: %2", unreadable.firstPath, unreadable.firstProblem)});
+        result.omit(
+            {std::string(kUnreadable),
+             Core::tr("%1 {znode was|znodes were} not searched completely.", groupedDigits(unreadable.count)),
+             Core::tr("%1: %2", unreadable.firstPath, unreadable.firstProblem)});
     if (ephemerals > 0)
         result.omit(
             {std::string(kEphemeral),

@@ -201,12 +201,21 @@ std::string JsonLine::store(std::string_view text) const {
     return walk.faultAt ? std::string(text) : walk.out + ending;
 }
 
-std::optional<IndentedJson> indentLongLine(std::string_view text) {
-    constexpr std::size_t kReadableBytes = 80;
-    const std::string_view line = text.substr(0, text.find_last_not_of(" \t\r\n") + 1); // npos + 1 is 0.
-    const bool hasBrackets = line.starts_with('{') || line.starts_with('[');
-    if (!hasBrackets || line.size() <= kReadableBytes || line.find('\n') != std::string_view::npos) return {};
+static std::string_view withoutFinalSpace(std::string_view text) {
+    return text.substr(0, text.find_last_not_of(" \t\r\n") + 1); // npos + 1 is 0.
+}
 
+bool resemblesLongLine(std::string_view text) {
+    constexpr std::size_t kReadableBytes = 80;
+    const std::string_view line = withoutFinalSpace(text);
+    const bool hasBrackets = line.starts_with('{') || line.starts_with('[');
+    return hasBrackets && line.size() > kReadableBytes && line.find('\n') == std::string_view::npos;
+}
+
+std::optional<IndentedJson> indentLongLine(std::string_view text) {
+    if (!resemblesLongLine(text)) return {};
+
+    const std::string_view line = withoutFinalSpace(text);
     for (const Layout spacing : {Layout::Compact, Layout::Spaced}) {
         const JsonWalk walk = walkJson(line, spacing);
         if (walk.faultAt) return {};

@@ -29,6 +29,8 @@ struct IndentedJson {
     std::string indented;
     JsonLine line;
 };
+// Returns true if indentLongLine() might accept the text. This does not parse it.
+bool resemblesLongLine(std::string_view text);
 // Returns the form in which the console displays a long line of JSON. Returns nothing for any other text, and
 // if JsonLine::store() would not reproduce the line exactly.
 std::optional<IndentedJson> indentLongLine(std::string_view text);

@@ -15,6 +15,15 @@ auto storingResult(const TextTest& test, Result<bool>& result) {
     };
 }
 
+// Most values do not match, so it is checked last whether the console really indents this one.
+Result<bool> testIndented(std::string_view text, const TextTest& test) {
+    if (!syntax::resemblesLongLine(text)) return false;
+
+    Result<bool> result = test(syntax::walkJson(text, syntax::Layout::Indented).out);
+    if (result && !*result) return false;
+    return syntax::indentLongLine(text) ? result : false;
+}
+
 } // namespace
 
 Result<bool> testName(std::string_view name, const TextTest& test) {
@@ -36,19 +45,16 @@ Layouts displayedLayoutsFor(const matching::Pattern& pattern) {
 
 Result<ValueMatch> testValue(const std::string& path, const std::string& bytes, const TextTest& test,
                              const Decode& decode, Layouts layouts) {
-    Result<bool> result = false;
-    const auto endsSearch = storingResult(test, result);
+    Result<bool> result = test(bytes);
+    const auto isUndecided = [&result] { return result && !*result; };
 
-    if (!endsSearch(bytes)) {
-        const Content content = contentOf(path, bytes, decode);
-        const bool hasEnded = content.bytes != bytes && endsSearch(content.bytes);
-        if (!hasEnded && content.isText && layouts == Layouts::StoredAndIndented)
-            if (const auto json = syntax::indentLongLine(content.bytes)) endsSearch(json->indented);
-        if (result && !*result) return ValueMatch{false, content.problem};
-    }
+    const Content content = isUndecided() ? contentOf(path, bytes, decode) : Content();
+    if (isUndecided() && content.bytes != bytes) result = test(content.bytes);
+    if (isUndecided() && content.isText && layouts == Layouts::StoredAndIndented)
+        result = testIndented(content.bytes, test);
 
     if (!result) return result.error();
-    return ValueMatch{true};
+    return *result ? ValueMatch{true} : ValueMatch{false, content.problem};
 }
 
 } // namespace zk::values

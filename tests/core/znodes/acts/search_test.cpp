@@ -67,7 +67,8 @@ TEST_F(Searches, CountsWhatItMayNotSeeAndFailsWhereThereIsNothing) {
     find({.values = true});
     EXPECT_EQ(report.stage, Stage::Finished);
     EXPECT_EQ(report.scope.protectedSubtrees.count, 1U);
-    EXPECT_EQ(report.verdict().summary(), "2 matches in 2 znodes. 1 protected subtree was not searched.");
+    EXPECT_EQ(report.verdict().summary(),
+              "2 matches. 2 znodes were searched. 1 protected subtree was not searched.");
     stopped = true;
     find({});
     EXPECT_EQ(report.stage, Stage::Cancelled);

@@ -136,7 +136,7 @@ TEST_F(TreePaths, SearchFindsNamesAndValuesWithinItsBudget) {
     EXPECT_EQ(look(QStringLiteral("needle")), 2);
     child<QCheckBox>("values", panel)->setChecked(true);
     EXPECT_EQ(look(QStringLiteral("needle")), 3);
-    EXPECT_TRUE(state->text().startsWith(u"3 matches in "));
+    EXPECT_TRUE(state->text().startsWith(u"3 matches. "));
     child<QCheckBox>("capitals", panel)->setChecked(true);
     EXPECT_EQ(look(QStringLiteral("needle")), 2);
     child<QCheckBox>("expression", panel)->setChecked(true);
