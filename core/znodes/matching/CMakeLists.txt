@@ -4,6 +4,7 @@ zk_module(matching
   DEPENDS base)
 target_include_directories(zk_matching SYSTEM PRIVATE ${PCRE2_INCLUDE})
 target_link_libraries(zk_matching PRIVATE ${PCRE2_LIBRARY})
+target_compile_definitions(zk_matching PRIVATE PCRE2_CODE_UNIT_WIDTH=8)
 if(WIN32)
   target_compile_definitions(zk_matching PRIVATE PCRE2_STATIC)
 endif()

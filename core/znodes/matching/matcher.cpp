@@ -2,7 +2,6 @@
 
 #include "base/characters.h"
 
-#define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>
 
 #include <limits>
