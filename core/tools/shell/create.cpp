@@ -52,7 +52,7 @@ void createZnode(const Task& task, const std::vector<jute::Acl>& acl, const Crea
             if (then.command.has("p")) out["parents"] = boost::json::array(parents.begin(), parents.end());
 
             Outcome outcome = shell::done("Created " + created.path + "\n", out, then.json);
-            outcome.err = invalidValueWarning(then.environment, created.path, nullptr, data);
+            outcome.err = warningForWrite(then.environment, created.path, nullptr, data);
             then.finish(std::move(outcome));
         });
 

@@ -10,9 +10,11 @@ namespace zk::shell {
 // Returns a decoder that uses Environment::decode, or null if that is null.
 values::Decode contentDecoder(const Environment& environment);
 
-// Returns a line with a warning if the write makes a value invalid (values/validity.h), and otherwise an
-// empty string. `before` is null for a new znode. The function may block.
-std::string invalidValueWarning(const Environment& environment, const std::string& path, const Buffer* before,
-                                const Buffer& after);
+// Returns the line that reports a result of values::checkValue().
+std::string invalidValueWarning(const std::string& path, const Sentence& problem);
+// Returns such a line if the write makes a value invalid, and otherwise an empty string. `before` is null for
+// a new znode. The function may block.
+std::string warningForWrite(const Environment& environment, const std::string& path, const Buffer* before,
+                            const Buffer& after);
 
 } // namespace zk::shell

@@ -146,7 +146,7 @@ void Task::set() const {
                    answer<jute::Stat>([before, data](const Task& task, const jute::Stat& stat) {
                        Outcome outcome = done(task.command.has("s") ? statText(stat) : std::string(),
                                               {{"path", task.path}, {"stat", statJson(stat)}}, task.json);
-                       outcome.err = invalidValueWarning(task.environment, task.path, before.get(), data);
+                       outcome.err = warningForWrite(task.environment, task.path, before.get(), data);
                        task.finish(std::move(outcome));
                    }));
 }

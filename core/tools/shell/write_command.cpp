@@ -1,7 +1,9 @@
 #include "shell/write_command.h"
 
 #include "plan/executor.h"
+#include "shell/decoding.h"
 #include "shell/subtrees.h"
+#include "values/validity.h"
 
 #include <algorithm>
 
@@ -53,7 +55,14 @@ void runWriteCommand(const Task& task, WriteCommand given) {
     const auto write = std::make_shared<WriteCommand>(std::move(given));
     if (task.environment.console && !task.command.has("n")) return task.finish({kStatusOk, {}, {}, write});
 
-    plan::planWrite(task.client, std::move(write->request), {task.stopped},
+    // An invalid value stays selected, and only gets a warning in the report.
+    plan::PlanningOptions options{task.stopped};
+    options.checkValue = [decode = contentDecoder(task.environment)](
+                             const std::string& path, const Buffer* before, const Buffer& after) {
+        return values::checkValue(path, before, after, decode);
+    };
+
+    plan::planWrite(task.client, std::move(write->request), std::move(options),
                     [task, write](acts::OrFailure<plan::Plan> plan) {
                         if (!plan) return failAt(task, plan.error().path, plan.error().error);
                         addOwnDigests(*plan, task.environment.identities);

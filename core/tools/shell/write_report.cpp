@@ -3,6 +3,7 @@
 #include "plan/counters.h"
 #include "plan/executor.h"
 #include "plan/messages.h"
+#include "shell/decoding.h"
 #include "shell/print.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
@@ -46,7 +47,7 @@ class WriteReport {
         Outcome result{hasFailed || isUnfinished ? kStatusFailed : kStatusOk, {}, {}, nullptr, !dryRun_};
         if (isUnfinished && acts::isStopped(task_.stopped)) result.status = kStatusInterrupted;
         result.out = task_.json ? json() : std::move(text_) + totals();
-        result.err = skippedText(source_) + accessWarnings_;
+        result.err = skippedText(source_) + accessWarnings_ + valueWarnings_;
         for (const Sentence& note : notes(isUnfinished))
             result.err += note.english() + "\n";
         return result;
@@ -139,6 +140,8 @@ class WriteReport {
         if (row.action == plan::Action::Delete) return add(deleted_, row.path);
         add(row.action == plan::Action::Create ? created_ : overwritten_, row.path);
         if (write_.changedLines.contains(row.path)) text_ += write_.changedLines.at(row.path);
+        if (row.hasInvalidValue)
+            valueWarnings_ += invalidValueWarning(row.path, plan_.valueProblems.at(row.path));
         noteAccess(row);
     }
 
@@ -278,7 +281,7 @@ class WriteReport {
     Group failed_{"Failed to", "Would fail to"}, unknown_{"No response for", "Cannot predict the result for"};
     std::size_t unchanged_ = 0, remaining_ = 0, vanished_ = 0, createdOpen_ = 0;
     boost::json::array opened_;
-    std::string text_, accessWarnings_;
+    std::string text_, accessWarnings_, valueWarnings_;
     bool needsForce_ = false; // True if a znode was skipped that -f would overwrite.
 };
 

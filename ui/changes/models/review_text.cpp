@@ -223,7 +223,10 @@ QString reviewBannerText(const Review& review) {
 
 QString reviewNotesText(const Review& review) {
     const plan::Summary& summary = review.plan().summary;
-    QStringList lines{reviewTotalsText(review.model())};
+    // An empty replacement states what it has searched, instead of claiming that there is nothing to change.
+    const bool isEmptyReplacement =
+        review.request().kind == Review::Kind::Replace && review.model().totals().selectable == 0;
+    QStringList lines{isEmptyReplacement ? QString() : reviewTotalsText(review.model())};
 
     if (review.undoability() == Review::Undoability::TooLarge)
         lines += Review::tr("This operation is too large to undo, because the undo history is limited to %1. "

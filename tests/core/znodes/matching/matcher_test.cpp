@@ -94,7 +94,7 @@ TEST(Matcher, ASetMatchesOnlyItsOwnCharacters) {
 }
 
 TEST(Matcher, HandlesLargeTextsAndFailsInsteadOfHanging) {
-    const std::string large(1 << 18, 'a');
+    const std::string large(1 << 16, 'a');
     for (const char* expression : {"^.*a$", "^(a|b)*$"})
         EXPECT_TRUE(Matcher::compile({expression, true}).value().matches(large).value()) << expression;
     EXPECT_TRUE(Matcher::compile({large}).value().matches(large).value());

@@ -12,6 +12,7 @@
 #include <QProcess>
 #include <QRegularExpression>
 
+#include <numeric>
 #include <random>
 
 namespace viv::test {
@@ -128,6 +129,127 @@ TEST_F(OnePattern, MatchesAndReplacesTheSameText) {
         for (const auto& [name, text] : expected)
             for (const std::string& root : {shell, window})
                 EXPECT_EQ(bytesOf(root + name), text) << root << name;
+    }
+}
+
+class OneValue : public EveryRoute {
+  protected:
+    // Replacing the password "old" with `invalid` breaks the text, and "new" does not.
+    struct Format {
+        std::string extension, start, end, invalid;
+    };
+    const std::vector<Format> formats{
+        {".json", R"({"user":"app","password":")", "\"}", R"(x9\Kq7)"},
+        {".xml", R"(<db user="app" password=")", "\"/>", "new&pass"},
+        {".yml", "user: app\npassword: ", "\n", "@N3w"},
+        {".yml", "user: app\npassword: ", "\n", "x\nuser: other"},
+        {".json", R"({"user":"app","password":")", "\"}", R"(x","user":"other)"}};
+
+    // Returns true if the review lists the path with a warning. A changed znode must then be deselected.
+    static bool reviewWarns(const std::string& path, bool isCreation) {
+        const bool isDeselected = reviewRows().find(path + ")") != std::string::npos;
+        goToReviewRow(path);
+        const bool warns = reviewText().find("is not valid") != std::string::npos;
+        EXPECT_EQ(isDeselected, warns && !isCreation) << reviewRows() << '\n' << reviewText();
+
+        settledReview().reject();
+        EXPECT_TRUE(wait([] { return visibleReview() == nullptr; }));
+        return warns;
+    }
+
+    // The value is written in any case, after a confirmation if there is a warning.
+    bool saveWarns(const std::string& path, const std::string& text) {
+        EXPECT_TRUE(go(path));
+        const std::string before = bytesOf(path);
+        editor().takeText(text);
+        page().save();
+
+        const bool warns = editor().note().startsWith(u"Not saved");
+        if (warns) page().save();
+        EXPECT_TRUE(wait([&] { return bytesOf(path) != before && !editor().modified(); }));
+        return warns;
+    }
+
+    bool createWarns(const std::string& parent, const std::string& name, const std::string& text) {
+        const QPointer dialog = new CreateDialog(*console->session(), parent, &console->window());
+        dialog->open();
+        child<QLineEdit>("name", dialog)->setText(fromUtf8(name));
+        child<QPlainTextEdit>("newValue", dialog)->setPlainText(fromUtf8(text));
+        child<QPushButton>("create", dialog)->click();
+
+        auto* const confirm = child<QPushButton>("confirmAction", dialog);
+        if (confirm != nullptr) confirm->click();
+        EXPECT_TRUE(serverHas(parent + "/" + name, text));
+        EXPECT_TRUE(wait([&] { return dialog.isNull(); }));
+        return confirm != nullptr;
+    }
+
+    bool shellWarns(const std::vector<std::string>& words, const std::string& path) {
+        return runViv(words).err.find("Warning: " + path + ": The new value is not valid") !=
+               std::string::npos;
+    }
+};
+
+TEST_F(OneValue, IsInvalidEverywhereOrNowhere) {
+    const QTemporaryDir files;
+    for (const unsigned seed : zk::test::SeedRange(7, 0)) {
+        random.seed(seed);
+        const Format& format = formats[seed % formats.size()];
+        const bool isInvalid = seed % 7 < formats.size(), hasExtension = random() % 2 == 0;
+        const auto packing = random() % 2 == 0 ? zk::formats::Packing::None : zk::formats::Packing::Gzip;
+        const std::string password = isInvalid ? format.invalid : "new",
+                          text = format.start + password + format.end;
+        const std::string root = "/s" + std::to_string(seed),
+                          name = hasExtension ? "/db" + format.extension : "/db";
+        const std::string file = files.filePath(QString::number(seed)).toStdString();
+        SCOPED_TRACE(name + ": " + text);
+
+        make(root);
+        const auto makeTarget = [&](const std::string& parent, const std::string& value) {
+            make(root + parent);
+            make(root + parent + name, packed(value, packing));
+            return root + parent;
+        };
+        const auto newTarget = [&](const char* parent) {
+            return makeTarget(parent, format.start + "old" + format.end);
+        };
+        const std::string source = makeTarget("/source", text), reviewed = newTarget("/reviewed");
+        runViv({"export", source, file});
+        runViv({"export", "-format", "folder", source, file + "-folder"});
+
+        std::map<std::string, bool> changes, creations;
+        std::string newText = password;
+        if (const std::size_t at = newText.find('\n'); at != std::string::npos) newText.replace(at, 1, "\\n");
+        reviewReplacement(reviewed, {"old", newText != password}, newText);
+        changes["Replace"] = reviewWarns(reviewed + name, false);
+        reviewTransfer(tree(), tree(), {{source, reviewed}}, false);
+        changes["paste"] = reviewWarns(reviewed + name, false);
+        for (const auto& [route, from] : {std::pair{"import", file}, {"upload", file + "-folder"}}) {
+            tree().importFrom(fromUtf8(from));
+            reviewPart<QLineEdit>("place").setText(fromUtf8(reviewed));
+            changes[route] = reviewWarns(reviewed + name, false);
+        }
+        changes["Save"] = saveWarns(reviewed + name, text);
+
+        changes["viv set"] = shellWarns({"set", newTarget("/set") + name, text}, root + "/set" + name);
+        changes["viv replace"] =
+            shellWarns({"replace", newTarget("/replace"), "old", password}, root + "/replace" + name);
+        changes["viv cp"] = shellWarns({"cp", "-r", "-f", source, newTarget("/cp")}, root + "/cp" + name);
+        changes["viv import"] =
+            shellWarns({"import", "-f", file, newTarget("/import")}, root + "/import" + name);
+        for (const char* parent : {"/replace", "/cp", "/import"})
+            EXPECT_EQ(unpacked(bytesOf(root + parent + name), packing).value(), text) << parent;
+
+        reviewTransfer(tree(), tree(), {{source, root + "/new"}}, false);
+        creations["paste"] = reviewWarns(root + "/new" + name, true);
+        creations["Create"] = createWarns(root, name.substr(1), text);
+        creations["viv create"] =
+            shellWarns({"create", "-p", root + "/new" + name, text}, root + "/new" + name);
+
+        for (const auto& [route, warns] : changes)
+            EXPECT_EQ(warns, isInvalid) << route;
+        for (const auto& [route, warns] : creations)
+            EXPECT_EQ(warns, isInvalid && hasExtension) << route << " of a new znode";
     }
 }
 
