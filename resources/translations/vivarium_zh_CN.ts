@@ -11129,10 +11129,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>搜索因出错而未完成。</translation>
     </message>
     <message>
-        <source>%1 {match|matches} in %2 {znode|znodes}.</source>
-        <translation>在 %2 个节点中找到 %1 处匹配。</translation>
-    </message>
-    <message>
         <source>Nothing matches. %1 {znode was|znodes were} searched.</source>
         <translation>没有匹配项。共搜索了 %1 个节点。</translation>
     </message>
@@ -11147,10 +11143,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Authenticate as a user who may read %1.</source>
         <translation>请以有权读取 %1 的用户身份认证。</translation>
-    </message>
-    <message>
-        <source>%1 {znode was|znodes were} not searched completely{:|, such as} %2.</source>
-        <translation>有 %1 个节点未能完整搜索，包括 %2。</translation>
     </message>
     <message>
         <source>%1 ephemeral {znode was|znodes were} not searched.</source>
@@ -12139,6 +12131,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 more findings</source>
         <translation>另有 %1 项诊断结果</translation>
+    </message>
+    <message>
+        <source>%1 {match|matches}. %2 {znode was|znodes were} searched.</source>
+        <translation>找到 %1 处匹配。共搜索了 %2 个节点。</translation>
+    </message>
+    <message>
+        <source>%1 {znode was|znodes were} not searched completely.</source>
+        <translation>有 %1 个节点未能完整搜索。</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,6 @@
 #include "shell/decoding.h"
 #include "shell/subtrees.h"
 #include "shell/write_command.h"
-#include "summary/secrets.h"
 #include "values/changed_lines.h"
 #include "values/replacement.h"
 
@@ -38,9 +37,6 @@ Result<WriteCommand> replacementCommand(const Task& task, acts::SubtreeContents 
         if (expected && printsOmissions && !unread.contains(path))
             write.request.warnings.push_back(Core::tr("%1 was not searched: %2", path, reason));
     }
-    if (summary::firstMaskedLine(task.command.arguments[2]))
-        write.request.warnings.push_back(
-            Core::tr("Warning: The data contains the mask *** in place of a secret."));
     return write;
 }
 

@@ -1,5 +1,7 @@
 #include "values/validity.h"
 
+#include "base/characters.h"
+#include "summary/secrets.h"
 #include "syntax/check.h"
 
 #include <algorithm>
@@ -7,35 +9,80 @@
 namespace zk::values {
 namespace {
 
-// Returns nothing for a binary value. Its codec might display it in a way that merely resembles YAML.
-std::optional<std::string> textToCheck(const std::string& path, const Buffer* bytes, const Decode& decode) {
-    if (bytes == nullptr || !*bytes) return "";
+// The text of a value. Bytes that no codec recognises are read as Latin-1, which keeps their structure.
+struct CheckedText {
+    std::string text;
+    std::optional<std::size_t> firstInvalidByte = {}; // It is set if the bytes were read as Latin-1.
+};
+
+std::size_t validUtf8Bytes(std::string_view text) {
+    std::size_t offset = 0;
+    while (offset < text.size() && firstCharacter(text.substr(offset)).valid)
+        offset += firstCharacter(text.substr(offset)).bytes;
+    return offset;
+}
+
+// Returns nothing if the value is compressed, but cannot be decoded. A binary value is not passed to
+// `decode`, because its codec might display it in a way that merely resembles YAML.
+std::optional<CheckedText> textToCheck(const std::string& path, const Buffer* bytes, const Decode& decode) {
+    if (bytes == nullptr || !*bytes) return CheckedText();
 
     Content content = contentOf(path, **bytes, {});
     const auto isControl = [](unsigned char byte) { return byte < '\t' || (byte > '\r' && byte < ' '); };
     const bool needsCodecs =
         !content.isText && (content.problem || std::ranges::none_of(content.bytes, isControl));
-    if (needsCodecs && decode) content = decode(path, **bytes);
+    if (needsCodecs && decode) content = contentOf(path, **bytes, decode);
 
-    if (!content.isText) return {};
-    return std::move(content.bytes);
+    if (content.isText) return CheckedText{std::move(content.bytes)};
+    if (content.problem) return {};
+    if (isUtf8(content.bytes)) return CheckedText{std::move(content.bytes)};
+    return CheckedText{utf8FromLatin1(content.bytes), validUtf8Bytes(content.bytes)};
+}
+
+// XML can declare its encoding, and properties are traditionally in Latin-1.
+std::optional<syntax::Fault> newEncodingFault(const CheckedText& before, const CheckedText& after,
+                                              syntax::Syntax expected) {
+    const bool needsUtf8 = expected == syntax::Syntax::Json || expected == syntax::Syntax::Yaml;
+    if (!needsUtf8 || before.firstInvalidByte || !after.firstInvalidByte) return {};
+
+    // Each byte has become one character of the converted text.
+    std::size_t offset = 0;
+    for (std::size_t count = 0; count < *after.firstInvalidByte; ++count)
+        offset += firstCharacter(std::string_view(after.text).substr(offset)).bytes;
+    return syntax::faultAt(after.text, offset, Core::tr("This character is not valid UTF-8."));
+}
+
+// Returns the first line that has the mask in place of a secret.
+std::optional<std::size_t> maskedLineOf(const std::string& path, const Buffer* bytes) {
+    if (bytes == nullptr || !*bytes) return {};
+    return summary::firstMaskedLine(contentOf(path, **bytes, {}).bytes);
 }
 
 } // namespace
 
-Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after,
-                    const Decode& decode) {
+Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
+                     const Decode& decode) {
     if (before != nullptr && *before == after) return {};
 
-    const std::string oldText = textToCheck(path, before, decode).value_or("");
-    const syntax::Syntax expected = syntax::syntaxOf(oldText, path);
+    const CheckedText oldValue = textToCheck(path, before, decode).value_or(CheckedText());
+    const syntax::Syntax expected = syntax::syntaxOf(oldValue.text, path);
     if (expected == syntax::Syntax::Plain) return {};
 
-    const std::optional<std::string> newText = textToCheck(path, &after, decode);
-    const std::optional<syntax::Fault> fault =
-        newText ? newFaultOf(oldText, *newText, expected) : std::nullopt;
+    const std::optional<CheckedText> newValue = textToCheck(path, &after, decode);
+    if (!newValue) return {};
+
+    std::optional<syntax::Fault> fault = newEncodingFault(oldValue, *newValue, expected);
+    if (!fault) fault = newFaultOf(oldValue.text, newValue->text, expected);
     if (!fault) return {};
     return Core::tr("The new value is not valid %1. %2", displayName(expected), describe(*fault));
+}
+
+Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after,
+                    const Decode& decode) {
+    const std::optional<std::size_t> line = maskedLineOf(path, &after);
+    if (line && !maskedLineOf(path, before))
+        return Core::tr("Line %1 of the new value has the mask *** in place of a secret.", *line);
+    return checkSyntax(path, before, after, decode);
 }
 
 } // namespace zk::values

@@ -1,4 +1,5 @@
-// Applies the syntax check (syntax/check.h) to stored values, for reviews and the shell.
+// Checks a value before it is written, for reviews and the shell. The functions may block, and may be called
+// on any thread.
 #pragma once
 
 #include "base/bytes.h"
@@ -6,9 +7,13 @@
 
 namespace zk::values {
 
-// Returns a message such as "The new value is not valid JSON. Line 1, column 7: ...", or an empty one.
-// `before` is null for a new znode. The znode's name, or else its old value, determines the syntax. A value
-// that cannot be decoded as text is not checked. The function may block, and may be called on any thread.
+// Applies syntax/check.h. Returns a message such as "The new value is not valid JSON. Line 1, column 7: ...",
+// or an empty one. `before` is null for a new znode. The znode's name, or else its old value, determines the
+// syntax. A compressed value that cannot be decoded is not checked.
+Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
+                     const Decode& decode);
+
+// Like checkSyntax(), but also reports a value that newly has the mask in place of a secret.
 Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after, const Decode& decode);
 
 } // namespace zk::values

@@ -55,8 +55,6 @@ QStringList ReplaceReview::notes() const {
     QStringList lines;
     if (warning().isEmpty()) lines += fromCore(verdict_.summary());
     if (canRetry()) lines += Review::tr("To replace the text in the current values, click Retry.");
-    if (zk::summary::firstMaskedLine(newText_))
-        lines += fromCore(zk::Core::tr("Warning: The data contains the mask *** in place of a secret."));
     return lines;
 }
 

@@ -196,8 +196,7 @@ QString reviewBannerText(const Review& review) {
                           withheldRowsText(review.model()), blockedRowsText(review.model()), review.warning(),
                           conflictsText(review)};
     if (summary.invalidValues > 0)
-        sentences +=
-            Review::tr("%Ln selected values have a syntax error.", nullptr, int(summary.invalidValues));
+        sentences += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));
 
     if (summary.mayLockOut ||
         (review.request().kind == Review::Kind::SetAcl && review.model().totals().irreversible > 0))

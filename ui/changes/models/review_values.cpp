@@ -64,13 +64,14 @@ QString transitionText(QString from, QString to) {
     return QStringLiteral("%1 → %2").arg(from, to);
 }
 
+// A mask can cover more than the secret, such as the rest of a URL, so the preview does not name the secret.
 QString changePreview(const PerSide<ValueDocument>& values) {
     const PerSide<DisplayText> texts = textsForComparison(values);
     if (texts.left.masked == texts.right.masked && texts.left.revealed != texts.right.revealed)
-        return ReviewValues::tr("a secret differs");
+        return ReviewValues::tr("masked text differs");
     if (maskedPartsOf(texts.left.revealed, texts.left.masked) !=
         maskedPartsOf(texts.right.revealed, texts.right.masked))
-        return ReviewValues::tr("a secret and other text differ");
+        return ReviewValues::tr("masked and other text differ");
 
     const auto before = linesOf(texts.left.revealed), after = linesOf(texts.right.revealed);
     const QString from = valueLine(values.left, kPreviewCharacters),

@@ -183,7 +183,7 @@ void CreateDialog::confirm(void (CreateDialog::*then)(const zk::client::CreateOp
         if (!submitted_) submit(then);
     };
     confirmIfMasked(*this, *session_, path(), *op().data, [this, proceed] {
-        const zk::Sentence problem = zk::values::checkValue(path(), nullptr, op().data, {});
+        const zk::Sentence problem = zk::values::checkSyntax(path(), nullptr, op().data, {});
         if (!problem || !session_) return proceed();
         openWriteWarning(*this, *session_, path(), fromCore(problem), tr("Use the invalid value"), proceed);
     });

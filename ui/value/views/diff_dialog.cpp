@@ -78,7 +78,7 @@ Differences differencesOf(const DisplayText& before, const DisplayText& after) {
     const bool mayMislead = before.hasSecret() && after.hasSecret() && before.masked != after.masked;
     if (mayMislead &&
         maskedPartsOf(before.revealed, before.masked) != maskedPartsOf(after.revealed, after.masked)) {
-        const std::string warning = "! " + DiffDialog::tr("A secret differs too.").toStdString() + '\n';
+        const std::string warning = "! " + DiffDialog::tr("Masked text differs too.").toStdString() + '\n';
         found.text = {warning + found.text.revealed, warning + found.text.masked};
         found.numbers.insert(found.numbers.begin(), 0);
         for (auto& mark : found.marks)

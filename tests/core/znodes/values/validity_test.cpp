@@ -29,7 +29,21 @@ TEST(ValueValidity, ChecksTheDecodedText) {
         return Content{bytes.substr(1), true};
     };
     EXPECT_TRUE(warns("/a", "\xC0{}", "\xC0{", dropsFirstByte));
-    EXPECT_FALSE(warns("/a.json", "{}", "\001{", dropsFirstByte)) << "a binary value is not checked";
+    EXPECT_FALSE(warns("/a", "{}", "\x28\xb5\x2f\xfd{")) << "it may be valid inside zstd";
+}
+
+TEST(ValueValidity, ChecksTextInAnUnknownEncoding) {
+    EXPECT_TRUE(warns("/a.yml", "a: 1\n", "a: 1 # caf\xE9\n"));
+    EXPECT_TRUE(warns("/a.yml", "a: caf\xE9\n", "a: [caf\xE9\n"));
+    EXPECT_TRUE(warns("/a", "{}", "\001{}"));
+    EXPECT_FALSE(warns("/a.yml", "a: caf\xE9\n", "b: caf\xE9\n"));
+    EXPECT_FALSE(warns("/a.properties", "a=1", "a=caf\xE9"));
+}
+
+TEST(ValueValidity, ReportsAMaskThatReplacesASecret) {
+    EXPECT_TRUE(warns("/a", R"({"password":"x"})", R"({"password":"***"})"));
+    EXPECT_FALSE(warns("/a", "password=***\na=1", "password=***\na=2"));
+    EXPECT_FALSE(warns("/a", "title=x", "title=***"));
 }
 
 } // namespace

@@ -130,7 +130,7 @@ TEST_F(ReviewJobs, ValuesAreShownWithoutSecretsAndWideningIsAnnounced) {
     promote();
     ASSERT_NE(visibleReview(), nullptr) << "The review opens before anything has been read.";
     EXPECT_EQ(preview("/prod/orders/feature"), "old → new");
-    EXPECT_EQ(preview("/prod/orders/db.password"), "a secret differs");
+    EXPECT_EQ(preview("/prod/orders/db.password"), "masked text differs");
     EXPECT_EQ(visibleReview()->findChild<CodeEditor*>()->text(), "- ***\n+ ***\n");
 
     chooseAclRule(plan::AclRule::Reproduce);
@@ -437,7 +437,7 @@ TEST_F(ReviewJobs, AChangedSecretIsMentionedNextToAnotherChange) {
     make("/staging", R"({"max":32,"password":"stg1"})");
     make("/prod", R"({"max":16,"password":"prod1"})");
     reviewTransfer(tree(), tree(), {{"/staging", "/prod"}}, false);
-    EXPECT_EQ(preview("/prod"), "a secret and other text differ");
+    EXPECT_EQ(preview("/prod"), "masked and other text differ");
 }
 
 TEST(ReviewedLines, WarnExactlyIfARandomSecretDiffers) {
@@ -453,7 +453,7 @@ TEST(ReviewedLines, WarnExactlyIfARandomSecretDiffers) {
     for (int round = 0; round < 100; ++round) {
         const std::size_t before = random() % 9, after = random() % 9;
         const std::string shown = differencesOf(textOf("8", before), textOf("32", after)).text.masked;
-        EXPECT_EQ(shown.starts_with("! A secret differs"), before != after) << before << ", " << after;
+        EXPECT_EQ(shown.starts_with("! Masked text differs"), before != after) << before << ", " << after;
     }
 }
 
