@@ -861,10 +861,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln selected values have a syntax error.</source>
+        <source>%Ln selected values are invalid.</source>
         <translation>
-            <numerusform>%Ln selected value has a syntax error.</numerusform>
-            <numerusform>%Ln selected values have a syntax error.</numerusform>
+            <numerusform>%Ln selected value is invalid.</numerusform>
+            <numerusform>%Ln selected values are invalid.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -12140,6 +12140,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>%1 {znode was|znodes were} not searched completely.</source>
         <translation>有 %1 个节点未能完整搜索。</translation>
     </message>
+    <message>
+        <source>This character is not valid UTF-8.</source>
+        <translation>该字符不是有效的 UTF-8。</translation>
+    </message>
+    <message>
+        <source>Line %1 of the new value has the mask *** in place of a secret.</source>
+        <translation>新值第 %1 行中的敏感信息被掩码 *** 代替了。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -18635,8 +18643,8 @@ What to do: %2</source>
         </translation>
     </message>
     <message>
-        <source>A secret differs too.</source>
-        <translation>敏感信息也不同。</translation>
+        <source>Masked text differs too.</source>
+        <translation>被遮盖的文本也不同。</translation>
     </message>
 </context>
 <context>
@@ -25044,12 +25052,6 @@ You see a preview before anything is written.</source>
             <numerusform>覆盖 %Ln 个文件(&amp;O)</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln selected values have a syntax error.</source>
-        <translation>
-            <numerusform>有 %Ln 个已勾选的值存在语法错误。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Move back to %1</source>
         <translation>移回 %1</translation>
@@ -25105,6 +25107,12 @@ You see a preview before anything is written.</source>
     <message>
         <source>%1 is not selected. %2</source>
         <translation>未勾选 %1。%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected values are invalid.</source>
+        <translation>
+            <numerusform>选中的值中有 %Ln 个无效。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -25318,10 +25326,6 @@ You see a preview before anything is written.</source>
 </context>
 <context>
     <name>viv::ReviewValues</name>
-    <message>
-        <source>a secret differs</source>
-        <translation>敏感信息不同</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln lines differ</source>
         <translation>
@@ -25333,8 +25337,12 @@ You see a preview before anything is written.</source>
         <translation>ACL：%1</translation>
     </message>
     <message>
-        <source>a secret and other text differ</source>
-        <translation>敏感信息和其他文本都不同</translation>
+        <source>masked text differs</source>
+        <translation>被遮盖的文本不同</translation>
+    </message>
+    <message>
+        <source>masked and other text differ</source>
+        <translation>被遮盖的文本和其他文本都不同</translation>
     </message>
 </context>
 <context>
