@@ -58,6 +58,24 @@ std::optional<std::size_t> maskedLineOf(const std::string& path, const Buffer* b
     return summary::firstMaskedLine(contentOf(path, **bytes, {}).bytes);
 }
 
+// A review compares decoded texts, so it does not show that an editor has saved a file in another encoding.
+Sentence encodingChange(const std::string& path, const std::string& before, const std::string& after,
+                        const Decode& decode) {
+    const Unpacked oldValue = unpack(before);
+    if (before.empty() || !oldValue.content.isText) return {};
+
+    const Unpacked newValue = unpack(after);
+    if (newValue.content.isText) {
+        const bool gainsMark = oldValue.byteOrderMark.empty() && !newValue.byteOrderMark.empty();
+        return gainsMark ? Core::tr("The new value starts with a byte order mark, unlike the current one.")
+                         : Sentence();
+    }
+
+    const bool isOtherText = !isUtf8(newValue.content.bytes) && contentOf(path, after, decode).isText;
+    return isOtherText ? Core::tr("The current value is UTF-8 text, but the new one has another encoding.")
+                       : Sentence();
+}
+
 } // namespace
 
 Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
@@ -82,7 +100,10 @@ Sentence checkValue(const std::string& path, const Buffer* before, const Buffer&
     const std::optional<std::size_t> line = maskedLineOf(path, &after);
     if (line && !maskedLineOf(path, before))
         return Core::tr("Line %1 of the new value has the mask *** in place of a secret.", *line);
-    return checkSyntax(path, before, after, decode);
+
+    if (Sentence fault = checkSyntax(path, before, after, decode)) return fault;
+    const bool replacesValue = before != nullptr && *before && after;
+    return replacesValue ? encodingChange(path, **before, *after, decode) : Sentence();
 }
 
 } // namespace zk::values

@@ -13,7 +13,8 @@ namespace zk::values {
 Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
                      const Decode& decode);
 
-// Like checkSyntax(), but also reports a value that newly has the mask in place of a secret.
+// Like checkSyntax(), but also reports a value that newly has the mask in place of a secret, or that
+// replaces UTF-8 text with text in another encoding.
 Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after, const Decode& decode);
 
 } // namespace zk::values

@@ -23,7 +23,8 @@ TEST(ValueValidity, DependsOnTheNameOrTheOldValue) {
 TEST(ValueValidity, ChecksTheDecodedText) {
     const auto gzip = [](const char* text) { return packed(text, formats::Packing::Gzip); };
     EXPECT_TRUE(warns("/a", gzip("{}"), gzip("{")));
-    EXPECT_FALSE(warns("/a", "{}", gzip("\xEF\xBB\xBF[]")));
+    EXPECT_FALSE(warns("/a", "{}", gzip("[]")));
+    EXPECT_FALSE(warns("/a", "\xEF\xBB\xBF{}", gzip("\xEF\xBB\xBF[]")));
 
     const Decode dropsFirstByte = [](const std::string&, const std::string& bytes) {
         return Content{bytes.substr(1), true};
@@ -38,6 +39,16 @@ TEST(ValueValidity, ChecksTextInAnUnknownEncoding) {
     EXPECT_TRUE(warns("/a", "{}", "\001{}"));
     EXPECT_FALSE(warns("/a.yml", "a: caf\xE9\n", "b: caf\xE9\n"));
     EXPECT_FALSE(warns("/a.properties", "a=1", "a=caf\xE9"));
+}
+
+TEST(ValueValidity, ReportsAChangeOfTheEncoding) {
+    const Decode readsGbk = [](const std::string&, const std::string&) { return Content{"a=中", true}; };
+    EXPECT_TRUE(warns("/a", "a=中", "a=\xD6\xD0", readsGbk));
+    EXPECT_TRUE(warns("/a", "a=1",
+                      "\xEF\xBB\xBF"
+                      "a=2"));
+    EXPECT_FALSE(warns("/a", "b=\xD6\xD0", "a=\xD6\xD0", readsGbk));
+    EXPECT_FALSE(warns("/a", "", "a=\xD6\xD0", readsGbk));
 }
 
 TEST(ValueValidity, ReportsAMaskThatReplacesASecret) {
