@@ -297,8 +297,15 @@ void SearchPanel::showVerdict(const Search& search, const Search::Query& query) 
     list_->setEmptyText(verdict.isClean() ? nothingFound.arg(fromUtf8(query.root)) : QString());
 }
 
+bool SearchPanel::hasSearch() const {
+    const auto found = results_.find(session_);
+    return found != results_.end() && found->second.search;
+}
+
 // Returns the field of the limit that has ended the displayed search, or null.
 QSpinBox* SearchPanel::reachedLimit() const {
+    if (!hasSearch()) return nullptr;
+
     const zk::Verdict verdict = results_.at(session_).search->verdict();
     if (verdict.hasOmission(zk::acts::Search::kZnodeLimit)) return znodes_;
     return verdict.hasOmission(zk::acts::Search::kSizeLimit) ? megabytes_ : nullptr;
@@ -306,8 +313,10 @@ QSpinBox* SearchPanel::reachedLimit() const {
 
 void SearchPanel::searchFurther() {
     constexpr int kFactor = 10;
-    Search::Query query = results_.at(session_).rows->query();
     QSpinBox* const limit = reachedLimit();
+    if (limit == nullptr) return;
+
+    Search::Query query = results_.at(session_).rows->query();
     const int reached = limit == znodes_ ? int(query.mostZnodes) : int(query.mostBytes >> 20);
     limit->setValue(std::max(limit->value(), kFactor * reached));
 
@@ -318,6 +327,8 @@ void SearchPanel::searchFurther() {
 }
 
 void SearchPanel::authenticate() {
+    if (!hasSearch()) return;
+
     const std::string& path = results_.at(session_).search->scope().protectedSubtrees.firstPath;
     auto* dialog = new AuthenticateDialog(*session_, fromUtf8(path), this);
     connect(dialog, &QDialog::accepted, this, [this, session = QPointer(session_)] {

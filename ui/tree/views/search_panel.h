@@ -60,6 +60,7 @@ class SearchPanel : public QWidget {
     bool isSearching();
     void showConnection();
     void showVerdict(const Search& search, const Search::Query& query);
+    bool hasSearch() const;
     QSpinBox* reachedLimit() const;
     void searchFurther();
     void authenticate();
