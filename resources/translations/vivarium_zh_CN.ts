@@ -12148,6 +12148,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Line %1 of the new value has the mask *** in place of a secret.</source>
         <translation>新值第 %1 行中的敏感信息被掩码 *** 代替了。</translation>
     </message>
+    <message>
+        <source>The new value starts with a byte order mark, unlike the current one.</source>
+        <translation>新值以字节顺序标记（BOM）开头，而当前值没有。</translation>
+    </message>
+    <message>
+        <source>The current value is UTF-8 text, but the new one has another encoding.</source>
+        <translation>当前值是 UTF-8 文本，但新值使用了其他编码。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -26587,6 +26595,10 @@ Double-click for details</source>
     <message>
         <source>Nothing was written, because the value contains the mask *** in place of a secret. Enter the command again to write it.</source>
         <translation>值中敏感信息的位置上是掩码 ***，因此没有写入。再次输入该命令即可写入。</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because this ACL may prevent you from changing or undoing it. Enter the command again to apply it.</source>
+        <translation>未写入任何内容，因为此 ACL 可能使你无法再修改或撤销它。再次输入该命令即可应用。</translation>
     </message>
 </context>
 <context>

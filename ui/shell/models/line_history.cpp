@@ -1,7 +1,10 @@
 #include "ui/shell/models/line_history.h"
 
+#include "shell/grammar.h"
 #include "shell/words.h"
 #include "ui/common/models/shared_file.h"
+
+#include <utility>
 
 namespace viv {
 
@@ -23,12 +26,18 @@ QStringList savedLines(const QSettings& settings) {
         saved += withoutValues(line);
     return saved;
 }
+// The shell can ask the user to enter such a line again. An unknown command may be a misspelt addauth.
+bool mayNeedRepeating(const QString& line) {
+    const auto* spec = zk::shell::findSpec(line.simplified().section(u' ', 0, 0).toStdString());
+    return spec != nullptr && spec->verb != zk::shell::Verb::AddAuth;
+}
 } // namespace
 
 LineHistory::LineHistory(QSettings& settings)
     : settings_(settings), lines_(savedLines(settings)), at_(lines_.size()) {}
 
 void LineHistory::add(const QString& line) {
+    if (std::exchange(isLastLineTemporary_, false)) lines_.removeLast();
     if (line.size() <= kLetters && zk::shell::mayBeKept(line.toStdString())) {
         put(lines_, line);
         changeShared(settings_, [&] { // another window's lines stay
@@ -36,6 +45,9 @@ void LineHistory::add(const QString& line) {
             put(saved, withoutValues(line));
             settings_.setValue(key(), saved);
         });
+    } else if (mayNeedRepeating(line)) {
+        lines_ += line;
+        isLastLineTemporary_ = true;
     }
     at_ = lines_.size();
     written_.clear();

@@ -15,6 +15,7 @@ class LineHistory {
     explicit LineHistory(QSettings& settings);
 
     // The newest from now on; the same line is not kept twice. Going back begins there again.
+    // A command that may not be saved, other than addauth, can be recalled until the next line is added.
     void add(const QString& line);
     // One line back, or forward; `written` is what stands there now, and is found again at the end. Null:
     // there is nothing further.
@@ -26,6 +27,7 @@ class LineHistory {
     QStringList lines_; // the oldest first
     qsizetype at_ = 0;  // the line that is shown; lines_.size(): the one that is being written
     QString written_;
+    bool isLastLineTemporary_ = false;
 };
 
 } // namespace viv

@@ -1,5 +1,6 @@
 #include "ui/shell/models/shell.h"
 
+#include "base/path.h"
 #include "health/command_risk.h"
 #include "shell/complete.h"
 #include "shell/print.h"
@@ -26,6 +27,33 @@ namespace {
 
 constexpr int kEventsEveryMs = 100;
 constexpr std::int32_t kCompletedAtMost = 20000; // children that are fetched to complete a path
+
+// Returns the subtree of an export that can replace or delete the files of a folder. For any other command,
+// and for invalid arguments, which the command reports itself, it returns nothing.
+std::optional<std::string> reviewedDownloadRoot(const zk::shell::Command& command) {
+    const bool exportsFolder = command.spec->verb == Verb::Export && command.text("format") == "folder" &&
+                               command.arguments.size() == 2 && !command.arguments[1].empty() &&
+                               command.arguments[1] != "-";
+    const bool canLoseFiles = (command.has("f") || command.has("delete")) && !command.has("n");
+    if (!exportsFolder || !canLoseFiles) return std::nullopt;
+
+    std::string root = command.arguments[0];
+    if (root.size() > 1 && root.ends_with('/')) root.pop_back();
+    if (!zk::tree::pathFault(root).empty()) return std::nullopt;
+    return root;
+}
+
+// Returns true for a setAcl of one znode that grants the admin permission neither to everyone nor to the
+// credentials of the session.
+bool mayLockOut(const zk::shell::Command& command, const Session& session) {
+    if (command.spec->verb != Verb::SetAcl || command.has("R")) return false;
+
+    std::vector<std::pair<std::string, std::string>> credentials;
+    for (const auto& identity : session.options().identities)
+        credentials.emplace_back(identity.scheme, identity.auth);
+    const auto acl = zk::shell::parseAcl(command.arguments[1]);
+    return acl && locksOut(*acl, identitiesOf({}, credentials));
+}
 
 // As much as can be shown: without what would tear a text view apart. Called on the dialer's thread, where it
 // keeps nobody waiting. Null for no text at all, which is not an empty line.
@@ -189,7 +217,18 @@ void Shell::begin(const zk::shell::Command& command) {
                                   tr("Nothing was written, because the value contains the mask *** "
                                      "in place of a secret. Enter the command again to write it."));
     }
+    if (mayLockOut(command, *session_) && !session_->readOnly()) {
+        confirmed_ = line_; // It stays confirmed, because `setAcl` may first display the current ACL.
+        if (!again)
+            return Q_EMIT printed(Kind::Note,
+                                  tr("Nothing was written, because this ACL may prevent you from changing or "
+                                     "undoing it. Enter the command again to apply it."));
+    }
     setBusy(true);
+    if (const auto root = reviewedDownloadRoot(command)) {
+        const std::string folder = zk::pathText(zk::shell::fileArgument(command.arguments[1]));
+        return Q_EMIT downloadRequested(*root, fromUtf8(folder));
+    }
     if (zk::shell::isSubtreeCommand(verb)) return runOnSubtree(command);
     if (session_->readOnly() || !path) return run(command);
     switch (verb) {

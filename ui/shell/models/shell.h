@@ -55,7 +55,7 @@ class Shell : public QObject {
     bool busy() const { return busy_; }
     // The command ends soon, and says what became of it.
     void giveUp();
-    // What deleteAsked(), aclAsked() or writeRequested() has led to.
+    // What deleteAsked(), aclAsked(), writeRequested() or downloadRequested() has led to.
     void decided(const QString& sentence);
     // completed() follows, unless there is nothing to say.
     void complete(const QString& line);
@@ -70,6 +70,8 @@ class Shell : public QObject {
     void aclAsked(const std::string& path, const std::vector<zk::jute::Acl>& acl);
     // The receiver reviews and runs a cp, import or replace.
     void writeRequested(const std::shared_ptr<zk::shell::WriteCommand>& write);
+    // The receiver reviews and runs an export that can replace or delete the files of a folder.
+    void downloadRequested(const std::string& root, const QString& folder);
     void connectAsked(const QString& hosts); // empty: nothing was said of where to
     void closeAsked();
     void quitAsked();

@@ -3,6 +3,7 @@
 #include "shell/write_command.h"
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
+#include "ui/changes/models/download_review.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/moving_bar.h"
@@ -42,6 +43,7 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
     connect(&shell_, &Shell::deleteAsked, this, &ShellPanel::askToDelete);
     connect(&shell_, &Shell::aclAsked, this, &ShellPanel::askToSetAcl);
     connect(&shell_, &Shell::writeRequested, this, &ShellPanel::previewWrite);
+    connect(&shell_, &Shell::downloadRequested, this, &ShellPanel::previewDownload);
     connect(&shell_, &Shell::connectAsked, this, &ShellPanel::connectAsked);
     connect(&shell_, &Shell::closeAsked, this, &ShellPanel::closeAsked);
     connect(&shell_, &Shell::quitAsked, this, &ShellPanel::quitAsked);
@@ -206,6 +208,9 @@ static QString shellReviewResult(const Review& review) {
     const int count = int(review.performed());
     if (review.stage() == Review::Stage::Ended) return review.status();
 
+    const auto* download = dynamic_cast<const DownloadReview*>(&review);
+    if (download != nullptr && !download->resultText().isEmpty()) return download->resultText();
+
     switch (review.request().kind) {
     case Review::Kind::Delete:
         return count == 0 ? ShellPanel::tr("Nothing was deleted.")
@@ -265,6 +270,12 @@ void ShellPanel::previewWrite(const std::shared_ptr<zk::shell::WriteCommand>& wr
     };
     request.adjust = std::bind_front(zk::shell::selectRows, command);
     offerReview([this, request] { return openReview(browser_->tree(), request); });
+}
+
+void ShellPanel::previewDownload(const std::string& root, const QString& folder) {
+    offerReview([this, root, folder] {
+        return openReview(browser_->tree(), std::make_unique<DownloadReview>(*browser_->session(), root, folder));
+    });
 }
 
 } // namespace viv

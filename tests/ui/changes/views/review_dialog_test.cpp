@@ -324,6 +324,24 @@ TEST_F(ReviewJobs, TheReviewOfAShellCommandWaitsIfTheUserIsTyping) {
     EXPECT_TRUE(applyReview("write"));
 }
 
+TEST_F(ReviewJobs, AnExportInTheShellChangesNoFileBeforeItsReview) {
+    make("/app");
+    make("/app/db", "server");
+    const QDir files(folder.filePath(QStringLiteral("files")));
+    ASSERT_TRUE(files.mkpath(QStringLiteral(".")));
+    QFile notes(files.filePath(QStringLiteral("notes.txt")));
+    ASSERT_TRUE(notes.open(QIODevice::WriteOnly));
+    notes.close();
+
+    runInShell(QStringLiteral("export -f --delete -format folder /app/ \"%1\"").arg(files.path()));
+    EXPECT_NE(reviewRows().find("Create /app/db"), std::string::npos) << reviewRows();
+    EXPECT_FALSE(files.exists(QStringLiteral("db")));
+
+    ASSERT_TRUE(applyReview("download"));
+    EXPECT_TRUE(files.exists(QStringLiteral("db")));
+    EXPECT_TRUE(notes.exists());
+}
+
 TEST_F(ReviewJobs, APendingValueIsVisibleAndCanBeMerged) {
     make("/app", "a=1\nb=1\nc=1\n");
     ASSERT_TRUE(go("/app"));

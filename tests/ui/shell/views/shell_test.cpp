@@ -115,6 +115,22 @@ TEST_F(ShellWindow, WhatCouldNotBePutBackIsDeletedAtTheSecondWord) {
     EXPECT_EQ(journal.index(0, Journal::Before).data().toString(), QStringLiteral("no copy kept"));
 }
 
+TEST_F(ShellWindow, AnAclThatLocksTheUserOutIsConfirmedWithUpAndEnter) {
+    make("/a");
+    say("getAcl /a");
+    EXPECT_NE(say("setAcl /a digest:ann:hunter2:cdrwa").find("Nothing was written"), std::string::npos);
+    EXPECT_EQ(aclOf("/a").acl, zk::jute::openAcl());
+
+    QTest::keyClick(&line(), Qt::Key_Up);
+    QTest::keyClick(&line(), Qt::Key_Return);
+    ASSERT_TRUE(ready());
+    EXPECT_NE(say("get /a").find("error: "), std::string::npos);
+
+    for (int i = 0; i < 2; ++i)
+        QTest::keyClick(&line(), Qt::Key_Up);
+    EXPECT_EQ(line().text(), QStringLiteral("getAcl /a")) << "the credentials are no longer in the history";
+}
+
 TEST_F(ShellWindow, AQuotaThatACommandChangedCanBeUndone) {
     const std::string limits = "/zookeeper/quota/a/zookeeper_limits";
     make("/a");
