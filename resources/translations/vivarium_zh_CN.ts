@@ -10789,10 +10789,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>其日志以致命错误结束。</translation>
     </message>
     <message>
-        <source>Its log ends with a normal shutdown.</source>
-        <translation>其日志以正常关闭结束。</translation>
-    </message>
-    <message>
         <source>It is standalone at the end of this log.</source>
         <translation>日志结束时，它以单机模式运行。</translation>
     </message>
@@ -11427,10 +11423,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Only if the other servers have a quorum and the correct data, stop this server and move its version-2 directories aside, so that it copies the leader&apos;s data.</source>
         <translation>只有当其他服务器达到法定人数且数据正确时，才可以停止这台服务器并移走它的 version-2 目录，让它复制 Leader 的数据。</translation>
-    </message>
-    <message>
-        <source>The digest of its tree does not match the digest in a transaction. The server does not stop because of that.</source>
-        <translation>它的数据树摘要与事务中的摘要不一致。服务器不会因此停止。</translation>
     </message>
     <message>
         <source>%1 became the leader without the ensemble&apos;s earlier data</source>
@@ -12155,6 +12147,50 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>The current value is UTF-8 text, but the new one has another encoding.</source>
         <translation>当前值是 UTF-8 文本，但新值使用了其他编码。</translation>
+    </message>
+    <message>
+        <source>Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep any server or backup that still has the earlier data. Clients that have seen a later zxid cannot reconnect until they restart. If the data was reset on purpose, restart the clients and the monitoring.</source>
+        <translation>请停止会写入的应用。请检查 dataDir 和 dataLogDir 是否位于持久存储上，并保留仍有原先数据的服务器或备份。见过更大 zxid 的客户端在重启之前无法重新连接。如果数据是有意重置的，请重启客户端并重新开始监控。</translation>
+    </message>
+    <message>
+        <source>Data has probably been lost</source>
+        <translation>数据很可能已丢失</translation>
+    </message>
+    <message>
+        <source>The zxid of server %1 decreased from %2 to %3. Its data was deleted or replaced, or its address now leads to another ensemble.</source>
+        <translation>服务器 %1 的 zxid 从 %2 减小到了 %3。它的数据已被删除或替换，或者它的地址现在指向另一个集群。</translation>
+    </message>
+    <message>
+        <source>The leader still counts it as a follower, so it has only just failed, or only this machine cannot reach it.</source>
+        <translation>Leader 仍将它计为 Follower，因此它要么刚刚发生故障，要么只是本机无法访问它。</translation>
+    </message>
+    <message>
+        <source>Do not restart it yet. Check it from another machine, and check the firewall. If it has failed, the leader stops counting it after syncLimit.</source>
+        <translation>请暂时不要重启它。请从另一台机器检查它，并检查防火墙。如果它确已发生故障，Leader 会在 syncLimit 之后不再将它计入。</translation>
+    </message>
+    <message>
+        <source>Server %1 is the leader, but lags behind its followers</source>
+        <translation>服务器 %1 是 Leader，但落后于它的 Follower</translation>
+    </message>
+    <message>
+        <source>It has not applied %1 {transaction|transactions} that server %2 had at least %3 earlier. Its clients read stale data or get no response.</source>
+        <translation>它尚未应用服务器 %2 至少在 %3 之前就已有的 %1 个事务。它的客户端会读到旧数据或得不到响应。</translation>
+    </message>
+    <message>
+        <source>Check the leader&apos;s CPU and garbage collection, and take a thread dump. If it does not catch up and all other voters are serving, restart it so that another server takes over.</source>
+        <translation>请检查 Leader 的 CPU 和垃圾回收，并保存线程转储。如果它没有追上，且其他投票成员都在提供服务，请重启它，让另一台服务器接任。</translation>
+    </message>
+    <message>
+        <source>Its log ends with a shutdown.</source>
+        <translation>其日志以服务器关闭结束。</translation>
+    </message>
+    <message>
+        <source>The digest of its tree does not match the digest in a transaction. Either this server or that leader had the wrong data, and the logs do not show whether they still differ. The server does not stop because of that.</source>
+        <translation>它的数据树摘要与事务中的摘要不一致。数据有误的可能是这台服务器，也可能是当时的 Leader，而日志无法表明两者现在是否仍不一致。服务器不会因此停止。</translation>
+    </message>
+    <message>
+        <source>No log was identified as that of the leader.</source>
+        <translation>没有识别出 Leader 的日志。</translation>
     </message>
 </context>
 <context>

@@ -289,6 +289,20 @@ class Standalone(Incidents):
             watch.clears("two-leaders")
 
 
+class Wiped(Incidents):
+    @covers("zxid-decreased")
+    def test_a_server_restarts_without_its_data(self):
+        with peers.Ensemble(["apache"]) as ensemble:
+            ensemble.start()
+            server = ensemble.servers[0]
+            self.connect(server).requests([set_data("/")] * 20)
+            watch = self.watch(server)
+            server.kill()
+            server.wipe()
+            server.start()
+            watch.appears("zxid-decreased", "decreased from", severity="critical")
+
+
 class Replicated(Incidents):
     @classmethod
     def setUpClass(cls):

@@ -446,8 +446,9 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
                 Core::tr(
                     "Only if the other servers have a quorum and the correct data, stop this server and move "
                     "its version-2 directories aside, so that it copies the leader's data.")),
-            Core::tr("The digest of its tree does not match the digest in a transaction. The server does not "
-                     "stop because of that."));
+            Core::tr("The digest of its tree does not match the digest in a transaction. Either this server "
+                     "or that leader had the wrong data, and the logs do not show whether they still differ. "
+                     "The server does not stop because of that."));
     case Kind::EpochReused:
         return ownProblem(
             "epoch-reused", Weight::Fatal, Ending::Aged,

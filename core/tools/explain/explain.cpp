@@ -22,7 +22,7 @@ Sentence periodText(LogTime from, LogTime to) {
 Sentence finalStatusText(const Status& status) {
     using enum trace::ServerState;
     if (status.state == Crashed) return Core::tr("Its log ends with a fatal error.");
-    if (status.state == Stopped) return Core::tr("Its log ends with a normal shutdown.");
+    if (status.state == Stopped) return Core::tr("Its log ends with a shutdown.");
     if (status.state == Standalone) return Core::tr("It is standalone at the end of this log.");
     if (status.state == Looking) return Core::tr("It has no leader at the end of this log.");
     if (status.state && status.hasJoined != true)

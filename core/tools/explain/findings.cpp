@@ -42,10 +42,12 @@ class Examination {
         const Weight weight = problem.cause.weight;
         const std::optional<bool> hasJoined = server_.status().hasJoined;
         const Entry& last = entries_[problem.entries.back()];
-        const bool outlastsRestart = count > 2 && spanOf(server_, problem) >= kLongRestart;
         if (weight == Weight::ClientFault) return Severity::Warning;
-        if (weight == Weight::Notice)
-            return last.kind == Kind::ClientAhead && outlastsRestart ? Severity::Warning : Severity::Info;
+
+        // A healthy server is behind a client only for a moment.
+        const bool staysBehind =
+            last.kind == Kind::ClientAhead && count > 2 && spanOf(server_, problem) >= kLongElection;
+        if (weight == Weight::Notice) return staysBehind ? Severity::Warning : Severity::Info;
 
         // One restart can interrupt a synchronisation by chance.
         if (last.kind == Kind::Starting && count == 1 && !isStuck_) return Severity::Info;

@@ -169,6 +169,8 @@ const Pattern kPatterns[] = {
     {"Exiting JVM with code 0", meaning(Kind::State, ServerState::Stopped), kGeneric},
     {"Exiting JVM with code", exitMessage(Stage::Exiting), kGeneric},
     {"A fatal error has been detected by the Java Runtime", exitMessage(), kGeneric},
+    // The process ends with its main thread, although Apache then logs "Exiting normally" and the code 0.
+    {"Exception occurred from thread QuorumPeer[", exitMessage()},
     {"Exception occurred from thread", {Kind::OtherError}, kGeneric},
     {"Exception in thread \"", {Kind::OtherError}, kGeneric},
     // Docker Compose reports the exit. The code 143 results from SIGTERM.

@@ -92,7 +92,11 @@ void omitMissingLogs(const std::vector<Server>& servers, Verdict& verdict) {
                std::ranges::any_of(each.entries, isFromPeer);
     };
 
-    // This doubt is worth stating only if it alone prevents a clean verdict.
+    const auto hasLeader = [](const Server& each) {
+        return each.status().state == ServerState::Following || each.status().state == ServerState::Observing;
+    };
+
+    // These doubts are worth stating only if nothing else prevents a clean verdict.
     const bool isOtherwiseClean = verdict.omissions().empty() && verdict.outcome() != Verdict::Outcome::Found;
     const bool mayLackServers = servers.size() < kUsualSize && std::ranges::none_of(servers, showsMembers);
 
@@ -108,6 +112,8 @@ void omitMissingLogs(const std::vector<Server>& servers, Verdict& verdict) {
     else if (mayLackServers && isOtherwiseClean)
         verdict.omit(
             {"missing-log", Core::tr("The logs do not show whether there are other servers."), remedy});
+    else if (isOtherwiseClean && std::ranges::all_of(servers, hasLeader))
+        verdict.omit({"missing-log", Core::tr("No log was identified as that of the leader."), remedy});
 }
 
 // Returns true if the log is a short excerpt, or has only warnings and errors.

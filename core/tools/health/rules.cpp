@@ -28,6 +28,13 @@ const std::vector<Rule> kRules{
               "its configuration. While the other side has a quorum, let the stopped servers rejoin one at a "
               "time, each with its version-2 directories moved aside. Keep those directories, because they "
               "may hold the only copy of some writes.")},
+    {"zxid-decreased", Severity::Critical, 0, Page::Logs, checkDataLoss, "`srvr`",
+     "The leader or a standalone server has a lower zxid than in one of its last 60 polls. The finding then "
+     "stays at least until the next election or restart.",
+     Core::tr("Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep "
+              "any server or backup that still has the earlier data. Clients that have seen a later zxid "
+              "cannot reconnect until they restart. If the data was reset on purpose, restart the clients "
+              "and the monitoring.")},
     {"members-disagree", Severity::Critical, 2, Page::Commands, checkAgreement, "`srvr`, `mntr` for digests",
      "A server has a different znode count than the leader at the same zxid, or counts digest mismatches. It "
      "is a warning if the mismatches are not recent.",
@@ -76,7 +83,8 @@ const std::vector<Rule> kRules{
               "version-2 directory there. Restarting a slow leader lets another server take over, but "
               "disconnects all clients. Stop a server only while all other voters are serving.")},
     {"member-lagging", Severity::Warning, 3, Page::Sessions, checkLag, "`srvr`",
-     "A server is at least 2 s and 20 transactions behind the leader.",
+     "A server is at least 2 s and 20 transactions behind the leader, or the leader is that far behind a "
+     "follower.",
      Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
               "leader. Clients that must not read stale data should call sync first.")},
     {"write-flood", Severity::Warning, 6, Page::Sessions, checkWrites, "`srvr`, `cons` for the client",

@@ -73,6 +73,7 @@ void checkVisibility(const Situation& situation, Alarm& alarm);
 void checkLogin(const Situation& situation, Alarm& alarm);
 void checkCertificates(const Situation& situation, Alarm& alarm);
 void checkRivalLeaders(const Situation& situation, Alarm& alarm);
+void checkDataLoss(const Situation& situation, Alarm& alarm);
 void checkAgreement(const Situation& situation, Alarm& alarm);
 void checkServerLists(const Situation& situation, Alarm& alarm);
 void checkDown(const Situation& situation, Alarm& alarm);

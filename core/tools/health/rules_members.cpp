@@ -9,6 +9,11 @@ namespace zk::health::rules {
 
 namespace {
 
+// A member lags if it is at least this far behind. An idle Apache 3.8.0 server can hold back a few commits
+// until the next request (ZOOKEEPER-4537).
+constexpr double kFewestTransactions = 20;
+constexpr std::chrono::seconds kDelay{2};
+
 // Returns sentences that list the members that are not serving.
 Sentence describeFailures(const Situation& situation) {
     const auto named = [&](State state) {
@@ -65,6 +70,55 @@ Duration timeBehind(const MemberTrend& leader, const Reading& reading) {
         if (each.zxid && transactionsBetween(*reading.zxid, *each.zxid, leader.member.product) > 0)
             return reading.at - each.at;
     return {};
+}
+
+// Returns the highest zxid that the member reported before its latest poll, if that is higher than the latest
+// one. A leader starts its epoch with a zxid that no transaction has, so a standalone server need not have
+// it.
+std::optional<Zxid> lostZxid(const MemberTrend& trend) {
+    const Reading& latest = trend.before(0);
+    std::optional<Zxid> highest = latest.zxid;
+    for (const Reading& each : trend.readings) {
+        if (!each.zxid || each.at >= latest.at) continue;
+        if (each.zxid->counter() > 0 || trend.member.state == State::Leading)
+            highest = std::max(highest, each.zxid);
+    }
+    return latest.zxid && highest > latest.zxid ? highest : std::nullopt;
+}
+
+// Returns the latest reading of a follower or observer that is not later than `until`. Returns null if the
+// server has stopped serving since.
+const Reading* learnerReading(const MemberTrend& trend, Instant until) {
+    const bool isLearner = trend.member.state == State::Following || trend.member.state == State::Observing;
+    for (std::size_t age = 0; isLearner && !trend.isAlias && age < trend.readings.size(); ++age) {
+        if (trend.before(age).at <= until) return &trend.before(age);
+        if (!trend.before(age).continues) break;
+    }
+    return nullptr;
+}
+
+// The leader commits transactions in one thread and applies them in another, so it can lag too.
+void checkLeaderLag(const Situation& situation, const MemberTrend& leader, Alarm& alarm) {
+    const Reading& latest = leader.before(0);
+    for (const MemberTrend& each : situation.members) {
+        const Reading* earlier = learnerReading(each, latest.at - kDelay);
+        if (!earlier || !earlier->zxid || !latest.zxid || earlier->zxid->epoch() != latest.zxid->epoch())
+            continue;
+
+        const double lag = transactionsBetween(*latest.zxid, *earlier->zxid, leader.member.product);
+        if (earlier->at < leader.stateSince || lag < kFewestTransactions) continue;
+
+        Finding& finding = alarm.raise(
+            leader,
+            Core::tr("Server %1 is the leader, but lags behind its followers", shortName(leader.member)),
+            Core::tr("It has not applied %1 {transaction|transactions} that server %2 had at least %3 "
+                     "earlier. Its clients read stale data or get no response.",
+                     grouped(lag), shortName(each.member), durationText(latest.at - earlier->at)));
+        finding.remedy = Core::tr(
+            "Check the leader's CPU and garbage collection, and take a thread dump. If it does not catch up "
+            "and all other voters are serving, restart it so that another server takes over.");
+        return;
+    }
 }
 
 Sentence describeLine(const MemberTrend& trend, Sid id) {
@@ -154,6 +208,25 @@ void checkRivalLeaders(const Situation& situation, Alarm& alarm) {
                 Core::tr("These servers accept writes independently of each other: %1. Clients see different "
                          "data, depending on the server that they reach.",
                          listText(names)));
+}
+
+// A leader has every committed transaction, so its zxid never decreases. A follower can report a zxid from
+// before the current epoch, and Keeper can respond while it replays its log.
+void checkDataLoss(const Situation& situation, Alarm& alarm) {
+    const MemberTrend* leader = situation.reference();
+    const bool leads =
+        leader && (leader->member.state == State::Leading || leader->member.state == State::Standalone);
+    if (!leads || leader->isAlias || leader->member.product == Product::Keeper) return alarm.keep(kEnsemble);
+
+    // New writes raise the zxid again, but only a restart can restore the data. No poll shows that it did.
+    const std::optional<Zxid> lost = lostZxid(*leader);
+    if (!lost && !leader->before(0).continues) return alarm.withdraw(kEnsemble);
+    if (!lost || alarm.active(kEnsemble)) return alarm.keep(kEnsemble);
+
+    alarm.raise(kEnsemble, Core::tr("Data has probably been lost"),
+                Core::tr("The zxid of server %1 decreased from %2 to %3. Its data was deleted or replaced, "
+                         "or its address now leads to another ensemble.",
+                         shortName(leader->member), hex(*lost), hex(*leader->before(0).zxid)));
 }
 
 void checkAgreement(const Situation& situation, Alarm& alarm) {
@@ -263,12 +336,27 @@ void checkDown(const Situation& situation, Alarm& alarm) {
 }
 
 void checkHung(const Situation& situation, Alarm& alarm) {
+    const MemberTrend* leader = situation.leader();
+    const bool leaderCountsAll =
+        leader && situation.voting.sizeKnown &&
+        leader->metric("synced_followers") >= static_cast<double>(situation.voting.quorum.voters) - 1;
+
     for (const MemberTrend& each : situation.members) {
-        if (each.member.state == State::NotResponding && !situation.isOnlyUnreachable(each))
-            alarm.raise(each, Core::tr("Server %1 is not responding", fullName(each.member)),
-                        describeProblem(each.member));
-        else if (each.fails())
-            alarm.withdraw(subjectOf(each));
+        if (each.member.state != State::NotResponding || situation.isOnlyUnreachable(each)) {
+            if (each.fails()) alarm.withdraw(subjectOf(each));
+            continue;
+        }
+
+        Finding& finding = alarm.raise(each, Core::tr("Server %1 is not responding", fullName(each.member)),
+                                       describeProblem(each.member));
+        if (!leaderCountsAll || each.member.observer) continue;
+
+        finding.evidence =
+            followedBy(finding.evidence, Core::tr("The leader still counts it as a follower, so it has only "
+                                                  "just failed, or only this machine cannot reach it."));
+        finding.remedy =
+            Core::tr("Do not restart it yet. Check it from another machine, and check the firewall. If it "
+                     "has failed, the leader stops counting it after syncLimit.");
     }
 }
 
@@ -337,11 +425,10 @@ void checkEnsembleSize(const Situation& situation, Alarm& alarm) {
 }
 
 void checkLag(const Situation& situation, Alarm& alarm) {
-    // An idle Apache 3.8.0 server can hold back a few commits until the next request (ZOOKEEPER-4537).
-    constexpr double kFewestTransactions = 20, kManyTransactions = 1000;
-    constexpr std::chrono::seconds kDelay{2};
-
+    constexpr double kManyTransactions = 1000;
     const MemberTrend* leader = situation.leader();
+    if (leader) checkLeaderLag(situation, *leader, alarm);
+
     for (const MemberTrend& each : situation.members) {
         if (!leader || !each.serves()) {
             alarm.withdraw(subjectOf(each));

@@ -100,6 +100,25 @@ TEST(LogDiagnoses, AnExpiredCertificateExplainsWhyItsServerCannotJoin) {
               "valid yet [election-port-unreachable tls-failed]");
 }
 
+TEST(LogDiagnoses, AServerThatStaysBehindAClientIsAWarning) {
+    for (const int seconds : {1, 3, 15, 80, 200}) {
+        std::string log = logged(0, kJoined);
+        for (int second = 1; second <= seconds; ++second)
+            log += logged(second, "our last zxid is 0x0 client must try another server");
+        EXPECT_EQ(findingsIn(log), seconds > 10 ? "warning client-ahead" : "info client-ahead") << seconds;
+    }
+}
+
+TEST(LogDiagnoses, AnExceptionThatEndsTheMainThreadIsFatalDespiteTheExitCode) {
+    const std::string log =
+        logged(0, "FOLLOWING") + logged(0, "Authentication scheme sasl is not available.", 1, "ERROR") +
+        logged(0, "Exception occurred from thread "
+                  "QuorumPeer[myid=1](plain=[0:0:0:0:0:0:0:0]:2181)\njava.lang.NullPointerException") +
+        logged(0, "Exiting JVM with code 0", 1, "INFO");
+    ASSERT_EQ(findingsIn(log), "critical fatal-error");
+    EXPECT_TRUE(explained(log).findings.front().lines.front().text.starts_with("Authentication scheme"));
+}
+
 TEST(LogDiagnoses, AClientsLogShowsItsOwnCauses) {
     const std::pair<std::string, std::string> causes[] = {
         {"response-too-large", "java.io.IOException: Packet len1500000 is out of range!"},

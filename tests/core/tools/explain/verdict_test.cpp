@@ -16,7 +16,8 @@ std::string assessed(const std::string& text) {
 }
 
 // Servers 2 and 3 serve, and server 1 is left to the test.
-const std::string kOthersServe = logged(0, kJoined, 2) + logged(0, kJoined, 3);
+const std::string kOthersServe =
+    logged(0, "Peer state changed: leading - broadcast", 2) + logged(0, kJoined, 3);
 
 TEST(LogVerdict, EachServerMustBeShownToServe) {
     EXPECT_EQ(assessed(kOthersServe + logged(0, kJoined)), "none-found");
@@ -25,6 +26,11 @@ TEST(LogVerdict, EachServerMustBeShownToServe) {
     EXPECT_EQ(assessed(kOthersServe + logged(0, "FOLLOWING")), "cannot-tell not-serving");
     EXPECT_EQ(assessed(kOthersServe + logged(0, "Got zxid 0x100000001 expected 0x1")),
               "cannot-tell no-states");
+}
+
+TEST(LogVerdict, TheLogsOfFollowersDoNotShowThatTheEnsembleIsWell) {
+    EXPECT_EQ(assessed(logged(0, kJoined) + logged(0, kJoined, 2) + logged(0, kJoined, 3)),
+              "cannot-tell missing-log");
 }
 
 TEST(LogVerdict, ASynchronisationIsCompleteOnlyWithEvidence) {

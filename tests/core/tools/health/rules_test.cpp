@@ -34,6 +34,12 @@ void restoreServers(Model& m) {
     m.surveyed.clear();
 }
 
+void stopServers(Model& m, int polls = 1) {
+    for (Model::Server& each : m.servers)
+        each.state = State::Down;
+    m.poll(polls);
+}
+
 // clang-format off
 const ModelledIncident kModelledIncidents[] = {
     {"no-quorum", Severity::Critical, 1,
@@ -58,6 +64,9 @@ const ModelledIncident kModelledIncidents[] = {
      restoreServers, "The ensemble has no quorum."},
     {"two-leaders", Severity::Critical, 2, [](Model& m) { m.servers[0].state = State::Leading; }, restoreServers,
      "These servers accept writes independently of each other: 1 (zk1:2181), 3 (zk3:2181)."},
+    {"zxid-decreased", Severity::Critical, 1, [](Model& m) { m.zxid = Zxid(1, 0); },
+     [](Model& m) { stopServers(m), restoreServers(m), m.zxid = Zxid(8, 0); },
+     "Data has probably been lost. The zxid of server 3 decreased from 0x7000003e8 to 0x100000000."},
     {"members-disagree", Severity::Critical, 2, [](Model& m) { m.servers[1].extraZnodes = -3; }, restoreServers,
      "Server 2 has different data than the leader. At zxid 0x7000003e8 it has 4,997 znodes, but the leader has 5,000."},
     {"members-disagree", Severity::Critical, 1,
@@ -116,6 +125,9 @@ const ModelledIncident kModelledIncidents[] = {
      "It is 498 transactions behind, so its clients read stale data. The delay is at least 5 s."},
     {"member-lagging", Severity::Warning, 3, [](Model& m) { m.writesPerSecond = 1000, m.servers[0].behind = 3000; },
      restoreServers, "Server 1 lags behind the leader. It is 2,960 transactions behind"},
+    {"member-lagging", Severity::Warning, 2,
+     [](Model& m) { m.writesPerSecond = 5, m.eachRound = [&m] { m.servers[2].behind += 25; }; }, restoreServers,
+     "Server 3 is the leader, but lags behind its followers. It has not applied 25 transactions that server 1 had at least 5 s earlier."},
     {"repeated-elections", Severity::Warning, 3, [](Model& m) { m.eachRound = [&m] { m.elect(2); }; }, restoreServers,
      "There were 3 elections in the last 10 min."},
     {"sessions-expiring", Severity::Warning, 1,
@@ -529,6 +541,42 @@ TEST(Rules, FindingsDoNotFlap) {
     EXPECT_EQ(model.eventTexts(Event::Kind::FindingRaised).size(), 3u);
 }
 
+TEST(Rules, ARestartIsReportedAsDataLossOnlyIfTheZxidDecreased) {
+    for (const unsigned seed : test::SeedRange(50)) {
+        std::mt19937 random(seed);
+        Model model;
+        model.srvrOnly = random() % 2 == 0;
+        model.zxid = Zxid(1 + random() % 3, 100);
+        model.writesPerSecond = static_cast<std::int64_t>(random() % 10);
+        model.poll(3);
+        stopServers(model, static_cast<int>(1 + random() % 100));
+
+        const bool losesData = random() % 2 == 0;
+        if (losesData) model.zxid = Zxid();
+        model.servers = Model().servers;
+        model.elect(random() % 3);
+
+        // The finding outlasts the polls that showed the loss, even if new writes pass the earlier zxid.
+        for (const int polls : {1, 100}) {
+            model.poll(polls);
+            EXPECT_EQ(model.finding("zxid-decreased") != nullptr, losesData) << seed;
+        }
+    }
+}
+
+TEST(Rules, ALeaderThatRestartsStandaloneHasLostNoData) {
+    Model model;
+    model.monitor({2}, {});
+    model.elect(2);
+    model.poll(3);
+    stopServers(model);
+
+    model.servers[2].state = State::Standalone;
+    model.zxid = Zxid(7, 1000);
+    model.poll(3);
+    EXPECT_FALSE(model.finding("zxid-decreased"));
+}
+
 TEST(Rules, ADisagreementIsKeptWhileWritesHideIt) {
     Model model;
     model.servers[0].extraZnodes = 1;
@@ -540,6 +588,18 @@ TEST(Rules, ADisagreementIsKeptWhileWritesHideIt) {
     model.poll();
     model.servers[0] = {};
     EXPECT_TRUE(model.poll(5).findings.empty());
+}
+
+TEST(Rules, ARestartIsNotAdvisedWhileTheLeaderCountsAMemberThatDoesNotRespond) {
+    for (const bool isCounted : {false, true}) {
+        Model model;
+        model.unseenFollowers = isCounted ? 1 : 0;
+        model.servers[0].state = State::NotResponding;
+        model.poll();
+
+        ASSERT_TRUE(model.finding("member-hung"));
+        EXPECT_EQ(model.finding("member-hung")->remedy.english().starts_with("Do not restart"), isCounted);
+    }
 }
 
 TEST(Rules, AMemberThatOnlyTheLeaderReachesIsInformation) {
