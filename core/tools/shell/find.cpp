@@ -199,7 +199,10 @@ class Finder : public std::enable_shared_from_this<Finder> {
             problem_ = acts::Failure{acts::OperationType::Read, path, match.error()};
             return;
         }
-        if (match->problem) return scope_.unreadable.add(path, match->problem);
+        if (match->problem) {
+            ++undecoded_;
+            return scope_.unreadable.add(path, match->problem);
+        }
 
         ++scope_.searched;
         if (match->isFound) add(candidate.mapped());
@@ -260,10 +263,16 @@ class Finder : public std::enable_shared_from_this<Finder> {
             result.err += verdict.summary().english() + "\n";
             if (!isCut) result.err += verdict.remedy().english() + "\n";
             result.err += "The list is incomplete.\n";
-            result.status = isInterrupted ? kStatusInterrupted : kStatusFailed;
         }
+
+        // Scripts rely on status 0 if every znode was read, even if a value could not be decoded.
+        if (isCut || unreadZnodes() > 0) result.status = isInterrupted ? kStatusInterrupted : kStatusFailed;
         result.out = task_.json ? matchesJson(verdict) : matchesText();
         return result;
+    }
+
+    std::size_t unreadZnodes() const {
+        return scope_.protectedSubtrees.count + scope_.unreadable.count - undecoded_;
     }
 
     std::string matchesText() const {
@@ -294,7 +303,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
 
         boost::json::object result{{"path", task_.path},
                                    {"matches", matches},
-                                   {"unreadable", scope_.protectedSubtrees.count + scope_.unreadable.count},
+                                   {"unreadable", unreadZnodes()},
                                    {"complete", verdict.omissions().empty()}};
         addAssessment(result, verdict);
         return jsonLine(result);
@@ -307,6 +316,7 @@ class Finder : public std::enable_shared_from_this<Finder> {
     acts::SearchScope scope_;
     std::optional<acts::Failure> problem_;              // The error that has ended the search.
     std::unordered_map<std::string, Match> candidates_; // These match if their values do.
+    std::size_t undecoded_ = 0; // The number of values that were searched only as they are stored.
     bool whole_ = false;
 };
 

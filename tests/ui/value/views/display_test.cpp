@@ -124,7 +124,9 @@ TEST_F(ValuesEverywhere, InVivWithAndWithoutTheConsole) {
     EXPECT_TRUE(runViv(viv, "get --decode /damaged")
                     .starts_with("1 Cannot decode /damaged. The value cannot be read as gzip"));
     make("/binary", "\xff\x01\xfe");
-    EXPECT_EQ(runViv(viv, "find / -grep ^1690906"), "0 /n/a\n/n/b\n");
+    const std::string found = runViv(viv, "find / -grep ^1690906");
+    EXPECT_TRUE(found.starts_with("0 /n/a\n/n/b\n2 matches.")) << found;
+    EXPECT_NE(found.find("/damaged: The value cannot be read as gzip"), std::string::npos) << found;
     EXPECT_EQ(runViv(viv, "find /binary -value 0000"), "0 ") << "the hex dump is not searched";
 
     EXPECT_TRUE(runViv(viv, "replace /n 9060 9062").starts_with("0 Overwrote /n/a\n"));
