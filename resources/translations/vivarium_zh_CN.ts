@@ -25022,7 +25022,7 @@ You see a preview before anything is written.</source>
     </message>
     <message>
         <source>Delete &amp;leftover files (%1)</source>
-        <translation>删除残留文件（%1）(&amp;L)</translation>
+        <translation>删除 %1 个残留文件(&amp;L)</translation>
     </message>
     <message>
         <source>Not changed</source>

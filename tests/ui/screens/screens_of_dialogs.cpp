@@ -196,6 +196,14 @@ void moving(Tour& tour) {
     tour.closeDialogs();
     tour.tree().downloadTo(tour.text("/downloads/config"), tour.word("/app/config"));
     tour.look("download", settledReview());
+    tour.closeDialogs();
+
+    const auto skipped = PathListDialog::rowsOf(
+        {{tour.word("/app/lock"), zk::Core::tr("it is an ephemeral znode, which belongs to a session")}});
+    const QString text = NodeTree::tr("%Ln znodes of %1 cannot be read completely.", nullptr, 1);
+    (new PathListDialog(NodeTree::tr("Skipped znodes"), text.arg(tour.text("/app")), skipped, &tour.window()))
+        ->open();
+    tour.look("skipped", *tour.dialog<PathListDialog>());
 }
 
 void values(Tour& tour) {
