@@ -12,6 +12,7 @@
 
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTreeView>
 
 #include <gtest/gtest.h>
 
