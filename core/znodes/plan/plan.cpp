@@ -8,6 +8,8 @@
 #include "tree/acl.h"
 #include "tree/path.h"
 
+#include <algorithm>
+
 namespace zk::plan {
 namespace {
 
