@@ -12192,6 +12192,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>No log was identified as that of the leader.</source>
         <translation>没有识别出 Leader 的日志。</translation>
     </message>
+    <message>
+        <source>dropped %1 log {line|lines}, because the log could not be written fast enough</source>
+        <translation>日志写入速度跟不上，已丢弃 %1 行日志</translation>
+    </message>
+    <message>
+        <source>more than %1 MiB are waiting to be written to the audit log; check its disk</source>
+        <translation>等待写入审计日志的内容超过 %1 MiB；请检查其所在磁盘</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

@@ -21,7 +21,8 @@ if(NOT INTEROP_PYTHON OR NOT ZOOKEEPER_MT OR NOT ZOOKEEPER_MT_INCLUDE OR NOT EXI
 endif()
 
 add_test(NAME interop.fault_search COMMAND ${INTEROP_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/fault_search_test.py)
-set_tests_properties(interop.fault_search PROPERTIES LABELS "interop;slow" TIMEOUT 1200
+add_test(NAME interop.hung_volume COMMAND ${INTEROP_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/hung_volume_test.py)
+set_tests_properties(interop.fault_search interop.hung_volume PROPERTIES LABELS "interop;slow" TIMEOUT 1200
   ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
 
 zk_program(c_client SOURCES c_client.cpp EXTERNAL ${ZOOKEEPER_MT})

@@ -1,10 +1,32 @@
 #include "viv/common/server_log.h"
 
+#include "host/log_queue.h"
+
 #include <spdlog/sinks/rotating_file_sink.h>
 #include <spdlog/sinks/stdout_color_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include <csignal>
+
 namespace zk::viv {
+
+namespace {
+
+constexpr std::chrono::seconds kFatalSignalFlushTimeout{1};
+std::atomic<const host::LogQueue*> flushedOnFatalSignal = nullptr;
+
+void flushAndRaise(int number) {
+    if (const host::LogQueue* const queue = flushedOnFatalSignal) queue->flush(kFatalSignalFlushTimeout);
+    std::signal(number, SIG_DFL);
+    std::raise(number);
+}
+
+spdlog::level::level_enum logLevelOf(trace::Severity severity) {
+    if (severity == trace::Severity::Info) return spdlog::level::info;
+    return severity == trace::Severity::Warning ? spdlog::level::warn : spdlog::level::err;
+}
+
+} // namespace
 
 struct ServerLog::Impl {
     explicit Impl(spdlog::sink_ptr sink) : logger("server", std::move(sink)) {
@@ -12,10 +34,16 @@ struct ServerLog::Impl {
         logger.flush_on(spdlog::level::info);
     }
     spdlog::logger logger;
+    host::LogQueue queue{[this](const host::LogQueue::Line& line) {
+        logger.log(line.time, {}, logLevelOf(line.severity), line.text);
+    }};
 };
 
 ServerLog::ServerLog(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-ServerLog::~ServerLog() = default;
+
+ServerLog::~ServerLog() {
+    if (flushedOnFatalSignal == &impl_->queue) flushedOnFatalSignal = nullptr;
+}
 
 Result<std::unique_ptr<ServerLog>> ServerLog::toFile(const std::string& file) {
     try {
@@ -48,11 +76,18 @@ void ServerLog::event(const trace::Event& event, const std::string& prefix) {
 }
 
 void ServerLog::say(trace::Severity severity, const std::string& text) {
-    switch (severity) {
-    case trace::Severity::Info: impl_->logger.info(text); break;
-    case trace::Severity::Warning: impl_->logger.warn(text); break;
-    case trace::Severity::Error: impl_->logger.error(text); break;
-    }
+    impl_->queue.add(severity, text);
+}
+
+void ServerLog::flush(std::chrono::milliseconds timeout) const {
+    impl_->queue.flush(timeout);
+}
+
+void ServerLog::flushOnFatalSignals() const {
+    flushedOnFatalSignal = &impl_->queue;
+    for (const int number : {SIGABRT, SIGFPE, SIGILL, SIGSEGV})
+        if (const auto previous = std::signal(number, flushAndRaise); previous != SIG_DFL)
+            std::signal(number, previous); // A sanitizer reports this signal.
 }
 
 } // namespace zk::viv

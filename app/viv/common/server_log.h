@@ -1,4 +1,5 @@
 // ServerLog: what a server says, on standard output or in a file that is rotated.
+// Another thread writes the lines (see host/log_queue.h), and the destructor waits for it.
 #pragma once
 
 #include "base/result.h"
@@ -24,6 +25,10 @@ class ServerLog : public trace::Sink {
     void event(const trace::Event& event, const std::string& prefix);
     void event(const trace::Event& event) override;
     void say(trace::Severity severity, const std::string& text);
+    // Waits until all lines are written, but no longer than `timeout`.
+    void flush(std::chrono::milliseconds timeout) const;
+    // Makes the process write this log's last lines before a signal such as SIGABRT ends it.
+    void flushOnFatalSignals() const;
 
   private:
     struct Impl;

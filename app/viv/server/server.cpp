@@ -35,6 +35,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kStopPatience = 30s;
+constexpr auto kStartFlushTimeout = 5s;
 constexpr auto kStopPoll = 20ms;
 constexpr auto kNamePatience = 5s, kNamePause = 1s;
 
@@ -118,6 +119,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         if (!isLogOnScreen) printWarning(warning);
         log.say(trace::Severity::Warning, warning.english());
     };
+    log.flushOnFatalSignals();
     if (!parsed.config.standalone())
         log.say(trace::Severity::Info, "Starting the server, myid=" + std::to_string(*parsed.config.self));
     std::ranges::for_each(parsed.warnings, warn);
@@ -146,6 +148,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
     }
     log.say(trace::Severity::Info,
             "viv " VIV_VERSION " is listening for clients on port " + std::to_string(host.view().clientPort));
+    log.flush(kStartFlushTimeout);
     report({});
     quit.wait();
     int status = 0;
@@ -159,6 +162,7 @@ int serve(const ServerArguments& arguments, const config::Parsed& parsed, Server
         status = 1;
     }
     log.say(trace::Severity::Info, "Stopped");
+    log.flush(kStopPatience);
     return status;
 }
 

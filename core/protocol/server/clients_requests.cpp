@@ -322,6 +322,11 @@ void Clients::committed(const Origin& origin, const jute::TxnHeader& header, con
     const auto type = static_cast<OpCode>(header.type);
     if (type == OpCode::CreateSession) return sessionOpened(origin, header.clientId);
 
+    if (Connection* const audited = common_.ready.audit.empty() ? nullptr : find(origin.connection)) {
+        audited->link.awaitsAudit = true;
+        markDirty(audited->link);
+    }
+
     const ErrorCode err = headerError(applied);
     if (err == ErrorCode::SessionMoved) {
         // This error concerns the connection: a delayed reconnect through another server may have taken the

@@ -56,6 +56,8 @@ struct ClientLink {
         false; // set by the driver before accepted(): a TLS handshake comes first; the node clears it
     bool secure = false; // TLS is spoken on it
     SessionId session = 0; // The node sets it when it has accepted the ConnectRequest.
+    // The node sets it for a response that must wait until Ready::audit is written. The driver clears it.
+    bool awaitsAudit = false;
 
     // Returns true if the node cannot respond further until the client reads. The driver must then keep
     // reading the socket, even if `paused` is set, because some clients do not read until they have finished
@@ -164,7 +166,7 @@ struct Ready {
     std::vector<StoreDuty>
         store; // one batch; its number is storeBatch. Report stored(storeBatch, ...) when durable
     std::uint64_t storeBatch = 0;
-    std::string audit; // Lines for the audit log. Write them before any response is sent.
+    std::string audit; // Lines for the audit log. See ClientLink::awaitsAudit.
     std::vector<SaslStep> saslSteps;
     std::vector<ElectionMessage> election;
     bool connectElectionPeers = false;

@@ -1,6 +1,5 @@
-// Stores the lines of the audit log in a file, and rotates the file. There is no queue that could overflow:
-// the server's thread writes the lines itself before it sends the responses, so a slow disk slows the server.
-// Use an AuditLog on one thread.
+// Stores the lines of the audit log in a file, and rotates the file. Every call waits for the disk, so a
+// server uses it through an AuditQueue. Use an AuditLog on one thread at a time.
 #pragma once
 
 #include "config/config.h"

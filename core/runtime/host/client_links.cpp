@@ -191,6 +191,17 @@ void ClientLinks::listen(std::unique_ptr<net::Listener> listener) {
     if (doors_.plain) open(*doors_.plain, false);
 }
 
+void ClientLinks::closePorts() {
+    doors_.plain.reset();
+    doors_.secure.reset();
+}
+
+void ClientLinks::abandon() {
+    closePorts();
+    for (const auto& [id, connection] : connections_)
+        connection->stream->close();
+}
+
 void ClientLinks::open(net::Listener& door, bool secure) {
     door.accept([this, secure](std::unique_ptr<net::Stream> stream) { accepted(std::move(stream), secure); },
                 [this](Sentence trouble) { turn_.log(trace::Severity::Warning, std::move(trouble)); },
@@ -222,7 +233,12 @@ void ClientLinks::accepted(std::unique_ptr<net::Stream> stream, bool secure) {
     if (link.closing) link.stream->closeWhenWritten(kClosePatience);
 }
 
-void ClientLinks::finish(const server::Ready& ready) {
+void ClientLinks::finish(const server::Ready& ready, std::uint64_t auditPosition) {
+    for (server::ClientLink* link : ready.dirty) {
+        if (!std::exchange(link->awaitsAudit, false) || auditPosition <= auditWritten_) continue;
+        heldForAudit_[link->id] = auditPosition;
+        static_cast<Connection&>(*link).stream->holdOutput(true);
+    }
     for (server::ClientLink* link : ready.resumed) {
         auto& connection = static_cast<Connection&>(*link);
         if (connection.gone) continue;
@@ -238,6 +254,22 @@ void ClientLinks::finish(const server::Ready& ready) {
         startSaslStep(step);
     if (ready.dropClients) dropAll();
     gone_.clear();
+}
+
+void ClientLinks::auditWritten(std::uint64_t position) {
+    auditWritten_ = position;
+    std::vector<std::uint64_t> released;
+    for (const auto& [id, awaited] : heldForAudit_)
+        if (awaited <= position) released.push_back(id);
+
+    for (const std::uint64_t id : released) {
+        const auto found = connections_.find(id);
+        // If the flag is set, the current turn has added a response whose line is not even queued yet.
+        if (found == connections_.end() || found->second->awaitsAudit) continue;
+        heldForAudit_.erase(id);
+        found->second->stream->holdOutput(false);
+        found->second->stream->flush();
+    }
 }
 
 void ClientLinks::startSaslStep(const server::SaslStep& step) {
@@ -275,6 +307,7 @@ void ClientLinks::remove(Connection& connection) {
     connection.stepper.reset();
     turn_.node().closed(connection);
     probe_.closed(connection);
+    heldForAudit_.erase(connection.id);
     const auto found = connections_.find(connection.id);
     gone_.push_back(std::move(found->second));
     connections_.erase(found);

@@ -29,12 +29,19 @@ class ClientLinks {
     void open();
     // Replaces the listener for unencrypted clients. Null closes the port. Open connections are kept.
     void listen(std::unique_ptr<net::Listener> listener);
+    // Closes the client ports. Open connections are kept.
+    void closePorts();
+    // Closes the ports and all connections, without involving the node. Only the destructor may follow.
+    void abandon();
     // Has the system look after silent clients: clientTcpKeepAlive.
     void keepAlive(bool wanted) { keepAlive_ = wanted; }
     std::uint16_t port() const { return doors_.plain ? doors_.plain->port() : 0; } // 0: there is no such door
     std::uint16_t securePort() const { return doors_.secure ? doors_.secure->port() : 0; }
     // The end of a turn: writes what the node left in the dirty links, reads on, or drops everybody.
-    void finish(const server::Ready& ready);
+    // A response that awaits the audit log is held until it is written up to `auditPosition`.
+    void finish(const server::Ready& ready, std::uint64_t auditPosition);
+    // Sends the responses that were waiting for the audit log to be written up to this position.
+    void auditWritten(std::uint64_t position);
     std::size_t size() const { return connections_.size(); }
     // Until when the next request of a client that has been answered is worth to be looked for awake.
     Instant awakeUntil() const { return awakeUntil_; }
@@ -69,6 +76,8 @@ class ClientLinks {
     SessionProbe probe_;
     std::uint64_t lastId_ = 0;
     Instant awakeUntil_{};
+    std::uint64_t auditWritten_ = 0;
+    std::map<std::uint64_t, std::uint64_t> heldForAudit_; // Maps a connection's ID to the position it awaits.
     std::unordered_map<std::uint64_t, std::unique_ptr<Connection>> connections_;
     std::vector<std::unique_ptr<Connection>> gone_; // until the end of the turn: the node may still name them
 };

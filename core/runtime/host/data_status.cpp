@@ -44,4 +44,19 @@ void fillDataStatus(admin::NodeStatus& status, const std::string& dataDir, const
                             : sizeOf(logDir, [](const fs::directory_entry&) {});
 }
 
+void DataStatus::fill(admin::NodeStatus& status, const std::string& dataDir, const std::string& logDir) {
+    auto current = reading_.poll([dataDir, logDir] {
+        admin::NodeStatus found;
+        fillDataStatus(found, dataDir, logDir);
+        return found;
+    });
+    if (current) known_ = std::move(*current);
+
+    status.dataDirSize = known_.dataDirSize;
+    status.logDirSize = known_.logDirSize;
+    if (!known_.lastSnapshot || known_.lastSnapshot < status.lastSnapshot) return;
+    status.lastSnapshot = known_.lastSnapshot;
+    status.lastSnapshotSeconds = known_.lastSnapshotSeconds;
+}
+
 } // namespace zk::host

@@ -15,6 +15,13 @@ std::string megabytes(long pages) {
     return std::to_string(static_cast<long long>(pages) * sysconf(_SC_PAGESIZE) / (1024 * 1024)) + "MB";
 }
 
+std::map<std::string, std::string> userEnvironment() {
+    passwd entry{}, *user = nullptr;
+    char texts[4096];
+    if (getpwuid_r(getuid(), &entry, texts, sizeof texts, &user) != 0 || user == nullptr) return {};
+    return {{"user.name", user->pw_name}, {"user.home", user->pw_dir}};
+}
+
 } // namespace
 
 int processId() {
@@ -30,12 +37,8 @@ void fillProcessStatus(admin::NodeStatus& status) {
         environment["os.arch"] = system.machine;
         environment["os.version"] = system.release;
     }
-    passwd entry{}, *user = nullptr;
-    char texts[4096];
-    if (getpwuid_r(getuid(), &entry, texts, sizeof texts, &user) == 0 && user != nullptr) {
-        environment["user.name"] = user->pw_name;
-        environment["user.home"] = user->pw_dir;
-    }
+    static const auto user = userEnvironment(); // The lookup reads files, so only the first call does it.
+    environment.insert(user.begin(), user.end());
     std::error_code failed;
     environment["user.dir"] = std::filesystem::current_path(failed).string();
 #ifdef _SC_AVPHYS_PAGES

@@ -1,6 +1,5 @@
 #include "host/run.h"
 
-#include "host/data_status.h"
 #include "host/log_prefetch.h"
 #include "host/process_status.h"
 #include "lab/ttl_check.h"
@@ -101,6 +100,8 @@ Run::~Run() {
 Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig config,
                                         std::unique_ptr<storage::Disk> disk, trace::Sink& sink) {
     if (const auto usable = checkClientLogin(config.sasl); !usable) return usable.error();
+    admin::NodeStatus process;
+    fillProcessStatus(process); // Its first call reads files, which must not happen while the server runs.
     if (config.audit.enabled) config.audit.user = auditUser(config);
     std::unique_ptr<Run> run(new Run(loop, std::move(config), std::move(disk), sink));
     run->tracer_.setTime(net::now(), net::wallNow());
@@ -123,6 +124,8 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
     run->admin_ =
         std::make_unique<AdminServer>(*run, loop, run->config_, run->disk_, compressionOf(run->config_));
     run->registerAsRunning();
+    if (run->registrar_) run->registrar_->drain();
+    if (run->audit_) run->collectAudit();
     run->again();
     return run;
 }
@@ -134,9 +137,18 @@ Sentence Run::ofThisServer(const Sentence& port) const {
 
 void Run::registerAsRunning() {
     if (!config_.keepsHistory) return;
-    if (!sign_) sign_ = std::make_unique<ServerRegistration>();
-    sign_->publish(config_, clientPort(), secureClientPort(), mistake_.english(),
-                   sink_.lastReason().english());
+    if (queuedRegistrations_ > 0) return publishReasonSoon();
+    if (!sign_) {
+        sign_ = std::make_unique<ServerRegistration>();
+        registrar_ = std::make_unique<FileThread>();
+    }
+
+    ++queuedRegistrations_;
+    registrar_->post([this, port = clientPort(), securePort = secureClientPort(), mistake = mistake_.english(),
+                      reason = sink_.lastReason().english()] {
+        sign_->publish(config_, port, securePort, mistake, reason);
+        --queuedRegistrations_;
+    });
 }
 
 void Run::publishReasonSoon() {
@@ -264,7 +276,7 @@ Result<void> Run::recover() {
     if (config_.sasl.login) node_->setDefaultRealm(sasl::defaultRealm());
     node_->onStatus([this](admin::NodeStatus& status, admin::Parts parts) {
         if (parts.has(admin::Part::Process)) fillProcessStatus(status);
-        if (parts.has(admin::Part::Files)) fillDataStatus(status, config_.dataDir, config_.dataLogDir);
+        if (parts.has(admin::Part::Files)) dataStatus_.fill(status, config_.dataDir, config_.dataLogDir);
         if (parts.has(admin::Part::Measures)) disk_.fillSyncTimes(status);
     });
     node_->onReset([this] { disk_.forgetSyncTimes(); });
@@ -278,18 +290,23 @@ Result<void> Run::recover() {
 
 Result<void> Run::openAuditLog() {
     if (!config_.audit.enabled) return {};
-    auto opened = AuditLog::open(
-        disk_, config_, [this](Sentence warning) { log(trace::Severity::Warning, std::move(warning)); });
-    if (!opened) return opened.error();
-    audit_ = std::move(*opened);
-    return {};
+    audit_ = std::make_unique<AuditQueue>([this, alive = alive_] {
+        loop_.post([this, alive] {
+            if (*alive) collectAudit();
+        });
+    });
+    return audit_->open(disk_, config_);
 }
 
-bool Run::writeAuditLog(std::string_view lines) {
-    const auto written = audit_->append(lines);
-    auditFailed_ = !written;
-    if (!written) fault_ = written.error().sentence();
-    return !auditFailed_;
+void Run::collectAudit() {
+    AuditQueue::Progress progress = audit_->takeProgress();
+    for (Sentence& warning : progress.warnings)
+        log(trace::Severity::Warning, std::move(warning));
+    clients_->auditWritten(progress.written);
+    if (!progress.failure || std::exchange(auditFailed_, true)) return;
+
+    fault_ = progress.failure;
+    log(trace::Severity::Error, std::move(progress.failure));
 }
 
 bool Run::collect() {
@@ -328,7 +345,8 @@ void Run::finishTurn() {
     if (!inTurn_ && !anotherTurn_) return;
     anotherTurn_ = false;
     server::Ready ready = node_->take();
-    if (audit_ && !writeAuditLog(ready.audit)) return;
+    if (!ready.audit.empty()) audit_->submit(std::move(ready.audit));
+    if (auditFailed_) return;
     if (!ready.store.empty()) {
         queue_->submit(ready.storeBatch, std::move(ready.store));
         sync_.await(net::now());
@@ -336,7 +354,7 @@ void Run::finishTurn() {
     if (ready.members) setMembers(*ready.members);
     if (elections_) elections_->finish(ready);
     if (quorums_) quorums_->finish(ready);
-    clients_->finish(ready);
+    clients_->finish(ready, audit_ ? audit_->submitted() : 0);
     loop_.stayAwake(std::max(sync_.awakeUntil(), clients_->awakeUntil()));
     inTurn_ = false;
     if (ready.again) {
@@ -365,6 +383,7 @@ void Run::cutOff(const CutPeers& peers) {
 }
 
 void Run::stop() {
+    clients_->closePorts(); // Clients must not wait here while the disk finishes.
     disk_.setSyncDelay({});
     node().stop();
     do {
@@ -372,11 +391,15 @@ void Run::stop() {
         queue_->drain();
     } while (collect()); // the node gives one batch at a time
     if (!audit_) return;
-    if (const auto logged = audit_->stopped(); !logged)
+    const auto logged = audit_->stopped();
+    collectAudit();
+    if (!logged && !auditFailed_)
         log(trace::Severity::Error, logged.error().sentence());
 }
 
 void Run::kill() {
+    if (hasCrashed()) clients_->abandon();
+    if (audit_) audit_->drain();
     disk_.shut();
 }
 

@@ -3,8 +3,9 @@
 #pragma once
 
 #include "host/admin_server.h"
-#include "host/audit_log.h"
+#include "host/audit_queue.h"
 #include "host/client_links.h"
+#include "host/data_status.h"
 #include "host/disk_queue.h"
 #include "host/election_links.h"
 #include "host/gated_disk.h"
@@ -69,8 +70,7 @@ class Run : public Turn {
     void setMembers(const std::map<Sid, config::Server>& members);
     Result<void> recover();
     Result<void> openAuditLog();
-    // Returns false if the audit log has failed. Nothing may then be sent or stored.
-    bool writeAuditLog(std::string_view lines);
+    void collectAudit();
     // Tells the node what has become durable. Was there anything?
     bool collect();
     void wake(Instant at);
@@ -80,7 +80,7 @@ class Run : public Turn {
     trace::Tracer tracer_;
     JoinFailures sink_;
     GatedDisk disk_;
-    std::unique_ptr<AuditLog> audit_; // Null unless the audit log is enabled.
+    std::unique_ptr<AuditQueue> audit_; // Null unless the audit log is enabled.
     bool auditFailed_ = false;
     std::unique_ptr<storage::Store> store_; // until the disk queue has it
     std::unique_ptr<ClientLinks> clients_;
@@ -93,6 +93,9 @@ class Run : public Turn {
     std::unique_ptr<DiskQueue> queue_;
     std::unique_ptr<AdminServer> admin_;
     std::unique_ptr<ServerRegistration> sign_;                   // null: its data is in memory
+    std::atomic<int> queuedRegistrations_ = 0;
+    std::unique_ptr<FileThread> registrar_; // It writes sign_, and must be destroyed first.
+    DataStatus dataStatus_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for what was posted to the loop
     net::Timer timer_, reasonTimer_;
     bool isReasonPending_ = false; // True while reasonTimer_ is running.

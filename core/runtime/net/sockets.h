@@ -120,6 +120,8 @@ class Stream {
     void start(StreamUser& user, std::string& out);
     // One non-blocking write; what the socket does not take follows as soon as it can.
     void flush();
+    // While the output is held, nothing is written. Call flush() after releasing it.
+    void holdOutput(bool held);
     // Reads no more until resume().
     void pause();
     void resume();

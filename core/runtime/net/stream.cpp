@@ -170,7 +170,7 @@ void Stream::Impl::awaitWritable(void (Impl::*then)()) {
 }
 
 void Stream::Impl::write() {
-    if (user == nullptr || waiting || out->empty()) return settle();
+    if (user == nullptr || waiting || holdsOutput || out->empty()) return settle();
     if (guarded) return writeGuarded();
     error_code error;
     const std::size_t size = socket.write_some(asio::buffer(*out) + sent, error);
@@ -321,6 +321,10 @@ void Stream::start(StreamUser& user, std::string& out) {
 void Stream::flush() {
     const auto alive = impl_;
     alive->write();
+}
+
+void Stream::holdOutput(bool held) {
+    impl_->holdsOutput = held;
 }
 
 void Stream::pause() {

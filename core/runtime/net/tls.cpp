@@ -189,13 +189,20 @@ TlsSource::Stamp TlsSource::stamp() const {
     return stamp;
 }
 
+TlsSource::Reloaded TlsSource::reload() const {
+    Reloaded reloaded{stamp(), std::nullopt};
+    if (reloaded.stamp != stamp_)
+        reloaded.context = TlsContext::make(options_, side_, context_->impl().keyPrefix);
+    return reloaded;
+}
+
 std::shared_ptr<const TlsContext> TlsSource::context(Sentence& trouble, Sentence& news) {
     if (!std::exchange(isUsed_, true)) trouble = context_->warning();
     if (!options_.reload) return context_;
-    Stamp stamp = this->stamp();
-    if (stamp == stamp_) return context_;
-    stamp_ = std::move(stamp);
-    auto made = TlsContext::make(options_, side_, context_->impl().keyPrefix);
+    auto reloaded = reloading_.poll([this] { return reload(); });
+    if (!reloaded || !reloaded->context) return context_;
+    stamp_ = std::move(reloaded->stamp);
+    auto& made = *reloaded->context;
     if (made) {
         context_ = std::move(*made);
         trouble = context_->warning();

@@ -9,6 +9,7 @@
 #include "base/certificate.h"
 #include "base/result.h"
 #include "base/tls_options.h"
+#include "net/background_read.h"
 
 #include <filesystem>
 #include <memory>
@@ -56,14 +57,20 @@ class TlsSource {
 
   private:
     using Stamp = std::vector<std::pair<std::filesystem::file_time_type, std::uintmax_t>>;
+    struct Reloaded {
+        Stamp stamp;
+        std::optional<Result<std::shared_ptr<const TlsContext>>> context; // Empty if no file has changed.
+    };
     TlsSource(const TlsOptions& options, TlsContext::Side side) : options_(options), side_(side) {}
     Stamp stamp() const;
+    Reloaded reload() const;
 
     const TlsOptions options_;
     const TlsContext::Side side_;
     Stamp stamp_;
     std::shared_ptr<const TlsContext> context_;
     bool isUsed_ = false;
+    BackgroundRead<Reloaded> reloading_; // It is last, because its thread reads the other members.
 };
 
 // Who is at the other end of a TLS connection.
