@@ -12200,6 +12200,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>more than %1 MiB are waiting to be written to the audit log; check its disk</source>
         <translation>等待写入审计日志的内容超过 %1 MiB；请检查其所在磁盘</translation>
     </message>
+    <message>
+        <source>a write to this server&apos;s disk has been in progress for %1 ms; check the disk</source>
+        <translation>本服务器的一次磁盘写入已持续 %1 毫秒，仍未完成；请检查磁盘</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

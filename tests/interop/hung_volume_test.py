@@ -66,13 +66,14 @@ class HungVolume(unittest.TestCase):
                 with self.frozen(server):
                     writer.create_async("/pending")
                     peers.word(server.client_port, "junk")  # The server logs a warning.
+                    peers.wait_for("the report", lambda: peers.mntr(server.client_port)["zk_disk_write_stuck"] == "1", 30)
                     self.assertIn("datadir_size", peers.word(server.client_port, "dirs"))
                     self.assertIsNone(reader.exists_async("/pending").get(timeout=30))
 
                     server.process.terminate()
                     peers.wait_for("the port to close", lambda: refuses_connections(server), 15)
             self.assertEqual(server.process.wait(60), 0)
-            self.assertRegex(server.log_text(), r"(?s)packet length.*Stopped")
+            self.assertRegex(server.log_text(), r"(?s)packet length.*has been in progress.*Stopped")
 
     def test_only_the_response_to_an_audited_write_waits_for_the_audit_log(self):
         with peers.Ensemble(["vivarium"] * 3, sync_limit=120, extra="audit.enable=true\n") as ensemble, \

@@ -25,6 +25,7 @@ OURS = os.environ.get("INTEROP_SERVERS", "vivarium")
 EXCEPTIONS = {
     ("mntr", r"\d+_ack_latency"): "whether one of these few writes is timed hangs on the epoch",
     ("mntr", r"zookeeper_(read|write)_per_namespace"): "Apache writes /zookeeper/config itself, where its 3.8 does",
+    ("mntr", r"disk_write_(age_ms|stuck)"): "only Vivarium reports the disk write in progress",
     ("envi", r"java\..*"): "a JVM's own",
 }
 if peers.APACHE < (3, 9):

@@ -90,6 +90,27 @@ std::optional<host::RunningServer> registrationOf(const config::ServerConfig& co
     return std::nullopt;
 }
 
+// Asks the server if it allows mntr. Otherwise reads its registration, which may be half a second old.
+admin::Condition conditionOf(const config::ServerConfig& config, const StatusEndpoint& endpoint) {
+    if (admin::isAllowed("mntr", config.whitelist)) {
+        const TlsOptions* const tls = endpoint.tls ? &*endpoint.tls : nullptr;
+        auto values =
+            admin::parseMntr(examine::queryServer(endpoint.address, tls, kStatusTimeout, "mntr").answer);
+        if (const auto stuck = values.find("zk_disk_write_stuck"); stuck != values.end())
+            return {admin::parseNotServing(values["zk_not_serving_reason"]), stuck->second == "1"};
+    }
+    return registrationOf(config).value_or(host::RunningServer()).condition;
+}
+
+// Returns the mode of a server that responds to srvr that it is not serving.
+std::string modeWithoutClients(const admin::Condition& condition) {
+    using admin::NotServing;
+    if (condition.notServing == NotServing::FollowerBehind ||
+        condition.notServing == NotServing::ObserverBehind)
+        return "behind";
+    return std::string(condition.notServing == NotServing::LeaderServesNo ? "leader" : kLooking);
+}
+
 // Returns the server's own reason, and what viv explain concludes from it.
 std::string lastReasonText(const std::string& reason) {
     std::string text = "\nIt last started an election for this reason: " + withoutControls(reason) + ".";
@@ -130,6 +151,27 @@ std::string whyLooking(const config::ServerConfig& config) {
     return hasQuorum ? text + "\nIf this lasts, run \"viv explain\" on the logs of all servers." : text;
 }
 
+std::string whyNotServing(const config::ServerConfig& config, const admin::Condition& condition) {
+    using admin::NotServing;
+    switch (condition.notServing.value_or(NotServing::Looking)) {
+    case NotServing::WaitingForDisk:
+        return "Waiting for its own disk: a write has not completed. Check the disk. The server rejoins by "
+               "itself when the write completes.";
+    case NotServing::FollowerBehind:
+        return "Following, but too far behind: the server accepts no clients until it has caught up. Check "
+               "its "
+               "disk and its network connection. Writes may depend on it, so stop it only if the other "
+               "voters "
+               "form a quorum.";
+    case NotServing::ObserverBehind:
+        return "Observing, but too far behind: the server accepts no clients until it has caught up. Check "
+               "its "
+               "disk and its network connection.";
+    case NotServing::LeaderServesNo: return "The leader accepts no clients, because it has leaderServes=no.";
+    default: return whyLooking(config);
+    }
+}
+
 std::string stateOf(const host::RunningServer& server) {
     StatusEndpoint endpoint{connectableAddress(server.client), std::nullopt};
     if (server.client.port == 0) {
@@ -139,6 +181,7 @@ std::string stateOf(const host::RunningServer& server) {
         endpoint.address.port = server.secureClient->port;
     }
     const ModeResponse answer = queryMode(endpoint);
+    if (answer.mode == kLooking) return modeWithoutClients(server.condition);
     return answer.mode.empty() ? "running" : answer.mode;
 }
 
@@ -179,17 +222,24 @@ int printStatus(const ServerArguments& arguments) {
               << std::flush;
 
     const ModeResponse answer = queryMode(endpoint);
+    const bool acceptsNoClients = answer.mode == kLooking;
+    const admin::Condition condition =
+        answer.mode.empty() ? admin::Condition() : conditionOf(config, endpoint);
     if (answer.mode.empty())
         std::cerr << answer.problem << "\n";
     else
-        std::cout << "Mode: " << answer.mode << "\n" << std::flush;
+        std::cout << "Mode: " << (acceptsNoClients ? modeWithoutClients(condition) : answer.mode) << "\n"
+                  << std::flush;
 
+    if (condition.diskStuck && condition.notServing != admin::NotServing::WaitingForDisk)
+        std::cerr << "Waiting for its own disk: a write has not completed, so this server acknowledges no "
+                     "writes. Check the disk before you stop any other server.\n";
     if (!server->problem) {
-        if (answer.mode == kLooking) std::cerr << whyLooking(config) << "\n";
+        if (acceptsNoClients) std::cerr << whyNotServing(config, condition) << "\n";
         printWarning(hostNameWarning(config));
     }
     warnIfInvalid(*server);
-    return answer.mode.empty() || answer.mode == kLooking ? 1 : 0;
+    return answer.mode.empty() || acceptsNoClients ? 1 : 0;
 }
 
 int printServers(const ServerArguments& arguments) {

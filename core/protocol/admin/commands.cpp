@@ -157,6 +157,7 @@ void monitor(Json& json, const NodeStatus& status) {
     json.add("version", status.version);
     json.add("server_state", modeOf(status));
     if (const std::string state = peerStateOf(status); !state.empty()) json.add("peer_state", state);
+    if (const auto reason = status.condition.notServing) json.add("not_serving_reason", name(*reason));
     for (const auto& values : {monitorGauges(status), monitorCounters(status), monitorKeyedValues(status),
                                monitorSummaries(status)})
         for (const MonitorValue& value : values)

@@ -33,6 +33,18 @@ std::string text(const MonitorValue& value) {
     return std::get<std::string>(value.value);
 }
 
+std::string monitorLines(const std::vector<MonitorValue>& values) {
+    std::string lines;
+    for (const MonitorValue& value : values)
+        lines += "zk_" + value.name + '\t' + text(value) + '\n';
+    return lines;
+}
+
+std::vector<MonitorValue> diskWriteGauges(const NodeStatus& status) {
+    return {{"disk_write_age_ms", status.diskWriteAgeMs},
+            {"disk_write_stuck", std::int64_t{status.condition.diskStuck ? 1 : 0}}};
+}
+
 } // namespace
 
 std::string_view modeOf(const NodeStatus& status) {
@@ -93,6 +105,8 @@ std::vector<MonitorValue> monitorGauges(const NodeStatus& status) {
     add("auth_failed_count", status.authFailures);
     add("outstanding_tls_handshake", status.outstandingHandshakes);
     add("uptime", status.uptimeMs);
+    for (MonitorValue& gauge : diskWriteGauges(status))
+        values.push_back(std::move(gauge));
     if (inEnsemble(status)) add("quorum_size", status.quorumSize);
     if (status.state == ServerState::Leading) {
         add("learners", status.learners);
@@ -144,6 +158,13 @@ std::vector<MonitorValue> monitorSummaries(const NodeStatus& status) {
     return values;
 }
 
+std::string notServingText(const NodeStatus& status) {
+    if (!status.condition.notServing) return {};
+    std::vector<MonitorValue> values = diskWriteGauges(status);
+    values.push_back({"not_serving_reason", std::string(name(*status.condition.notServing))});
+    return monitorLines(values);
+}
+
 std::string monitorText(const NodeStatus& status) {
     std::vector<MonitorValue> values{{"version", status.version},
                                      {"server_state", std::string(modeOf(status))}};
@@ -151,8 +172,7 @@ std::string monitorText(const NodeStatus& status) {
     std::string lines;
     for (const auto& more : {values, monitorGauges(status), monitorCounters(status),
                              monitorKeyedValues(status), monitorSummaries(status)})
-        for (const MonitorValue& value : more)
-            lines += "zk_" + value.name + '\t' + text(value) + '\n';
+        lines += monitorLines(more);
     return lines;
 }
 

@@ -26,6 +26,8 @@ std::vector<MonitorValue> monitorCounters(const NodeStatus& status);
 // quota metrics of each top-level znode, such as a_quota_exceeded_error_per_namespace.
 std::vector<MonitorValue> monitorKeyedValues(const NodeStatus& status);
 std::vector<MonitorValue> monitorSummaries(const NodeStatus& status);
+// Returns the lines that mntr adds if the server does not serve: the reason and the gauges of the disk write.
+std::string notServingText(const NodeStatus& status);
 
 std::string monitorText(const NodeStatus& status);
 // "leader", "follower", "observer", "standalone" or "read-only".

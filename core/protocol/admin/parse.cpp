@@ -5,6 +5,10 @@ namespace zk::admin {
 
 namespace {
 
+// These are in the order of NotServing.
+constexpr std::string_view kNotServingNames[] = {"looking", "synchronising", "waiting_for_disk", "higher_epoch",
+    "follower_behind", "observer_behind", "leader_serves_no"};
+
 std::map<std::string, std::string> parseLines(std::string_view text, std::string_view separator) {
     std::map<std::string, std::string> values;
     while (!text.empty()) {
@@ -18,6 +22,16 @@ std::map<std::string, std::string> parseLines(std::string_view text, std::string
 }
 
 } // namespace
+
+std::string_view name(NotServing reason) {
+    return kNotServingNames[static_cast<int>(reason)];
+}
+
+std::optional<NotServing> parseNotServing(std::string_view text) {
+    for (std::size_t index = 0; index < std::size(kNotServingNames); ++index)
+        if (kNotServingNames[index] == text) return static_cast<NotServing>(index);
+    return std::nullopt;
+}
 
 std::map<std::string, std::string> parseMntr(std::string_view text) {
     return parseLines(text, "\t");

@@ -56,6 +56,10 @@ std::string prometheusText(const NodeStatus& status) {
             describe(text, value.name, type);
             text += value.name + ' ' + number(value) + '\n';
         }
+    if (const auto reason = status.condition.notServing) {
+        describe(text, "not_serving_reason", "gauge");
+        text += "not_serving_reason{reason=\"" + std::string(name(*reason)) + "\",} 1.0\n";
+    }
     for (const auto& [metric, gauges] : status.gaugeSets) {
         describe(text, metric, "gauge");
         for (const auto& [name, value] : gauges)

@@ -52,7 +52,33 @@ struct ObserverStatus {
     Zxid lastZxid{-1};                                 // that a packet to it named
 };
 
+// The reason why a server accepts no clients.
+enum class NotServing {
+    Looking,        // It has no leader.
+    Synchronising,  // A leader has been elected, and the servers are agreeing on the epoch and the data.
+    WaitingForDisk, // It cannot vote or join until its own disk completes a write.
+    HigherEpoch,    // It has stored a higher epoch than its leader's.
+    FollowerBehind, // It follows and acknowledges writes, but its data is more than syncLimit old.
+    ObserverBehind,
+    LeaderServesNo, // It leads, and has leaderServes=no.
+};
+// Returns the name that mntr prints, such as "waiting_for_disk".
+std::string_view name(NotServing reason);
+// Returns nothing for an unknown name.
+std::optional<NotServing> parseNotServing(std::string_view text);
+
+// What is wrong with a server, as far as it knows.
+struct Condition {
+    std::optional<NotServing> notServing;
+    // True if the disk write in progress has taken at least tickTime and fsync.warningthresholdms.
+    bool diskStuck = false;
+
+    bool operator==(const Condition&) const = default;
+};
+
 struct NodeStatus {
+    Condition condition;
+    std::int64_t diskWriteAgeMs = 0; // The age of the disk write in progress, or 0 if the disk is idle.
     std::string version; // "3.9.5-vivarium..., built on ..." as srvr prints it after "Zookeeper version: "
     trace::ServerState state = trace::ServerState::Looking;
     bool serving = false;

@@ -240,7 +240,8 @@ std::string answer(std::string_view word, const NodeStatus& status,
         return std::string(word) + " is not executed because it is not in the whitelist.\n";
     const WordRow* const row = findWord(word);
     if (row == nullptr) return {}; // of a telnet that was interrupted
-    return row->needsServer && !status.serving ? std::string(kNotServing) + "\n" : row->text(status);
+    if (status.serving || !row->needsServer) return row->text(status);
+    return std::string(kNotServing) + "\n" + (word == "mntr" ? notServingText(status) : "");
 }
 
 } // namespace zk::admin

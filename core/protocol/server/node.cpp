@@ -154,6 +154,9 @@ trace::ServerState Node::state() const {
 bool Node::serving() const {
     return impl_->role.isServing();
 }
+admin::Condition Node::condition() const {
+    return impl_->role.condition();
+}
 Zxid Node::lastZxid() const {
     return impl_->history.tree().lastZxid();
 }

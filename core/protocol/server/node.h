@@ -262,6 +262,8 @@ class Node {
 
     trace::ServerState state() const;
     bool serving() const;
+    // Returns what status() reports as the condition. It is cheap enough for every turn.
+    admin::Condition condition() const;
     Zxid lastZxid() const;
     std::int64_t epoch() const;
     // Returns the version of the committed member list, or 0 if the server is standalone.

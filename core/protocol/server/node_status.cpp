@@ -130,6 +130,8 @@ admin::NodeStatus Node::Impl::status(admin::Parts parts) const {
     clients.describe(status, parts);
     history.describe(status, parts);
     status.state = role.state();
+    status.condition = role.condition();
+    status.diskWriteAgeMs = role.diskWriteAge().count();
     role.current().describe(status, parts);
     if (completeStatus) completeStatus(status, parts);
     for (auto& [key, value] : status.configuration) {

@@ -41,6 +41,7 @@ void Role::start() {
 void Role::tick() {
     if (election_) election_->tick(common_.now);
     state_->tick();
+    if (common_.now >= nextDiskWarning()) warnOfStuckDisk();
 
     if (!abstention_ || common_.now < abstention_->warnAt) return;
     abstention_->warnAt = kNever;
@@ -51,7 +52,7 @@ void Role::tick() {
 }
 
 Instant Role::wakeAt() const {
-    return std::min(state_->wakeAt(), abstention_ ? abstention_->warnAt : kNever);
+    return std::min({state_->wakeAt(), nextDiskWarning(), abstention_ ? abstention_->warnAt : kNever});
 }
 
 void Role::pump() {
@@ -199,6 +200,47 @@ void Role::stop() {
     end(ServerState::Stopped, {});
 }
 
+// --- The server's condition ---
+
+admin::Condition Role::condition() const {
+    const bool diskStuck = diskWriteAge() >= stuckDiskThreshold();
+    if (context_.clients.isServed()) return {std::nullopt, diskStuck};
+    return {whyNotServing(diskStuck), diskStuck};
+}
+
+admin::NotServing Role::whyNotServing(bool diskStuck) const {
+    using admin::NotServing;
+    if (isServing()) {
+        if (!isLearner()) return NotServing::LeaderServesNo;
+        return state() == ServerState::Following ? NotServing::FollowerBehind : NotServing::ObserverBehind;
+    }
+    if (diskStuck) return NotServing::WaitingForDisk;
+    return isLooking() ? NotServing::Looking : NotServing::Synchronising;
+}
+
+std::chrono::milliseconds Role::diskWriteAge() const {
+    return std::chrono::floor<std::chrono::milliseconds>(common_.now -
+                                                         std::min(common_.now, common_.diskBusySince));
+}
+
+Duration Role::stuckDiskThreshold() const {
+    return std::max<Duration>(common_.config.tickTime, common_.config.fsyncWarning);
+}
+
+Instant Role::nextDiskWarning() const {
+    if (common_.diskBusySince == kNever) return kNever;
+    if (warnedOfDiskAt_) return *warnedOfDiskAt_ + std::chrono::minutes(1);
+    return common_.diskBusySince + stuckDiskThreshold();
+}
+
+void Role::warnOfStuckDisk() {
+    warnedOfDiskAt_ = common_.now;
+    common_.tracer.log(
+        trace::Severity::Warning,
+        Core::tr("a write to this server's disk has been in progress for %1 ms; check the disk",
+                 diskWriteAge().count()));
+}
+
 // --- The disk ---
 
 // Logs the disk's warnings and crashes if it failed. Returns true if the server is still alive.
@@ -223,6 +265,7 @@ void Role::stored(std::uint64_t batch, Performed performed) {
     if (performed.snapshotPending) context_.snapshots.backgroundBegun();
     common_.measures.batchStored();
     common_.diskBusySince = kNever;
+    warnedOfDiskAt_.reset();
 
     const bool truncated = performed.recovered != nullptr;
     if (truncated || performed.notTruncated) {

@@ -37,6 +37,9 @@ class Role final : public Requests {
     bool isOver() const {
         return state() == trace::ServerState::Stopped || state() == trace::ServerState::Crashed;
     }
+    admin::Condition condition() const;
+    // Returns the age of the disk batch in flight, or 0 if there is none.
+    std::chrono::milliseconds diskWriteAge() const;
 
     // --- Input from other servers; see Node ---
     void electionMessage(Sid from, std::string_view payload);
@@ -87,6 +90,10 @@ class Role final : public Requests {
     void serve();
     void end(trace::ServerState state, Sentence why);
     bool checkDiskResult(Performed& performed);
+    Duration stuckDiskThreshold() const;
+    Instant nextDiskWarning() const;
+    void warnOfStuckDisk();
+    admin::NotServing whyNotServing(bool diskStuck) const;
 
     bool propagateMembers();
     void applyMembers();
@@ -104,6 +111,7 @@ class Role final : public Requests {
     std::map<Sid, config::Server> everyone_;
     Quorum quorum_;
     Following::Failures failures_;
+    std::optional<Instant> warnedOfDiskAt_; // It is set if the batch in flight has caused a warning.
     Instant lookingSince_{}, unavailableSince_{};
 };
 

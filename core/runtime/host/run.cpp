@@ -145,8 +145,8 @@ void Run::registerAsRunning() {
 
     ++queuedRegistrations_;
     registrar_->post([this, port = clientPort(), securePort = secureClientPort(), mistake = mistake_.english(),
-                      reason = sink_.lastReason().english()] {
-        sign_->publish(config_, port, securePort, mistake, reason);
+                      reason = sink_.lastReason().english(), condition = condition_] {
+        sign_->publish(config_, port, securePort, mistake, reason, condition);
         --queuedRegistrations_;
     });
 }
@@ -351,6 +351,8 @@ void Run::finishTurn() {
         queue_->submit(ready.storeBatch, std::move(ready.store));
         sync_.await(net::now());
     }
+    if (const admin::Condition current = node_->condition(); std::exchange(condition_, current) != current)
+        publishReasonSoon();
     if (ready.members) setMembers(*ready.members);
     if (elections_) elections_->finish(ready);
     if (quorums_) quorums_->finish(ready);

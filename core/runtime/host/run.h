@@ -103,6 +103,7 @@ class Run : public Turn {
     bool inTurn_ = false, anotherTurn_ = false;
     net::Promptness sync_{net::kSyncAwake}; // of the disk's answer to a batch
     Sentence fault_;
+    admin::Condition condition_; // The node's condition at the end of the last turn.
     Sentence mistake_; // The first argument of reportMistake().
 };
 

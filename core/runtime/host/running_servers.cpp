@@ -44,6 +44,8 @@ std::optional<RunningServer> readRegistration(const fs::path& file) {
         server.configFile = tree.get<std::string>("config");
         server.mistake = tree.get<std::string>("mistake", "");
         server.reason = tree.get<std::string>("reason", "");
+        server.condition = {admin::parseNotServing(tree.get<std::string>("notServing", "")),
+                            tree.get("diskStuck", false)};
         return server;
     } catch (const boost::property_tree::ptree_error&) {
         return std::nullopt;
@@ -77,8 +79,8 @@ std::vector<RunningServer> runningServers() {
 
 void ServerRegistration::publish(const config::ServerConfig& config, std::uint16_t clientPort,
                                  std::uint16_t secureClientPort, const std::string& mistake,
-                                 const std::string& reason) {
-    const std::tuple values(clientPort, secureClientPort, mistake, reason);
+                                 const std::string& reason, const admin::Condition& condition) {
+    const std::tuple values(clientPort, secureClientPort, mistake, reason, condition);
     if (std::exchange(published_, values) == values || lab::userFolder().empty()) return;
 
     const std::string dataDir = absolutePathOf(config.dataDir);
@@ -95,6 +97,8 @@ void ServerRegistration::publish(const config::ServerConfig& config, std::uint16
     tree.put("config", absolutePathOf(config.file));
     if (!mistake.empty()) tree.put("mistake", mistake);
     if (!reason.empty()) tree.put("reason", reason);
+    if (condition.notServing) tree.put("notServing", std::string(name(*condition.notServing)));
+    if (condition.diskStuck) tree.put("diskStuck", true);
     std::error_code failed;
     fs::create_directories(registryDirectory(), failed);
     // The file is named after the data directory, which only one server can use at a time.

@@ -5,6 +5,7 @@
 // A server is visible only to its own user. A server that cannot write its file is not listed.
 #pragma once
 
+#include "admin/status.h"
 #include "config/config.h"
 
 namespace zk::host {
@@ -17,6 +18,7 @@ struct RunningServer {
     std::string dataDir, configFile;              // Absolute paths. configFile is empty if no file was used.
     std::string mistake; // A mistake that the server has found in its configuration, or an empty text.
     std::string reason;  // Why the server last became LOOKING. It is empty if the server has served since.
+    admin::Condition condition;
 };
 
 // Returns the running servers, sorted by data directory.
@@ -33,11 +35,12 @@ class ServerRegistration {
     // Writes the registration, unless it is unchanged. Takes the ports that were actually bound. 0 means that
     // the server has no such port.
     void publish(const config::ServerConfig& config, std::uint16_t clientPort, std::uint16_t secureClientPort,
-                 const std::string& mistake, const std::string& reason);
+                 const std::string& mistake, const std::string& reason, const admin::Condition& condition);
 
   private:
     std::string file_;
-    std::optional<std::tuple<std::uint16_t, std::uint16_t, std::string, std::string>> published_;
+    std::optional<std::tuple<std::uint16_t, std::uint16_t, std::string, std::string, admin::Condition>>
+        published_;
 };
 
 } // namespace zk::host

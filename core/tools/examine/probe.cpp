@@ -4,12 +4,6 @@
 
 namespace zk::examine {
 
-namespace {
-
-constexpr std::string_view kWord = "srvr";
-
-} // namespace
-
 bool Probe::Outcome::speaksPlainly() const {
     return answer.starts_with("Zookeeper version") || answer.starts_with("This ZooKeeper instance") ||
            answer.find("is not executed because it is not in the whitelist") != std::string::npos;
@@ -17,8 +11,8 @@ bool Probe::Outcome::speaksPlainly() const {
 
 Probe::Probe(net::Loop& loop, const std::string& host, std::uint16_t port, const std::string& name,
              std::shared_ptr<const net::TlsContext> tls, Duration timeout,
-             std::function<void(const Outcome&)> done)
-    : loop_(loop), timeout_(timeout), begun_(net::now()), since_(begun_), done_(std::move(done)),
+             std::function<void(const Outcome&)> done, std::string_view word)
+    : loop_(loop), word_(word), timeout_(timeout), begun_(net::now()), since_(begun_), done_(std::move(done)),
       silence_(loop) {
     dial_ = std::make_unique<net::ClientDial>(loop, client::Address{host, port}, timeout,
                                               [this, name, tls](Result<std::unique_ptr<net::Stream>> stream) {
@@ -41,7 +35,7 @@ void Probe::connectFailed(const Error& error) {
 }
 
 void Probe::ask() {
-    out_ = kWord;
+    out_ = word_;
     silence_.at(net::now() + timeout_, [this] {
         outcome_.silent = true;
         end(Core::tr("the server did not respond"));

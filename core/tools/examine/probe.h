@@ -30,7 +30,7 @@ class Probe : private net::StreamUser {
     // is plaintext. `timeout` applies to each stage. `done` is called once, and may destroy the probe.
     Probe(net::Loop& loop, const std::string& host, std::uint16_t port, const std::string& name,
           std::shared_ptr<const net::TlsContext> tls, Duration timeout,
-          std::function<void(const Outcome&)> done);
+          std::function<void(const Outcome&)> done, std::string_view word = "srvr");
     ~Probe() override;
 
   private:
@@ -43,6 +43,7 @@ class Probe : private net::StreamUser {
     void end(const Sentence& why);
 
     net::Loop& loop_;
+    const std::string word_;
     const Duration timeout_;
     const Instant begun_;
     Instant since_;

@@ -7,7 +7,8 @@
 
 namespace zk::examine {
 
-Probe::Outcome queryServer(const client::Address& server, const TlsOptions* tls, Duration timeout) {
+Probe::Outcome queryServer(const client::Address& server, const TlsOptions* tls, Duration timeout,
+                           std::string_view word) {
     std::shared_ptr<const net::TlsContext> context;
     if (tls != nullptr) {
         auto made = net::TlsContext::make(*tls, net::TlsContext::Side::Client);
@@ -21,8 +22,9 @@ Probe::Outcome queryServer(const client::Address& server, const TlsOptions* tls,
 
     net::Loop loop;
     std::optional<Probe::Outcome> outcome;
-    const Probe probe(loop, server.host, server.port, server.host, std::move(context), timeout,
-                      [&outcome](const Probe::Outcome& result) { outcome = result; });
+    const Probe probe(
+        loop, server.host, server.port, server.host, std::move(context), timeout,
+        [&outcome](const Probe::Outcome& result) { outcome = result; }, word);
 
     while (!outcome)
         loop.turn(net::now() + timeout);

@@ -10,9 +10,10 @@
 
 namespace zk::examine {
 
-// Sends "srvr" to the server. If `tls` is null, the connection is plaintext. If the TLS files cannot be
-// loaded, the outcome's `fault` holds the error.
-Probe::Outcome queryServer(const client::Address& server, const TlsOptions* tls, Duration timeout);
+// Sends a four-letter word to the server. If `tls` is null, the connection is plaintext. If the TLS files
+// cannot be loaded, the outcome's `fault` holds the error.
+Probe::Outcome queryServer(const client::Address& server, const TlsOptions* tls, Duration timeout,
+                           std::string_view word = "srvr");
 
 // Explains why a client cannot open a session on the server that gave this response, for example because it
 // is an HTTP server. Returns an empty message if the response does not show a reason.

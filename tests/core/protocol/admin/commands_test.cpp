@@ -126,6 +126,7 @@ TEST(Commands, StatisticsHaveTheFieldsOfTheLives) {
                                 "restore_rate_limited_count", "avg_restore_time", "min_restore_time",
                                 "max_restore_time", "cnt_restore_time", "sum_restore_time"})
         expected.insert("  \"" + std::string(since39) + "\"");
+    expected.insert({"  \"disk_write_age_ms\"", "  \"disk_write_stuck\""}); // Only Vivarium has these.
     EXPECT_EQ(ours, expected);
 }
 

@@ -72,6 +72,7 @@ TEST(Words, MntrHasTheKeysOfALiveServer) {
         std::erase_if(expected, isOfASet);
         EXPECT_GT(expected.size(), 450u);
         expected.insert(kSince39.begin(), kSince39.end());
+        expected.insert({"zk_disk_write_age_ms", "zk_disk_write_stuck"}); // Only Vivarium has these.
         EXPECT_EQ(keys(parseMntr(answer("mntr", as(state), kAll))), expected) << name;
     }
 }
@@ -231,6 +232,18 @@ TEST(Words, AServerThatDoesNotServeSaysSo) {
     status.readOnly = true;
     EXPECT_EQ(answer("isro", status, kAll), "ro");
     EXPECT_EQ(parseSrvr(answer("srvr", status, kAll)).at("Mode"), "read-only");
+}
+
+TEST(Words, OnlyTheMetricsReportWhyAServerDoesNotServe) {
+    NodeStatus status;
+    status.condition = {NotServing::WaitingForDisk, true};
+    status.diskWriteAgeMs = 2500;
+    const std::string usual = std::string(kNotServing) + "\n";
+
+    EXPECT_EQ(answer("srvr", status, kAll), usual);
+    EXPECT_EQ(answer("mntr", status, kAll),
+              usual + "zk_disk_write_age_ms\t2500\nzk_disk_write_stuck\t1\nzk_not_serving_reason\twaiting_for_disk\n");
+    EXPECT_NE(prometheusText(status).find("not_serving_reason{reason=\"waiting_for_disk\",} 1.0\n"), std::string::npos);
 }
 
 TEST(Parsers, LeaveOutWhatIsNoLineOfTheirs) {

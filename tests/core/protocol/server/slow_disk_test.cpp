@@ -200,6 +200,7 @@ TEST_F(SlowPeerDisk, AStaleFollowerRefusesClientsUntilItHasCaughtUp) {
     EXPECT_FALSE(reader.open);
     EXPECT_FALSE(world.node(slow).status({}).serving);
     EXPECT_TRUE(world.trace(slow).says<trace::Log>("more than syncLimit behind"));
+    EXPECT_EQ(world.node(slow).condition().notServing, admin::NotServing::FollowerBehind);
 
     world.releaseDisk(slow);
     expectCaughtUp();
@@ -219,6 +220,7 @@ TEST_F(SlowPeerDisk, AHungServerStandsAsideAndReturns) {
     world.pass(seconds(2));
     EXPECT_TRUE(acceptsWrites(world, fast));
     EXPECT_TRUE(world.trace(leader).says<trace::Log>("not taking part in the election"));
+    EXPECT_EQ(world.node(leader).condition().notServing, admin::NotServing::WaitingForDisk);
 
     world.releaseDisk(leader);
     EXPECT_TRUE(world.awaitServing(leader));
@@ -266,6 +268,22 @@ TEST_F(SlowPeerDisk, AHungLeaderStaysWhileItsFollowersCommit) {
     world.pass(seconds(60));
     EXPECT_TRUE(acceptsWrites(world, slow));
     EXPECT_TRUE(keptItsLeader());
+}
+
+TEST_F(SlowPeerDisk, AWriteIsReportedWhileItIsStuck) {
+    world.server(leader).diskHeld = true;
+    client->create("/pending");
+    world.pass(seconds(1));
+    EXPECT_EQ(world.node(leader).condition(), admin::Condition());
+
+    world.pass(seconds(2));
+    EXPECT_EQ(world.node(leader).condition(), (admin::Condition{std::nullopt, true}));
+    EXPECT_GE(world.node(leader).status({}).diskWriteAgeMs, 2000);
+    EXPECT_TRUE(world.trace(leader).says<trace::Log>("has been in progress for 2000 ms"));
+
+    world.releaseDisk(leader);
+    EXPECT_EQ(world.node(leader).condition(), admin::Condition());
+    EXPECT_EQ(world.node(leader).status({}).diskWriteAgeMs, 0);
 }
 
 TEST_F(SlowPeerDisk, AFollowerThatNeedsAHungLeadersLogGetsASnapshot) {
