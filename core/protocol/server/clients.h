@@ -52,7 +52,7 @@ class Requests {
     virtual void closeReadOnlySession(SessionId session) = 0;
     // Returns the size of the uncommitted writes of this server's clients, including disconnected ones.
     virtual std::size_t writeBytes() const = 0;
-    // Returns true if this server knows of a write of the session that it has not applied yet.
+    // Returns true if the session may have a write that this server has not applied yet.
     virtual bool hasUnappliedWrites(SessionId session) const = 0;
 };
 
@@ -104,6 +104,8 @@ class Clients {
     // is empty if the request did not come from a client of this server.
     void committed(const Origin& origin, const jute::TxnHeader& header, const tree::Applied& applied);
     void synced(const Origin& origin);
+    // Called when Requests::hasUnappliedWrites() may have become false for the session.
+    void resumeAfterEarlierWrites(SessionId session);
     // Called when a read-only session has expired.
     void expired(SessionId session);
     bool hasWatches() const { return !watches_.empty(); }
@@ -151,7 +153,6 @@ class Clients {
     bool admit(Connection& connection, std::string_view payload);
     void admitEarly();
     bool admitAfterEarlierWrites(Connection& connection, jute::OpCode op);
-    void resumeAfterEarlierWrites(SessionId session);
     bool hasRoomForWrite(const Connection& connection, std::size_t size) const;
     bool hasRoomForSession() const;
     void renewPausedSessions();

@@ -43,7 +43,6 @@ bool Clients::admitAfterEarlierWrites(Connection& connection, OpCode op) {
     return false;
 }
 
-// Called when a transaction of the session has been applied.
 void Clients::resumeAfterEarlierWrites(SessionId session) {
     if (!awaitingWrites_.contains(session) || requests_.hasUnappliedWrites(session)) return;
 

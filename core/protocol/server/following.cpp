@@ -199,6 +199,15 @@ void Following::reopenSession(SessionId session, std::int32_t timeoutMs, std::ui
     ++common_.counters[Counter::RevalidateCount];
     revalidating_[session] = connection;
     learner_.revalidate(session, timeoutMs);
+    if (kind() != trace::ServerState::Observing) return;
+
+    // An observer receives no proposals, so it cannot know whether the session has writes in flight. After
+    // the revalidation, the leader accepts none from other servers, and responds to a sync after the earlier
+    // ones.
+    syncs_.emplace_back(session);
+    resuming_.insert(session);
+    forward(
+        {session, 0, jute::OpCode::Sync, jute::encode(jute::PathRecord{"/"}), &kNoIdentities, kOwnerSelf});
 }
 
 jute::ErrorCode Following::touch(SessionId session, std::int32_t timeoutMs) {
@@ -218,15 +227,19 @@ void Following::write(const WriteRequest& request, const Origin& origin) {
 }
 
 void Following::sync(const WriteRequest& request, const Origin& origin) {
-    syncs_.push_back(origin);
+    syncs_.emplace_back(origin);
     forward(request);
 }
 
 void Following::syncDue(std::uint64_t) {
     if (syncs_.empty()) return;
-    const Origin origin = syncs_.front();
+    const auto due = syncs_.front();
     syncs_.pop_front();
-    clients_.synced(origin);
+    if (const auto* const origin = std::get_if<Origin>(&due)) return clients_.synced(*origin);
+
+    const SessionId session = std::get<SessionId>(due);
+    resuming_.erase(resuming_.find(session));
+    clients_.resumeAfterEarlierWrites(session);
 }
 
 Origin Following::applied(const jute::Txn& txn, const TxnHistory::Waiting&) {

@@ -37,7 +37,7 @@ class Following final : public State {
     void write(const WriteRequest& request, const Origin& origin) override;
     void sync(const WriteRequest& request, const Origin& origin) override;
     bool hasUnappliedWrites(SessionId session) const override {
-        return writes_.contains(session) || State::hasUnappliedWrites(session);
+        return writes_.contains(session) || resuming_.contains(session) || State::hasUnappliedWrites(session);
     }
 
     void describe(admin::NodeStatus& status, admin::Parts parts) const override;
@@ -80,7 +80,8 @@ class Following final : public State {
     Instant dialAt_ = kNever, dialUntil_ = kNever;
     // Requests that were forwarded to the leader and have not completed yet.
     std::unordered_map<SessionId, std::deque<Write>> writes_;
-    std::deque<Origin> syncs_;
+    std::deque<std::variant<Origin, SessionId>> syncs_; // Each is a client's, or that of a resumed session.
+    std::unordered_multiset<SessionId> resuming_;       // The resumed sessions in syncs_.
     std::unordered_map<SessionId, std::uint64_t> revalidating_; // The values are connection IDs.
 };
 

@@ -203,7 +203,6 @@ void Application::handshake(std::string_view payload) {
         .server = server_,
         .toLearner = state == trace::ServerState::Following || state == trace::ServerState::Observing,
         .epoch = node->epoch(),
-        .observerJoins = history_.observerJoins[server_],
         .dialledAt = dialledAt_,
         .openedAt = now()});
     if (hasExpired) return reconnect(End::Expired);

@@ -7,14 +7,6 @@ namespace zk::sim {
 
 namespace {
 
-// Apache documents FIFO order for a session, but each server enforces it only for the writes that passed
-// through it. On a different follower or observer, a read can overtake a write from the previous connection.
-// The same applies to an observer that has rejoined, because the leader sends it no uncommitted proposals.
-bool mayOvertake(const ClientConnection& earlier, const ClientConnection& later) {
-    return later.toLearner &&
-           (later.server != earlier.server || later.observerJoins != earlier.observerJoins);
-}
-
 bool isOnMovedConnection(const ClientConnection& connection, const Call& call) {
     return connection.end == ClientConnection::End::Moved && call.sentAt > connection.endedAt;
 }
@@ -47,8 +39,7 @@ Violations checkOrderAcrossReconnects(const RunHistory& history) {
 
         const CommittedTxn* const effect = history.effectOf(connection.session, call);
         if (writer != nullptr && writer->session == connection.session) {
-            const bool readOvertook =
-                call.isRead() && call.reply.zxid < written && !mayOvertake(*writer, connection);
+            const bool readOvertook = call.isRead() && call.reply.zxid < written;
             if (readOvertook || (effect != nullptr && effect->zxid < written))
                 found.push_back(nameOf(connection) + " sent " + std::string(name(call.op)) + " at " +
                                 inMs(call.sentAt) + ", which overtook its earlier write " + hex(written) +
@@ -96,14 +87,13 @@ Violations checkSync(const RunHistory& history) {
     return found;
 }
 
-// The lock recipe never creates a second znode, unless Apache would also have hidden the first from it.
+// The lock recipe never creates a second znode.
 Violations checkLockRecovery(const RunHistory& history) {
     Violations found;
     for (const SessionId session : history.selfBlockedLocks) {
         const auto& connections = history.sessions.at(session);
-        if (std::ranges::adjacent_find(connections, mayOvertake) == connections.end())
-            found.push_back(nameOf(connections.back()) + " found two of its own znodes in the queue at " +
-                            inMs(connections.back().endedAt));
+        found.push_back(nameOf(connections.back()) + " found two of its own znodes in the queue at " +
+                        inMs(connections.back().endedAt));
     }
     return found;
 }

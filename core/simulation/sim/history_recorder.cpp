@@ -43,8 +43,6 @@ void HistoryRecorder::event(const trace::Event& event) {
     if (node == nullptr) return;
     if (const auto* const left = event.as<trace::ClientDisconnected>())
         history_.disconnects[{left->session, event.server}] = event.at;
-    if (event.is<trace::Serving>() && node->state() == ServerState::Observing)
-        ++history_.observerJoins[event.server];
 
     const bool isStandalone = node->state() == ServerState::Standalone;
     if (!isStandalone && node->state() != ServerState::Leading) return;

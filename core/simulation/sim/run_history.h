@@ -80,7 +80,6 @@ struct ClientConnection {
     Sid server = 0;
     bool toLearner = false; // True if the server was a follower or an observer.
     std::int64_t epoch = 0; // The server's epoch.
-    int observerJoins = 0;  // How often the server had joined a leader as an observer.
     Instant dialledAt{}, openedAt{}, endedAt = kNever;
     End end = End::Left;
     std::deque<Call> calls = {};
@@ -152,7 +151,6 @@ struct RunHistory {
     std::vector<Instant> elections; // The times at which a server won an election.
     std::vector<Instant> snapshots; // The times at which a server completed a snapshot.
     std::vector<LeaderTerm> terms;
-    std::map<Sid, int> observerJoins;
     std::map<std::pair<SessionId, Sid>, Instant>
         disconnects; // When a server last lost a session's connection.
 

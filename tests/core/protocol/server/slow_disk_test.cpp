@@ -34,9 +34,10 @@ bool acceptsWrites(World& world, Sid sid) {
     return probe.connect() && probe.create("/probe", "", 2).err == ErrorCode::Ok;
 }
 
-void expectReadAfterEarlierWrite(int servers, Sid from, Sid to) {
+void expectReadAfterEarlierWrite(int servers, Sid from, Sid to,
+                                 std::function<void(config::ServerConfig&)> adjust = {}) {
     SCOPED_TRACE("from server " + std::to_string(from) + " to server " + std::to_string(to));
-    World world(servers);
+    World world(servers, std::move(adjust));
     world.pass(seconds(2));
     TestClient before(world, from), after(world, to);
     ASSERT_TRUE(before.connect());
@@ -61,6 +62,14 @@ TEST(SlowDisk, AResumedSessionSeesItsEarlierWrites) {
     for (const Sid from : {1, 2, 3})
         for (const Sid to : {1, 2, 3})
             expectReadAfterEarlierWrite(3, from, to);
+}
+
+TEST(SlowDisk, ASessionThatMovesToAnObserverSeesItsEarlierWrites) {
+    const auto observe = [](config::ServerConfig& config) {
+        config.servers.at(1).role = config::Role::Observer;
+    };
+    for (const Sid from : {1, 2, 3, 4})
+        expectReadAfterEarlierWrite(4, from, 1, observe);
 }
 
 TEST(SlowDisk, AResumedSessionDoesNotWaitForOtherSessions) {
