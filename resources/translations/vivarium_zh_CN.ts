@@ -12204,6 +12204,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>a write to this server&apos;s disk has been in progress for %1 ms; check the disk</source>
         <translation>本服务器的一次磁盘写入已持续 %1 毫秒，仍未完成；请检查磁盘</translation>
     </message>
+    <message>
+        <source>Maximum size of the committed transactions that a leader keeps in memory while its disk stalls. At the limit, writes wait for the disk.</source>
+        <translation>磁盘停顿期间，Leader 在内存中保留的已提交事务的大小上限。达到上限后，写入需等待磁盘。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

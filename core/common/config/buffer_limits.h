@@ -1,5 +1,5 @@
-// The limits, in bytes, of the queues between a server's sockets and its log. They are not keys of zoo.cfg.
-// Only tests and the simulator change them.
+// The limits, in bytes, of the queues between a server's sockets and its log. Only leaderBacklog is a key of
+// zoo.cfg. Tests and the simulator change the others.
 //
 // A queue accepts another item while it is below its limit, so one item of any size always fits. "Memory and
 // back-pressure" in protocol.md describes what happens at each limit.
@@ -26,6 +26,8 @@ struct BufferLimits {
     std::size_t writes = 16 * kMiB;
     // The transactions that wait for the disk although other servers have already committed or sent them.
     std::size_t diskBacklog = 32 * kMiB;
+    // Replaces diskBacklog on a leader whose disk has stalled, if it is larger.
+    std::size_t leaderBacklog = 128 * kMiB;
     // The transactions in one write to the log. This limits the throughput of a disk with slow syncs, so it
     // is as large as it can be while the next write still fits into diskBacklog.
     std::size_t diskBatch = diskBacklog / 2;

@@ -310,6 +310,10 @@ std::vector<Key> pipelineKeys() {
              "The server logs a warning if flushing the transaction log to disk takes longer than this.")},
         {"commitLogCount", "500", number(ZK_AT(commitLogCount), {1, 1'000'000, Core::tr("transactions")}),
          Core::tr("Number of recent transactions kept in memory to synchronise servers that rejoin.")},
+        {"leader.maxDiskBacklogBytes", "134217728",
+         number(ZK_AT(buffers.leaderBacklog), {33'554'432, INT64_MAX, Core::tr("bytes")}),
+         Core::tr("Maximum size of the committed transactions that a leader keeps in memory while its disk "
+                  "stalls. At the limit, writes wait for the disk.")},
         {"snapshotSizeFactor", "0.33", words<readFactor>(ZK_AT(snapshotSizeFactor)),
          Core::tr("Size limit for the missed transactions sent to a rejoining server, as a fraction of the "
                   "snapshot size. Above the limit, the leader sends a snapshot instead. 0 means no limit. A "

@@ -54,6 +54,7 @@ zab::LeaderOptions Leading::leaderOptions() const {
     options.outputLimit = config.buffers.learnerOutput;
     options.queueLimit = config.buffers.learnerQueue;
     options.unsyncedLimit = config.buffers.diskBacklog;
+    options.stallLimit = config.buffers.leaderBacklog;
     return options;
 }
 

@@ -17,6 +17,7 @@ class Leading final : public Proposing {
     void tick() override;
     Progress pump() override;
     void endTurn(bool /*submitsBatch*/) override { leader_.setDisk(common_.diskBusySince); }
+    Instant wakeAt() const override { return std::min(Proposing::wakeAt(), leader_.stallAt()); }
     void leave() override;
     void stored(Performed& performed) override;
     Sentence membersChanged() override;

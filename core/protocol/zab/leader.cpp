@@ -146,6 +146,10 @@ void Leader::Impl::tick() {
                 : Core::tr("timed out waiting for a quorum of servers to synchronise (initLimit)");
         return stepDown(why);
     }
+    if (now >= stallAt()) {
+        absorbsStall = true;
+        commitWhatMay();
+    }
     if (now >= nextPing) {
         nextPing = now + options.tick / 2;
         dropSilent();
@@ -251,6 +255,7 @@ void Leader::synced(Instant now, Zxid upTo) {
     impl_->batchStored();
     for (auto& left = impl_->unsynced; !left.empty() && left.front().first <= upTo; left.pop_front())
         impl_->unsyncedBytes -= left.front().second;
+    if (impl_->unsyncedBytes < impl_->options.unsyncedLimit / 2) impl_->absorbsStall = false;
     if (impl_->phase != Phase::Established) return;
     impl_->tracer.tell(trace::Acknowledged{impl_->options.self, upTo});
     impl_->timeAck(impl_->options.self, impl_->ownTimed, upTo);
@@ -259,6 +264,10 @@ void Leader::synced(Instant now, Zxid upTo) {
 
 void Leader::setDisk(Instant busySince) {
     impl_->diskBusySince = busySince;
+}
+
+Instant Leader::stallAt() const {
+    return impl_->stallAt();
 }
 
 void Leader::setMembers(Quorum quorum, std::string config, std::int64_t configVersion) {

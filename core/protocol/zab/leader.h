@@ -30,6 +30,8 @@ struct LeaderOptions {
     std::size_t outputLimit = SIZE_MAX, queueLimit = SIZE_MAX;
     // Commits wait for the leader's own disk while it is this far behind them.
     std::size_t unsyncedLimit = SIZE_MAX;
+    // If it is larger, it replaces unsyncedLimit from a stall of the disk until the disk has caught up.
+    std::size_t stallLimit = 0;
 };
 
 // A transaction that changes the members.
@@ -146,6 +148,8 @@ class Leader {
     void synced(Instant now, Zxid upTo);
     // Reports when the disk began its current batch, or kNever if it is idle. synced() ends that batch.
     void setDisk(Instant busySince);
+    // Returns the time at which tick() is due because of the disk. setDisk() can change it.
+    Instant stallAt() const;
     // The members have changed, or are known to be agreed on: from now on these make a quorum.
     void setMembers(Quorum quorum, std::string config, std::int64_t configVersion);
     // A learner's sync: it is answered when everything proposed so far has been committed.

@@ -63,7 +63,7 @@ std::set<Sid> Leader::Impl::followersWith(Zxid zxid) const {
 void Leader::Impl::commitWhatMay() {
     while (phase == Phase::Established && !outstanding.empty()) {
         const Zxid head = outstanding.front().zxid;
-        if (durable < head && unsyncedBytes >= options.unsyncedLimit) return;
+        if (durable < head && isBacklogFull()) return;
 
         std::set<Sid> have = followersWith(head);
         if (durable >= head) have.insert(options.self);

@@ -13,6 +13,19 @@ bool Leader::Impl::isDiskSlow() const {
     return std::max(diskBusyFor(), lastBatchTime) >= options.tick / 2;
 }
 
+bool Leader::Impl::isBacklogFull() const {
+    return unsyncedBytes >= (absorbsStall ? options.stallLimit : options.unsyncedLimit);
+}
+
+// Returns when the larger limit begins to apply. A disk that is merely slower than the followers' disks does
+// not get it, because its backlog would grow to any limit.
+Instant Leader::Impl::stallAt() const {
+    constexpr std::chrono::milliseconds kStall{500};
+    const bool wouldHelp = !absorbsStall && isBacklogFull() && options.stallLimit > options.unsyncedLimit;
+    if (phase != Phase::Established || !wouldHelp || diskBusySince == kNever) return kNever;
+    return std::max(now, diskBusySince + kStall);
+}
+
 // The timeouts of the handshake are extended by the time that this server's disk takes, because the learners'
 // disks may be as slow. Otherwise, slow disks would make every election fail.
 void Leader::Impl::batchStored() {

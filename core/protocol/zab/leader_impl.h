@@ -103,6 +103,8 @@ struct Leader::Impl {
     // leader_disk.cpp
     Duration diskBusyFor() const { return now - std::min(now, diskBusySince); }
     bool isDiskSlow() const;
+    bool isBacklogFull() const;
+    Instant stallAt() const;
     void batchStored();
     void checkHeldCommits();
 
@@ -187,6 +189,7 @@ struct Leader::Impl {
     // The zxids and sizes of the transactions that were committed before this server's disk had them.
     std::deque<std::pair<Zxid, std::size_t>> unsynced;
     std::size_t unsyncedBytes = 0;
+    bool absorbsStall = false; // True while LeaderOptions::stallLimit applies.
     Instant diskBusySince = kNever;
     Duration lastBatchTime{};
     Instant blockingSince = kNever; // When this server's slow disk began to delay commits.

@@ -34,7 +34,7 @@ void applyTinyLimits(WorldOptions& world) {
     limits.clientRequests = upTo(6);
     limits.clientOutput = upTo(2);
     limits.writes = upTo(3);
-    limits.diskBacklog = upTo(3);
+    limits.diskBacklog = limits.leaderBacklog = upTo(3);
     limits.diskBatch = 2 * SimClient::kLargestValue + upTo(2);
     limits.committedLog = upTo(3);
     limits.learnerOutput = SimClient::kLargestValue / 2 + upTo(2);

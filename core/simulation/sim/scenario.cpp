@@ -56,7 +56,7 @@ config::BufferLimits scaledLimits() {
     limits.clientRequests = 4 * value;
     limits.clientOutput = 2 * value;
     limits.writes = 4 * value;
-    limits.diskBacklog = 8 * value;
+    limits.diskBacklog = limits.leaderBacklog = 8 * value;
     limits.diskBatch = 2 * value;
     limits.committedLog = 8 * value;
     limits.learnerOutput = value;

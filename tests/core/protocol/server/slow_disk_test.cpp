@@ -158,6 +158,30 @@ TEST(SlowDisk, TheFirstElectionSucceedsIfAllDisksAreSlow) {
     }
 }
 
+TEST(SlowDisk, ALeaderAbsorbsAStallUpToItsLimit) {
+    World world(3, [](config::ServerConfig& config) {
+        useSmallLimits(config);
+        config.buffers.leaderBacklog = 20 * kValueBytes;
+    });
+    world.pass(seconds(2));
+    TestClient client(world, 3);
+    ASSERT_TRUE(client.connect());
+    client.create("/large");
+
+    for (int stall = 0; stall < 2; ++stall) {
+        client.frames.clear();
+        world.server(3).diskHeld = true;
+        sendWrites(client);
+        world.pass(milliseconds(400));
+        EXPECT_EQ(client.frames.size(), 4U) << "a short write does not raise the limit";
+        world.pass(milliseconds(200));
+        EXPECT_EQ(client.frames.size(), 20U);
+
+        world.releaseDisk(3);
+        EXPECT_EQ(client.frames.size(), kBurst);
+    }
+}
+
 struct SlowPeerDisk : PeerBackPressure {
     void restart(Sid sid) {
         world.crash(sid);

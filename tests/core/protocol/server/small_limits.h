@@ -14,7 +14,7 @@ inline constexpr std::size_t kBurst = 50;
 inline void useSmallLimits(config::ServerConfig& config) {
     config::BufferLimits& limits = config.buffers;
     limits.clientRequests = limits.writes = limits.diskBacklog = kSmallLimit;
-    limits.committedLog = limits.learnerQueue = kSmallLimit;
+    limits.committedLog = limits.learnerQueue = limits.leaderBacklog = kSmallLimit;
     limits.clientOutput = limits.diskBatch = limits.learnerOutput = kValueBytes;
 }
 
