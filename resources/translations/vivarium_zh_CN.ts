@@ -12208,6 +12208,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Maximum size of the committed transactions that a leader keeps in memory while its disk stalls. At the limit, writes wait for the disk.</source>
         <translation>磁盘停顿期间，Leader 在内存中保留的已提交事务的大小上限。达到上限后，写入需等待磁盘。</translation>
     </message>
+    <message>
+        <source>lost the election connection to the leader (server %1)</source>
+        <translation>与 Leader（服务器 %1）的选举连接已断开</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

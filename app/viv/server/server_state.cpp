@@ -168,6 +168,10 @@ std::string whyNotServing(const config::ServerConfig& config, const admin::Condi
                "its "
                "disk and its network connection.";
     case NotServing::LeaderServesNo: return "The leader accepts no clients, because it has leaderServes=no.";
+    case NotServing::HigherEpoch:
+        return whyLooking(config) + "\nIf the other servers have kept their data, this server has stored the "
+                                    "epoch of an election that "
+                                    "was abandoned. In that case, leave it running and restart the leader.";
     default: return whyLooking(config);
     }
 }

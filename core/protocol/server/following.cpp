@@ -128,7 +128,7 @@ State::Progress Following::pump() {
             clients_.opened(asked.mapped(), reply.valid);
 
     return {!ready.persist.empty() || !ready.committed.empty() || ready.agreedEpoch.has_value(),
-            ready.established, std::move(ready.failed), ready.successor};
+            ready.established, std::move(ready.failed), ready.successor, ready.hasHigherEpoch};
 }
 
 // A stale learner keeps following, because the quorum may need its acknowledgements.

@@ -84,6 +84,7 @@ bool Role::pumpState() {
     State::Progress progress = state_->pump();
     if (progress.established) serve();
     if (!progress.ended) return progress.again || progress.established;
+    if (progress.hasHigherEpoch) rejectedLeader_ = election_->vote().leader;
     lookForLeader(std::move(progress.ended), progress.successor);
     return true;
 }
@@ -151,6 +152,8 @@ void Role::takeRole(const election::Decision& decision) {
     if (leads && !common_.members.quorum().isVoter(common_.sid)) // It votes only in a reported list.
         return lookForLeader({});
 
+    if (rejectedLeader_ && rejectedLeader_ != decision.vote.leader) forgetRejectedLeader();
+
     const bool observes = !leads && common_.members.observes(history_.lastLogged());
     // This server was an observer without a log. As a follower or leader, it must have its data on disk.
     if (history_.lacksLog() && !observes) {
@@ -180,10 +183,18 @@ void Role::serve() {
     }
     if (leads) common_.measures.add(Summary::LeaderUnavailableTime, unavailable);
     failures_ = {};
+    rejectedLeader_.reset();
     common_.members.forgetReported();
     // With leaderServes=no, a leader accepts no clients.
     if (!leads || common_.config.leaderServes) context_.clients.serve(Service::Everybody);
     common_.tracer.tell(trace::Serving{history_.currentEpoch()});
+}
+
+// The next leader learns this server's epoch only if this server is among the first to connect, so it must
+// not back off.
+void Role::forgetRejectedLeader() {
+    rejectedLeader_.reset();
+    failures_.follows = 0;
 }
 
 void Role::end(ServerState state, Sentence why) {
@@ -215,6 +226,7 @@ admin::NotServing Role::whyNotServing(bool diskStuck) const {
         return state() == ServerState::Following ? NotServing::FollowerBehind : NotServing::ObserverBehind;
     }
     if (diskStuck) return NotServing::WaitingForDisk;
+    if (rejectedLeader_) return NotServing::HigherEpoch;
     return isLooking() ? NotServing::Looking : NotServing::Synchronising;
 }
 
@@ -305,6 +317,12 @@ void Role::electionMessage(Sid from, std::string_view payload) {
 
 void Role::electionUndelivered(Sid to) {
     if (!election_) return;
+    if (rejectedLeader_ == to) {
+        if (isLearner())
+            lookForLeader(Core::tr("lost the election connection to the leader (server %1)", to));
+        forgetRejectedLeader();
+    }
+
     election_->unreachable(common_.now, to);
     if (abstention_) abstention_->votes.erase(to);
     if (isLooking()) common_.members.forgetReportedBy(to);

@@ -88,6 +88,7 @@ class Role final : public Requests {
     void endAbstention();
     void takeRole(const election::Decision& decision);
     void serve();
+    void forgetRejectedLeader();
     void end(trace::ServerState state, Sentence why);
     bool checkDiskResult(Performed& performed);
     Duration stuckDiskThreshold() const;
@@ -111,6 +112,7 @@ class Role final : public Requests {
     std::map<Sid, config::Server> everyone_;
     Quorum quorum_;
     Following::Failures failures_;
+    std::optional<Sid> rejectedLeader_;     // The leader whose epoch is lower than this server has accepted.
     std::optional<Instant> warnedOfDiskAt_; // It is set if the batch in flight has caused a warning.
     Instant lookingSince_{}, unavailableSince_{};
 };

@@ -28,6 +28,7 @@ class State : public Requests {
         bool established = false;          // The state has just become ready to serve clients.
         Sentence ended = {};               // If set, the server must look for a leader, for this reason.
         std::optional<Sid> successor = {}; // Set with `ended` if the next leader is already known.
+        bool hasHigherEpoch = false;       // Set with `ended` if the leader's epoch is too low to accept.
     };
 
     State(const StateContext& context, trace::ServerState state)

@@ -36,6 +36,7 @@ struct LearnerReady {
     bool established = false;                // set once: serve clients from now on
     Sentence failed;                         // not empty: why; hang up and look for a leader again
     std::optional<Sid> successor;            // set with it where the leader has named the next one
+    bool hasHigherEpoch = false;             // Set with `failed` if the leader's epoch is too low to accept.
     Instant wakeAt = kNever;
 };
 

@@ -14,7 +14,8 @@ void Learner::Impl::leaderInfo(const jute::QuorumPacket& packet) {
         return fail(Core::tr("expected LEADERINFO from the leader, but received %1",
                              name(static_cast<PacketType>(packet.type))));
     epoch = packet.zxid.epoch();
-    if (epoch < acceptedEpoch)
+    ready.hasHigherEpoch = epoch < acceptedEpoch;
+    if (ready.hasHigherEpoch)
         return fail(Core::tr("the leader proposed epoch %1, but this server has already accepted epoch %2",
                              epoch, acceptedEpoch));
     std::string data;

@@ -27,6 +27,26 @@ class EpochWithoutWrites : public ::testing::Test {
     std::optional<TestClient> owner;
 };
 
+TEST(AbandonedEpoch, OneRestartOfTheLeaderAdmitsTheServer) {
+    for (int phase = 0; phase < 10; ++phase) { // The restart falls into different parts of the back-off.
+        World world(3);
+        ASSERT_EQ(world.awaitLeader(), 3);
+        ASSERT_TRUE(world.awaitServing(1) && world.awaitServing(2));
+        ASSERT_TRUE(world.server(1).store->setAcceptedEpoch(9));
+        world.crash(1);
+        world.start(1);
+        world.pass(milliseconds(20'000 + 100 * phase));
+        ASSERT_EQ(world.node(1).condition().notServing, admin::NotServing::HigherEpoch);
+
+        world.crash(3);
+        world.pass(milliseconds(50));
+        world.start(3);
+        world.pass(milliseconds(5000));
+        for (const Sid sid : world.servers())
+            EXPECT_TRUE(world.node(sid).serving()) << "server " << sid << ", phase " << phase;
+    }
+}
+
 TEST_F(EpochWithoutWrites, NoResponseCarriesAnOlderZxidThanTheClientHasSeen) {
     const Zxid seen(2, 0); // An Apache leader responds with this zxid.
     for (const Sid sid : {1, 2}) {
