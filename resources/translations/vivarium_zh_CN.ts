@@ -753,10 +753,6 @@
         <translation>选举结束：%1</translation>
     </message>
     <message>
-        <source>epoch %1 proposed</source>
-        <translation>已提议纪元 %1</translation>
-    </message>
-    <message>
         <source>serving clients in epoch %1</source>
         <translation>在纪元 %1 中为客户端服务</translation>
     </message>
@@ -12211,6 +12207,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>lost the election connection to the leader (server %1)</source>
         <translation>与 Leader（服务器 %1）的选举连接已断开</translation>
+    </message>
+    <message>
+        <source>no candidate, round %1</source>
+        <translation>无候选者，第 %1 轮</translation>
+    </message>
+    <message>
+        <source>epoch %1 announced by the leader</source>
+        <translation>Leader 已宣布纪元 %1</translation>
     </message>
 </context>
 <context>

@@ -25,6 +25,7 @@ std::string_view name(Port port) {
 namespace {
 
 Sentence words(const Vote& vote) {
+    if (vote.leader == INT64_MIN) return Core::tr("no candidate, round %1", vote.round); // An observer's vote.
     return Core::tr("leader %1, zxid %2, epoch %3, round %4", vote.leader, hex(vote.zxid), vote.peerEpoch,
                     vote.round);
 }
@@ -50,7 +51,7 @@ Sentence words(const ElectionDecided& decided) {
     return Core::tr("election decided: %1", words(decided.vote));
 }
 Sentence words(const EpochProposed& proposed) {
-    return Core::tr("epoch %1 proposed", proposed.epoch);
+    return Core::tr("epoch %1 announced by the leader", proposed.epoch);
 }
 Sentence words(const EpochAgreed& agreed) {
     return Core::tr("epoch %1 accepted by a quorum", agreed.epoch);

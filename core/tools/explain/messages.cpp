@@ -266,6 +266,8 @@ const Pattern kPatterns[] = {
      {Kind::VoteSent}},
     {"vote from server {peer} ({peerState}): leader {leader}, zxid {zxid}, epoch {epoch}, round {round}",
      {Kind::VoteReceived}},
+    {"vote sent to server {peer}: no candidate, round {round}", {Kind::VoteSent}},
+    {"vote from server {peer} ({peerState}): no candidate, round {round}", {Kind::VoteReceived}},
     {"election decided: leader {leader}, zxid {zxid}, epoch {epoch}, round {round}", {Kind::Decided}},
     {"serving clients in epoch {epoch}", {Kind::Serving}},
     {"connected, session 0x", {Kind::SessionOpened}},
