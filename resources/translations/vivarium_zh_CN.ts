@@ -12216,6 +12216,30 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>epoch %1 announced by the leader</source>
         <translation>Leader 已宣布纪元 %1</translation>
     </message>
+    <message>
+        <source>Server %1 is waiting for its own disk</source>
+        <translation>服务器 %1 正在等待自己的磁盘</translation>
+    </message>
+    <message>
+        <source>A disk write has been in progress for %1. Until it completes, the server acknowledges no writes and does not count towards the quorum.</source>
+        <translation>一次磁盘写入已持续 %1。在它完成之前，该服务器不确认任何写入，也不计入法定人数。</translation>
+    </message>
+    <message>
+        <source>Its data is more than syncLimit old, so it accepts no clients until it has caught up.</source>
+        <translation>它的数据落后超过 syncLimit，因此在追上之前不接受客户端。</translation>
+    </message>
+    <message>
+        <source>Server %1 is observing, but too far behind</source>
+        <translation>服务器 %1 仍是观察者，但落后太多</translation>
+    </message>
+    <message>
+        <source>Server %1 is following, but too far behind</source>
+        <translation>服务器 %1 仍在跟随 Leader，但落后太多</translation>
+    </message>
+    <message>
+        <source>It is still a voter, and writes may depend on it.</source>
+        <translation>它仍是投票成员，写入可能依赖于它。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

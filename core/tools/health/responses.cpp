@@ -21,6 +21,8 @@ constexpr std::string_view kSampledMetrics[] = {"approximate_data_size",
                                                 "connection_rejected",
                                                 "datadir_size",
                                                 "digest_mismatches_count",
+                                                "disk_write_age_ms",
+                                                "disk_write_stuck",
                                                 "ephemerals_count",
                                                 "fsync_threshold_exceed_count",
                                                 "logdir_size",
@@ -381,6 +383,18 @@ Parsed parseWordResponse(Topic topic, std::string_view text, Sample& sample) {
     if (topic == Topic::Metrics) sample.sources.mntr = true;
     if (topic == Topic::Clients) sample.sources.cons = true;
     return Parsed::Accepted;
+}
+
+void parseNotServingReason(std::string_view mntr, Sample& sample) {
+    if (!mntr.starts_with(admin::kNotServing)) return;
+    sample.notServing = admin::parseNotServing(admin::parseMntr(mntr)["zk_not_serving_reason"]);
+    if (!sample.notServing) return;
+
+    parseMntrLines(mntr, sample);
+    sample.product = Product::Vivarium;
+    sample.sources.mntr = true;
+    if (sample.notServing == admin::NotServing::FollowerBehind) sample.state = State::Following;
+    if (sample.notServing == admin::NotServing::ObserverBehind) sample.state = State::Observing;
 }
 
 Parsed parseAdminResponse(Topic topic, std::string_view json, Sample& sample) {

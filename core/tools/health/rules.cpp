@@ -77,14 +77,14 @@ const std::vector<Rule> kRules{
      "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
      "another server, or at least 250 ms; or a single fsync takes a second. It is critical if every fsync "
      "takes 500 ms, if none completes during two polls with writes, or if nothing is committed while "
-     "requests wait and the monitor cannot open a session.",
+     "requests wait and the monitor cannot open a session. Vivarium also reports a stuck disk write itself.",
      Core::tr("Look for other processes or volume limits that slow the disk down. To give the transaction "
               "log a disk of its own, stop the server, set dataLogDir, and move the log files into the "
               "version-2 directory there. Restarting a slow leader lets another server take over, but "
               "disconnects all clients. Stop a server only while all other voters are serving.")},
     {"member-lagging", Severity::Warning, 3, Page::Sessions, checkLag, "`srvr`",
      "A server is at least 2 s and 20 transactions behind the leader, or the leader is that far behind a "
-     "follower.",
+     "follower. Vivarium also reports in `mntr` that it is too far behind to accept clients.",
      Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
               "leader. Clients that must not read stale data should call sync first.")},
     {"write-flood", Severity::Warning, 6, Page::Sessions, checkWrites, "`srvr`, `cons` for the client",

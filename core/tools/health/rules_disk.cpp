@@ -141,12 +141,28 @@ void checkStalledWrites(const Situation& situation, Alarm& alarm) {
     finding.severity = Severity::Critical;
 }
 
+void raiseStuckWrite(const Situation& situation, const MemberTrend& member, Alarm& alarm) {
+    const Voting& voting = situation.voting;
+    Finding& finding = alarm.raise(
+        member, Core::tr("Server %1 is waiting for its own disk", shortName(member.member)),
+        Core::tr("A disk write has been in progress for %1. Until it completes, the server acknowledges no "
+                 "writes and does not count towards the quorum.",
+                 durationText(*member.stuckWrite)));
+
+    const bool blocksWrites = voting.exact && voting.quorum.serving < voting.majority() + voting.stuck;
+    if (blocksWrites) finding.severity = Severity::Critical;
+}
+
 } // namespace
 
 void checkDisk(const Situation& situation, Alarm& alarm) {
     checkStalledWrites(situation, alarm);
 
     for (const MemberTrend& each : situation.members) {
+        if (each.stuckWrite) {
+            raiseStuckWrite(situation, each, alarm);
+            continue;
+        }
         if (!each.serves()) {
             alarm.withdraw(subjectOf(each));
             continue;

@@ -31,6 +31,17 @@ Sentence describeFailures(const Situation& situation) {
     return text;
 }
 
+void raiseTooFarBehind(const MemberTrend& member, Alarm& alarm) {
+    const std::string name = shortName(member.member);
+    const Sentence evidence =
+        Core::tr("Its data is more than syncLimit old, so it accepts no clients until it has caught up.");
+    if (member.member.observer)
+        alarm.raise(member, Core::tr("Server %1 is observing, but too far behind", name), evidence);
+    else
+        alarm.raise(member, Core::tr("Server %1 is following, but too far behind", name),
+                    followedBy(evidence, Core::tr("It is still a voter, and writes may depend on it.")));
+}
+
 Sentence describeProblem(const Member& member) {
     return member.problem ? Core::tr("The last poll failed: %1.", member.problem)
                           : Core::tr("The last poll failed.");
@@ -366,7 +377,7 @@ void checkLooking(const Situation& situation, Alarm& alarm) {
 
         const bool staysOutside = situation.voting.quorum.exists && each.member.state == State::Looking &&
                                   each.polledAt > each.stateSince && situation.othersServeDespite(each);
-        if (!staysOutside || situation.voting.silentLeader == each.member.address)
+        if (!staysOutside || each.stuckWrite || situation.voting.silentLeader == each.member.address)
             alarm.withdraw(subjectOf(each));
         else if (situation.mayLeadSilently(each))
             alarm.raise(
@@ -430,6 +441,10 @@ void checkLag(const Situation& situation, Alarm& alarm) {
     if (leader) checkLeaderLag(situation, *leader, alarm);
 
     for (const MemberTrend& each : situation.members) {
+        if (each.serves() && each.notServing) {
+            raiseTooFarBehind(each, alarm);
+            continue;
+        }
         if (!leader || !each.serves()) {
             alarm.withdraw(subjectOf(each));
             continue;

@@ -5,6 +5,7 @@
 // treat it as untrusted text.
 #pragma once
 
+#include "admin/status.h"
 #include "base/ids.h"
 #include "base/time.h"
 #include "client/client.h"
@@ -76,6 +77,9 @@ struct Sample {
     Sentence problem;
     bool noAccess = false; // True if the state is Down only because of a certificate or a tunnel.
     ServerCertificate certificate;
+    // The reason why a Vivarium server accepts no clients. A server that is only behind still has the state
+    // Following or Observing, because it is part of the ensemble.
+    std::optional<admin::NotServing> notServing;
     Product product = Product::Unknown;
     std::string version; // The product's own version, such as "3.9.3". Empty if it is unknown.
     std::optional<Zxid> zxid;

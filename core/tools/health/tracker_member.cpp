@@ -106,6 +106,11 @@ void MemberTrend::takeState(const Sample& sample) {
     constexpr double kLongestUptimeMs = 1e12; // A longer one would overflow a Duration.
     if (const auto uptime = sample.metric("uptime"); uptime && *uptime >= 0 && *uptime < kLongestUptimeMs)
         member.uptime = std::chrono::milliseconds(static_cast<std::int64_t>(*uptime));
+
+    notServing = sample.notServing;
+    stuckWrite.reset();
+    if (const auto age = sample.metric("disk_write_age_ms"); age && sample.metric("disk_write_stuck") == 1.0)
+        stuckWrite = std::chrono::milliseconds(static_cast<std::int64_t>(std::min(*age, kLongestUptimeMs)));
 }
 
 Reading MemberTrend::read(const Sample& sample) {

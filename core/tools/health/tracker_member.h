@@ -63,6 +63,8 @@ class MemberTrend {
     State reportedState = State::Unknown; // The latest event reported this state from describe().
     bool isAlias =
         false; // True if the address is shared, or seems to lead to the same server as another one.
+    std::optional<admin::NotServing> notServing; // From the latest poll; see Sample::notServing.
+    std::optional<Duration> stuckWrite; // The age of a disk write that the latest poll reported as stuck.
     std::size_t polls = 0;
     Instant polledAt, stateSince;
     std::deque<Reading> readings; // The oldest is first. There is at least one if serves() is true.

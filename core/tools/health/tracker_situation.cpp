@@ -70,7 +70,7 @@ bool leaderWouldKnow(const Situation& situation, const MemberTrend& member) {
 
 // The monitored voters, by what their polls show.
 struct VoterTally {
-    std::size_t listed = 0, serving = 0, looking = 0, unknown = 0;
+    std::size_t listed = 0, serving = 0, looking = 0, unknown = 0, stuck = 0;
     std::size_t unreachable = 0; // Without those that the leader shows to be following.
     std::size_t unnoticed = 0;   // The unreachable ones that the leader may count although they have failed.
     std::vector<const MemberTrend*> possibleLeaders; // See Situation::mayLeadSilently().
@@ -82,6 +82,7 @@ VoterTally tallyVoters(const Situation& situation) {
         if (each.member.observer || (each.isAlias && each.serves())) continue;
         ++tally.listed;
         if (each.serves()) ++tally.serving;
+        if (each.serves() && each.stuckWrite) ++tally.stuck;
         if (each.member.state == State::Looking) ++tally.looking;
         if (each.member.state == State::Unknown) ++tally.unknown;
         if (situation.mayLeadSilently(each)) tally.possibleLeaders.push_back(&each);
@@ -292,7 +293,8 @@ void Situation::countVotes() {
 
     result.listsDiffer =
         std::ranges::any_of(members, [this](const auto& each) { return !withOtherServerList(each).empty(); });
-    quorum.tolerated = result.listsDiffer ? 0 : minus(quorum.serving, result.majority());
+    result.stuck = tally.stuck;
+    quorum.tolerated = result.listsDiffer ? 0 : minus(quorum.serving, result.majority() + result.stuck);
     quorum.summary = quorumSummary(result);
     voting = std::move(result);
 }

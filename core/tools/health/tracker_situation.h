@@ -28,6 +28,7 @@ struct Voting {
     std::size_t seen = 0;     // The voters whose own polls show that they are in the quorum.
     // Counts the polled voters that are not serving, or are unreachable and may be down.
     std::size_t failed = 0;
+    std::size_t stuck = 0; // The serving voters that cannot acknowledge writes, because their disk is stuck.
     std::optional<client::Address>
         silentLeader; // The leader, if it does not serve clients (leaderServes=no).
 

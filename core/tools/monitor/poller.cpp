@@ -94,10 +94,24 @@ void Poller::continueAfter(Topic topic) {
     if (depth_ == Depth::Status) return checkAddress();
     // If srvr did not reveal the state, mntr may.
     if (topic == Topic::Status && sample_.state == State::Unknown) return ask(Topic::Metrics);
+    if (sample_.state == State::Looking && !sample_.zxid) return askWhyNotServing();
     if (!health::isServing(sample_.state)) return finish();
     for (std::size_t next = indexOf(topic) + 1; next < health::kTopics; ++next)
         if (isDue(static_cast<Topic>(next))) return ask(static_cast<Topic>(next));
     checkAddress();
+}
+
+// Only Vivarium reports the reason, but a server that is not serving does not reveal its product.
+void Poller::askWhyNotServing() {
+    using health::Product;
+    const Product product = sample_.product != Product::Unknown ? sample_.product : remembered_.product;
+    const bool mayReport = product == Product::Unknown || product == Product::Vivarium;
+    if (!mayReport || !isDue(Topic::Metrics)) return finish();
+
+    channel_.sendWord(health::wordOf(Topic::Metrics), [this](const Response& response) {
+        health::parseNotServingReason(response.text, sample_);
+        finish();
+    });
 }
 
 void Poller::checkAddress() {

@@ -45,6 +45,7 @@ class Poller {
     void askAdmin(health::Topic topic);
     void adminReceived(health::Topic topic, const Response& response);
     void continueAfter(health::Topic topic);
+    void askWhyNotServing();
     void checkAddress();
     void completeSample();
     void finish();

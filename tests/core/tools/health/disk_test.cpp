@@ -1,6 +1,8 @@
 // Tests that a single check, which polls three times in two seconds, notices syncs that take longer than
 // that.
+#include "health/responses.h"
 #include "health/tracker.h"
+#include "modelled_ensemble.h"
 #include "tests/seeds.h"
 
 #include <gtest/gtest.h>
@@ -79,6 +81,32 @@ TEST(SlowDisk, StalledWritesShowWithSrvrAlone) {
 
     server.outstanding = 0;
     EXPECT_FALSE(server.severityAfter(10)) << "the monitor's request has not reached the server";
+}
+
+TEST(StuckDisk, ItsVoterDoesNotCountTowardsTheTolerance) {
+    for (std::size_t stuck = 0; stuck < 3; ++stuck) {
+        ModelledEnsemble ensemble;
+        ASSERT_EQ(ensemble.poll(3).quorum.tolerated, 1U);
+        ensemble.servers[stuck].metrics.insert({{"disk_write_age_ms", 45'000}, {"disk_write_stuck", 1}});
+
+        EXPECT_EQ(ensemble.poll().quorum.tolerated, 0U);
+        ASSERT_NE(ensemble.finding("slow-disk"), nullptr);
+        EXPECT_EQ(ensemble.finding("slow-disk")->member, ModelledEnsemble::address(stuck));
+
+        ensemble.servers[stuck].metrics["disk_write_stuck"] = 0;
+        EXPECT_EQ(ensemble.poll().quorum.tolerated, 1U);
+    }
+}
+
+TEST(StuckDisk, AFollowerThatIsBehindIsNotLooking) {
+    const std::string usual = std::string(admin::kNotServing) + "\n";
+    Sample sample;
+    parseWordResponse(Topic::Status, usual, sample);
+    parseNotServingReason(usual, sample);
+    EXPECT_EQ(sample.state, State::Looking);
+
+    parseNotServingReason(usual + "zk_not_serving_reason\tfollower_behind\n", sample);
+    EXPECT_EQ(sample.state, State::Following);
 }
 
 } // namespace
