@@ -393,7 +393,7 @@ void addServerCommand(CLI::App& program, Action& chosen) {
         startServer);
     addWithConfig("stop", "Shut down a server that was started with viv server start", stopServer);
     addWithLog("restart", "Stop the server and start it again in the background", restartServer);
-    addWithConfig("status", "Print the server's mode: leader, follower, observer, standalone, looking or behind",
+    addWithConfig("status", "Print the server's mode: leader, follower, observer, standalone or looking",
                   printStatus);
     addWithConfig("check",
                   "Validate a zoo.cfg file and print the effective configuration, without starting a server",

@@ -105,10 +105,12 @@ admin::Condition conditionOf(const config::ServerConfig& config, const StatusEnd
 // Returns the mode of a server that responds to srvr that it is not serving.
 std::string modeWithoutClients(const admin::Condition& condition) {
     using admin::NotServing;
-    if (condition.notServing == NotServing::FollowerBehind ||
-        condition.notServing == NotServing::ObserverBehind)
-        return "behind";
-    return std::string(condition.notServing == NotServing::LeaderServesNo ? "leader" : kLooking);
+    switch (condition.notServing.value_or(NotServing::Looking)) {
+    case NotServing::FollowerBehind: return "follower";
+    case NotServing::ObserverBehind: return "observer";
+    case NotServing::LeaderServesNo: return "leader";
+    default: return std::string(kLooking);
+    }
 }
 
 // Returns the server's own reason, and what viv explain concludes from it.
@@ -159,19 +161,17 @@ std::string whyNotServing(const config::ServerConfig& config, const admin::Condi
                "itself when the write completes.";
     case NotServing::FollowerBehind:
         return "Following, but too far behind: the server accepts no clients until it has caught up. Check "
-               "its "
-               "disk and its network connection. Writes may depend on it, so stop it only if the other "
-               "voters "
-               "form a quorum.";
+               "its disk and its network connection. Writes may depend on it, so stop it only if the other "
+               "voters form a quorum.";
     case NotServing::ObserverBehind:
         return "Observing, but too far behind: the server accepts no clients until it has caught up. Check "
-               "its "
-               "disk and its network connection.";
+               "its disk and its network connection.";
     case NotServing::LeaderServesNo: return "The leader accepts no clients, because it has leaderServes=no.";
     case NotServing::HigherEpoch:
-        return whyLooking(config) + "\nIf the other servers have kept their data, this server has stored the "
-                                    "epoch of an election that "
-                                    "was abandoned. In that case, leave it running and restart the leader.";
+        return whyLooking(config) +
+               "\nIf the other servers have kept their data, this server has stored the epoch of an election "
+               "that was abandoned. In that case, leave it running and restart the leader. With more than "
+               "three voters, first stop followers until the leader has a bare quorum.";
     default: return whyLooking(config);
     }
 }
