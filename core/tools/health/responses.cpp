@@ -385,14 +385,23 @@ Parsed parseWordResponse(Topic topic, std::string_view text, Sample& sample) {
     return Parsed::Accepted;
 }
 
-void parseNotServingReason(std::string_view mntr, Sample& sample) {
-    if (!mntr.starts_with(admin::kNotServing)) return;
-    sample.notServing = admin::parseNotServing(admin::parseMntr(mntr)["zk_not_serving_reason"]);
+void parseNotServingReason(std::string_view response, Sample& sample) {
+    const boost::json::value document = responseJson(response);
+    const boost::json::object* const object = document.if_object();
+    sample.notServing = object ? admin::parseNotServing(adminText(*object, "not_serving_reason"))
+                               : admin::parseNotServing(admin::parseMntr(response)["zk_not_serving_reason"]);
     if (!sample.notServing) return;
 
-    parseMntrLines(mntr, sample);
+    Sample reported; // The other values of a server that is not serving are not current.
+    if (object)
+        parseAdminMetrics(*object, reported);
+    else
+        parseMntrLines(response, reported);
+    for (const char* const name : {"disk_write_age_ms", "disk_write_stuck"})
+        if (const auto value = reported.metric(name)) sample.metrics[name] = *value;
+
     sample.product = Product::Vivarium;
-    sample.sources.mntr = true;
+    (object ? sample.sources.adminServer : sample.sources.mntr) = true;
     if (sample.notServing == admin::NotServing::FollowerBehind) sample.state = State::Following;
     if (sample.notServing == admin::NotServing::ObserverBehind) sample.state = State::Observing;
 }

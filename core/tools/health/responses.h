@@ -30,8 +30,9 @@ enum class Parsed {
 // four-letter word are not listed as clients, and the one that asked is not counted. A response that
 // contradicts the earlier ones sets Sample::mixed.
 Parsed parseWordResponse(Topic topic, std::string_view text, Sample& sample);
-// Adds what a Vivarium server that is not serving reports in `mntr`. Any other response changes nothing.
-void parseNotServingReason(std::string_view mntr, Sample& sample);
+// Adds what a Vivarium server that is not serving reports in its response to `mntr`, as a four-letter word or
+// on the AdminServer. Any other response changes nothing.
+void parseNotServingReason(std::string_view response, Sample& sample);
 // Works like parseWordResponse(), for the JSON body of an AdminServer response.
 Parsed parseAdminResponse(Topic topic, std::string_view json, Sample& sample);
 

@@ -108,9 +108,15 @@ void Poller::askWhyNotServing() {
     const bool mayReport = product == Product::Unknown || product == Product::Vivarium;
     if (!mayReport || !isDue(Topic::Metrics)) return finish();
 
-    channel_.sendWord(health::wordOf(Topic::Metrics), [this](const Response& response) {
+    const auto takeReason = [this](const Response& response) {
         health::parseNotServingReason(response.text, sample_);
         finish();
+    };
+    channel_.sendWord(health::wordOf(Topic::Metrics), [this, takeReason](const Response& response) {
+        const bool triesAdmin =
+            health::isWhitelistRefusal(response.text) && adminPort_ && polls_ >= adminDue_;
+        if (!triesAdmin) return takeReason(response);
+        channel_.sendAdmin(*adminPort_, std::string(health::wordOf(Topic::Metrics)), takeReason);
     });
 }
 

@@ -107,6 +107,10 @@ TEST(StuckDisk, AFollowerThatIsBehindIsNotLooking) {
 
     parseNotServingReason(usual + "zk_not_serving_reason\tfollower_behind\n", sample);
     EXPECT_EQ(sample.state, State::Following);
+
+    parseNotServingReason(R"({"not_serving_reason": "observer_behind", "disk_write_stuck": 1})", sample);
+    EXPECT_EQ(sample.state, State::Observing);
+    EXPECT_EQ(sample.metric("disk_write_stuck"), 1.0);
 }
 
 } // namespace
