@@ -9973,6 +9973,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>等待提交的写入过多；请检查磁盘</translation>
     </message>
     <message>
+        <source>its requests are waiting, and it has sent nothing for two thirds of its session timeout</source>
+        <translation>它的请求仍在等待，而它在会话超时的三分之二时间内没有发送任何数据</translation>
+    </message>
+    <message>
         <source>its session could not be opened within the session timeout</source>
         <translation>未能在会话超时内打开它的会话</translation>
     </message>

@@ -18,7 +18,7 @@ struct BufferLimits {
     std::size_t clientOutput = 4 * kMiB;
     // The unsent output at which a client is disconnected. Only output that cannot wait reaches this limit.
     std::size_t clientUnread = 64 * kMiB;
-    // The input that a server has read ahead from all clients whose responses are waiting to be read.
+    // The input that a server has read ahead from all clients, beyond the largest request of each.
     std::size_t readAhead = 64 * kMiB;
     // The part of readAhead that one connection may use.
     std::size_t clientReadAhead = 16 * kMiB;

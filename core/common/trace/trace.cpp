@@ -25,7 +25,8 @@ std::string_view name(Port port) {
 namespace {
 
 Sentence words(const Vote& vote) {
-    if (vote.leader == INT64_MIN) return Core::tr("no candidate, round %1", vote.round); // An observer's vote.
+    if (vote.leader == INT64_MIN)
+        return Core::tr("no candidate, round %1", vote.round); // An observer's vote.
     return Core::tr("leader %1, zxid %2, epoch %3, round %4", vote.leader, hex(vote.zxid), vote.peerEpoch,
                     vote.round);
 }

@@ -156,6 +156,7 @@ class Clients {
     bool hasRoomForWrite(const Connection& connection, std::size_t size) const;
     bool hasRoomForSession() const;
     void renewPausedSessions();
+    bool detectSilence(Connection& connection);
     bool entersPipeline(const Connection& connection, jute::OpCode op) const;
     // Returns how many more bytes of writes the server accepts now.
     std::size_t writeCapacity() const;

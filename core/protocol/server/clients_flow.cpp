@@ -8,6 +8,8 @@
 //
 // A pause also delays the client's pings, but must not end its session. If the server is the cause, it renews
 // the session itself. If it is waiting for the client to read, the driver reports the client's activity.
+// If a paused client stops sending, the server closes its connection instead of letting the session expire.
+// A client that is alive after all then has a whole timeout to reconnect.
 #include "server/clients.h"
 
 #include <algorithm>
@@ -182,10 +184,29 @@ void Clients::resumeIfDrained(Connection& connection) {
 }
 
 void Clients::clientActive(ClientLink& link) {
-    const Connection* const connection = find(link.id);
-    if (connection != nullptr && connection->stage == Connection::Stage::Open &&
-        !connection->mustAuthenticate)
-        (void)requests_.touch(connection->session, connection->timeoutMs);
+    Connection* const connection = find(link.id);
+    if (connection == nullptr || connection->stage != Connection::Stage::Open || connection->mustAuthenticate)
+        return;
+
+    (void)requests_.touch(connection->session, connection->timeoutMs);
+    if (link.readsAhead) (void)detectSilence(*connection); // Reading ahead ends as soon as new bytes arrive.
+}
+
+// Returns true if the client of a paused connection has stopped sending. Makes the driver read ahead while
+// that is in doubt.
+bool Clients::detectSilence(Connection& connection) {
+    ClientLink& link = connection.link;
+    if (!link.socketInput || connection.stage != Connection::Stage::Open) return false;
+    connection.silence.update(common_.now, link.socketInput());
+
+    // Apache's C client sends no pings while it awaits responses. It must be able to finish a long pipeline
+    // that is limited only by its own requests, which takes just as long on Apache's server.
+    const Duration timeout = std::chrono::milliseconds(connection.timeoutMs);
+    const bool isBeingServed = !connection.throttledSince && !connection.pending.empty() &&
+                               common_.now - connection.pending.front().since < timeout * 2 / 3;
+
+    link.readsAhead = !isBeingServed && connection.silence.isPingOverdue(timeout);
+    return !isBeingServed && connection.silence.isSilent(timeout);
 }
 
 void Clients::renewPausedSessions() {
@@ -210,8 +231,13 @@ void Clients::renewPausedSessions() {
         if (isRenewable &&
             requests_.touch(connection.session, connection.timeoutMs) == jute::ErrorCode::SessionMoved)
             refuse(connection, Core::tr("the client's session has moved to another server"));
+        else if (isRenewable && detectSilence(connection))
+            refuse(connection, Core::tr("its requests are waiting, and it has sent nothing for two thirds of "
+                                        "its session timeout"));
         else
             pause(connection); // This schedules the next renewal.
+
+        if (connection.link.readsAhead) markDirty(connection.link);
     }
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "server/node.h"
+#include "server/silence.h"
 #include "tree/acl.h"
 #include "tree/data_tree.h"
 
@@ -116,6 +117,7 @@ struct Connection {
     bool closesWhenAnswered = false;       // its session is closed
     std::optional<Instant> throttledSince; // its next request has waited for room in the pipeline since then
     std::size_t throttledSize = 0;         // The size of that request.
+    SilenceDetector silence;               // It is updated only while the connection is paused.
     bool saysReadOnly = false;             // the ConnectRequest carried the flag, so the answer must
     // By its ConnectRequest. That may be an epoch's first number, which stands for the same tree as our last
     // transaction does: no answer tells less.

@@ -42,6 +42,12 @@ namespace zk::server {
 
 using zab::LinkId;
 
+// The bytes that have reached a socket.
+struct SocketInput {
+    std::uint64_t read = 0;  // The driver has read this many since the connection was accepted.
+    std::size_t waiting = 0; // This many can be read now.
+};
+
 // A client's connection. The driver owns it from accepted() to closed(); the node writes to `out`.
 struct ClientLink {
     std::uint64_t id = 0; // never used again by the same node
@@ -58,6 +64,11 @@ struct ClientLink {
     SessionId session = 0; // The node sets it when it has accepted the ConnectRequest.
     // The node sets it for a response that must wait until Ready::audit is written. The driver clears it.
     bool awaitsAudit = false;
+    // The node sets it while the driver must empty the socket of a paused link, within the limits for reading
+    // ahead. This shows whether the client is still sending.
+    bool readsAhead = false;
+    // The driver sets it. Without it, the node assumes that the client of a paused link is alive.
+    std::function<SocketInput()> socketInput;
 
     // Returns true if the node cannot respond further until the client reads. The driver must then keep
     // reading the socket, even if `paused` is set, because some clients do not read until they have finished

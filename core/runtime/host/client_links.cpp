@@ -37,6 +37,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     Connection(ClientLinks& of, std::unique_ptr<net::Stream> open) : owner(of), stream(std::move(open)) {
         address = stream->address();
         port = stream->port();
+        socketInput = [this] { return server::SocketInput{stream->bytesRead(), stream->bytesWaiting()}; };
     }
 
     void received(std::string_view bytes) override {
@@ -105,7 +106,7 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
                             Core::tr("disconnected client %1: it sent a packet larger than %2 bytes",
                                      hostAndPort(address, port), owner.frameLimit_));
             owner.remove(*this);
-        } else if (outputPaused || (paused && listing)) {
+        } else if (outputPaused || (paused && (listing || readsAhead))) {
             readAhead();
         } else if (paused) {
             stream->pause();
@@ -114,13 +115,14 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
         }
     }
 
-    // Keeps reading requests that the node cannot take yet; see ClientLink::waitsForClient().
+    // Keeps reading requests that the node cannot take yet; see waitsForClient() and readsAhead in
+    // ClientLink.
     void readAhead() {
         const bool hasRoom = owner.limits_.allowsReadAhead(in.size(), owner.inputBytes_);
         if (hasRoom || in.size() <= owner.frameLimit_ + sizeof(std::int32_t)) return stream->resume();
 
         stream->pause();
-        if (std::exchange(warnedOfBlockage, true)) return;
+        if (!waitsForClient(server::kOutputLimit) || std::exchange(warnedOfBlockage, true)) return;
         owner.turn_.log(
             trace::Severity::Warning,
             Core::tr("stopped reading from client %1 until it reads its responses; %2 {byte|bytes} of its "
@@ -168,7 +170,8 @@ struct ClientLinks::Connection : server::ClientLink, net::StreamUser {
     std::unique_ptr<net::SaslStepper> stepper; // Null unless a SASL step is in progress.
     std::unique_ptr<FaultyPath> faulty;        // Null unless its session has or had faults.
     const WallTime acceptedAt = net::wallNow();
-    InputBuffer in{owner.inputBytes_};     // The start of a frame, or frames that wait for the node.
+    InputBuffer in{owner.inputBytes_,
+                   owner.frameLimit_};     // The start of a frame, or frames that wait for the node.
     net::Promptness next{net::kNextAwake}; // of a request behind our answer
     bool outputPaused = false;             // The node takes no input until the client reads its responses.
     bool warnedOfBlockage = false;

@@ -69,7 +69,7 @@ class ClientLinks {
     net::Loop& loop_;
     const std::size_t frameLimit_;
     const config::BufferLimits limits_;
-    std::size_t inputBytes_ = 0; // The buffered input of all connections.
+    std::size_t inputBytes_ = 0; // The buffered input of all connections, beyond frameLimit_ each.
     Doors doors_;
     bool keepAlive_ = false;
     bool hasFaults_ = false; // True if the probe has a plan for any session.

@@ -144,8 +144,9 @@ void Run::registerAsRunning() {
     }
 
     ++queuedRegistrations_;
-    registrar_->post([this, port = clientPort(), securePort = secureClientPort(), mistake = mistake_.english(),
-                      reason = sink_.lastReason().english(), condition = condition_] {
+    registrar_->post([this, port = clientPort(), securePort = secureClientPort(),
+                      mistake = mistake_.english(), reason = sink_.lastReason().english(),
+                      condition = condition_] {
         sign_->publish(config_, port, securePort, mistake, reason, condition);
         --queuedRegistrations_;
     });
@@ -395,8 +396,7 @@ void Run::stop() {
     if (!audit_) return;
     const auto logged = audit_->stopped();
     collectAudit();
-    if (!logged && !auditFailed_)
-        log(trace::Severity::Error, logged.error().sentence());
+    if (!logged && !auditFailed_) log(trace::Severity::Error, logged.error().sentence());
 }
 
 void Run::kill() {

@@ -142,6 +142,10 @@ class Stream {
     void limitRetransmission(Duration timeout);
     // Returns the number of bytes in `out` that have not been sent yet.
     std::size_t unsent() const;
+    // These return how many bytes have been read from the socket, and how many can be read now. With TLS,
+    // they count encrypted bytes. bytesWaiting() returns 0 if the connection has failed.
+    std::uint64_t bytesRead() const;
+    std::size_t bytesWaiting() const;
 
     const std::string& address() const; // the peer's, "127.0.0.1"
     std::uint16_t port() const;

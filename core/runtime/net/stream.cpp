@@ -86,6 +86,7 @@ void Stream::Impl::readable(error_code error) {
     if (error == asio::error::would_block) return read();
     if (error == asio::error::eof) return endOfInput(sentence(error));
     if (error) return end(sentence(error));
+    bytesRead += size;
     loop.hasRead(size);
     user->received(std::string_view(loop.scratch().data(), size));
     read();
@@ -290,6 +291,7 @@ std::size_t Stream::Impl::receive(char* into, std::size_t room, error_code& erro
         return 0;
     }
     const std::size_t size = socket.read_some(asio::buffer(into, room), error);
+    bytesRead += size;
     inputDrained_ = !error && size < room;
     return size;
 }
@@ -362,6 +364,15 @@ void Stream::limitRetransmission(Duration timeout) {
 
 std::size_t Stream::unsent() const {
     return impl_->out != nullptr ? impl_->out->size() - impl_->sent : 0;
+}
+
+std::uint64_t Stream::bytesRead() const {
+    return impl_->bytesRead;
+}
+
+std::size_t Stream::bytesWaiting() const {
+    error_code ignored;
+    return impl_->socket.available(ignored);
 }
 
 bool Stream::isOpen() const {

@@ -48,6 +48,7 @@ struct Stream::Impl : std::enable_shared_from_this<Impl>, TlsSession::Wire {
     std::uint16_t port = 0;
     bool reading = false, waiting = false, paused = false, closing = false;
     bool holdsOutput = false;
+    std::uint64_t bytesRead = 0;
     bool guarded = false;                   // TLS is spoken, or may be
     bool left = false;                      // TLS holds bytes that it has received and not given yet
     Sentence farewell = Core::tr("closed"); // what the user is told once all is written

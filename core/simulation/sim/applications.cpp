@@ -142,6 +142,21 @@ class GroupMember : public Application {
     SessionId registered_ = 0;
 };
 
+// Its pipeline is below the limit of one connection in scaledLimits(), but needs several turns on a saturated
+// server. It skips the first step of each session, so that few sessions accumulate.
+class Vanisher : public Application {
+    using Application::Application;
+    void step() override {
+        if (std::exchange(known_, session()) != session()) return;
+
+        for (int count = 0; count < 7; ++count)
+            set(kLarge, SimClient::kLargestValue / 2);
+        reconnect(End::Silent);
+    }
+
+    SessionId known_ = 0;
+};
+
 // It moves only after a write, whose zxid keeps it away from the servers of a deposed leader.
 class SessionMover : public Application {
     using Application::Application;
@@ -249,6 +264,9 @@ std::unique_ptr<Application> makeApplication(World& world, RunHistory& history, 
     case ApplicationKind::BulkWriter:
         options.thinkTime = 1200ms;
         return std::make_unique<BulkWriter>(world, history, options, rng);
+    case ApplicationKind::Vanisher:
+        options.thinkTime = 2s;
+        return std::make_unique<Vanisher>(world, history, options, rng);
     case ApplicationKind::SlowReader:
         options.socketBytes = 8 * SimClient::kLargestValue;
         options.readBytesPerSecond = 3 * SimClient::kLargestValue / 2;

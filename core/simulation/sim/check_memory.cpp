@@ -44,8 +44,11 @@ class QueuesStayWithinTheirLimits : public Checker {
         largestSnapshot_ =
             std::max(largestSnapshot_, tree.approximateDataSize() + tree.znodeCount() * kZnodeBytes);
         check("packets for one learner", used.learnerQueue, limits.learnerQueue + recent + uncommitted);
+        const bool isLearner =
+            node.state() == trace::ServerState::Following || node.state() == trace::ServerState::Observing;
+        const std::size_t backlog = isLearner ? limits.diskBacklog : limits.leaderBacklog;
         check("transactions for the disk", used.diskBacklog,
-              limits.diskBacklog + recent + uncommitted + largestSnapshot_);
+              backlog + recent + uncommitted + largestSnapshot_);
         if (node.state() == trace::ServerState::Leading) // A snapshot of this size is a single piece.
             check("output for one learner", world_->network().mostInFlight(server),
                   2 * (limits.learnerOutput + kLargestItem) + largestSnapshot_);

@@ -16,6 +16,25 @@ bool mayHaveMissedPings(const RunHistory& history, Duration timeout, Instant exp
     return history.hadPartitionOrPause(expiredAt - timeout - history.syncLimit(), expiredAt);
 }
 
+// Returns the time from which the timeout of a silent session runs at the latest. A server renews the session
+// of a paused connection until it notices that the client has gone, for which it has a fixed time.
+Instant latestRenewal(const RunHistory& history, const std::deque<ClientConnection>& connections) {
+    const ClientConnection& last = connections.back();
+    const Duration timeToNotice = last.timeout * 2 / 3 + 2 * history.options.tick;
+    const auto isWaitingWrite = [](const Call& call) { return call.isWrite() && !call.isAnswered(); };
+
+    Instant latest = last.endedAt;
+    if (std::ranges::any_of(last.calls, isWaitingWrite)) latest += timeToNotice;
+
+    // A learner does not know that the session has moved. Its own report can only shorten the time.
+    for (const ClientConnection& earlier : connections) {
+        const auto noticed = history.disconnects.find({earlier.session, earlier.server});
+        if (earlier.toLearner && earlier.server != last.server && noticed != history.disconnects.end())
+            latest = std::max(latest, std::min(noticed->second, earlier.endedAt + timeToNotice));
+    }
+    return latest;
+}
+
 } // namespace
 
 // A session does not expire while its client is connected and sends pings. As in Apache, the timeout already
@@ -71,14 +90,7 @@ Violations checkSilentSessions(const RunHistory& history) {
         const ClientConnection& last = connections.back();
         if (last.end != End::Silent) continue;
 
-        // A learner renews the session of a paused connection until it notices that the client has left.
-        Instant silentFrom = last.endedAt;
-        for (const ClientConnection& earlier : connections) {
-            const auto noticed = history.disconnects.find({session, earlier.server});
-            if (earlier.toLearner && earlier.server != last.server && noticed != history.disconnects.end())
-                silentFrom = std::max(silentFrom, noticed->second);
-        }
-
+        const Instant silentFrom = latestRenewal(history, connections);
         const CommittedTxn* const expiry = history.expiryOf(session);
         for (const auto& [zxid, txn] : history.txns) {
             if (&txn == expiry) break;

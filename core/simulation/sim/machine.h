@@ -46,6 +46,7 @@ struct ClientSocket {
     std::size_t capacity = 0;
     std::size_t inFlight = 0; // Sent by the client, but not yet in `input`.
     std::string input;        // Not yet read by the server. Any excess over the capacity blocks the client.
+    std::uint64_t read = 0;   // Read by the server so far.
     std::size_t unread = 0;   // Written by the server, but not yet read by the client.
     bool full = false;        // True while the server waits for the socket to become writable.
     bool closedByClient = false;

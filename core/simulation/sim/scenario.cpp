@@ -46,6 +46,8 @@ void chooseApplications(Scenario& scenario, Rng& rng) {
     if (rng.chance(0.7)) scenario.applications.push_back({BulkWriter, 12, 8000ms, anyServer()});
     for (const ApplicationKind kind : {SlowReader, BlockingSender})
         if (rng.chance(0.3)) add(kind, 1);
+    if (rng.chance(0.5)) add(Vanisher, 1);
+    if (rng.chance(0.5)) scenario.buffers.leaderBacklog *= 3;
 }
 
 } // namespace

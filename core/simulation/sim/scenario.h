@@ -20,6 +20,7 @@ enum class ApplicationKind {
     BulkWriter,     // Writes large values.
     SlowReader,     // Requests many large values, and reads them slowly.
     BlockingSender, // Sends large reads and then large writes, and does not read until all are sent.
+    Vanisher,       // Sends a long pipeline of writes, and then stops sending.
 };
 
 struct ApplicationGroup {

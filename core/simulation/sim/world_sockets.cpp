@@ -7,7 +7,12 @@
 namespace zk::sim {
 
 void World::limitSocket(ClientId client, std::size_t capacity) {
-    clients_.at(client)->socket.emplace().capacity = capacity;
+    ClientPipe& pipe = *clients_.at(client);
+    ClientSocket& socket = pipe.socket.emplace();
+    socket.capacity = capacity;
+    pipe.link.socketInput = [&socket] {
+        return server::SocketInput{socket.read, std::min(socket.input.size(), socket.capacity)};
+    };
 }
 
 bool World::isSendBlocked(ClientId client) const {
@@ -46,18 +51,20 @@ bool World::readsSocket(const ClientPipe& pipe) const {
     if (!isInputHeld(pipe)) return true;
 
     const config::ServerConfig& config = machine(pipe.sid).config;
-    if (!pipe.link.waitsForClient(config.buffers.clientOutput)) return false;
+    if (!pipe.link.readsAhead && !pipe.link.waitsForClient(config.buffers.clientOutput)) return false;
     if (pipe.inbox.size() <= config.jutemaxbuffer + sizeof(std::int32_t)) return true;
 
     std::size_t readAhead = 0;
     for (const auto& [id, other] : clients_)
-        if (other->sid == pipe.sid) readAhead += other->inbox.size();
+        if (other->sid == pipe.sid && other->inbox.size() > config.jutemaxbuffer)
+            readAhead += other->inbox.size() - config.jutemaxbuffer;
     return config.buffers.allowsReadAhead(pipe.inbox.size(), readAhead);
 }
 
 void World::readSocket(ClientPipe& pipe, server::Node& node) {
     ClientSocket& socket = *pipe.socket;
     while (!socket.input.empty() && readsSocket(pipe)) {
+        socket.read += std::min(socket.input.size(), socket.capacity);
         pipe.inbox.append(socket.input, 0, socket.capacity);
         socket.input.erase(0, socket.capacity);
         hear(pipe, node);

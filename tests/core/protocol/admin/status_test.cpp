@@ -241,9 +241,12 @@ TEST(Words, OnlyTheMetricsReportWhyAServerDoesNotServe) {
     const std::string usual = std::string(kNotServing) + "\n";
 
     EXPECT_EQ(answer("srvr", status, kAll), usual);
-    EXPECT_EQ(answer("mntr", status, kAll),
-              usual + "zk_disk_write_age_ms\t2500\nzk_disk_write_stuck\t1\nzk_not_serving_reason\twaiting_for_disk\n");
-    EXPECT_NE(prometheusText(status).find("not_serving_reason{reason=\"waiting_for_disk\",} 1.0\n"), std::string::npos);
+    EXPECT_EQ(
+        answer("mntr", status, kAll),
+        usual +
+            "zk_disk_write_age_ms\t2500\nzk_disk_write_stuck\t1\nzk_not_serving_reason\twaiting_for_disk\n");
+    EXPECT_NE(prometheusText(status).find("not_serving_reason{reason=\"waiting_for_disk\",} 1.0\n"),
+              std::string::npos);
 }
 
 TEST(Parsers, LeaveOutWhatIsNoLineOfTheirs) {

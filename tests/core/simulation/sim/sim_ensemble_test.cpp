@@ -122,7 +122,7 @@ TEST(SimEnsemble, TheOlderElectionFindsALeaderToo) {
     EXPECT_EQ(classroom.in(ServerState::Leading), std::vector<Sid>{3});
     EXPECT_TRUE(classroom.serves(1));
     EXPECT_TRUE(std::any_of(classroom.events.begin(), classroom.events.end(), [](const std::string& event) {
-        return event.find("vote sent to server 2: leader -") != std::string::npos;
+        return event.find("vote sent to server 2: no candidate") != std::string::npos;
     })) << "it asks instead of telling";
 }
 

@@ -88,6 +88,18 @@ TEST_F(Stalls, AThrottledWriteKeepsItsSession) {
     expectGuaranteesWithDisk(1, 500ms, 12s);
 }
 
+TEST_F(Stalls, AVanishedClientsPipelineDoesNotKeepItsSession) {
+    addBulkWriters(1);
+    add({Kind::Vanisher, 1, 1200ms, 1});
+    for (const int servers : {0, 3}) {
+        scenario.servers = servers;
+        expectGuaranteesDuring([](World& world) {
+            delayAllDisks(world, 400ms);
+            world.runFor(20s);
+        });
+    }
+}
+
 TEST_F(Stalls, APausedFollowerKeepsItsSessions) {
     addBulkWriters(3);
     add({Kind::Idle, 1, 1200ms, 1});
