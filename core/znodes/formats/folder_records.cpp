@@ -4,6 +4,8 @@
 #include "plan/executor.h"
 #include "tree/path.h"
 
+#include <algorithm>
+
 namespace zk::formats {
 namespace {
 
@@ -107,6 +109,17 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
 
         const std::string hash = valueHashOf(row.path, row.value());
         record[row.path] = {hash, revision.czxid, revision.version, wasDownloaded(before, row.path, hash)};
+    }
+    return record;
+}
+
+FolderRecord recordAfterUndo(FolderRecord record, const acts::Images& restored, const acts::Images& undo) {
+    for (const acts::Image& now : undo) {
+        const auto old = std::ranges::lower_bound(restored, now.path, tree::inTreeOrder, &acts::Image::path);
+        if (now.deleted || old == restored.end() || old->path != now.path)
+            record.erase(now.path);
+        else
+            record[now.path] = {valueHashOf(now.path, old->bytes), now.stat.czxid, now.stat.version};
     }
     return record;
 }

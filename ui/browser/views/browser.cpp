@@ -107,6 +107,7 @@ void Browser::setSession(Session* session) {
                         return zk::tree::isAtOrBelow(page_->path(), root);
                     }))
                     page_->reload();
+                refreshParents(*tree_, roots);
                 Q_EMIT done(sentence, false);
             });
     connect(&journal, &Journal::previewAsked, tree_, &NodeTree::confirmUndo);

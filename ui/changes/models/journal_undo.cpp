@@ -2,6 +2,7 @@
 #include "ui/changes/models/journal.h"
 
 #include "ui/bridge/text.h"
+#include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/plan_run.h"
 #include "undo/reversal.h"
 
@@ -183,6 +184,7 @@ void Journal::undid(int id, std::size_t count, Images changed, const PathSet& re
     Entry* const undone = find(id);
     if (undone == nullptr) return;
 
+    KnownFolders::of(session_).noteUndo(*undone, changed);
     undone->stage = remaining.empty() ? Stage::Undone : Stage::Partial;
     if (undone->before) relinkOlderChanges(*undone, changed, remaining, keptAcls);
     if (undone->before && !remaining.empty()) {

@@ -83,4 +83,18 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
     });
 }
 
+void KnownFolders::noteUndo(const zk::undo::Change& change, const Images& undo) {
+    const QString folder = fromUtf8(change.origin.source);
+    const std::string& root = change.roots.front();
+    if (change.origin.kind != zk::undo::Origin::Kind::Import || !change.before) return;
+    if (std::ranges::count(links_, linkOf(folder, root)) == 0) return;
+
+    Images written;
+    for (const Image& znode : undo)
+        written.push_back({znode.path, {}, {}, znode.stat, znode.deleted});
+    update(folder, root, [restored = change.before, written](const Record& record) {
+        return zk::formats::recordAfterUndo(record, *restored, written);
+    });
+}
+
 } // namespace viv

@@ -231,7 +231,7 @@ Review::Undoability Review::undoability() const {
 }
 
 QString Review::script() const {
-    if (request_.kind == Kind::Move)
+    if (request_.kind == Kind::Move || request_.kind == Kind::UndoMove)
         return QStringLiteral("# %1\n%2")
             .arg(tr("These commands only copy the znodes. To complete the move, delete the originals."),
                  planScript(plan()));

@@ -149,7 +149,9 @@ void UndoMoveReview::concludeReversal(const RunResult& result) {
         const plan::Row& row = result.plan->rows[index];
         if (!remainsToUndo(row, result.outcomes[index])) continue;
 
-        zk::Sentence reason = describe(row.skip);
+        const bool waitsForChild = row.action == plan::Action::Delete &&
+                                   (!row.selected || result.outcomes[index] == plan::Outcome::ChildRemains);
+        zk::Sentence reason = describe(waitsForChild ? plan::Skip::ChildRemains : row.skip);
         if (row.caution != plan::Caution::None) reason = describe(row.caution);
         if (const auto error = result.errors.find(index); error != result.errors.end())
             reason = error->second.sentence();

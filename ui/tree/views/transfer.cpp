@@ -8,7 +8,6 @@
 #include <set>
 
 namespace viv {
-namespace {
 
 void refreshParents(NodeTree& tree, const std::vector<std::string>& roots) {
     std::set<std::string> parents;
@@ -17,6 +16,8 @@ void refreshParents(NodeTree& tree, const std::vector<std::string>& roots) {
     for (const std::string& parent : parents)
         tree.model().refresh(tree.model().indexOf(parent));
 }
+
+namespace {
 
 ReviewDialog* openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveReview> move) {
     QObject::connect(move.get(), &Review::worked, &from,
@@ -47,12 +48,8 @@ ReviewDialog* repeatMove(NodeTree& tree, const Journal::Interruption& found) {
 } // namespace
 
 ReviewDialog* openReview(NodeTree& tree, std::unique_ptr<Review> review) {
-    // The undo of a move can run on the connection of another tree.
-    for (NodeTree* each : tree.window()->findChildren<NodeTree*>())
-        if (each->session() == review->session())
-            QObject::connect(review.get(), &Review::worked, each,
-                             [each, done = review.get()] { refreshParents(*each, done->request().roots); });
-
+    QObject::connect(review.get(), &Review::worked, &tree,
+                     [&tree, done = review.get()] { refreshParents(tree, done->request().roots); });
     auto* dialog = new ReviewDialog(std::move(review), &tree);
     dialog->open();
     return dialog;

@@ -8,6 +8,9 @@ namespace viv {
 
 class NodeTree;
 
+// Lists the parents of these znodes again, which is needed if the tree does not follow changes.
+void refreshParents(NodeTree& tree, const std::vector<std::string>& roots);
+
 // Opens the dialog. The tree must have a session.
 ReviewDialog* openReview(NodeTree& tree, std::unique_ptr<Review> review);
 ReviewDialog* openReview(NodeTree& tree, ReviewRequest request);

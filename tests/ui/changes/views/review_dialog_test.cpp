@@ -278,6 +278,12 @@ TEST_F(ReviewJobs, UploadingAnEditedFolderKeepsTheServersChanges) {
         EXPECT_EQ(bytesOf("/products/edited"), value);
         EXPECT_EQ(bytesOf("/products/schema"), "newer");
     }
+
+    // After an undo of the upload, the file is a local edit again.
+    console->window().undoChange();
+    ASSERT_TRUE(applyReview("undo"));
+    tree().downloadTo(work, "/products");
+    EXPECT_EQ(reviewRows(), "(Change /products/edited), Create /products/removed, Change /products/schema");
 }
 
 TEST_F(ReviewJobs, ALongEncodedNameIsDecodedAndFitsTheScreen) {
