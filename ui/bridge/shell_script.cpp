@@ -85,13 +85,17 @@ std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {
     const std::string acl = row.setsAcl() ? shellAcl(*row.acl) : std::string();
     if ((row.seen.valueDiffers && !row.value()) || (row.setsAcl() && acl.empty())) return {};
 
-    std::string lines;
-    if (row.seen.valueDiffers)
-        lines = settingLine(path, *row.value(), condition(row.seen.revision.version));
-    if (row.setsAcl())
-        lines += (lines.empty() ? "setAcl " : "\nsetAcl ") + condition(row.seen.revision.aversion) + path +
-                 " " + acl;
-    return lines;
+    const std::string setAcl = "setAcl " + condition(row.seen.revision.aversion) + path + " " + acl;
+    if (!row.seen.valueDiffers) return setAcl;
+    const std::string set = settingLine(path, *row.value(), condition(row.seen.revision.version));
+    if (!row.setsAcl()) return set;
+
+    // The new value must not be readable under the old ACL, nor the old value under the new one.
+    if (row.seen.acl == nullptr) return {};
+    const bool losesReaders = zk::plan::grantsMore(*row.seen.acl, *row.acl, zk::jute::kPermRead);
+    if (!losesReaders) return set + "\n" + setAcl;
+    const bool gainsReaders = zk::plan::grantsMore(*row.acl, *row.seen.acl, zk::jute::kPermRead);
+    return gainsReaders ? std::string() : setAcl + "\n" + set;
 }
 
 } // namespace

@@ -26,6 +26,25 @@ QString changesScript(const std::vector<zk::client::Op>& ops) {
     return planScript(zk::plan::planTransaction(steps, 0));
 }
 
+TEST(ShellScript, NoValueIsReadableUnderTheOtherValuesAcl) {
+    const zk::plan::Acl open = zk::jute::openAcl(), ann{{kPermAll, {"ip", "10.0.0.1"}}},
+                        bob{{kPermAll, {"ip", "10.0.0.2"}}};
+    const zk::plan::Wanted wanted{.path = "/a", .value = "new"};
+    const auto script = [&](const zk::plan::Acl& from, const zk::plan::Acl& to) {
+        zk::plan::Plan plan;
+        plan.rows.push_back({.path = "/a",
+                             .seen = {.acl = &from, .valueDiffers = true},
+                             .wanted = &wanted,
+                             .acl = &to,
+                             .action = zk::plan::Action::Change});
+        return planScript(plan).toStdString();
+    };
+
+    EXPECT_TRUE(script(open, ann).starts_with("setAcl "));
+    EXPECT_TRUE(script(ann, open).starts_with("set "));
+    EXPECT_EQ(script(ann, bob).find("/a"), std::string::npos);
+}
+
 TEST(ShellScript, AnAclIsWrittenAsTheShellReadsIt) {
     EXPECT_EQ(shellAcl({{kPermRead, {"world", "anyone"}}, {kPermAll, {"ip", "10.0.0.1"}}}),
               "world:anyone:r,ip:10.0.0.1:cdrwa");
