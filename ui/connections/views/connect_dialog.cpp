@@ -133,6 +133,11 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     makeProblemText(*problem_);
     auto* column = makeDialogColumn(*this);
     column->addWidget(pages_);
+    target_ = new QLabel(this);
+    target_->setObjectName(QStringLiteral("loginTarget"));
+    target_->setWordWrap(true);
+    target_->setFont(inBold(font()));
+    column->addWidget(target_);
     auto* kept = new QHBoxLayout;
     kept->setSpacing(16);
     kept->addWidget(keepHistory_);
@@ -432,6 +437,18 @@ QString ConnectDialog::problemOf(const Connection& entered) {
     return {};
 }
 
+// A server accepts any digest password, so the user would not notice one that went to the wrong server.
+void ConnectDialog::showTarget(const Connection& entered) {
+    const bool isNamed = !entered.name.isEmpty();
+    setWindowTitle(isNamed ? tr("Connect to %1").arg(entered.name) : tr("Connect to ZooKeeper"));
+
+    const QString target = isNamed ? tr("%1 (%2) at %3").arg(entered.name, kindWord(entered.kind), entered.hosts)
+                                   : entered.hosts;
+    const bool showsCredentials = pages_->currentIndex() != GeneralTab && pages_->currentWidget() != containers_;
+    target_->setText(tr("Connection: %1").arg(target));
+    target_->setVisible(showsCredentials && !entered.hosts.isEmpty());
+}
+
 void ConnectDialog::judge() {
     if (connect_ == nullptr) return; // not made yet
     recognise();
@@ -446,6 +463,7 @@ void ConnectDialog::judge() {
     form_->setRowVisible(care_, !care.isEmpty());
     const Connection entered = connection();
     identities_->setInClear(!entered.tls.on && !entered.tunnel.on && !isHere(entered.hosts));
+    showTarget(entered);
     const QString problem = problemOf(entered);
     for (QWidget* each : {group_->parentWidget(), static_cast<QWidget*>(notes_)})
         form_->setRowVisible(each, !entered.name.isEmpty());

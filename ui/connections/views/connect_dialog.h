@@ -68,6 +68,7 @@ class ConnectDialog : public QDialog {
     void recognise();
     void treatAs(const Connection& like);
     QString careText() const;
+    void showTarget(const Connection& entered);
     void judge();
     void readZooCfg();
     QString problemOf(const Connection& entered);
@@ -79,6 +80,7 @@ class ConnectDialog : public QDialog {
     QSpinBox* timeout_;
     QCheckBox *readOnly_, *keep_, *keepHistory_;
     QLabel *care_, *note_, *problem_;
+    QLabel* target_ = nullptr;
     QPushButton *connect_, *save_ = nullptr, *diagnose_;
     bool savesOnly_ = false;
     QTabWidget* pages_;

@@ -130,6 +130,21 @@ class Connecting : public testing::Test {
     std::unique_ptr<Console> console;
 };
 
+TEST(PasswordPrompt, NamesItsConnection) {
+    Connection shop;
+    shop.name = QStringLiteral("shop");
+    shop.hosts = QStringLiteral("zk1.example:2181");
+    shop.kind = Connection::Kind::Production;
+    shop.users = {QStringLiteral("ops")};
+
+    ConnectDialog dialog({});
+    dialog.setConnection(shop);
+    const auto* target = dialog.findChild<QLabel*>(QStringLiteral("loginTarget"));
+    EXPECT_TRUE(target->isVisibleTo(&dialog));
+    EXPECT_EQ(target->text().toLower().toStdString(), "connection: shop (production) at zk1.example:2181");
+    EXPECT_EQ(dialog.windowTitle(), u"Connect to shop");
+}
+
 TEST_F(Connecting, PasswordsGoIntoTheKeychainAndIntoNoFile) {
     const Printed printed;
     enter(true);
