@@ -98,7 +98,6 @@ Review::Undoability MoveReview::undoability() const {
 }
 
 void MoveReview::confirm() {
-    keepUnlocked(*origin());
     checkIdenticalRows([this] { CopyReview::confirm(); });
 }
 

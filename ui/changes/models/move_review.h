@@ -14,6 +14,7 @@ class MoveReview : public CopyReview {
     // Initially selects only the rows with these paths at the destination. Call it before start().
     void limitTo(PathSet paths);
 
+    Session* secondSession() const override { return origin(); }
     QStringList notes() const override;
     std::size_t count() const override { return Review::count() + plan().summary.identical; }
     bool canApply() const override;

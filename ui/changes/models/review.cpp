@@ -173,11 +173,16 @@ std::vector<Review::Option> Review::options() {
                            (request_.kind == Kind::Commit && hasConflict) || !model_->dropped().empty());
     const bool mayOmitCopy = request_.kind == Kind::Delete || request_.kind == Kind::SetAcl ||
                              (hasFailed_ && request_.kind != Kind::Commit);
+    // An extra znode with a warning can only be selected in the list.
+    const auto plainExtras = std::size_t(std::ranges::count_if(plan().rows, [](const plan::Row& row) {
+        return row.goal == plan::Goal::DeleteExtra && row.action == plan::Action::Delete &&
+               row.caution == plan::Caution::None;
+    }));
     const QString extras = request_.kind == Kind::Download ? tr("Delete &leftover files (%1)")
                                                            : tr("Delete znodes that the source &lacks (%1)");
     const QString allWrites =
         countText(std::size_t(2 * (summary.counterSteps + summary.offeredCounterSteps)));
-    return {{"extras", extras.arg(countText(summary.extras)), summary.extras > 0, totals.selectedExtras > 0,
+    return {{"extras", extras.arg(countText(plainExtras)), plainExtras > 0, totals.selectedExtras > 0,
              setExtras, true},
             {"evenIfChanged", tr("Include each znode &even if it changes"), hasPlan && mayForce,
              choices.evenIfChanged, setForced},
@@ -242,7 +247,9 @@ QString Review::script() const {
 
 void Review::apply() {
     if (!canApply()) return;
-    if (request_.kind != Kind::Download) keepUnlocked(*session_);
+
+    if (request_.kind != Kind::Download) holds_.emplace_back(*session_);
+    if (secondSession() != nullptr) holds_.emplace_back(*secondSession());
     confirm();
 }
 

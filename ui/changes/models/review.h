@@ -96,6 +96,8 @@ class Review : public QObject {
 
     // Returns the session, or null if it has been closed.
     Session* session() const { return session_; }
+    // Returns the other session that the operation changes, as a move between connections does, or null.
+    virtual Session* secondSession() const { return nullptr; }
     const ReviewRequest& request() const { return request_; }
     ReviewRequest& editRequest() { return request_; }
     ReviewModel& model() const { return *model_; }
@@ -160,8 +162,6 @@ class Review : public QObject {
     void runPlan();
     // Calls `then` if the znodes of the identical rows have not changed, and otherwise ends the review.
     void checkIdenticalRows(const std::function<void()>& then);
-    // Keeps another session unlocked until the confirmed operation has ended, like the review's own.
-    void keepUnlocked(Session& other) { holds_.emplace_back(other); }
     // Returns the receiver for callbacks that must not outlive the current plan.
     QObject* attempt() const { return attempt_.get(); }
     Stopped stopped() const;

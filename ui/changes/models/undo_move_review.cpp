@@ -103,7 +103,6 @@ bool UndoMoveReview::needsTypedCount() const {
 }
 
 void UndoMoveReview::confirm() {
-    if (copy_.session) keepUnlocked(*copy_.session);
     checkIdenticalRows([this] {
         lastIdBeforeRun_ = Journal::of(*session()).lastId();
         runPlan();

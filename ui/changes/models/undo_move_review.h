@@ -11,6 +11,7 @@ class UndoMoveReview : public Review {
     // Both changes must exist and have their previous states. They may belong to one session.
     UndoMoveReview(const RecordedChange& removal, const RecordedChange& copy);
 
+    Session* secondSession() const override { return copy_.session; }
     QStringList notes() const override;
     QString warning() const override;
     std::size_t count() const override;

@@ -53,13 +53,20 @@ static QString aclRuleText(plan::AclRule rule) {
     return {};
 }
 
+// Returns a production connection that the review concerns, or null.
+static const Session* productionOf(const Review& review) {
+    for (const Session* session : {review.session(), review.secondSession()})
+        if (session != nullptr && session->isProduction()) return session;
+    return nullptr;
+}
+
 // Enter must not confirm a loss that the user may have overlooked, as after a stray Ctrl+Z.
 static bool mayConfirmWithEnter(const Review& review) {
     const plan::Summary& summary = review.plan().summary;
     const Review::Kind kind = review.request().kind;
     if (kind == Review::Kind::Download) return summary.deletes == 0;
 
-    const bool isProduction = review.session() == nullptr || review.session()->isProduction();
+    const bool isProduction = review.session() == nullptr || productionOf(review) != nullptr;
     const bool movesOverZnodes = kind == Review::Kind::Move && summary.changes > 0;
     return !isProduction && !movesOverZnodes && kind != Review::Kind::UndoCreation;
 }
@@ -75,11 +82,10 @@ static void showInStablePlace(QWidget& widget, bool visible) {
 ReviewDialog::ReviewDialog(std::unique_ptr<Review> review, QWidget* parent)
     : QDialog(parent), review_(review.release()) {
     setAttribute(Qt::WA_DeleteOnClose);
-    const Session& session = *review_->session();
     auto* column = makeDialogColumn(*this);
     column->setSpacing(8);
-    if (session.isProduction()) {
-        auto* band = new ElidedLabel(tr("PRODUCTION · %1").arg(session.name()), this);
+    if (const Session* production = productionOf(*review_)) {
+        auto* band = new ElidedLabel(tr("PRODUCTION · %1").arg(production->name()), this);
         band->setObjectName(QStringLiteral("production")); // For the style sheet.
         column->setMenuBar(band);
     }
@@ -333,7 +339,9 @@ void ReviewDialog::showAclRule() {
     const plan::Plan& shown = review_->plan();
     const Review::Kind kind = review_->request().kind;
     const bool copiesAcls = kind == Copy || kind == Move || kind == Import || kind == Restore;
-    acls_->parentWidget()->setVisible(copiesAcls && !std::ranges::all_of(*shown.acls, plan::isOpen));
+    const bool isResumed = !review_->request().completionLabel.isEmpty(); // Its ACLs were chosen before.
+    acls_->parentWidget()->setVisible(copiesAcls && !isResumed &&
+                                      !std::ranges::all_of(*shown.acls, plan::isOpen));
     acls_->setEnabled(shownStage_ == Review::Stage::Ready);
 
     // The shell's commands can start with a rule that is not offered otherwise.
