@@ -169,7 +169,7 @@ class SecretScanner {
     // Masks the value that follows the name from `start` to `end`, if that is the name of a secret.
     void maskSetting(std::size_t start, std::size_t end, bool isSecret) {
         const std::size_t sign = skip(end, "\\\"' \t");
-        if (!(has(sign, "=") || has(sign, ":") || has(sign, ">"))) return;
+        if (!(has(sign, "=") || has(sign, ":") || has(sign, ">"))) return maskSpacedProperty(start, end);
         if (!isSecret && !isSecretName(text_.substr(start, end - start))) return;
         const char before = start > 0 ? text_[start - 1] : '\n';
         if (has(sign, ">")) {
@@ -178,7 +178,32 @@ class SecretScanner {
         }
         const std::size_t value = skip(sign + 1, " \t");
         if (isHost(start, end)) return;
+        if (has(sign, ":") && (has(value, "\n") || has(value, "\r\n"))) return maskNextLines(start, value);
         maskValue(value, before == '?' || before == '&' ? "&\"<\r\n" : has(end, "\"") ? ",}\r\n" : "\r\n");
+    }
+
+    // In a properties file, a space can replace the equals sign. A name without parts is more likely prose.
+    void maskSpacedProperty(std::size_t start, std::size_t end) {
+        const std::string_view name = text_.substr(start, end - start);
+        const std::size_t value = skip(end, " \t");
+        const bool startsLine = start == 0 || text_[start - 1] == '\n';
+        if (!startsLine || value == end || name.find_first_of("._") == std::string_view::npos) return;
+        if (isSecretName(name)) maskValue(value, "\r\n");
+    }
+
+    // YAML can continue with a value on the next, more deeply indented line. If that line starts a nested
+    // mapping instead, its own names decide.
+    void maskNextLines(std::size_t name, std::size_t lineEnd) {
+        const std::size_t nameLine = text_.rfind('\n', name) + 1, line = skip(lineEnd, "\r\n");
+        const std::size_t value = skip(line, " ");
+        if (value - line <= skip(nameLine, " -") - nameLine) return;
+
+        const std::string first(text_.substr(value, bounded(text_.find_first_of("\r\n", value)) - value));
+        const bool isQuoted = first.starts_with('"') || first.starts_with('\'');
+        const bool isMapping = first.ends_with(':') ||
+                               first.find(isQuoted ? first.substr(0, 1) + ": " : ": ") != std::string::npos;
+        if (!isMapping && !first.starts_with('#') && !isFlagValue(first))
+            mask(value, endOfYamlBlock(lineEnd));
     }
 
     // `stops` has the characters that end a value without quotation marks or brackets.

@@ -86,5 +86,16 @@ TEST(CopiedMasks, AreFoundOnlyInPlaceOfASecret) {
         EXPECT_EQ(firstMaskedLine(text), std::nullopt) << text;
 }
 
+TEST(Secrets, AValueNeedsNeitherTheLineOfItsNameNorAnEqualsSign) {
+    EXPECT_EQ(withoutSecrets("db:\n  password:\n    hush\n  host: a\n"),
+              "db:\n  password:\n    ***\n  host: a\n");
+    EXPECT_EQ(withoutSecrets("- password:\n    \"a: b\"\n  host: a"), "- password:\n    ***\n  host: a");
+    EXPECT_EQ(withoutSecrets("db.password hush\ndb.host a"), "db.password ***\ndb.host a");
+
+    for (const char* text :
+         {"token:\n  issuer: shop\n", "password:\nhost\n", "password expired", "a db.password b"})
+        EXPECT_EQ(withoutSecrets(text), text);
+}
+
 } // namespace
 } // namespace zk::summary
