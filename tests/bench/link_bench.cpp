@@ -46,9 +46,9 @@ class ConsoleOperations {
 
     // The console reads the source a second time when the preview is confirmed.
     void copy() {
-        const auto images = std::make_shared<const Images>(placedAt(read("/app"), {"/copy"}));
+        const SharedWanted znodes = wanted(placedAt(read("/app"), {"/copy"}));
         read("/app");
-        run(writing({images}));
+        run(writing({znodes}));
     }
 
     void remove() { run(deleting("/copy")); }

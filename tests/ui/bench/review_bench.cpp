@@ -18,13 +18,14 @@ namespace viv::test {
 namespace {
 
 ReviewRequest largeImport(int rows) {
-    const auto znodes = std::make_shared<Images>();
+    Images znodes;
     for (int row = 0; row < rows; ++row)
-        znodes->push_back(
+        znodes.push_back(
             {"/services/provider-" + std::to_string(row), "weight=" + std::to_string(row), {}, {}});
 
     ReviewRequest request = writingRequest(Review::Kind::Import, {"/services"});
-    request.produce = producerOf({znodes});
+    request.produce =
+        producerOf({std::make_shared<const plan::WantedZnodes>(plan::writesOf(std::move(znodes)))});
     return request;
 }
 
