@@ -211,6 +211,7 @@ class WindowsLibraries(ReleaseTest):
 
     def test_a_security_update_rebuilds_that_library(self):
         self.replace_command("dpkg-source", "mkdir -p source/debian; cd source; touch debian/copyright CMakeLists.txt;"
+                                            "mkdir expat; touch expat/expat_config.h.cmake;"
                                             "ln -s /bin/true Configure; ln -s /bin/true configure")
         for name in ("cmake", "make"):
             self.replace_command(name)
