@@ -54,6 +54,11 @@ class KazooRecipes(peers.EnsembleTest):
         client.start(timeout=30)
         return client
 
+    def catch_up(self):
+        """Lets both clients read each other's writes. They may use different servers, and a server can lag."""
+        self.zk.sync("/")
+        self.other.sync("/")
+
     def test_lock(self):
         mine, theirs = self.zk.Lock(self.root, "mine"), self.other.Lock(self.root, "theirs")
         self.assertTrue(mine.acquire())
@@ -121,6 +126,7 @@ class KazooRecipes(peers.EnsembleTest):
         for value, priority in ((b"b", 100), (b"c", 100), (b"a", 5)):
             queue.put(value, priority)
         self.assertEqual(len(queue), 3)
+        self.catch_up()
         self.assertEqual([self.other.Queue(self.root).get(), queue.get(), queue.get()], [b"a", b"b", b"c"])
         self.assertIsNone(queue.get())
 
@@ -139,6 +145,7 @@ class KazooRecipes(peers.EnsembleTest):
     def test_barrier(self):
         barrier = self.zk.Barrier(self.root)
         barrier.create()
+        self.catch_up()
         waiting = in_thread(lambda: self.other.Barrier(self.root).wait(30))
         peers.wait_for("its watch", lambda: sum(int(peers.mntr(s.client_port)["zk_watch_count"])
                                                 for s in self.ensemble.servers) > 0)
@@ -156,6 +163,7 @@ class KazooRecipes(peers.EnsembleTest):
         self.assertTrue(all(barrier.participating for barrier in barriers))
         for leaving in [in_thread(barrier.leave) for barrier in barriers]:
             leaving.result()
+        self.catch_up()
         self.assertEqual(self.zk.get_children(self.root), [])
 
     def test_counter(self):
@@ -165,22 +173,27 @@ class KazooRecipes(peers.EnsembleTest):
                 counter += 1
         for one in [in_thread(lambda client=client: count(client)) for client in (self.zk, self.other)]:
             one.result(60)
+        self.catch_up()
         self.assertEqual(self.zk.Counter(self.root).value, 40)
 
     def test_party(self):
         party, theirs = self.zk.Party(self.root, "ann"), self.other.Party(self.root, "bob")
         party.join()
         theirs.join()
+        self.catch_up()
         self.assertEqual(sorted(party), ["ann", "bob"])
         theirs.leave()
+        self.catch_up()
         self.assertEqual(list(party), ["ann"])
         shallow = self.zk.ShallowParty(self.root + "-shallow", "ann")
         shallow.join()
+        self.catch_up()
         self.assertEqual(list(self.other.ShallowParty(self.root + "-shallow")), ["ann"])
 
     def test_lease(self):
         hour = datetime.timedelta(hours=1)
         self.assertTrue(self.zk.NonBlockingLease(self.root, hour, identifier="ann"))
+        self.catch_up()
         self.assertFalse(self.other.NonBlockingLease(self.root, hour, identifier="bob"))
         self.assertTrue(self.other.NonBlockingLease(self.root, hour, identifier="ann"), "she has it wherever she is")
 
@@ -219,6 +232,7 @@ class KazooRecipes(peers.EnsembleTest):
 
     def test_children_and_data_watches(self):
         self.zk.create(self.root)
+        self.catch_up()
         children, values = [], []
         self.other.ChildrenWatch(self.root, children.append)
         self.other.DataWatch(self.root, lambda data, stat: values.append(data))
@@ -273,6 +287,7 @@ class KazooRecipes(peers.EnsembleTest):
         self.assertFalse(self.other.Lock(self.root + "/lock").acquire(blocking=False))
         self.assertEqual(list(self.other.Party(self.root + "/party")), ["ann"])
         counter += 1
+        self.catch_up()
         self.assertEqual(self.zk.retry(lambda: self.zk.Counter(self.root + "/counter").value), 1)
         lock.release()
         self.assertTrue(self.other.Lock(self.root + "/lock").acquire(timeout=20))
