@@ -2,7 +2,6 @@
 
 #include <expat.h>
 
-#include <algorithm>
 #include <memory>
 
 namespace zk::syntax {
@@ -36,6 +35,16 @@ Sentence messageOfXmlError(XML_Error error) {
     }
 }
 
+// Returns the byte offset of the parser's error, or 0 if it is unknown.
+std::size_t errorOffsetOf(XML_Parser parser) {
+#if XML_MAJOR_VERSION > 2 || XML_MINOR_VERSION >= 9
+    const auto offset = XML_GetCurrentByteIndex64(parser);
+#else
+    const auto offset = XML_GetCurrentByteIndex(parser);
+#endif
+    return offset < 0 ? 0 : static_cast<std::size_t>(offset);
+}
+
 } // namespace
 
 std::vector<Fault> faultsOfXml(std::string_view text) {
@@ -49,9 +58,7 @@ std::vector<Fault> faultsOfXml(std::string_view text) {
     if (XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), XML_TRUE) == XML_STATUS_OK)
         return {};
 
-    const XML_Index offset = std::max<XML_Index>(XML_GetCurrentByteIndex(parser.get()), 0);
-    return {
-        faultAt(text, static_cast<std::size_t>(offset), messageOfXmlError(XML_GetErrorCode(parser.get())))};
+    return {faultAt(text, errorOffsetOf(parser.get()), messageOfXmlError(XML_GetErrorCode(parser.get())))};
 }
 
 } // namespace zk::syntax
