@@ -86,6 +86,8 @@ class SecretScanner {
                 afterWord(at, end);
             else if (text_[at] == '<' || text_[at] == '>')
                 afterAngleBracket(at);
+            else if (text_[at] == '{' || text_[at] == '}' || text_[at] == '\n')
+                lineHasBrace_ = text_[at] == '{';
             at = std::max({end, at + 1, secrets_.empty() ? 0 : secrets_.back().end});
         }
         return std::move(secrets_);
@@ -179,7 +181,13 @@ class SecretScanner {
         const std::size_t value = skip(sign + 1, " \t");
         if (isHost(start, end)) return;
         if (has(sign, ":") && (has(value, "\n") || has(value, "\r\n"))) return maskNextLines(start, value);
-        maskValue(value, before == '?' || before == '&' ? "&\"<\r\n" : has(end, "\"") ? ",}\r\n" : "\r\n");
+
+        const bool isUrlParameter = before == '?' || before == '&';
+        const bool isJdbcProperty = before == ';' && has(end, "=");
+        const bool isInMapping = has(end, "\"") || (lineHasBrace_ && has(end, ": "));
+        if (isUrlParameter) return maskValue(value, "&\"<\r\n");
+        if (isJdbcProperty) return maskValue(value, ";\r\n");
+        maskValue(value, isInMapping ? ",}\r\n" : "\r\n");
     }
 
     // In a properties file, a space can replace the equals sign. A name without parts is more likely prose.
@@ -263,6 +271,7 @@ class SecretScanner {
     std::string_view previous_;                // The previous word.
     bool inTag_ = false, inSecretTag_ = false; // These describe the XML start tag that is being read.
     bool namesElement_ = false; // True if the next word is the element's name or its name attribute.
+    bool lineHasBrace_ = false; // True after an opening brace, until a closing one or the end of the line.
     bool sawLoginModule_ = false;
 };
 

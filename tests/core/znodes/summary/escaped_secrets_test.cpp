@@ -86,6 +86,13 @@ TEST(CopiedMasks, AreFoundOnlyInPlaceOfASecret) {
         EXPECT_EQ(firstMaskedLine(text), std::nullopt) << text;
 }
 
+TEST(Secrets, TheSettingsAfterOneOnTheSameLineStayVisible) {
+    EXPECT_EQ(withoutSecrets("jdbc:sqlserver://h;password=a b;database=shop"),
+              "jdbc:sqlserver://h;password=***;database=shop");
+    EXPECT_EQ(withoutSecrets("db: {password: hush, host: a}"), "db: {password: ***, host: a}");
+    EXPECT_EQ(withoutSecrets("a: {b: 1}\npassword: a,b;c"), "a: {b: 1}\npassword: ***");
+}
+
 TEST(Secrets, AValueNeedsNeitherTheLineOfItsNameNorAnEqualsSign) {
     EXPECT_EQ(withoutSecrets("db:\n  password:\n    hush\n  host: a\n"),
               "db:\n  password:\n    ***\n  host: a\n");
