@@ -1,6 +1,7 @@
 #include "values/validity.h"
 
 #include "base/characters.h"
+#include "formats/znode_text.h"
 #include "summary/secrets.h"
 #include "syntax/check.h"
 
@@ -58,13 +59,29 @@ std::optional<std::size_t> maskedLineOf(const std::string& path, const Buffer* b
     return summary::firstMaskedLine(contentOf(path, **bytes, {}).bytes);
 }
 
-// A review compares decoded texts, so it does not show that an editor has saved a file in another encoding.
+// Returns the line of the first marker that Git leaves in a file with an unresolved merge conflict.
+std::optional<std::size_t> conflictLineOf(const Buffer* bytes) {
+    if (bytes == nullptr || !*bytes) return {};
+
+    const std::string text = "\n" + **bytes;
+    const std::size_t start = text.find("\n<<<<<<< ");
+    if (text.find("\n>>>>>>> ", start) == std::string::npos) return {};
+    return 1 + std::ranges::count(std::string_view(text).substr(0, start), '\n');
+}
+
+// A review compares decoded texts, so it does not show that a value is stored in another form.
 Sentence encodingChange(const std::string& path, const std::string& before, const std::string& after,
                         const Decode& decode) {
-    const Unpacked oldValue = unpack(before);
-    if (before.empty() || !oldValue.content.isText) return {};
+    if (before.empty() || after.empty()) return {};
 
-    const Unpacked newValue = unpack(after);
+    const Unpacked oldValue = unpack(before), newValue = unpack(after);
+    const bool wasEncoded = oldValue.packing != formats::Packing::None || contentOf(path, before, {}).problem;
+    if (wasEncoded && formats::isPlainText(after))
+        return Core::tr("The current value is compressed or encoded, but the new one is plain text.");
+    if (formats::isPlainText(before) && newValue.packing != formats::Packing::None)
+        return Core::tr("The current value is plain text, but the new one is compressed.");
+    if (!oldValue.content.isText) return {};
+
     if (newValue.content.isText) {
         const bool gainsMark = oldValue.byteOrderMark.empty() && !newValue.byteOrderMark.empty();
         return gainsMark ? Core::tr("The new value starts with a byte order mark, unlike the current one.")
@@ -100,6 +117,10 @@ Sentence checkValue(const std::string& path, const Buffer* before, const Buffer&
     const std::optional<std::size_t> line = maskedLineOf(path, &after);
     if (line && !maskedLineOf(path, before))
         return Core::tr("Line %1 of the new value has the mask *** in place of a secret.", *line);
+
+    const std::optional<std::size_t> conflict = conflictLineOf(&after);
+    if (conflict && !conflictLineOf(before))
+        return Core::tr("Line %1 of the new value starts an unresolved merge conflict.", *conflict);
 
     if (Sentence fault = checkSyntax(path, before, after, decode)) return fault;
     const bool replacesValue = before != nullptr && *before && after;

@@ -13,8 +13,8 @@ namespace zk::values {
 Sentence checkSyntax(const std::string& path, const Buffer* before, const Buffer& after,
                      const Decode& decode);
 
-// Like checkSyntax(), but also reports a value that newly has the mask in place of a secret, or that
-// replaces UTF-8 text with text in another encoding.
+// Like checkSyntax(), but also reports a value that newly has the mask in place of a secret or Git's
+// conflict markers, or that changes the encoding or compression of a text.
 Sentence checkValue(const std::string& path, const Buffer* before, const Buffer& after, const Decode& decode);
 
 } // namespace zk::values

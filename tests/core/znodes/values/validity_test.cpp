@@ -23,8 +23,8 @@ TEST(ValueValidity, DependsOnTheNameOrTheOldValue) {
 TEST(ValueValidity, ChecksTheDecodedText) {
     const auto gzip = [](const char* text) { return packed(text, formats::Packing::Gzip); };
     EXPECT_TRUE(warns("/a", gzip("{}"), gzip("{")));
-    EXPECT_FALSE(warns("/a", "{}", gzip("[]")));
-    EXPECT_FALSE(warns("/a", "\xEF\xBB\xBF{}", gzip("\xEF\xBB\xBF[]")));
+    EXPECT_FALSE(warns("/a", gzip("{}"), gzip("[]")));
+    EXPECT_FALSE(warns("/a", gzip("\xEF\xBB\xBF{}"), gzip("\xEF\xBB\xBF[]")));
 
     const Decode dropsFirstByte = [](const std::string&, const std::string& bytes) {
         return Content{bytes.substr(1), true};
@@ -49,6 +49,25 @@ TEST(ValueValidity, ReportsAChangeOfTheEncoding) {
                       "a=2"));
     EXPECT_FALSE(warns("/a", "b=\xD6\xD0", "a=\xD6\xD0", readsGbk));
     EXPECT_FALSE(warns("/a", "", "a=\xD6\xD0", readsGbk));
+}
+
+TEST(ValueValidity, ReportsThatCompressionIsAddedOrRemoved) {
+    for (const formats::Packing packing : formats::packings()) {
+        const bool isCompressed = packing != formats::Packing::None;
+        const std::string text(100, 'a'), stored = packed(text, packing);
+        EXPECT_EQ(warns("/a", stored, text + "b"), isCompressed);
+        EXPECT_EQ(warns("/a", text + "b", stored), isCompressed);
+        EXPECT_FALSE(warns("/a", stored, packed(text + "b", packing)));
+    }
+    EXPECT_TRUE(warns("/a", "\x28\xb5\x2f\xfd zstd", "text"));
+}
+
+TEST(ValueValidity, ReportsNewConflictMarkers) {
+    const std::string conflict = "<<<<<<< HEAD\nred\n=======\nblue\n>>>>>>> main\n";
+    EXPECT_TRUE(checkValue("/a", nullptr, conflict, {}).english().starts_with("Line 1 "));
+    EXPECT_TRUE(checkValue("/a", nullptr, "a\n" + conflict, {}).english().starts_with("Line 2 "));
+    EXPECT_FALSE(warns("/a", conflict, conflict + "a"));
+    EXPECT_FALSE(warns("/a", "a", "<<<<<<< only a start"));
 }
 
 TEST(ValueValidity, ReportsAMaskThatReplacesASecret) {
