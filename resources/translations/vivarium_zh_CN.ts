@@ -12244,6 +12244,22 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>It is still a voter, and writes may depend on it.</source>
         <translation>它仍是投票成员，写入可能依赖于它。</translation>
     </message>
+    <message>
+        <source>Warning: The digest ACL seems to contain a password instead of its hash. That exposes the password, and grants no access. Use addauth and the ACL auth::cdrwa instead.</source>
+        <translation>警告：digest ACL 中似乎是密码而不是其哈希值。这样会泄露密码，而且不会授予任何访问权限。请改用 addauth 和 ACL auth::cdrwa。</translation>
+    </message>
+    <message>
+        <source>The current value is compressed or encoded, but the new one is plain text.</source>
+        <translation>当前值经过压缩或编码，而新值是纯文本。</translation>
+    </message>
+    <message>
+        <source>The current value is plain text, but the new one is compressed.</source>
+        <translation>当前值是纯文本，而新值经过压缩。</translation>
+    </message>
+    <message>
+        <source>Line %1 of the new value starts an unresolved merge conflict.</source>
+        <translation>新值从第 %1 行起有未解决的合并冲突。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -17923,6 +17939,18 @@ If they are not kept on disk, they are lost when the tab closes.</source>
     <message>
         <source>These servers require TLS, so it has been turned on. Choose the certificates on the TLS tab.</source>
         <translation>这些服务器要求 TLS，已为您启用。请在 TLS 标签页中选择证书。</translation>
+    </message>
+    <message>
+        <source>Connect to %1</source>
+        <translation>连接到 %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2) at %3</source>
+        <translation>%1（%2），地址 %3</translation>
+    </message>
+    <message>
+        <source>Connection: %1</source>
+        <translation>连接：%1</translation>
     </message>
 </context>
 <context>
@@ -26688,6 +26716,10 @@ Double-click for details</source>
         <source>Nothing was written, because this ACL may prevent you from changing or undoing it. Enter the command again to apply it.</source>
         <translation>未写入任何内容，因为此 ACL 可能使你无法再修改或撤销它。再次输入该命令即可应用。</translation>
     </message>
+    <message>
+        <source>Nothing was written, because the digest ACL seems to contain a password instead of its hash. Enter the command again to apply it.</source>
+        <translation>未写入任何内容，因为 digest ACL 中似乎是密码而不是其哈希值。再次输入该命令即可应用。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ShellPanel</name>
@@ -26780,6 +26812,10 @@ Double-click for details</source>
     <message>
         <source>The command is ready. Click Review to continue, or press Esc to cancel it.</source>
         <translation>命令已就绪。单击“核对”继续，或按 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>The remaining pasted lines follow your next command. Press Up to repeat the last one, or Esc to discard them.</source>
+        <translation>其余粘贴的行将排在下一条命令之后。按上方向键可重复上一条命令，按 Esc 可丢弃这些行。</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,8 @@
 #include "base/encoding.h"
 #include "base/error_category.h"
 #include "base/parse.h"
+#include "formats/digest_id.h"
+#include "formats/znode_text.h"
 #include "summary/secrets.h"
 
 #include <algorithm>
@@ -301,10 +303,23 @@ Result<Command> withCheckedArguments(Command command) {
         command.notice = Core::tr("Warning: The data is not valid UTF-8. Its bytes are used unchanged.");
     if (writesMask(command))
         command.notice = Core::tr("Warning: The data contains the mask *** in place of a secret.");
+    if (writesPlainPassword(command))
+        command.notice = Core::tr("Warning: The digest ACL seems to contain a password instead of its hash. "
+                                  "That exposes the password, and grants no access. Use addauth and the ACL "
+                                  "auth::cdrwa instead.");
     return command;
 }
 
 } // namespace
+
+bool writesPlainPassword(const Command& command) {
+    const Verb verb = command.spec->verb;
+    const std::size_t position = verb == Verb::Create ? 2 : 1;
+    if ((verb != Verb::Create && verb != Verb::SetAcl) || command.arguments.size() <= position) return false;
+
+    const auto acl = formats::parseAcl(command.arguments[position]);
+    return acl && std::ranges::any_of(*acl, formats::hasPlainPassword, &jute::Acl::id);
+}
 
 bool writesMask(const Command& command) {
     const bool writes = command.spec->verb == Verb::Create || command.spec->verb == Verb::Set;

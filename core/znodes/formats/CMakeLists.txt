@@ -1,7 +1,7 @@
 # File and value formats that the console and the command line share.
 zk_module(formats
   SOURCES subtree_file.cpp subtree_json.cpp subtree_lines.cpp subtree_writer.cpp subtree_zkui.cpp subtree_zoonavigator.cpp
-          download.cpp escapes.cpp file_names.cpp folder_reader.cpp folder_records.cpp folder_store.cpp folder_writer.cpp
+          digest_id.cpp download.cpp escapes.cpp file_names.cpp folder_reader.cpp folder_records.cpp folder_store.cpp folder_writer.cpp
           json_merge.cpp json_stream.cpp packing.cpp space_file.cpp znode_text.cpp
   DEPENDS acts plan storage
   EXTERNAL Boost::json fmt::fmt)

@@ -1,17 +1,10 @@
 #include "ui/connections/models/login_text.h"
 
-#include "ui/bridge/text.h"
 #include "ui/connections/models/connections.h"
 
 namespace viv {
 
 using zk::client::AuthProblem;
-
-QString saslNameOf(const zk::client::Options& options) {
-    if (!options.sasl) return {};
-    const zk::SaslLogin& login = options.sasl->login;
-    return fromUtf8(login.mechanism == zk::SaslLogin::Mechanism::Digest ? login.user : login.principal);
-}
 
 bool isAuthFailure(const zk::Error& error) {
     return zk::client::is(error, zk::jute::ErrorCode::AuthFailed) ||

@@ -1,4 +1,4 @@
-// Text about a session's SASL login, and about why its authentication failed.
+// Text about why a session's authentication failed.
 #pragma once
 
 #include "client/client.h"
@@ -6,10 +6,6 @@
 #include <QString>
 
 namespace viv {
-
-// Returns the user or principal with which the session logs in. It is empty without SASL, and for the default
-// Kerberos principal. A server may map a principal to a shorter name, which whoAmI() returns.
-QString saslNameOf(const zk::client::Options& options);
 
 // Returns true if a request failed because the session's authentication did. The banner above the tree
 // explains that, so other places need not repeat the cause.

@@ -48,11 +48,23 @@ std::optional<std::string> reviewedDownloadRoot(const zk::shell::Command& comman
 bool mayLockOut(const zk::shell::Command& command, const Session& session) {
     if (command.spec->verb != Verb::SetAcl || command.has("R")) return false;
 
-    std::vector<std::pair<std::string, std::string>> credentials;
-    for (const auto& identity : session.options().identities)
-        credentials.emplace_back(identity.scheme, identity.auth);
     const auto acl = zk::shell::parseAcl(command.arguments[1]);
-    return acl && locksOut(*acl, identitiesOf({}, credentials));
+    return acl && locksOut(*acl, identitiesOf({}, session.options()));
+}
+
+// Returns the question for a write that is probably a mistake, or an empty text.
+QString confirmationOf(const zk::shell::Command& command, const Session& session) {
+    if (zk::shell::writesMask(command))
+        return viv::Shell::tr("Nothing was written, because the value contains the mask *** "
+                              "in place of a secret. Enter the command again to write it.");
+    if (zk::shell::writesPlainPassword(command))
+        return viv::Shell::tr(
+            "Nothing was written, because the digest ACL seems to contain a password instead of "
+            "its hash. Enter the command again to apply it.");
+    if (mayLockOut(command, session))
+        return viv::Shell::tr("Nothing was written, because this ACL may prevent you from changing or "
+                              "undoing it. Enter the command again to apply it.");
+    return {};
 }
 
 // As much as can be shown: without what would tear a text view apart. Called on the dialer's thread, where it
@@ -170,6 +182,11 @@ void Shell::show(const Outcome& outcome) {
     if (!outcome.err.empty()) Q_EMIT printed(Kind::Error, shownText(outcome.err));
 }
 
+void Shell::requestRepetition(Kind kind, const QString& question) {
+    Q_EMIT printed(kind, question);
+    Q_EMIT repetitionRequested();
+}
+
 void Shell::take(const QString& line) {
     line_ = line.toStdString();
     const std::string shown = zk::shell::withoutSecrets(line_);
@@ -198,7 +215,7 @@ void Shell::begin(const zk::shell::Command& command) {
     const bool again = std::exchange(confirmed_, {}) == line_;
     if (verb == Verb::Reconfig && careful_ && !session_->readOnly() && !again) {
         confirmed_ = line_;
-        return Q_EMIT printed(
+        return requestRepetition(
             Kind::Note,
             tr("This command changes the ensemble membership of %1. Enter it again to confirm.").arg(name_));
     }
@@ -206,23 +223,14 @@ void Shell::begin(const zk::shell::Command& command) {
     if (careful_ && !again &&
         zk::health::riskOfRequest(command.spec->name) == zk::health::CommandRisk::Expensive) {
         confirmed_ = line_;
-        return Q_EMIT printed(
+        return requestRepetition(
             Kind::Note,
             tr("This command can stall a busy server of %1. Enter it again to confirm.").arg(name_));
     }
-    if (zk::shell::writesMask(command) && !session_->readOnly()) {
-        confirmed_ = line_; // It stays confirmed, because `set` may first display the current value.
-        if (!again)
-            return Q_EMIT printed(Kind::Note,
-                                  tr("Nothing was written, because the value contains the mask *** "
-                                     "in place of a secret. Enter the command again to write it."));
-    }
-    if (mayLockOut(command, *session_) && !session_->readOnly()) {
-        confirmed_ = line_; // It stays confirmed, because `setAcl` may first display the current ACL.
-        if (!again)
-            return Q_EMIT printed(Kind::Note,
-                                  tr("Nothing was written, because this ACL may prevent you from changing or "
-                                     "undoing it. Enter the command again to apply it."));
+    if (const QString question = confirmationOf(command, *session_);
+        !question.isEmpty() && !session_->readOnly()) {
+        confirmed_ = line_; // It stays confirmed, because the command may first display the current state.
+        if (!again) return requestRepetition(Kind::Note, question);
     }
     setBusy(true);
     if (const auto root = reviewedDownloadRoot(command)) {
@@ -337,7 +345,7 @@ void Shell::askServers(const zk::shell::Command& command, bool confirmed) {
     const CommandRisk risk = zk::health::riskOf(request.command);
     if (careful_ && !confirmed && risk != CommandRisk::None && risk != CommandRisk::Refused) {
         confirmed_ = line_;
-        return Q_EMIT printed(
+        return requestRepetition(
             Kind::Note, (risk == CommandRisk::Expensive
                              ? tr("This command can stall a busy server of %1. Enter it again to confirm.")
                              : tr("This command may change the servers of %1. Enter it again to confirm."))
@@ -401,13 +409,13 @@ void Shell::showFirst(const std::string& path, SeenVersions::Part part, const zk
                       const QString& held) {
     SeenVersions::of(*spoken_).record(part, path, stat);
     Q_EMIT printed(Kind::Answer, held);
-    Q_EMIT printed(Kind::Note, (part == SeenVersions::Part::Acl
-                                    ? tr("The current ACL of %1 (version %2) is shown above. Review "
-                                         "it, then enter the command again to overwrite it.")
-                                    : tr("The current value of %1 (version %2) is shown above. "
-                                         "Review it, then enter the command again to overwrite it."))
-                                   .arg(fromUtf8(path))
-                                   .arg(part == SeenVersions::Part::Acl ? stat.aversion : stat.version));
+    requestRepetition(Kind::Note, (part == SeenVersions::Part::Acl
+                                       ? tr("The current ACL of %1 (version %2) is shown above. Review "
+                                            "it, then enter the command again to overwrite it.")
+                                       : tr("The current value of %1 (version %2) is shown above. "
+                                            "Review it, then enter the command again to overwrite it."))
+                                      .arg(fromUtf8(path))
+                                      .arg(part == SeenVersions::Part::Acl ? stat.aversion : stat.version));
     setBusy(false);
 }
 
@@ -416,9 +424,9 @@ void Shell::deleteWhatCanReturn(const zk::shell::Command& command) {
     const auto read = [this, path, command](const zk::Result<Image>& image) {
         if (!image && zk::client::toErrorCode(image.error()) == ErrorCode::NoAuth) {
             if (spoken_ == session_) confirmed_ = line_;
-            Q_EMIT printed(Kind::Error,
-                           tr("%1 To delete the znode permanently, without undo, enter the command again.")
-                               .arg(failureSentence(OperationType::Delete, path, image.error())));
+            requestRepetition(Kind::Error,
+                              tr("%1 To delete the znode permanently, without undo, enter the command again.")
+                                  .arg(failureSentence(OperationType::Delete, path, image.error())));
             return setBusy(false);
         }
         run(command);

@@ -63,6 +63,8 @@ class Shell : public QObject {
   Q_SIGNALS:
     void printed(viv::Shell::Kind kind, const QString& text);
     void busyChanged();
+    // The latest command has done nothing, and runs only if it is entered again.
+    void repetitionRequested();
     // `replacement` replaces that line. If it is empty, `ways` lists the candidates.
     void completed(const QString& line, const QString& replacement, const QStringList& ways);
     // Of the connection in front; decided() answers.
@@ -82,6 +84,7 @@ class Shell : public QObject {
         std::string text;
     };
     void show(const zk::shell::Outcome& outcome);
+    void requestRepetition(Kind kind, const QString& question);
     void begin(const zk::shell::Command& command);
     // `changed`: told when it has ended, while the session is there.
     void run(const zk::shell::Command& command, const std::function<void()>& changed = {});

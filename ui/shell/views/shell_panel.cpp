@@ -39,6 +39,7 @@ ShellPanel::ShellPanel(QSettings& settings, QWidget* parent)
     connect(line_, &QLineEdit::returnPressed, this, &ShellPanel::enter);
     connect(&shell_, &Shell::printed, transcript_, &Transcript::add);
     connect(&shell_, &Shell::busyChanged, this, &ShellPanel::showBusy);
+    connect(&shell_, &Shell::repetitionRequested, this, &ShellPanel::holdPastedLines);
     connect(&shell_, &Shell::completed, this, &ShellPanel::complete);
     connect(&shell_, &Shell::deleteAsked, this, &ShellPanel::askToDelete);
     connect(&shell_, &Shell::aclAsked, this, &ShellPanel::askToSetAcl);
@@ -130,6 +131,16 @@ void ShellPanel::enter() {
     focusAtStart_ = window()->focusWidget();
     lineAtStart_ = line_->text();
     shell_.take(typed);
+}
+
+// The next pasted line may depend on a command that has not run yet, so Enter must not run it.
+void ShellPanel::holdPastedLines() {
+    if (lineAtStart_.isEmpty() || line_->text() != lineAtStart_) return;
+
+    pasted_.prepend(lineAtStart_);
+    line_->clear();
+    transcript_->add(Shell::Kind::Note, tr("The remaining pasted lines follow your next command. Press Up to "
+                                           "repeat the last one, or Esc to discard them."));
 }
 
 void ShellPanel::showBusy() {

@@ -53,6 +53,7 @@ class ShellPanel : public QWidget {
     void recall(const QString& line);
     bool paste();
     void leave();
+    void holdPastedLines();
     void showBusy();
     void complete(const QString& line, const QString& replacement, const QStringList& ways);
     void askToDelete(const std::vector<std::string>& paths);

@@ -1,8 +1,9 @@
 #include "ui/value/models/acl_model.h"
 
 #include "acts/image.h"
-#include "base/base64.h"
+#include "formats/digest_id.h"
 #include "tree/acl.h"
+#include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
 
 #include <QStringList>
@@ -118,19 +119,9 @@ std::vector<AclScheme> aclSchemes() {
              AclModel::tr("CN=name,O=organisation")}};
 }
 
-bool hasPlainPassword(const zk::jute::Id& id) {
-    const std::size_t colon = id.id.find(':');
-    if (id.scheme != "digest" || colon == 0 || colon == std::string::npos) return false;
-    const std::string secret = id.id.substr(colon + 1);
-    if (secret.empty() || secret == "x") return false;             // A server shows a hidden hash as "x".
-    constexpr std::size_t kHashBytes[] = {16, 20, 28, 32, 48, 64}; // MD5, SHA-1, SHA-2 and SHA-3.
-    const auto hash = zk::fromBase64(secret);
-    return !hash || std::ranges::count(kHashBytes, hash->size()) == 0;
-}
-
 std::vector<zk::jute::Acl> withHashedPasswords(std::vector<zk::jute::Acl> acl) {
     for (zk::jute::Acl& entry : acl)
-        if (hasPlainPassword(entry.id)) entry.id.id = zk::tree::digestId(entry.id.id);
+        if (zk::formats::hasPlainPassword(entry.id)) entry.id.id = zk::tree::digestId(entry.id.id);
     return acl;
 }
 
@@ -149,7 +140,7 @@ QString aclFault(const zk::jute::Acl& entry) {
     if (entry.id.scheme == "auth" && !id.empty())
         return AclModel::tr("For the auth scheme, leave the id empty. The server ignores it, and inserts the "
                             "identities of this connection.");
-    if (hasPlainPassword(entry.id))
+    if (zk::formats::hasPlainPassword(entry.id))
         return AclModel::tr("The id of user “%1” appears to contain a password instead of its hash. Storing "
                             "it would expose the password and grant no access. Click “Hash password”.")
             .arg(fromUtf8(id.substr(0, id.find(':'))));
@@ -179,12 +170,16 @@ QString aclFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::ju
 }
 
 std::vector<zk::jute::Id> identitiesOf(const std::vector<zk::jute::ClientInfo>& told,
-                                       const std::vector<std::pair<std::string, std::string>>& given) {
+                                       const zk::client::Options& options) {
     std::vector<zk::jute::Id> all;
-    for (const auto& [scheme, auth] : given)
-        if (scheme == "digest") all.push_back({"digest", zk::tree::digestId(auth)});
+    for (const zk::client::Identity& given : options.identities)
+        if (given.scheme == "digest") all.push_back({"digest", zk::tree::digestId(given.auth)});
     for (const zk::jute::ClientInfo& info : told)
         if (info.authScheme != "digest") all.push_back({info.authScheme, info.user});
+
+    // Servers before 3.7 do not report a connection's identities.
+    if (const QString name = saslNameOf(options); told.empty() && !name.isEmpty())
+        all.push_back({"sasl", name.toStdString()});
     return all;
 }
 

@@ -8,6 +8,10 @@
 #include <optional>
 #include <vector>
 
+namespace zk::client {
+struct Options;
+}
+
 namespace viv {
 
 class AclModel : public TableModel {
@@ -59,10 +63,7 @@ struct AclScheme {
     QString idHint; // Describes the form of an id, in a few words.
 };
 std::vector<AclScheme> aclSchemes();
-// Returns true for a digest id of the form "user:text" whose text cannot be a hash, and so is probably a
-// password.
-bool hasPlainPassword(const zk::jute::Id& id);
-// Returns the ACL with each such password replaced by its digest.
+// Returns the ACL with each plain password in a digest id replaced by its hash.
 std::vector<zk::jute::Acl> withHashedPasswords(std::vector<zk::jute::Acl> acl);
 // Why an entry cannot be right; empty where it can. The server has the last word.
 QString aclFault(const zk::jute::Acl& entry);
@@ -72,7 +73,7 @@ QString aclFault(const std::vector<zk::jute::Acl>& acl, const std::vector<zk::ju
 
 // Who a connection is to the server: what it says itself, and the digests that were given to it.
 std::vector<zk::jute::Id> identitiesOf(const std::vector<zk::jute::ClientInfo>& told,
-                                       const std::vector<std::pair<std::string, std::string>>& given);
+                                       const zk::client::Options& options);
 // What somebody with these identities may do by this ACL: kPerm... bits. A digest whose hash the server hides
 // counts by its user's name.
 std::int32_t permissionsOf(const std::vector<zk::jute::Acl>& acl,

@@ -1,5 +1,6 @@
 #include "ui/znode/views/acl_page.h"
 
+#include "formats/digest_id.h"
 #include "tree/acl.h"
 #include "tree/path.h"
 #include "ui/bridge/text.h"
@@ -13,7 +14,6 @@
 #include "ui/common/views/command.h"
 #include "ui/common/views/page_layout.h"
 #include "ui/common/views/style.h"
-#include "ui/connections/models/login_text.h"
 #include "ui/znode/views/acl_confirmation.h"
 #include "ui/znode/views/acl_table.h"
 
@@ -245,7 +245,7 @@ void AclPage::enable() {
     apply_->setEnabled(editable && fault.isEmpty() && modified());
     below_->setEnabled(editable && fault.isEmpty());
     if (editable) below_->setToolTip(fault);
-    hash_->setVisible(editable && std::ranges::any_of(model_->acl(), hasPlainPassword, &Acl::id));
+    hash_->setVisible(editable && std::ranges::any_of(model_->acl(), zk::formats::hasPlainPassword, &Acl::id));
     discard_->setEnabled(modified());
     problem_->setText(modified() && !fault.isEmpty() ? fault : readProblem_);
     problem_->setVisible(!problem_->text().isEmpty());
@@ -256,14 +256,7 @@ void AclPage::enable() {
 
 std::vector<zk::jute::Id> AclPage::identities() const {
     if (!session_) return {};
-    std::vector<std::pair<std::string, std::string>> given;
-    for (const auto& identity : session_->options().identities)
-        given.emplace_back(identity.scheme, identity.auth);
-    std::vector<zk::jute::Id> all = identitiesOf(told_, given);
-    // Servers before 3.7 do not report a connection's identities.
-    if (const QString name = saslNameOf(session_->options()); told_.empty() && !name.isEmpty())
-        all.push_back({"sasl", name.toStdString()});
-    return all;
+    return identitiesOf(told_, session_->options());
 }
 
 void AclPage::showPermissions() {

@@ -1,6 +1,7 @@
 #include "ui/znode/views/node_page.h"
 
 #include "acts/znode_kind.h"
+#include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/buttons.h"

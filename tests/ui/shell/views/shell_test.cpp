@@ -131,6 +131,21 @@ TEST_F(ShellWindow, AnAclThatLocksTheUserOutIsConfirmedWithUpAndEnter) {
     EXPECT_EQ(line().text(), QStringLiteral("getAcl /a")) << "the credentials are no longer in the history";
 }
 
+TEST_F(ShellWindow, PastedLinesWaitWhileACommandAsksToBeRepeated) {
+    QGuiApplication::clipboard()->setText(QStringLiteral("create /a x digest:ann:hunter2:r\ncreate /b"));
+    QTest::keySequence(&line(), QKeySequence::Paste);
+    QTest::keyClick(&line(), Qt::Key_Return);
+    EXPECT_EQ(line().text(), QString());
+
+    QTest::keyClick(&line(), Qt::Key_Up);
+    QTest::keyClick(&line(), Qt::Key_Return);
+    ASSERT_TRUE(ready());
+    EXPECT_EQ(line().text(), QStringLiteral("create /b"));
+
+    line().clear();
+    EXPECT_TRUE(say("ls /").ends_with("[a, zookeeper]"));
+}
+
 TEST_F(ShellWindow, AQuotaThatACommandChangedCanBeUndone) {
     const std::string limits = "/zookeeper/quota/a/zookeeper_limits";
     make("/a");

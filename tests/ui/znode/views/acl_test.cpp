@@ -2,6 +2,7 @@
 #include "tests/ui/support/lab_window.h"
 #include "tests/ui/support/shown_child.h"
 
+#include "formats/digest_id.h"
 #include "tests/ui/support/reviews.h"
 #include "tree/acl.h"
 #include "ui/changes/models/journal.h"
@@ -261,7 +262,7 @@ TEST_F(Access, APlainPasswordIsHashedBeforeItIsStored) {
         ASSERT_TRUE(wait([this] { return isShown("aclReadBack"); }));
         EXPECT_EQ(at("/a").back().id.id, zk::tree::digestId(typed));
     }
-    EXPECT_FALSE(hasPlainPassword({"digest", zk::tree::digestId("bob:pw", "SHA-256")}));
+    EXPECT_FALSE(zk::formats::hasPlainPassword({"digest", zk::tree::digestId("bob:pw", "SHA-256")}));
 }
 
 TEST_F(Access, AConfirmationShowsBothAclsAndStaysBoundToItsZnode) {
