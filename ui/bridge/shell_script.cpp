@@ -27,7 +27,8 @@ QString scriptOf(const All& all, const Line& line) {
     }
     QString script = fromUtf8(text);
     if (left > 0)
-        script += QCoreApplication::translate("Script",
+        script += QStringLiteral("# ") +
+                  QCoreApplication::translate("Script",
                                               "(%Ln znodes are omitted from this script: they are ephemeral, "
                                               "too large, or cannot be written as a command)",
                                               nullptr, int(left)) +

@@ -70,7 +70,7 @@ TEST(ShellScript, PutsZnodesBackWithTheirValuesAndAcls) {
                                     "create /bytes \"\"\nset -b /bytes AP8=\n"
                                     "create /latin \"\"\nset -b /latin Y2Fm6Q==\n"
                                     "create /option \"\"\nset -b /option LWU=\n"
-                                    "(1 znode is omitted from this script: it is ephemeral, too large, or "
+                                    "# (1 znode is omitted from this script: it is ephemeral, too large, or "
                                     "cannot be written as a command)\n");
 }
 
@@ -86,7 +86,7 @@ TEST(ShellScript, WritesChangesOverTheVersionsThatTheyStandOn) {
         "set -v 0 -b /a bGluZQpsaW5l\n"
         "delete -v 7 \"/b c\"\n"
         "create /new x\n"
-        "(1 znode is omitted from this script: it is ephemeral, too large, or cannot be written as a "
+        "# (1 znode is omitted from this script: it is ephemeral, too large, or cannot be written as a "
         "command)\n");
 }
 
