@@ -37,8 +37,9 @@ class DownloadPlanner {
         Result<FolderReport> report = writeFolder(download_.folder, *download_.source, options);
         if (!report) return report.error();
 
-        for (const std::string& file : report->created)
-            rowOf(file).action = plan::Action::Create;
+        for (const auto* files : {&report->createdFolders, &report->created})
+            for (const std::string& file : *files)
+                rowOf(file).action = plan::Action::Create;
         for (const std::string& file : report->replaced)
             addReplacement(file);
         for (const std::string& file : report->deleted)
@@ -118,10 +119,15 @@ class DownloadPlanner {
             made.rows.push_back(std::move(rows_.extract(rows_.begin()).mapped()));
         std::ranges::sort(made.rows, tree::inTreeOrder, &plan::Row::path);
 
-        // The deletion of a subfolder depends on that of its contents. No other row depends on another one.
+        // The deletion of a subfolder depends on that of its contents, and a new file on its new subfolder.
+        acts::PathSet newFolders;
+        for (const std::string& folder : report.createdFolders)
+            newFolders.insert(znodeOfFile(downloadedRoot(download_), folder));
         for (plan::Row& row : made.rows) {
-            if (row.action != plan::Action::Delete) continue;
-            if (const plan::Row* parent = findRow(made, tree::parentOf(row.path)))
+            if (row.path == downloadedRoot(download_)) continue;
+            const std::string above(tree::parentOf(row.path));
+            if (row.action != plan::Action::Delete && !newFolders.contains(above)) continue;
+            if (const plan::Row* parent = findRow(made, above))
                 row.parent = static_cast<std::uint32_t>(parent - made.rows.data());
         }
 
@@ -175,7 +181,7 @@ Result<DownloadResult> applyDownload(const Download& download, const plan::Plan&
     if (!report) return report.error();
 
     acts::PathSet done, announced;
-    for (const auto* files : {&report->created, &report->replaced, &report->deleted})
+    for (const auto* files : {&report->createdFolders, &report->created, &report->replaced, &report->deleted})
         for (const std::string& file : *files)
             done.insert(znodeOfFile(root, file));
     for (const acts::Omission& omission : plan.omissions)

@@ -1,5 +1,5 @@
 // Describes the download of a subtree into a folder (folder.h) as a plan, so that the user can review it like
-// any other change. Each row is a znode whose file will be created, replaced or deleted.
+// any other change. Each row is a znode whose file or subfolder will be created, replaced or deleted.
 //
 // - A file is replaced by default only if the folder's record shows that its contents have been on the
 // server.

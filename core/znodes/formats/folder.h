@@ -31,7 +31,7 @@ struct FolderOptions {
     // Links, nested Git repositories, names that an upload skips, and the files of znodes that the source
     // omits are never deleted. Nothing is deleted if checkFolderDeletion() fails.
     std::function<bool(const std::string& file)> mayDelete = {};
-    // Returns true if this missing file may be created. If it is null, all may.
+    // Returns true if this missing file or subfolder may be created. If it is null, all may.
     std::function<bool(const std::string& file)> mayCreate = {};
 };
 // The result of writeFolder(). Names are relative to the folder, and those of subfolders end with a slash.
@@ -40,7 +40,7 @@ struct FolderReport {
     std::vector<std::string> deleted; // A subfolder follows its contents.
     // The files and subfolders that remain although they have no znode, without their contents.
     std::vector<std::string> stale;
-    std::vector<std::string> emptyFolders;
+    std::vector<std::string> createdFolders, emptyFolders;
     std::size_t unchanged = 0;             // The number of files that already had the right contents.
     std::size_t znodes = 0;                // The number of znodes that the folder now represents.
     std::uint64_t bytes = 0;               // The total size of their values.

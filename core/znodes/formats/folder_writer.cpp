@@ -128,8 +128,13 @@ class FolderWriter {
         if (!names) return names.error();
 
         const bool isNew = !fs::exists(statusOf(folder));
+        const bool isNewSubfolder = isNew && !folder.empty();
+        if (isNewSubfolder && options_.mayCreate && !options_.mayCreate(folder + "/"))
+            return makeError(Core::tr("it has changed in the meantime"));
+
         if (!options_.dryRun)
             if (const auto made = disk_->makeDirectories(fullName(folder)); !made) return made.error();
+        if (isNewSubfolder) report_.createdFolders.push_back(folder + "/");
         parents_.push_back({znode.path, folder.empty() ? "" : folder + "/", {names->begin(), names->end()}});
         prefixes_[znode.path] = parents_.back().prefix;
         if (isNew) markIncomplete();

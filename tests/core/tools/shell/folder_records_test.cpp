@@ -78,6 +78,32 @@ struct RecordedFolder : SimulatedShell {
     const formats::FolderLink link{"host:2181", "/app", pathText(directory / "app")};
 };
 
+TEST(FolderRecords, ADownloadCreatesExactlyTheRowsThatAreApplied) {
+    for (const std::uint64_t seed : zk::test::SeedRange(20)) {
+        RecordedFolder folder;
+        std::mt19937_64 random(seed);
+        std::vector<std::string> paths{"/app"};
+        folder.asOther("create /app");
+        for (int number = 0; number < 8; ++number) {
+            paths.push_back(paths[random() % paths.size()] + "/" + std::to_string(number));
+            folder.asOther("create " + paths.back() + (random() % 2 ? " value" : ""));
+        }
+
+        formats::Download download{folder.link.folder,
+                                   std::make_shared<const acts::SubtreeContents>(folder.read())};
+        plan::Plan plan = planDownload(download, {}, {}).value();
+        ASSERT_EQ(plan.rows.size(), 8U) << "seed " << seed;
+        selectIf(plan, [&](const plan::Row& row) { return row.path == paths[1 + seed % 8]; }, false);
+
+        const formats::DownloadResult result = applyDownload(download, plan, {}).value();
+        EXPECT_EQ(result.applied, plan.summary.applied());
+        EXPECT_TRUE(result.problems.empty());
+        for (const plan::Row& row : plan.rows)
+            EXPECT_EQ(std::filesystem::exists(folder.directory / row.path.substr(1)), row.isApplied())
+                << "seed " << seed << ", " << row.path;
+    }
+}
+
 TEST(FolderRecords, AnUploadAppliesTheEditsAndKeepsTheServersChanges) {
     zk::test::forEachSeed(
         [](std::uint64_t seed) {
