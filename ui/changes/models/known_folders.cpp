@@ -55,10 +55,22 @@ std::optional<std::string> KnownFolders::znodeOf(const QString& folder, const st
     return {};
 }
 
+// A subfolder without a record of its own uses that of the folder that contains it.
+KnownFolders::Link KnownFolders::recordedLink(const Link& link) const {
+    const auto contains = [&](const Link& outer) {
+        if (!zk::tree::isAtOrBelow(link.znode, outer.znode)) return false;
+        return link.folder == outer.folder + movedFrom(outer.znode, {link.znode}, "/").front();
+    };
+    if (std::ranges::count(links_, link) > 0) return link;
+
+    const auto outer = std::ranges::find_if(links_, contains);
+    return outer == links_.end() ? link : *outer;
+}
+
 void KnownFolders::load(const QString& folder, const std::string& znode, QObject* receiver,
                         std::function<void(Record)> done) {
     const auto deliver = guarded(receiver, std::move(done));
-    const auto read = [link = linkOf(folder, znode), deliver](const auto& store) {
+    const auto read = [link = recordedLink(linkOf(folder, znode)), deliver](const auto& store) {
         auto record = store.load(link);
         deliver(record ? std::move(*record) : Record());
     };
@@ -67,7 +79,7 @@ void KnownFolders::load(const QString& folder, const std::string& znode, QObject
 
 void KnownFolders::update(const QString& folder, const std::string& znode,
                           std::function<Record(const Record&)> change) {
-    const Link link = linkOf(folder, znode);
+    const Link link = linkOf(folder, znode), recorded = recordedLink(link);
     std::erase(links_, link);
     links_.insert(links_.begin(), link);
 
@@ -76,8 +88,8 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
                                 "recognise changes on the server. Cause: %2")
                                  .arg(folder, fromCore(error.sentence())));
     });
-    post([link, failed, next = std::move(change)](const auto& store) {
-        const auto before = store.load(link);
+    post([link, recorded, failed, next = std::move(change)](const auto& store) {
+        const auto before = store.load(recorded);
         if (const auto saved = store.save(link, next(before ? *before : Record())); !saved)
             failed(saved.error());
     });

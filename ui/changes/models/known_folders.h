@@ -41,6 +41,7 @@ class KnownFolders : public QObject {
     void storageFailed(const QString& sentence);
 
   private:
+    Link recordedLink(const Link& link) const;
     Link linkOf(const QString& folder, const std::string& znode) const;
     bool post(std::function<void(const zk::formats::FolderStore&)> work);
 

@@ -309,6 +309,19 @@ TEST_F(Moves, AFolderIsDownloadedAndDroppedOnTheTreeAndUndone) {
     EXPECT_TRUE(reviewRowShows("/zookeeper", "Skip: it is reserved"));
 }
 
+TEST_F(Moves, TheUploadOfASubfolderKeepsAChangeOnTheServer) {
+    const QString conf = folder.filePath(QStringLiteral("conf"));
+    connectAgain(false); // The history of a lab in memory has no folder records.
+    tree().downloadTo(conf, "/app");
+    ASSERT_TRUE(applyReview("download"));
+    ASSERT_TRUE(ask<zk::jute::Stat>(
+        [](auto& client, auto done) { client.setData("/app/config/db", "hotfix", -1, done); }));
+
+    tree().importFrom(conf + QStringLiteral("/config"));
+    importAt("/app/config");
+    EXPECT_TRUE(reviewRowShows("/app/config/db", "has changed on the server"));
+}
+
 TEST_F(Moves, ADownloadKeepsFilesThatAppearOrChangeDuringItsReview) {
     make("/app/config/new", "server");
     writeFile("db", "old");
