@@ -16078,6 +16078,10 @@ The rest of the value cannot be shown. %1</source>
         <source>Nothing was undone, because your last change is still being written. Try again when it has finished.</source>
         <translation>上一项更改仍在写入，因此没有撤销任何内容。请在写入完成后重试。</translation>
     </message>
+    <message>
+        <source>Moved. The destination already had the same znodes.</source>
+        <translation>已移动。目标位置原本就有相同的节点。</translation>
+    </message>
 </context>
 <context>
     <name>viv::BusiestTable</name>

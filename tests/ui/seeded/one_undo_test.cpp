@@ -263,6 +263,29 @@ TEST(OneUndo, AnInterruptedMoveOrUndoLeavesEachValueOnAServer) {
     }
 }
 
+// Such a move writes nothing at its destination.
+TEST(OneUndo, AMoveOntoAnEarlierCopyIsUndoneInsteadOfThatCopy) {
+    for (const unsigned seed : zk::test::SeedRange(4)) {
+        TwoTabUser user(seed, 2);
+        const int from = int(seed % 2), to = 1 - from;
+        const std::map<std::string, std::string> targets{{user.randomPath(from), "/copy"}};
+        user.showTab(to);
+
+        std::string before;
+        for (const bool moves : {false, true}) {
+            before = user.state();
+            reviewTransfer(user.treeOf(from), user.treeOf(to), targets, moves);
+            ASSERT_TRUE(user.confirm());
+            user.finish();
+        }
+
+        user.pressUndo();
+        ASSERT_TRUE(user.confirm());
+        user.finish();
+        EXPECT_EQ(user.state(), before) << "seed " << seed;
+    }
+}
+
 TEST(OneUndo, ACommitIsRevertedInOneTransaction) {
     TwoTabUser user(1, 2);
     const std::string before = user.state();

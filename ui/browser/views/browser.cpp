@@ -66,6 +66,10 @@ Browser::Browser(NoticeBar& notices, QWidget* parent)
         say(sentence)->until(model, &TreeModel::dataChanged, [=] { return model->isListed(path); });
     });
     connect(tree_, &NodeTree::done, this, [this](const QString& sentence) { Q_EMIT done(sentence, false); });
+    connect(tree_, &NodeTree::movedWithoutWriting, this, [this](Session* source) {
+        adoptLatestChangeOf(*source);
+        Q_EMIT done(tr("Moved. The destination already had the same znodes."), false);
+    });
     connect(page_, &NodePage::said, this, &Browser::say);
     connect(page_, &NodePage::done, this, [this](const QString& sentence) { Q_EMIT done(sentence, false); });
     connect(page_, &NodePage::unsavedChanged, this, &Browser::unsavedChanged);

@@ -98,6 +98,7 @@ Review::Undoability MoveReview::undoability() const {
 }
 
 void MoveReview::confirm() {
+    hasOnlyDeleted_ = false;
     checkIdenticalRows([this] { CopyReview::confirm(); });
 }
 
@@ -131,6 +132,7 @@ std::string MoveReview::recordCopiesAs(zk::undo::Origin::Kind kind) {
 
 void MoveReview::listRemainder(const RunResult& copy, const RunResult& deletion) {
     hasDeleted_ = hasDeleted_ || deletion.applied() + deletion.progress.count(plan::Outcome::Unknown) > 0;
+    hasOnlyDeleted_ = deletion.applied() > 0 && copy.applied() == 0;
     if (!hasDeleted_) recordCopiesAs(zk::undo::Origin::Kind::Copy);
 
     if (session() != nullptr)

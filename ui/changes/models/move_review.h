@@ -14,6 +14,9 @@ class MoveReview : public CopyReview {
     // Initially selects only the rows with these paths at the destination. Call it before start().
     void limitTo(PathSet paths);
 
+    // Returns true if the latest attempt has deleted znodes of the source, and none had to be written.
+    bool hasOnlyDeleted() const { return hasOnlyDeleted_; }
+
     Session* secondSession() const override { return origin(); }
     QStringList notes() const override;
     std::size_t count() const override { return Review::count() + plan().summary.identical; }
@@ -36,6 +39,7 @@ class MoveReview : public CopyReview {
     // The ids that the copies of all attempts have in the history. A run can outlive the review.
     const std::shared_ptr<std::vector<int>> copies_ = std::make_shared<std::vector<int>>();
     bool hasDeleted_ = false; // True if any attempt may have deleted a znode of the source.
+    bool hasOnlyDeleted_ = false;
 };
 
 } // namespace viv

@@ -113,6 +113,8 @@ class NodeTree : public QWidget {
     // clipboard.
     void missing(const QString& sentence);
     void done(const QString& sentence); // good news
+    // A move into this tree has ended, and only the history of its source has recorded it.
+    void movedWithoutWriting(viv::Session* source);
     void lookChanged();
     void editorRequested();                 // Emitted when the user presses Enter on the open znode.
     void admitted(const std::string& path); // another identity was shown because of this znode

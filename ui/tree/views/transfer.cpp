@@ -22,6 +22,11 @@ namespace {
 ReviewDialog* openMoveReview(NodeTree& from, NodeTree& to, std::unique_ptr<MoveReview> move) {
     QObject::connect(move.get(), &Review::worked, &from,
                      [&from, roots = move->sourceRoots()] { refreshParents(from, roots); });
+    QObject::connect(move.get(), &Review::worked, &to, [&to, done = move.get()] {
+        Session* const source = done->secondSession();
+        if (done->hasOnlyDeleted() && source != nullptr && source != to.session())
+            Q_EMIT to.movedWithoutWriting(source);
+    });
     return openWritingReview(to, std::move(move));
 }
 
