@@ -319,7 +319,7 @@ std::optional<Cause> securityProblem(const Server& server, const Entry& entry) {
                 "in those of ssl.quorum, and that the server's user can read the files."));
     case Kind::NettyRequired:
         return fatalProblem(
-            "tls-needs-netty", Core::tr("%1 cannot use secureClientPort without Netty", who),
+            "tls-needs-netty", Core::tr("%1 could not use secureClientPort without Netty", who),
             Core::tr("Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg."));
     case Kind::ForeignProtocol:
         return consequence("invalid-handshake", Weight::Change,
@@ -431,24 +431,33 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
     case Kind::RollbackFailed:
         return fatalProblem(
             "rollback-failed",
-            Core::tr("%1 exited, because it is ahead of the leader and cannot truncate its log", who),
+            Core::tr("%1 exited, because it was ahead of the leader and could not truncate its log", who),
             followedBy(
                 Core::tr(
                     "Do not delete this server's data, which may be the only copy of some writes. Check that "
                     "dataLogDir has its transaction logs."),
                 compareData));
     case Kind::DigestMismatch:
+    case Kind::MismatchesCounted:
         return ownProblem(
             "digest-mismatch", Weight::Fatal, Ending::DataCopied,
-            Core::tr("%1 has different data than the leader had", who),
+            Core::tr("%1 found that its data differed from the leader's", who),
             followedBy(
                 compareData,
                 Core::tr(
                     "Only if the other servers have a quorum and the correct data, stop this server and move "
                     "its version-2 directories aside, so that it copies the leader's data.")),
             Core::tr("The digest of its tree does not match the digest in a transaction. Either this server "
-                     "or that leader had the wrong data, and the logs do not show whether they still differ. "
-                     "The server does not stop because of that."));
+                     "or that leader had the wrong data. The server does not stop because of that."));
+    case Kind::ZxidDecreased:
+        return ownProblem("zxid-decreased", Weight::Fatal, Ending::Aged,
+                          Core::tr("%1 began to serve without transactions that had been committed", who),
+                          Core::tr("Unless a backup was restored on purpose, stop the clients, and back up "
+                                   "dataDir and dataLogDir "
+                                   "of every server. Do not start a server that still has the later data, "
+                                   "because it would discard it."),
+                          Core::tr("Its data ended at zxid %1, but an earlier snapshot had reached %2.",
+                                   hex(entry.learnerZxid), hex(entry.vote.zxid)));
     case Kind::EpochReused:
         return ownProblem(
             "epoch-reused", Weight::Fatal, Ending::Aged,
@@ -503,19 +512,21 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
                           Core::tr("Check that the path exists, that its volume is writable, and that the "
                                    "server's user may write to it."));
     case Kind::PacketTooLarge:
-        return ownProblem("record-too-large", Weight::Fault, Ending::Joined,
-                          Core::tr("%1 read a record that exceeds jute.maxbuffer or is invalid", who),
-                          Core::tr("Run \"viv inspect check zoo.cfg\", which distinguishes a large record "
-                                   "from a damaged file. For a "
-                                   "large record, add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all "
-                                   "servers, with more than the logged length, and restart them. "
-                                   "Apache ZooKeeper ignores this setting in zoo.cfg. If the files are "
-                                   "sound, another program may have connected to the quorum port."));
+        return ownProblem(
+            "record-too-large", Weight::Fault, Ending::Joined,
+            Core::tr("%1 read a record that exceeds jute.maxbuffer or is invalid", who),
+            Core::tr(
+                "Add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with the same value "
+                "above the logged length, and restart them. Apache ZooKeeper ignores this setting "
+                "in zoo.cfg. If the server failed while loading its data, first run \"viv inspect check "
+                "zoo.cfg\", which distinguishes a large record from a damaged file. Otherwise a length of "
+                "hundreds of megabytes means that another program connected to the quorum port."));
     case Kind::DiskFull:
         return ownProblem(
             "disk-full", Weight::Fatal, Ending::Quiet,
             Core::tr("%1 could not write, because its disk was full", who),
-            Core::tr("Free some space or enlarge the volume, and restart this server. Do not delete "
+            Core::tr("Free some space or enlarge the volume, and restart this server unless it has rejoined. "
+                     "Do not delete "
                      "transaction logs by hand. Use zkCleanup.sh, and set autopurge.purgeInterval."));
     case Kind::OutOfResources:
         return ownProblem("out-of-resources", Weight::Fatal, Ending::Quiet,

@@ -15,7 +15,7 @@ enum class Ending {
     Quiet,     // The message is not repeated for several minutes.
     Restarted,
     Connected,  // The client has a session.
-    DataCopied, // Data was lost, and the server has joined with a snapshot from the leader.
+    DataCopied, // Data was lost, and the server has copied or matches the leader's data.
     Aged,       // Data was lost, and the server has been serving for hours since.
 };
 

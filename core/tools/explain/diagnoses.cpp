@@ -19,7 +19,7 @@ bool isSymptom(const RankedFinding& each) {
 }
 
 bool isLossOfHistory(const RankedFinding& each) {
-    return each.finding.id == "epoch-reused";
+    return each.finding.id == "epoch-reused" || each.finding.id == "zxid-decreased";
 }
 
 // Returns true if the findings have the same title or remedy, apart from the names and numbers in it.

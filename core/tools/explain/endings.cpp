@@ -171,6 +171,26 @@ bool bothServeLater(const Server& server, const Problem& problem, const std::vec
            peer->outages.back().to > server.entries[problem.entries.back()].time;
 }
 
+// "First digest mismatch", and soon "[99 times] Message: Digests are not matching". Only a matching digest
+// makes Apache log that count early. A leader always matches itself, so a follower must have matched too.
+bool matchesLeaderAgain(const Server& server, const Problem& problem, const std::vector<Server>& all) {
+    constexpr LogTime kBeforePeriodicCount = std::chrono::minutes(14);
+    const Entry& last = server.entries[problem.entries.back()];
+    if (last.kind != Kind::MismatchesCounted || !last.time || problem.entries.size() < 2) return false;
+
+    const Entry& previous = server.entries[problem.entries.end()[-2]];
+    const bool isCopy = previous.kind == last.kind && previous.time == last.time;
+    if (isCopy || *last.time - *previous.time >= kBeforePeriodicCount) return false;
+
+    const auto isNewMismatch = [&last](const Entry& each) {
+        return each.kind == Kind::DigestMismatch && each.time > *last.time - kClockError;
+    };
+    return std::ranges::any_of(all, [&](const Server& each) {
+        return each.status().state == trace::ServerState::Following &&
+               (&each == &server || std::ranges::none_of(each.entries, isNewMismatch));
+    });
+}
+
 } // namespace
 
 bool recovers(const Server& server, const Problem& problem, std::size_t end, LogTime quietTime) {
@@ -190,7 +210,8 @@ bool recovers(const Server& server, const Problem& problem, std::size_t end, Log
 }
 
 bool hasEnded(const Server& server, const Problem& problem, const std::vector<Server>& all) {
-    if (problem.isEarlier || isSuperseded(server, problem) || bothServeLater(server, problem, all))
+    if (problem.isEarlier || isSuperseded(server, problem) || bothServeLater(server, problem, all) ||
+        matchesLeaderAgain(server, problem, all))
         return true;
     return recovers(server, problem, server.entries.size(), quietTimeAfter(server, problem)) &&
            !keepsRecurring(server, problem);

@@ -33,6 +33,7 @@ class Examination {
         checkStandalone();
         checkRivalLeader();
         checkReusedEpoch();
+        checkRollback();
         checkLeaderless();
         return std::move(found_);
     }
@@ -60,6 +61,9 @@ class Examination {
                                   server_.status().state == trace::ServerState::Crashed;
         const Server* const peer = findServer(all_, problem.peer);
         const bool excludesPeer = isTls(last.failure) && peer != nullptr && peer->isStuck();
+        const bool hasRejoined = hasJoined == true && server_.joinings.back() > problem.entries.back();
+        if (problem.cause.ending == Ending::Quiet && weight == Weight::Fatal && hasRejoined)
+            return Severity::Warning;
         if (weight == Weight::Fatal || explainsExit || excludesPeer) return Severity::Critical;
         if (weight == Weight::Fault) return hasJoined == false ? Severity::Critical : Severity::Warning;
         if (isStuck_) return weight == Weight::Change ? Severity::Warning : Severity::Critical;
@@ -264,7 +268,7 @@ class Examination {
         Finding& finding =
             add("standalone", all_.size() > 1 ? Severity::Warning : Severity::Info, Rank::OwnSetup,
                 Core::tr("%1 runs standalone, so it takes part in no election", server_.subject),
-                lastQuoted(Kind::State));
+                *std::ranges::find(entries_, trace::ServerState::Standalone, &Entry::state));
         finding.remedy = Core::tr("If it should belong to an ensemble, check that the configuration file "
                                   "that it reads has the server.N lines.");
     }
@@ -318,6 +322,51 @@ class Examination {
                               each.epoch >= term.epoch;
                    });
         });
+    }
+
+    // A leader or a standalone server starts with every committed transaction. A standalone one then writes a
+    // snapshot.
+    void checkRollback() {
+        const auto isReported = [](const RankedFinding& each) { return each.finding.id == "epoch-reused"; };
+        if (std::ranges::any_of(found_, isReported)) return;
+
+        std::optional<Problem> latest;
+        std::optional<Zxid> proposed;
+        for (std::size_t index = 0; index < entries_.size(); ++index) {
+            const Entry& entry = entries_[index];
+            if (entry.followsGap || entry.kind == Kind::Starting || entry.kind == Kind::Synchronising)
+                proposed.reset();
+            if (entry.kind == Kind::State && entry.vote.zxid != Zxid()) proposed = entry.vote.zxid;
+
+            const bool isStandalone = server_.statuses[index].state == trace::ServerState::Standalone;
+            std::optional<Zxid> own =
+                entry.kind == Kind::Established ? std::exchange(proposed, {}) : std::nullopt;
+            if (isStandalone && entry.kind == Kind::SnapshotWritten) own = entry.vote.zxid;
+            if (!own || !entry.time) continue;
+
+            // Clocks may differ, but a snapshot from an earlier epoch cannot be later than this term.
+            const Zxid committed = committedBefore(*entry.time, isStandalone);
+            const bool isEarlier = isStandalone || committed.epoch() < entry.vote.zxid.epoch();
+            if (committed <= *own || committed.counter() == 0 || !isEarlier) continue;
+
+            Entry loss{{.kind = Kind::ZxidDecreased, .learnerZxid = *own}};
+            loss.vote.zxid = committed;
+            latest = Problem{*causeOf(server_, loss, {}), {}, {index}, index};
+        }
+        if (latest) judge(*latest);
+    }
+
+    // Returns the highest zxid among the servers' last snapshots before this time.
+    Zxid committedBefore(LogTime time, bool onlyOwn) const {
+        Zxid highest;
+        for (const Server& each : all_) {
+            const bool isStandalone = each.status().state == trace::ServerState::Standalone;
+            if (&each != &server_ && (onlyOwn || isStandalone)) continue;
+
+            const auto next = each.snapshots.lower_bound(time);
+            if (next != each.snapshots.begin()) highest = std::max(highest, std::prev(next)->second);
+        }
+        return highest;
     }
 
     void checkLeaderless() {

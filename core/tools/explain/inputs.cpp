@@ -85,6 +85,15 @@ Input fileInput(const std::string& file, bool isOptional) {
     return {file, read, unknown ? 0 : bytes, isOptional};
 }
 
+// Returns true for a folder that may have logs, but cannot be listed.
+bool isClosedFolder(const std::filesystem::directory_entry& entry) {
+    std::error_code failure;
+    if (!entry.is_directory(failure) || entry.path().filename() == "lost+found") return false;
+
+    const std::filesystem::directory_iterator listing(entry.path(), failure);
+    return static_cast<bool>(failure);
+}
+
 } // namespace
 
 Error noServerLog(const std::vector<std::string>& names, bool isClientLog) {
@@ -121,7 +130,10 @@ Result<std::vector<Input>> inputsAt(const std::string& path) {
          end;
          !failure && each != end; each.increment(failure)) {
         if (each->path().filename() == "version-2") each.disable_recursion_pending();
-        if (each->is_regular_file(ignored) && each->path().extension() != ".jar")
+
+        // A folder that cannot be listed becomes an input that cannot be read.
+        const bool isLog = each->is_regular_file(ignored) && each->path().extension() != ".jar";
+        if (isLog || (each.recursion_pending() && isClosedFolder(*each)))
             inputs.push_back(fileInput(pathText(each->path()), true));
         if (inputs.size() > kMostFiles)
             return Error{Errc::Malformed,

@@ -95,7 +95,9 @@ enum class Kind {
     Paused,
     ZxidExhausted,
     DigestMismatch,
-    EpochReused, // No message has this kind. followStates() concludes it from LearnerCompared.
+    MismatchesCounted, // Apache logs this when a digest matches again, and otherwise every 15 minutes.
+    EpochReused,       // No message has this kind. followStates() concludes it from LearnerCompared.
+    ZxidDecreased,     // No message has this kind either. diagnose() concludes it from SnapshotWritten.
     SessionExpired,
     ClientAhead,
     AddressLimitReached,

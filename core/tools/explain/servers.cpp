@@ -73,6 +73,65 @@ bool isSameStream(const Server& one, const Server& other) {
     return one.source == other.source && one.label == other.label;
 }
 
+// Returns true if the part's own messages, or another log with the same ID, suggest that its ID is wrong.
+bool mayHaveWrongId(const Server& part, const std::vector<Server>& parts) {
+    const auto blamesId = [](const Entry& each) {
+        return each.kind == Kind::IdMissing || each.kind == Kind::IdNotListed ||
+               each.kind == Kind::DuplicateId || each.failure == Failure::NotLocal;
+    };
+    const auto hasSameId = [&part](const Server& other) {
+        return part.id && other.id == part.id && !isSameStream(part, other);
+    };
+    return std::ranges::any_of(part.entries, blamesId) || std::ranges::any_of(parts, hasSameId);
+}
+
+// Returns the other part of the same log that starts a process after `part` has ended, or null. A part that
+// logs in the meantime belongs to another server.
+Server* restartOf(const Server& part, std::vector<Server>& parts) {
+    const Entry &first = part.entries.front(), &last = part.entries.back();
+    Server* next = nullptr;
+    const Entry* start = nullptr;
+    for (Server& other : parts) {
+        if (&other == &part || !isSameStream(part, other)) continue;
+
+        const auto entry = std::ranges::upper_bound(other.entries, first.order, {}, &Entry::order);
+        if (entry == other.entries.end() || (start != nullptr && start->order < entry->order)) continue;
+        next = &other;
+        start = &*entry;
+    }
+
+    const bool isRestart = start != nullptr && start->kind == Kind::Starting && start->order > last.order &&
+                           start->section == last.section;
+    return isRestart && next->id && part.from().has_value() == next->from().has_value() ? next : nullptr;
+}
+
+// Joins each run with a wrong ID to the server that it became. The ID alone must not decide that, because a
+// file may also have the logs of several servers in a row.
+void joinCorrectedIds(std::vector<Server>& parts, std::vector<Sentence>& notes) {
+    if (parts.size() > kMostServers) return;
+
+    for (auto part = parts.begin(); part != parts.end();) {
+        Server* const next = restartOf(*part, parts);
+        if (next == nullptr || !mayHaveWrongId(*part, parts)) {
+            ++part;
+            continue;
+        }
+
+        if (part->id)
+            notes.push_back(Core::tr("In %1, the ID changes from %2 to %3 at a restart, so myid was probably "
+                                     "corrected. If these are two servers, use a separate file for each.",
+                                     part->origin(), *part->id, *next->id));
+
+        // With the wrong ID, the server has confused itself with its peers.
+        for (Entry& entry : part->entries)
+            if (entry.peer) static_cast<Message&>(entry) = {Kind::Routine};
+        std::ranges::move(part->entries, std::back_inserter(next->entries));
+        std::ranges::sort(next->entries, {}, &Entry::order);
+        completeTimes(next->entries);
+        part = parts.erase(part);
+    }
+}
+
 // Returns true if the part repeats the server's entries for the time that both cover, as a copy does.
 bool isCopy(const Server& server, const Server& part) {
     std::map<std::pair<Kind, std::optional<Sid>>, std::optional<LogTime>> lastTimes;
@@ -147,6 +206,7 @@ std::vector<Server> groupByServer(std::vector<Stream>& streams, Explanation& res
     std::vector<Server> parts, servers;
     for (Stream& stream : streams)
         if (!stream.isClient) splitStream(std::move(stream), parts);
+    joinCorrectedIds(parts, result.notes);
     std::ranges::stable_sort(parts, {}, &Server::from);
 
     std::set<std::string> reordered;

@@ -139,6 +139,9 @@ class StateTracker {
             if (entry.state == ServerState::Looking) ownZxid_ = entry.vote.zxid;
             break;
         case Kind::PhaseChanged: logsPhases_ = true; break;
+        case Kind::SnapshotWritten:
+            if (status_.hasJoined == true && entry.time) server_.snapshots[*entry.time] = entry.vote.zxid;
+            break;
         case Kind::LearnerCompared: takeLearner(entry); break;
         case Kind::VoteSent:
         case Kind::VoteReceived: takeVote(entry); break;

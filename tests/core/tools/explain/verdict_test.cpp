@@ -1,7 +1,11 @@
 // The evidence that a clean verdict needs. tests/interop/explain_test.py withholds parts of real logs.
 #include "tests/core/tools/explain/logged.h"
 
+#include "tests/seeds.h"
+
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::explain {
 namespace {
@@ -54,6 +58,11 @@ TEST(LogVerdict, AStandaloneServerMustHaveLoadedItsData) {
         logged(0, "Either no config or no quorum defined in config, running in standalone mode");
     EXPECT_EQ(assessed(start), "cannot-tell not-serving");
     EXPECT_EQ(assessed(start + logged(5, "Using checkIntervalMs=60000 maxPerMinute=10000")), "none-found");
+
+    // This is the only sign of the mode if ZooKeeperServerMain was started directly.
+    EXPECT_EQ(
+        assessed(logged(0, kStarted) + logged(1, "Starting server") + logged(5, "Using checkIntervalMs=1")),
+        "none-found");
 }
 
 TEST(LogVerdict, AnotherLogCanShowThatALogEndsTooEarly) {
@@ -95,13 +104,96 @@ TEST(LogVerdict, AnExitIsQuotedWithTheErrorBeforeIt) {
     EXPECT_EQ(findingsIn(logged(0, kJoined) + logged(5, "Exiting JVM with code 0")), "");
 }
 
-TEST(LogVerdict, OnlyACopyOfTheLeadersDataEndsADigestMismatch) {
+TEST(LogVerdict, ARestartDoesNotEndADigestMismatch) {
     const std::string log = logged(0, "First digest mismatch on txn: 1") + logged(60, kStarted);
     const std::string joined = logged(62, kJoined) + logged(90'000, "Established session 0x1");
     EXPECT_EQ(findingsIn(log + logged(61, "Getting a diff from the leader") + joined),
               "critical digest-mismatch");
     EXPECT_EQ(findingsIn(log + logged(61, "Getting a snapshot from leader") + joined),
               "past digest-mismatch");
+}
+
+// Returns what Apache's RateLogger writes if one transaction per minute mismatches until `end`, and a later
+// one matches if `isRepaired` is true.
+std::string mismatchesUntil(int end, bool isRepaired, Sid server = 1) {
+    const std::string count = "[9 times] Message: Digests are not matching. Value is Zxid. Last value:7";
+    std::string log = logged(10, "Message:Digests are not matching. Value is Zxid. Value:1", server);
+    for (int second = 910; second < end; second += 900)
+        log += logged(second, count, server);
+    return isRepaired ? log + logged(end, count, server) : log;
+}
+
+TEST(LogVerdict, ADigestMismatchEndsWhenATransactionMatches) {
+    for (const unsigned seed : zk::test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        const int end = static_cast<int>(20 + random() % 4 * 900 + random() % 800);
+        const bool isRepaired = random() % 2 == 0;
+        const std::string log = kOthersServe + logged(0, kJoined) + mismatchesUntil(end, isRepaired);
+        EXPECT_EQ(assessed(log), isRepaired ? "none-found" : "found") << log;
+    }
+}
+
+TEST(LogVerdict, ALeaderThatMatchesItselfProvesNothing) {
+    const std::string leader =
+        logged(0, "Peer state changed: leading - broadcast") + mismatchesUntil(60, true);
+    const std::string follower = logged(0, kJoined, 2);
+    EXPECT_EQ(findingsIn(leader), "critical digest-mismatch");
+    EXPECT_EQ(findingsIn(leader + follower), "past digest-mismatch");
+    EXPECT_EQ(findingsIn(leader + follower + logged(60, "First digest mismatch on txn: 1", 2)),
+              "critical digest-mismatch, critical digest-mismatch");
+}
+
+TEST(LogVerdict, ACorrectedIdIsPast) {
+    const std::string failures[] = {
+        "Exception while listening\njava.net.BindException: Cannot assign requested address",
+        "Connection broken for id 3, my id = 3", "LOOKING"};
+    for (const unsigned seed : zk::test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        std::string log = random() % 2 == 0 ? logged(0, kStarted) + logged(1, kJoined) : "";
+        int second = 10;
+        for (auto starts = 1 + random() % 3; starts > 0; --starts, second += 10)
+            log += logged(second, kStarted, 3) + logged(second + 1, failures[random() % 3], 3);
+
+        const bool isCorrected = random() % 2 == 0;
+        if (isCorrected) log += logged(second, kStarted) + logged(second + 1, kJoined);
+        const auto other = [](const std::string& state, Sid id) {
+            return textInput("zk" + std::to_string(id),
+                             logged(0, state, id) + logged(90, "Processing srvr", id));
+        };
+        const Explanation result = explainLogs({textInput("zk1", log), other(kJoined, 3),
+                                                other("Peer state changed: leading - broadcast", 2)})
+                                       .value();
+        EXPECT_EQ(name(result.verdict.outcome()), isCorrected ? "none-found" : "found") << log;
+    }
+}
+
+TEST(LogVerdict, AnotherServersStartDoesNotEndAProblem) {
+    const std::string next = logged(20, kStarted, 2) + logged(21, kJoined, 2);
+    const std::string notLocal = "Couldn't bind to\njava.net.BindException: Cannot assign requested address";
+    EXPECT_EQ(findingsIn(logged(0, kStarted) + logged(1, "No space left on device") + next),
+              "critical disk-full");
+    EXPECT_EQ(findingsIn(logged(0, kStarted) + logged(1, kJoined, 2) + logged(2, notLocal) + next),
+              "critical address-not-local");
+}
+
+TEST(LogVerdict, AStartBeforeTheLastSnapshotShowsLostData) {
+    for (const unsigned seed : zk::test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        const bool isStandalone = random() % 3 == 0;
+        const Sid witness = isStandalone ? 1 : static_cast<Sid>(1 + random() % 2);
+        const Zxid reached(1, 100), loaded(1, static_cast<std::uint32_t>(98 + random() % 5));
+        const std::string role = isStandalone ? "running in standalone mode" : kJoined;
+
+        std::string log = logged(0, role, witness) + logged(5, "Snapshotting: " + hex(reached), witness);
+        log += logged(60, kStarted);
+        if (isStandalone)
+            log += logged(61, role) + logged(62, "Snapshotting: " + hex(loaded));
+        else
+            log += logged(61, "New election. My id = 1, proposed zxid=" + hex(loaded)) +
+                   logged(62, "LEADING") +
+                   logged(63, "Have quorum of supporters; setting last processed zxid: 0x200000000");
+        EXPECT_EQ(findingsIn(log).starts_with("critical zxid-decreased"), loaded < reached) << log;
+    }
 }
 
 TEST(LogVerdict, AnEpochThatStartsAgainShowsLostData) {
