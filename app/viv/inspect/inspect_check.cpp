@@ -106,6 +106,12 @@ void printCheckReport(const inspect::CheckReport& report, const inspect::DataDir
                              directory.files().snapshots.size(), directory.files().logs.size(),
                              directory.size(), report.digestsCompared);
 
+    // A zoo.cfg can lead to other files than the user expects.
+    const inspect::Files& files = directory.files();
+    if (!files.singleFile) std::cout << "Directory: " << asPrintableUtf8(files.snapshotDirectory) << "\n";
+    if (files.logDirectory != files.snapshotDirectory)
+        std::cout << "Log directory: " << asPrintableUtf8(files.logDirectory) << "\n";
+
     const auto printRow = [](const std::string& server, const std::string& alone, const std::string& member) {
         std::cout << fmt::format("{:34}{:24}{}\n", server, alone, member);
     };

@@ -76,12 +76,12 @@ void concludeCheck(const DataDirectory& directory, CheckReport& report) {
     if (!report.hasOnlyNotes()) return report.verdict.setFound(describeProblems(report.predictions));
     if (directory.files().singleFile)
         return report.verdict.setExamined(Core::tr("The file is sound."),
-                                          Core::tr("The file is not damaged."));
+                                          Core::tr("The check is incomplete."));
 
     const std::string last = hex(report.recoverable ? report.recoverable->zxid : directory.lastZxid());
     report.verdict.setExamined(
         Core::tr("The directory is sound. A server would start on it with all data up to zxid %1.", last),
-        Core::tr("The check is incomplete. The files reach zxid %1, and are not damaged.", last));
+        Core::tr("The check is incomplete. The files are intact up to zxid %1.", last));
 }
 
 // The server's user may be able to open what this one cannot, so nothing is predicted.

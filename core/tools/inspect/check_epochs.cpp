@@ -1,5 +1,6 @@
 // Checks the epoch files, and that the other files are where servers look for them.
 #include "base/parse.h"
+#include "base/path.h"
 #include "inspect/check_run.h"
 
 #include "storage/epochs.h"
@@ -117,10 +118,29 @@ void checkFolderLayout(CheckRun& run, const std::string& folder, std::string_vie
     }
 }
 
+// The files can be inspected in any folder, but a server finds them only in one that is named version-2.
+void checkFolderName(CheckRun& run, const std::string& folder) {
+    std::error_code ignored;
+    const auto path = (std::filesystem::absolute(pathOf(folder), ignored) / "").lexically_normal();
+    if (path.parent_path().filename() == "version-2") return;
+
+    const Sentence problem = Core::tr(
+        "The files are directly in %1, but servers read only a subdirectory named version-2.", folder);
+    const Sentence remedy = Core::tr("Before you start a server on these files, move them into version-2.");
+    if (!run.directory.files().isConfigured) return run.report.verdict.omit({kNoVersion2, problem, remedy});
+
+    run.add({.kind = Finding::Kind::Layout, .file = folder, .problem = problem, .remedy = remedy},
+            {.incomplete = kAllServers});
+}
+
 } // namespace
 
 void checkLayout(CheckRun& run) {
     const Files& files = run.directory.files();
+    if (!files.snapshots.empty()) checkFolderName(run, files.snapshotDirectory);
+    if (!files.logs.empty() && (files.snapshots.empty() || files.logDirectory != files.snapshotDirectory))
+        checkFolderName(run, files.logDirectory);
+
     checkFolderLayout(run, files.snapshotDirectory, "snapshot", "log", files.logDirectory);
     checkFolderLayout(run, files.logDirectory, "log", "snapshot", files.snapshotDirectory);
 }

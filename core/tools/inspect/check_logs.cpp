@@ -235,6 +235,16 @@ Result<void> LogChecker::checkDamage() {
             finding.consequence = Core::tr("This is normal if the server is running or was killed. Servers "
                                            "ignore the record, which was never acknowledged.");
             finding.remedy = {};
+            if (damage.isCutShort && damage.next == directory_.size()) {
+                finding.consequence =
+                    Core::tr("Servers ignore the record. A crash normally leaves empty space "
+                             "after it, so this file was probably cut short.");
+                run_.report.verdict.omit(
+                    {kLogsEndEarly,
+                     Core::tr("The newest log ends within a record, so later transactions may be missing."),
+                     Core::tr("If this is a copy, copy the log again. Otherwise compare the directory with "
+                              "another member's.")});
+            }
         }
         run_.add(std::move(finding), effect);
     }
@@ -252,9 +262,10 @@ void LogChecker::reportGap(Position position, Zxid last, bool replayed) {
                                         hex(last), hex(directory_.zxidAt(position)))};
 
     if (!replayed) {
-        finding.consequence = Core::tr("A later snapshot contains their changes, so only the history is "
-                                       "incomplete. This is normal after a member has received a snapshot "
-                                       "from the leader.");
+        finding.consequence =
+            Core::tr("Servers start from a later snapshot, so they do not need these transactions. "
+                     "This is normal after a member has received a snapshot from the leader. "
+                     "Otherwise compare the directory with another member's.");
         return run_.add(std::move(finding));
     }
 

@@ -15,6 +15,10 @@ using ServerSet = unsigned;
 inline constexpr ServerSet kApache38Servers = 0b11, kApacheServers = 0b1111, kVivariumServers = 0b110000,
                            kMemberServers = 0b101010, kAllServers = 0b111111;
 
+// The ID of the omission for files that are not where a server would find them. A repaired copy has them
+// there.
+inline constexpr const char* kNoVersion2 = "no-version-2";
+
 // A StartupEffect specifies how a finding affects the servers that start on the directory.
 struct StartupEffect {
     ServerSet stops = 0;

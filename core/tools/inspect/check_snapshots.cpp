@@ -220,9 +220,9 @@ Result<void> SnapshotChecker::replay(CheckedSnapshot& loaded, Zxid fuzzyUntil, R
     if (const auto done = directory_.scan(state.first, state.end, apply, run_.progress); !done) return done;
     if (!mismatch) return {};
 
-    mismatch->problem =
-        Core::tr("From zxid %1 on, the digest of the tree does not match the recorded digest.",
-                 hex(mismatch->zxid.value_or(Zxid())));
+    mismatch->problem = Core::tr(
+        "The digest of the tree does not match the one recorded at zxid %1. The difference may be older.",
+        hex(mismatch->zxid.value_or(Zxid())));
     mismatch->consequence = Core::tr("A server that starts on these files has a different tree than the "
                                      "leader had. Transactions are missing, or this member has diverged.");
     mismatch->remedy = Core::tr(

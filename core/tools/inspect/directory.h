@@ -39,6 +39,8 @@ struct Damage {
     std::uint64_t offset = 0, bytes = 0; // The range that was skipped.
     Position next = 0;                   // Reading resumes at this transaction, or at size() if none is left.
     Sentence text;                       // Names the file, the offset and the problem.
+    // True for a TornTail that is not followed by preallocated space, as it would be after a crash.
+    bool isCutShort = false;
 };
 
 // Transactions are missing between these two zxids, which are themselves known. At a change of epoch the

@@ -99,6 +99,7 @@ class MemberComparer {
     void record(Divergence divergence);
     Result<void> listOperations(Zxid from);
     void describeAgreement();
+    void describeAbandonedTail();
     void describeDivergence();
     const std::string& nameOf(std::size_t member) const { return result_.members[member].name; }
 
@@ -242,6 +243,27 @@ void MemberComparer::describeAgreement() {
             : Core::tr("The comparison is incomplete. The members have no logged transaction in common."));
 }
 
+// The files do not show whether the transactions were committed.
+void MemberComparer::describeAbandonedTail() {
+    const Divergence& divergence = *result_.divergence;
+    const DataDirectory& owner = *members_[divergence.first];
+    const std::string &first = nameOf(divergence.first), &second = nameOf(divergence.second);
+    const Position start = owner.countUpTo(divergence.zxid) - 1, last = owner.size() - 1;
+
+    result_.verdict.setFound(Core::tr(
+        "%1 has %2 {transaction|transactions} from zxid %3 on, which %4 left out when it started a new "
+        "epoch.",
+        first, owner.size() - start, hex(divergence.zxid), second));
+    result_.advice = Core::tr(
+        "If %1 lost its data or was restored from a backup, acknowledged writes are missing there. Otherwise "
+        "these transactions were never committed, which is normal only for the last seconds before an "
+        "election. Copy the directory of %2 before that server rejoins, because it then discards them.",
+        second, first);
+    if (last > start)
+        result_.notes.push_back(Core::tr("These transactions were logged from %1 to %2.",
+                                         isoTime(owner.timeAt(start)), isoTime(owner.timeAt(last))));
+}
+
 void MemberComparer::describeDivergence() {
     const std::string zxid = hex(result_.divergence->zxid);
     const std::string &first = nameOf(result_.divergence->first),
@@ -257,13 +279,7 @@ void MemberComparer::describeDivergence() {
     case Divergence::Kind::Missing:
         result_.verdict.setFound(Core::tr("%1 has transaction %2, but %3 does not.", first, zxid, second));
         break;
-    case Divergence::Kind::Uncommitted:
-        result_.verdict.setFound(Core::tr("%1 has transaction %2, but %3 has started a new epoch without it.",
-                                          first, zxid, second));
-        result_.advice = Core::tr("This is normal if %1 stopped before the transaction was committed. It "
-                                  "discards the transaction when it rejoins the ensemble.",
-                                  first);
-        break;
+    case Divergence::Kind::Uncommitted: describeAbandonedTail(); break;
     case Divergence::Kind::Tree:
         result_.verdict.setFound(Core::tr("The trees of %1 and %2 differ in %3 {znode|znodes} at zxid %4.",
                                           first, second, result_.divergence->differingZnodes, zxid));

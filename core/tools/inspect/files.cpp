@@ -141,11 +141,23 @@ Result<std::string> findConfiguredDirectory(const std::string& configFile, const
         for (const std::string& candidate : {home + "/" + named, home + "/../" + named})
             if (isExistingDirectory(candidate))
                 return withoutFinalSlash(pathText(pathOf(candidate).lexically_normal()));
-    if (isExistingDirectory(named)) return named;
 
-    // The directory may have been moved or copied together with the zoo.cfg.
+    // The directory may have been moved or copied together with the zoo.cfg, which still names the original.
+    const std::string copy =
+        (fileNameIn(home) == "conf" ? storage::parentOf(home) : home) + "/" + fileNameIn(named);
+    const bool hasCopy = isExistingDirectory(copy + "/version-2");
+    std::error_code ignored;
+    if (hasCopy && isExistingDirectory(named) &&
+        !std::filesystem::equivalent(pathOf(copy), pathOf(named), ignored))
+        return Error{
+            storage::Errc::Missing,
+            Core::tr("%1 sets %2 to \"%3\", but it may have been copied together with %4. Choose one of "
+                     "these directories instead of the file.",
+                     configFile, setting.key, setting.value, copy)};
+    if (isExistingDirectory(named)) return named;
     if (const std::string moved = home + "/" + fileNameIn(named); isExistingDirectory(moved + "/version-2"))
         return moved;
+    if (hasCopy) return copy;
 
     return Error{
         storage::Errc::Missing,
@@ -176,6 +188,7 @@ Result<Files> listConfiguredFiles(const std::string& configFile, bool withLogs) 
     const auto dataDir = findConfiguredDirectory(configFile, data);
     if (!dataDir) return dataDir.error();
     auto files = listDataDirectory(*dataDir);
+    if (files) files->isConfigured = true;
     if (!files || !withLogs || logs.value.empty()) return files;
 
     const auto logDir = findConfiguredDirectory(configFile, logs);

@@ -34,6 +34,7 @@ struct Files {
     std::vector<DataFile> snapshots, logs; // Each list starts with the oldest file.
     std::optional<Sid> myid;
     bool singleFile = false;      // True if the location names one snapshot or log.
+    bool isConfigured = false;    // True if a zoo.cfg has named the directories.
     std::size_t otherMembers = 0; // The number of a lab's servers that findFiles() did not choose.
 };
 

@@ -209,6 +209,7 @@ class LogIndexer {
             const auto interrupted = wasInterrupted(log);
             if (!interrupted) return interrupted.error();
             lost = !*interrupted;
+            if (index_.unlistedDamage == 0) index_.damage.back().isCutShort = lost;
         }
         if (lost) noteLoss();
         offset_ = *next;

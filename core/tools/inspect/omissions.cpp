@@ -10,8 +10,11 @@ std::optional<Verdict::Omission> missingLogs(const Files& files) {
         kNoLogs,
         Core::tr("No transaction logs were found for %1, so changes after its last snapshot are unknown.",
                  files.name),
-        Core::tr("If the server has a dataLogDir, specify it as the log directory (--log-dir), or choose the "
-                 "server's zoo.cfg.")};
+        files.isConfigured
+            ? Core::tr("Check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).")
+            : Core::tr("If the server has a dataLogDir, specify it as the log directory (--log-dir), or "
+                       "choose the "
+                       "server's zoo.cfg.")};
 }
 
 std::optional<Verdict::Omission> missingSnapshots(const Files& files) {

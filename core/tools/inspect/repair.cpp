@@ -232,7 +232,8 @@ Result<RepairPlan> planRepair(const DataDirectory& directory, const CheckReport&
     RepairPlan plan;
     plan.state = *report.recoverable;
     for (const Verdict::Omission& omission : report.verdict.omissions())
-        if (omission.effect == Verdict::Omission::Effect::Inconclusive) plan.verdict.omit(omission);
+        if (omission.effect == Verdict::Omission::Effect::Inconclusive && omission.id != kNoVersion2)
+            plan.verdict.omit(omission);
 
     findLostRanges(directory, plan);
     if (const auto done = findLostPaths(directory, plan, progress); !done) return done.error();

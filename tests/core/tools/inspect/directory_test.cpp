@@ -79,6 +79,22 @@ TEST(FindFiles, AcceptsEveryWayToNameADirectory) {
     }
 }
 
+TEST(FindFiles, TheConfigurationOfACopyDoesNotLeadToTheOriginal) {
+    const DirectoryBuilder builder;
+    const std::string copy = builder.folder() + "/copy";
+    copyInspectedFiles(builder.path(), copy + "/data");
+
+    for (const std::string& file : {copy + "/zoo.cfg", copy + "/conf/zoo.cfg"}) {
+        builder.writeFile(file, "dataDir=" + builder.path());
+        const auto files = findFiles({file});
+        ASSERT_FALSE(files);
+        EXPECT_NE(files.error().message().find(copy + "/data"), std::string::npos);
+
+        builder.writeFile(file, "dataDir=" + copy + "/data");
+        EXPECT_EQ(findFiles({file}).value().snapshotDirectory, copy + "/data/version-2");
+    }
+}
+
 TEST(FindFiles, FindsSeparateLogs) {
     DirectoryBuilder builder({.separateLogs = true});
     createNumbered(builder, 1);

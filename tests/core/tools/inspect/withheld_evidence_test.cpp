@@ -113,6 +113,66 @@ TEST(WithheldEvidence, ADamagedDirectoryIsNeverSoundBeyondItsDamage) {
     }
 }
 
+TEST(WithheldEvidence, ALogThatWasCutWithinARecordIsNotSound) {
+    for (const unsigned seed : test::SeedRange(12)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member;
+        writeHistory(member, seed, 0, kHistorySteps, random);
+        member.create("/last");
+
+        const auto intact = member.open();
+        const RecordPlace place = intact->placeOf(intact->size() - 1);
+        const std::string log = intact->files().logs.back().path;
+        member.truncate(log, place.offset + 12 + random() % place.bytes);
+        const CheckReport report = check(*member.open()).value();
+        EXPECT_NE(report.verdict.outcome(), VerdictOutcome::NoneFound) << report.verdict.summary();
+        EXPECT_TRUE(planRepair(*member.open(), report).value().mayLackLogs());
+
+        // A crash leaves the same record before preallocated space.
+        member.truncate(log, place.offset + 4096);
+        EXPECT_FALSE(check(*member.open()).value().verdict.hasOmission(kLogsEndEarly));
+    }
+}
+
+TEST(WithheldEvidence, TheTransactionsThatARestoredMemberLacksAreCounted) {
+    for (const unsigned seed : test::SeedRange(8)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder restored, complete;
+        for (DirectoryBuilder* const member : {&restored, &complete})
+            writeHistory(*member, seed, 0, kHistorySteps, random);
+
+        const auto lost = 2 + random() % 30;
+        for (auto count = lost; count > 0; --count)
+            complete.createSession();
+        restored.newEpoch();
+        restored.create("/new");
+
+        const MemberComparison result = compareMembers({restored.open(), complete.open()}).value();
+        EXPECT_NE(result.verdict.summary().english().find(std::to_string(lost) + " transactions"),
+                  std::string::npos);
+        EXPECT_NE(result.advice.english().find("acknowledged writes are missing"), std::string::npos);
+    }
+}
+
+TEST(WithheldEvidence, FilesOutsideVersion2AreNotSound) {
+    for (const unsigned seed : test::SeedRange(8)) {
+        std::mt19937 random(seed);
+        DirectoryBuilder member({.separateLogs = seed % 2 == 0});
+        writeHistory(member, seed, 0, kHistorySteps, random);
+        member.close();
+
+        const auto inner = pathOf(random() % 2 == 0 ? member.snapshots() : member.logs());
+        std::filesystem::copy(inner, inner.parent_path());
+        std::filesystem::remove_all(inner);
+        EXPECT_EQ(check(*member.open()).value().verdict.outcome(), VerdictOutcome::CannotTell);
+
+        const std::string config = member.folder() + "/zoo.cfg";
+        member.writeFile(config, "dataDir=" + member.path() + "\ndataLogDir=" + member.logDir());
+        const auto configured = DataDirectory::open(findFiles({config}).value()).value();
+        EXPECT_EQ(check(*configured).value().verdict.outcome(), VerdictOutcome::Found);
+    }
+}
+
 TEST(WithheldEvidence, ADeletionIsNeverDeniedForTheTimeInWhichItHappened) {
     for (const unsigned seed : test::SeedRange(24)) {
         std::mt19937 random(seed);
