@@ -7009,10 +7009,6 @@
         <translation>缺少 zxid %1 与 zxid %2 之间的事务。</translation>
     </message>
     <message>
-        <source>A later snapshot contains their changes, so only the history is incomplete. This is normal after a member has received a snapshot from the leader.</source>
-        <translation>之后的快照包含了这些更改，因此只是历史不完整。成员从 Leader 收到快照后，这是正常现象。</translation>
-    </message>
-    <message>
         <source>Apache ZooKeeper cannot read this record, but does not need it to start.</source>
         <translation>Apache ZooKeeper 无法读取此记录，但启动时不需要它。</translation>
     </message>
@@ -7043,10 +7039,6 @@
     <message>
         <source>Checking the znodes</source>
         <translation>正在检查节点</translation>
-    </message>
-    <message>
-        <source>From zxid %1 on, the digest of the tree does not match the recorded digest.</source>
-        <translation>从 zxid %1 起，数据树的摘要与记录的摘要不符。</translation>
     </message>
     <message>
         <source>A server that starts on these files has a different tree than the leader had. Transactions are missing, or this member has diverged.</source>
@@ -7143,14 +7135,6 @@
     <message>
         <source>%1 has transaction %2, but %3 does not.</source>
         <translation>%1 有事务 %2，而 %3 没有。</translation>
-    </message>
-    <message>
-        <source>%1 has transaction %2, but %3 has started a new epoch without it.</source>
-        <translation>%1 有事务 %2，而 %3 在没有该事务的情况下开始了新纪元。</translation>
-    </message>
-    <message>
-        <source>This is normal if %1 stopped before the transaction was committed. It discards the transaction when it rejoins the ensemble.</source>
-        <translation>如果 %1 在该事务提交之前就已停止，这是正常现象。它重新加入集群时会丢弃该事务。</translation>
     </message>
     <message>
         <source>A comparison needs the directories of at least two members, or a lab with several servers.</source>
@@ -10741,10 +10725,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 因磁盘已满而未能写入</translation>
     </message>
     <message>
-        <source>Free some space or enlarge the volume, and restart this server. Do not delete transaction logs by hand. Use zkCleanup.sh, and set autopurge.purgeInterval.</source>
-        <translation>请释放空间或扩容，然后重启该服务器。不要手动删除事务日志，请使用 zkCleanup.sh，并设置 autopurge.purgeInterval。</translation>
-    </message>
-    <message>
         <source>%1 ran out of memory, threads or file descriptors</source>
         <translation>%1 耗尽了内存、线程或文件描述符</translation>
     </message>
@@ -11357,10 +11337,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请检查 ssl.keyStore 和 ssl.trustStore（或 ssl.quorum 的对应配置项）中的位置、密码和类型，以及运行服务器的用户能否读取这些文件。</translation>
     </message>
     <message>
-        <source>%1 cannot use secureClientPort without Netty</source>
-        <translation>%1 未使用 Netty，因此无法使用 secureClientPort</translation>
-    </message>
-    <message>
         <source>Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg.</source>
         <translation>请在 zoo.cfg 中设置 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory。</translation>
     </message>
@@ -11409,16 +11385,8 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>它的最后一个事务是 %1。</translation>
     </message>
     <message>
-        <source>%1 exited, because it is ahead of the leader and cannot truncate its log</source>
-        <translation>%1 领先于 Leader 且无法截断日志，因此已退出</translation>
-    </message>
-    <message>
         <source>Do not delete this server&apos;s data, which may be the only copy of some writes. Check that dataLogDir has its transaction logs.</source>
         <translation>不要删除这台服务器的数据，它可能是某些写入的唯一副本。请检查 dataLogDir 中是否有它的事务日志。</translation>
-    </message>
-    <message>
-        <source>%1 has different data than the leader had</source>
-        <translation>%1 的数据与 Leader 当时的数据不一致</translation>
     </message>
     <message>
         <source>Only if the other servers have a quorum and the correct data, stop this server and move its version-2 directories aside, so that it copies the leader&apos;s data.</source>
@@ -11443,10 +11411,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Check the free disk space, back up dataDir and dataLogDir, and run &quot;viv inspect check zoo.cfg&quot;. Only if the other servers have a quorum and the current data, move this server&apos;s version-2 directories aside so that it copies the leader&apos;s data.</source>
         <translation>请检查磁盘剩余空间，备份 dataDir 和 dataLogDir，然后运行“viv inspect check zoo.cfg”。只有当其他服务器达到法定人数且拥有最新数据时，才可以移走这台服务器的 version-2 目录，让它复制 Leader 的数据。</translation>
-    </message>
-    <message>
-        <source>Run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. For a large record, add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with more than the logged length, and restart them. Apache ZooKeeper ignores this setting in zoo.cfg. If the files are sound, another program may have connected to the quorum port.</source>
-        <translation>请运行“viv inspect check zoo.cfg”，它能区分记录过大和文件损坏。如果是记录过大，请在所有服务器的 SERVER_JVMFLAGS 中添加 -Djute.maxbuffer=BYTES（取值大于日志中的长度）并重启。Apache ZooKeeper 会忽略 zoo.cfg 中的这一项。如果文件完好，可能是其他程序连接了同步端口。</translation>
     </message>
     <message>
         <source>The largest one had %1 bytes.</source>
@@ -11905,10 +11869,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>如果这是 dataLogDir，请选择服务器的 dataDir，并把此目录指定为日志目录（--log-dir）。</translation>
     </message>
     <message>
-        <source>The file is not damaged.</source>
-        <translation>文件没有损坏。</translation>
-    </message>
-    <message>
         <source>The directory is sound. A server would start on it with all data up to zxid %1.</source>
         <translation>目录完好。服务器可以用它启动，并拥有直到 zxid %1 的全部数据。</translation>
     </message>
@@ -12113,10 +12073,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>当前用户无法打开 %2 的 %1 个文件。</translation>
     </message>
     <message>
-        <source>The check is incomplete. The files reach zxid %1, and are not damaged.</source>
-        <translation>检查不完整。这些文件到 zxid %1 为止，没有损坏。</translation>
-    </message>
-    <message>
         <source>Checking the digests requires ZooKeeper 3.6 or later.</source>
         <translation>检查摘要需要 ZooKeeper 3.6 或更高版本。</translation>
     </message>
@@ -12183,10 +12139,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Its log ends with a shutdown.</source>
         <translation>其日志以服务器关闭结束。</translation>
-    </message>
-    <message>
-        <source>The digest of its tree does not match the digest in a transaction. Either this server or that leader had the wrong data, and the logs do not show whether they still differ. The server does not stop because of that.</source>
-        <translation>它的数据树摘要与事务中的摘要不一致。数据有误的可能是这台服务器，也可能是当时的 Leader，而日志无法表明两者现在是否仍不一致。服务器不会因此停止。</translation>
     </message>
     <message>
         <source>No log was identified as that of the leader.</source>
@@ -12259,6 +12211,130 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Line %1 of the new value starts an unresolved merge conflict.</source>
         <translation>新值从第 %1 行起有未解决的合并冲突。</translation>
+    </message>
+    <message>
+        <source>%1 could not use secureClientPort without Netty</source>
+        <translation>%1 未使用 Netty，因此无法使用 secureClientPort</translation>
+    </message>
+    <message>
+        <source>%1 exited, because it was ahead of the leader and could not truncate its log</source>
+        <translation>%1 已退出，因为它领先于 Leader，又无法截断自己的日志</translation>
+    </message>
+    <message>
+        <source>%1 found that its data differed from the leader&apos;s</source>
+        <translation>%1 发现自己的数据与 Leader 的不一致</translation>
+    </message>
+    <message>
+        <source>The digest of its tree does not match the digest in a transaction. Either this server or that leader had the wrong data. The server does not stop because of that.</source>
+        <translation>它的数据树摘要与事务中的摘要不一致。数据有误的可能是这台服务器，也可能是当时的 Leader。服务器不会因此停止。</translation>
+    </message>
+    <message>
+        <source>%1 began to serve without transactions that had been committed</source>
+        <translation>%1 开始提供服务时缺少已提交的事务</translation>
+    </message>
+    <message>
+        <source>Unless a backup was restored on purpose, stop the clients, and back up dataDir and dataLogDir of every server. Do not start a server that still has the later data, because it would discard it.</source>
+        <translation>除非是有意恢复了备份，否则请停止客户端，并备份每台服务器的 dataDir 和 dataLogDir。不要启动仍有较新数据的服务器，因为它会丢弃这些数据。</translation>
+    </message>
+    <message>
+        <source>Its data ended at zxid %1, but an earlier snapshot had reached %2.</source>
+        <translation>它的数据止于 zxid %1，但之前的一个快照已经到达 %2。</translation>
+    </message>
+    <message>
+        <source>Add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with the same value above the logged length, and restart them. Apache ZooKeeper ignores this setting in zoo.cfg. If the server failed while loading its data, first run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. Otherwise a length of hundreds of megabytes means that another program connected to the quorum port.</source>
+        <translation>请在所有服务器的 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES，取值须相同且大于日志中的长度，然后重启它们。Apache ZooKeeper 会忽略 zoo.cfg 中的这项设置。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。</translation>
+    </message>
+    <message>
+        <source>Free some space or enlarge the volume, and restart this server unless it has rejoined. Do not delete transaction logs by hand. Use zkCleanup.sh, and set autopurge.purgeInterval.</source>
+        <translation>请释放一些空间或扩大存储卷；如果这台服务器尚未重新加入，请重启它。不要手动删除事务日志。请使用 zkCleanup.sh，并设置 autopurge.purgeInterval。</translation>
+    </message>
+    <message>
+        <source>In %1, the ID changes from %2 to %3 at a restart, so myid was probably corrected. If these are two servers, use a separate file for each.</source>
+        <translation>在 %1 中，ID 在一次重启时从 %2 变为 %3，因此 myid 很可能已被更正。如果这是两台服务器，请为每台使用单独的文件。</translation>
+    </message>
+    <message>
+        <source>Servers in read-only mode still serve reads, which may be stale.</source>
+        <translation>处于只读模式的服务器仍会处理读请求，但数据可能是旧的。</translation>
+    </message>
+    <message>
+        <source>The polls do not show whether its data still differs, because a repair does not reset this count.</source>
+        <translation>轮询结果无法表明它的数据现在是否仍不一致，因为修复不会重置这个计数。</translation>
+    </message>
+    <message>
+        <source>Monitor all servers while a client writes, for example with &quot;viv health --watch&quot;. This finding disappears if the new transactions match.</source>
+        <translation>请在有客户端写入时监控所有服务器，例如使用“viv health --watch”。如果新事务的摘要一致，这条诊断结果就会消失。</translation>
+    </message>
+    <message>
+        <source>Check from another machine whether the server is running, and check its address and the firewall.</source>
+        <translation>请从另一台机器检查该服务器是否在运行，并检查它的地址和防火墙。</translation>
+    </message>
+    <message>
+        <source>It is in read-only mode, so its clients read stale data and cannot write.</source>
+        <translation>它处于只读模式，因此它的客户端会读到旧数据，且无法写入。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper 3.4 does not report its server list, digests or directory sizes.</source>
+        <translation>ZooKeeper 3.4 不报告服务器列表、摘要和目录大小。</translation>
+    </message>
+    <message>
+        <source>The number of znodes on %1 differs from the leader&apos;s, but writes prevent an exact comparison.</source>
+        <translation>%1 的节点数与 Leader 不同，但持续的写入使两者无法精确比较。</translation>
+    </message>
+    <message>
+        <source>Check again when there are fewer writes, or compare the data directories with &quot;viv inspect diff&quot;.</source>
+        <translation>请在写入较少时再次检查，或使用“viv inspect diff”比较数据目录。</translation>
+    </message>
+    <message>
+        <source>The check is incomplete. The files are intact up to zxid %1.</source>
+        <translation>检查不完整。文件直到 zxid %1 都是完好的。</translation>
+    </message>
+    <message>
+        <source>The files are directly in %1, but servers read only a subdirectory named version-2.</source>
+        <translation>文件直接位于 %1 中，但服务器只读取名为 version-2 的子目录。</translation>
+    </message>
+    <message>
+        <source>Before you start a server on these files, move them into version-2.</source>
+        <translation>用这些文件启动服务器之前，请先把它们移入 version-2。</translation>
+    </message>
+    <message>
+        <source>Servers ignore the record. A crash normally leaves empty space after it, so this file was probably cut short.</source>
+        <translation>服务器会忽略这条记录。崩溃通常会在记录之后留下空白空间，因此这个文件很可能被截断了。</translation>
+    </message>
+    <message>
+        <source>The newest log ends within a record, so later transactions may be missing.</source>
+        <translation>最新的日志在一条记录的中间结束，因此之后的事务可能缺失。</translation>
+    </message>
+    <message>
+        <source>If this is a copy, copy the log again. Otherwise compare the directory with another member&apos;s.</source>
+        <translation>如果这是副本，请重新复制该日志。否则请将该目录与另一个成员的目录比较。</translation>
+    </message>
+    <message>
+        <source>Servers start from a later snapshot, so they do not need these transactions. This is normal after a member has received a snapshot from the leader. Otherwise compare the directory with another member&apos;s.</source>
+        <translation>服务器从之后的快照启动，因此不需要这些事务。成员从 Leader 接收快照之后出现这种情况是正常的。否则请将该目录与另一个成员的目录比较。</translation>
+    </message>
+    <message>
+        <source>The digest of the tree does not match the one recorded at zxid %1. The difference may be older.</source>
+        <translation>节点树的摘要与 zxid %1 处记录的摘要不一致。差异可能出现得更早。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 {transaction|transactions} from zxid %3 on, which %4 left out when it started a new epoch.</source>
+        <translation>%1 有从 zxid %3 开始的 %2 个事务，而 %4 开始新纪元时没有包含它们。</translation>
+    </message>
+    <message>
+        <source>If %1 lost its data or was restored from a backup, acknowledged writes are missing there. Otherwise these transactions were never committed, which is normal only for the last seconds before an election. Copy the directory of %2 before that server rejoins, because it then discards them.</source>
+        <translation>如果 %1 丢失过数据或是从备份恢复的，那么它缺少已确认的写入。否则这些事务从未提交，而这种情况只有在选举前的最后几秒才是正常的。请在 %2 重新加入之前复制它的目录，因为它届时会丢弃这些事务。</translation>
+    </message>
+    <message>
+        <source>These transactions were logged from %1 to %2.</source>
+        <translation>这些事务记录于 %1 至 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sets %2 to &quot;%3&quot;, but it may have been copied together with %4. Choose one of these directories instead of the file.</source>
+        <translation>%1 将 %2 设为“%3”，但该文件可能是与 %4 一起复制来的。请选择其中一个目录，而不是该文件。</translation>
+    </message>
+    <message>
+        <source>Check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).</source>
+        <translation>请检查 zoo.cfg 中的 dataLogDir，或指定日志目录（--log-dir）。</translation>
     </message>
 </context>
 <context>

@@ -16,6 +16,9 @@ void omitUnseenVoters(const Report& report, Verdict& verdict) {
     const auto polled = static_cast<std::size_t>(std::ranges::count_if(
         report.members, [](const Member& member) { return !member.observer && !member.shared; }));
 
+    const bool isAlreadyStated = polled >= kPlausibleVoters && verdict.hasOmission(kNoServerList);
+    if (!quorum.sizeKnown && isAlreadyStated) return;
+
     if (!quorum.sizeKnown)
         verdict.omit(
             {"voters-unknown",
@@ -66,7 +69,8 @@ Verdict Report::verdict() const {
     if (!quorum.exists) return made;
 
     omitUnseenVoters(*this, made);
-    if (rounds < kRoundsOfACheck && problems == 0)
+    // A member that times out has fewer polls than the others, and already has its omission.
+    if (rounds < kRoundsOfACheck && problems == 0 && !made.hasOmission("state-unknown"))
         made.omit({"too-few-polls",
                    Core::tr("Disks, lag and load are checked from the third poll on."),
                    {},

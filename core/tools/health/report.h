@@ -116,6 +116,8 @@ inline Gap gapInChecks(std::string id, Sentence missing, Sentence remedy, bool a
 
 // The ID of the omission for servers whose metrics cannot be read.
 inline constexpr const char* kMembersNotMonitored = "members-not-monitored";
+// The ID of the omission for everything that ZooKeeper 3.4 does not report.
+inline constexpr const char* kNoServerList = "no-server-list";
 // Rates need two polls, and some findings need two rates.
 inline constexpr std::size_t kRoundsOfACheck = 3;
 

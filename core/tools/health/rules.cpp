@@ -30,14 +30,15 @@ const std::vector<Rule> kRules{
               "may hold the only copy of some writes.")},
     {"zxid-decreased", Severity::Critical, 0, Page::Logs, checkDataLoss, "`srvr`",
      "The leader or a standalone server has a lower zxid than in one of its last 60 polls. The finding then "
-     "stays at least until the next election or restart.",
+     "stays at least until the next election or restart. A restored backup from the latest epoch goes "
+     "unnoticed, but `viv explain` can find it.",
      Core::tr("Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep "
               "any server or backup that still has the earlier data. Clients that have seen a later zxid "
               "cannot reconnect until they restart. If the data was reset on purpose, restart the clients "
               "and the monitoring.")},
     {"members-disagree", Severity::Critical, 2, Page::Commands, checkAgreement, "`srvr`, `mntr` for digests",
-     "A server has a different znode count than the leader at the same zxid, or counts digest mismatches. It "
-     "is a warning if the mismatches are not recent.",
+     "A server has a different znode count than the leader at the same zxid, or counts digest mismatches. "
+     "Earlier mismatches are a warning until a new transaction matches.",
      Core::tr("Decide which servers have the correct data. The leader's data can be wrong too. Only if the "
               "correct servers form a quorum, stop the other one, move its version-2 directories aside and "
               "keep them. When the rest have a leader, start it so that it copies the leader's data.")},
@@ -48,7 +49,9 @@ const std::vector<Rule> kRules{
      Core::tr("Correct the server.N lines so that all servers have the same list. Then restart the corrected "
               "servers one at a time, followers first, and wait for each to rejoin. Until then, do not stop "
               "the leader, and do not start a retired server.")},
-    {"member-hung", Severity::Warning, 2, Page::None, checkHung, "`srvr`", "A poll of the server times out.",
+    {"member-hung", Severity::Warning, 2, Page::None, checkHung, "`srvr`",
+     "A poll of the server times out. It is information if no connection has ever been opened but the leader "
+     "counts all voters.",
      Core::tr("Check the machine for a paused process, long garbage collections, swapping or a blocked disk, "
               "and check the network. If the server does not recover and the other voters form a quorum, "
               "take a thread dump and restart it.")},
@@ -83,8 +86,9 @@ const std::vector<Rule> kRules{
               "version-2 directory there. Restarting a slow leader lets another server take over, but "
               "disconnects all clients. Stop a server only while all other voters are serving.")},
     {"member-lagging", Severity::Warning, 3, Page::Sessions, checkLag, "`srvr`",
-     "A server is at least 2 s and 20 transactions behind the leader, or the leader is that far behind a "
-     "follower. Vivarium also reports in `mntr` that it is too far behind to accept clients.",
+     "A server is at least 1.5 s behind the leader, or the leader is that far behind a follower. Before "
+     "ZooKeeper 3.8.1, an idle server must also be 20 transactions behind. Vivarium also reports in "
+     "`mntr` that it is too far behind to accept clients.",
      Core::tr("Check the server's disk, CPU and garbage collection, and its network connection to the "
               "leader. Clients that must not read stale data should call sync first.")},
     {"write-flood", Severity::Warning, 6, Page::Sessions, checkWrites, "`srvr`, `cons` for the client",

@@ -183,7 +183,8 @@ void checkDirectory(const Situation& situation, Alarm& alarm) {
 void checkValues(const Situation& situation, Alarm& alarm) {
     const auto limit = static_cast<double>(situation.packetLimit);
     const auto measure = [&](const ZnodeTrend& znode) {
-        const auto bytes = static_cast<double>(znode.size.valueBytes);
+        constexpr std::int64_t kResponseOverheadBytes = 88; // The header, the value's length and the Stat.
+        const auto bytes = static_cast<double>(znode.size.valueBytes + kResponseOverheadBytes);
         return LimitUsage{bytes, limit, relevantRate(znode.valueBytes, bytes, limit)};
     };
 
@@ -197,8 +198,8 @@ void checkValues(const Situation& situation, Alarm& alarm) {
                              durationText(size.secondsLeft() * 1s));
 
         return alarm.raise(path, title,
-                           Core::tr("It has %1, and the limit is %2 (jute.maxbuffer).", sizeText(size.value),
-                                    sizeText(limit)));
+                           Core::tr("It has %1, and the limit is %2 (jute.maxbuffer).",
+                                    sizeText(static_cast<double>(znode.size.valueBytes)), sizeText(limit)));
     };
 
     forZnodesNearLimit(situation, alarm, kPacketMargin, measure, describe);

@@ -1,5 +1,6 @@
 // The rules about the states of the members and their agreement.
 #include "base/time_format.h"
+#include "health/command_risk.h"
 #include "health/rules.h"
 #include "health/rules_wording.h"
 
@@ -9,10 +10,12 @@ namespace zk::health::rules {
 
 namespace {
 
-// A member lags if it is at least this far behind. An idle Apache 3.8.0 server can hold back a few commits
-// until the next request (ZOOKEEPER-4537).
-constexpr double kFewestTransactions = 20;
-constexpr std::chrono::seconds kDelay{2};
+// A member lags if it is at least this far behind. The three polls of a single check span more than that.
+constexpr std::chrono::milliseconds kDelay{1500};
+
+bool isReadOnly(const Member& member) {
+    return member.state == State::Looking && member.zxid;
+}
 
 // Returns sentences that list the members that are not serving.
 Sentence describeFailures(const Situation& situation) {
@@ -28,6 +31,8 @@ Sentence describeFailures(const Situation& situation) {
         text = followedBy(text, Core::tr("Not responding: %1.", names));
     if (const Sentence names = named(State::Looking))
         text = followedBy(text, Core::tr("Looking for a leader: %1.", names));
+    if (std::ranges::any_of(situation.members, isReadOnly, &MemberTrend::member))
+        text = followedBy(text, Core::tr("Servers in read-only mode still serve reads, which may be stale."));
     return text;
 }
 
@@ -67,20 +72,39 @@ bool expiresSoon(const ServerCertificate& certificate, WallTime now) {
     return remaining <= std::clamp(lifetime / 10, kShortestNotice, kLongestNotice);
 }
 
-// Returns true if the last two polls showed the same zxid and znode count. The server does not read the two
-// atomically, so they can be compared only while nothing is written.
-bool isUnchanged(const MemberTrend& trend) {
-    if (!trend.serves() || !trend.before(0).continues) return false;
-    const Reading &now = trend.before(0), &earlier = trend.before(1);
-    return now.zxid && now.znodes && now.zxid == earlier.zxid && now.znodes == earlier.znodes;
+// Returns true if the member still lacks a transaction that `ahead` had at an earlier reading. Before 3.8.1,
+// an Apache server can hold back a few commits until the next one (ZOOKEEPER-4537). Unknown servers may too.
+bool stillLacks(const MemberTrend& trend, const MemberTrend& ahead, const Reading& earlier) {
+    constexpr double kMostHeldBack = 19;
+    const Member& member = trend.member;
+    if (!member.zxid || !earlier.zxid) return false;
+
+    const bool mayHoldBack = apacheVersionOf(member.product, member.version) < RequestRow::Version{3, 8, 1};
+    const bool isExcused = mayHoldBack && ahead.member.zxid == earlier.zxid;
+    return transactionsBetween(*member.zxid, *earlier.zxid, member.product) > (isExcused ? kMostHeldBack : 0);
 }
 
 // Returns how long ago, at least, the leader had a transaction that the member still lacks.
-Duration timeBehind(const MemberTrend& leader, const Reading& reading) {
+Duration timeBehind(const MemberTrend& member, const MemberTrend& leader) {
     for (const Reading& each : leader.readings)
-        if (each.zxid && transactionsBetween(*reading.zxid, *each.zxid, leader.member.product) > 0)
-            return reading.at - each.at;
+        if (each.at >= leader.stateSince && stillLacks(member, leader, each))
+            return member.before(0).at - each.at;
     return {};
+}
+
+// A leader always matches its own digests, so a follower must match them too.
+bool matchesDigests(const Situation& situation, const MemberTrend& member) {
+    const auto isWitness = [](const MemberTrend& each) {
+        return each.member.state == State::Following && each.digests == MemberTrend::Digests::Match;
+    };
+    return member.digests == MemberTrend::Digests::Match &&
+           (member.member.state != State::Leading || std::ranges::any_of(situation.members, isWitness));
+}
+
+// Returns true if the last three polls show neither a restart nor an election.
+bool keptItsLeader(const MemberTrend& trend) {
+    return trend.before(0).writesPerSecond && trend.before(1).writesPerSecond &&
+           trend.before(2).writesPerSecond;
 }
 
 // Returns the highest zxid that the member reported before its latest poll, if that is higher than the latest
@@ -116,9 +140,9 @@ void checkLeaderLag(const Situation& situation, const MemberTrend& leader, Alarm
         if (!earlier || !earlier->zxid || !latest.zxid || earlier->zxid->epoch() != latest.zxid->epoch())
             continue;
 
-        const double lag = transactionsBetween(*latest.zxid, *earlier->zxid, leader.member.product);
-        if (earlier->at < leader.stateSince || lag < kFewestTransactions) continue;
+        if (earlier->at < leader.stateSince || !stillLacks(leader, each, *earlier)) continue;
 
+        const double lag = transactionsBetween(*latest.zxid, *earlier->zxid, leader.member.product);
         Finding& finding = alarm.raise(
             leader,
             Core::tr("Server %1 is the leader, but lags behind its followers", shortName(leader.member)),
@@ -241,31 +265,29 @@ void checkDataLoss(const Situation& situation, Alarm& alarm) {
 }
 
 void checkAgreement(const Situation& situation, Alarm& alarm) {
-    const MemberTrend* leader = situation.leader();
     for (const MemberTrend& each : situation.members) {
         if (each.member.state == State::NotResponding) alarm.keep(subjectOf(each));
         if (!each.serves()) continue;
 
-        const Reading& reading = each.before(0);
-        // Different versions have different built-in znodes.
-        const bool comparable = leader && leader != &each && isUnchanged(*leader) && isUnchanged(each) &&
-                                leader->before(0).zxid == reading.zxid &&
-                                leader->member.product == each.member.product &&
-                                leader->member.version == each.member.version;
-        const bool differs = comparable && leader->before(0).znodes != reading.znodes;
+        const ZnodeCounts counts = situation.compareZnodes(each);
+        const bool differs = counts.result == ZnodeCounts::Result::Different;
         const double mismatches = each.metric("digest_mismatches_count").value_or(0);
         if (!differs && mismatches == 0) {
-            // Under load the counts cannot be compared, so the finding stays until the member restarts.
-            if (!comparable && reading.continues && each.before(1).continues && each.before(2).continues)
+            // Under load the counts may be unknown, so the finding stays until a restart or an election.
+            if (counts.result != ZnodeCounts::Result::Equal && keptItsLeader(each))
                 alarm.keep(subjectOf(each));
+            continue;
+        }
+        if (!differs && matchesDigests(situation, each)) {
+            alarm.withdraw(subjectOf(each));
             continue;
         }
 
         Sentence evidence;
         if (differs)
-            evidence =
-                Core::tr("At zxid %1 it has %2 {znode|znodes}, but the leader has %3.", hex(*reading.zxid),
-                         grouped(*reading.znodes), grouped(*leader->before(0).znodes));
+            evidence = Core::tr("At zxid %1 it has %2 {znode|znodes}, but the leader has %3.",
+                                hex(*counts.member->zxid), grouped(*counts.member->znodes),
+                                grouped(*counts.leader->znodes));
         if (mismatches > 0)
             evidence = followedBy(evidence,
                                   Core::tr("Digest mismatches since it started: %1.", grouped(mismatches)));
@@ -273,8 +295,14 @@ void checkAgreement(const Situation& situation, Alarm& alarm) {
         Finding& finding = alarm.raise(
             each, Core::tr("Server %1 has different data than the leader", shortName(each.member)), evidence);
         finding.metric = Metric::Znodes;
-        if (!differs && each.sumSince(Instant::min(), &Reading::mismatches) == 0) {
+        if (!differs && each.digests != MemberTrend::Digests::Differ) {
             finding.title = Core::tr("Server %1 has reported digest mismatches", shortName(each.member));
+            finding.evidence =
+                followedBy(evidence, Core::tr("The polls do not show whether its data still "
+                                              "differs, because a repair does not reset this count."));
+            finding.remedy =
+                Core::tr("Monitor all servers while a client writes, for example with \"viv health "
+                         "--watch\". This finding disappears if the new transactions match.");
             finding.severity = Severity::Warning;
         }
     }
@@ -347,11 +375,6 @@ void checkDown(const Situation& situation, Alarm& alarm) {
 }
 
 void checkHung(const Situation& situation, Alarm& alarm) {
-    const MemberTrend* leader = situation.leader();
-    const bool leaderCountsAll =
-        leader && situation.voting.sizeKnown &&
-        leader->metric("synced_followers") >= static_cast<double>(situation.voting.quorum.voters) - 1;
-
     for (const MemberTrend& each : situation.members) {
         if (each.member.state != State::NotResponding || situation.isOnlyUnreachable(each)) {
             if (each.fails()) alarm.withdraw(subjectOf(each));
@@ -360,8 +383,15 @@ void checkHung(const Situation& situation, Alarm& alarm) {
 
         Finding& finding = alarm.raise(each, Core::tr("Server %1 is not responding", fullName(each.member)),
                                        describeProblem(each.member));
-        if (!leaderCountsAll || each.member.observer) continue;
+        if (each.connectTimedOut)
+            finding.remedy =
+                Core::tr("Check from another machine whether the server is running, and check its "
+                         "address and the firewall.");
+        if (!situation.isCountedByLeader(each)) continue;
 
+        // A firewall is far likelier than a machine that has failed within the last few seconds.
+        if (each.connectTimedOut && each.readings.empty() && each.member.inConfiguration)
+            finding.severity = Severity::Info;
         finding.evidence =
             followedBy(finding.evidence, Core::tr("The leader still counts it as a follower, so it has only "
                                                   "just failed, or only this machine cannot reach it."));
@@ -385,15 +415,22 @@ void checkLooking(const Situation& situation, Alarm& alarm) {
                 Core::tr("Either it has not joined the quorum, or it is the leader and has leaderServes=no. "
                          "Monitoring all voters shows which is the case."));
         else
-            alarm.raise(each, Core::tr("Server %1 is not part of the quorum", fullName(each.member)),
-                        Core::tr("It is running, but has not joined the leader that the others follow."));
+            alarm.raise(
+                each, Core::tr("Server %1 is not part of the quorum", fullName(each.member)),
+                isReadOnly(each.member)
+                    ? Core::tr("It is in read-only mode, so its clients read stale data and cannot write.")
+                    : Core::tr("It is running, but has not joined the leader that the others follow."));
     }
 }
 
 void checkTolerance(const Situation& situation, Alarm& alarm) {
     const Voting& voting = situation.voting;
     const Quorum& quorum = voting.quorum;
-    if (!quorum.exists) return alarm.withdraw(kEnsemble);
+    const auto mayBeFiltered = [&situation](const MemberTrend& each) {
+        return each.connectTimedOut && situation.isCountedByLeader(each);
+    };
+    if (!quorum.exists || !voting.allPolled || std::ranges::any_of(situation.members, mayBeFiltered))
+        return alarm.withdraw(kEnsemble);
     if (!voting.settled || quorum.voters < 3 || quorum.serving > voting.majority()) return;
 
     // ZooKeeper 3.4 does not report its size, so `voters` is then the number of monitored servers.
@@ -451,14 +488,14 @@ void checkLag(const Situation& situation, Alarm& alarm) {
         }
 
         const double lag = situation.lag(each, each.before(0)).value_or(0);
-        if (lag < kFewestTransactions) continue;
+        if (lag == 0) continue;
 
         // If the polls are far apart, a shorter delay shows only as a lag that is large for the write rate.
         const double rate = leader->before(0).writesPerSecond.value_or(0);
         bool lasting = each.readings.size() >= 3 && lag >= rate * inSeconds(kDelay);
         for (std::size_t age = 0; lasting && age < each.lastingPolls(); ++age)
             lasting = situation.lag(each, each.before(age)) >= kManyTransactions;
-        const Duration behind = timeBehind(*leader, each.before(0));
+        const Duration behind = timeBehind(each, *leader);
         if (behind < kDelay && !lasting) continue;
 
         Sentence evidence = Core::tr(

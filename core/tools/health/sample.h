@@ -75,7 +75,8 @@ struct Sample {
     // The cause, if the state is Unknown, Down or NotResponding. It starts in lower case and has no full
     // stop.
     Sentence problem;
-    bool noAccess = false; // True if the state is Down only because of a certificate or a tunnel.
+    bool noAccess = false;        // True if the state is Down only because of a certificate or a tunnel.
+    bool connectTimedOut = false; // True if the state is NotResponding because no connection was opened.
     ServerCertificate certificate;
     // The reason why a Vivarium server accepts no clients. A server that is only behind still has the state
     // Following or Observing, because it is part of the ensemble.

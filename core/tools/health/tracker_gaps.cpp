@@ -4,6 +4,7 @@
 #include "health/tracker_situation.h"
 
 #include <algorithm>
+#include <span>
 
 namespace zk::health::rules {
 
@@ -46,15 +47,36 @@ Sentence whitelistRemedy(const Situation& situation) {
 }
 
 void addUnsupportedCommands(const Situation& situation, std::vector<Gap>& gaps) {
+    const std::size_t first = gaps.size();
     if (const auto who = serversThat(situation, lacksDirs))
         gaps.push_back(gapInChecks("no-directory-sizes", Core::tr("Directory sizes are missing for %1.", who),
                                    Core::tr("Directory sizes require ZooKeeper 3.5.1 or later.")));
-    if (const auto who = serversThat(situation, isRelease34); who && !situation.voting.standalone)
-        gaps.push_back(gapInChecks(
-            "no-server-list",
-            Core::tr("The server list was not checked for %1, because ZooKeeper 3.4 does not report it.",
-                     who),
-            Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files.")));
+
+    if (const auto who = serversThat(situation, [](const auto& each) {
+            return each.member.state != State::Standalone && each.metric("watch_count") &&
+                   !each.metric("digest_mismatches_count");
+        }))
+        gaps.push_back(
+            gapInChecks("no-digests",
+                        Core::tr("Digests were not checked for %1, because mntr does not count mismatches "
+                                 "there. Different data on the servers can go unnoticed.",
+                                 who),
+                        Core::tr("Checking the digests requires ZooKeeper 3.6 or later.")));
+
+    const Sentence who = serversThat(situation, isRelease34);
+    if (!who || situation.voting.standalone) return;
+    gaps.push_back(
+        {Core::tr("The server list was not checked for %1, because ZooKeeper 3.4 does not report it.", who),
+         Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files."),
+         {}});
+
+    // No setting closes these gaps, so the verdict states them in one short sentence.
+    for (Gap& gap : std::span(gaps).subspan(first))
+        gap.omission = {
+            kNoServerList,
+            Core::tr("ZooKeeper 3.4 does not report its server list, digests or directory sizes."),
+            {},
+            Verdict::Omission::Effect::NarrowsScope};
 }
 
 bool isKeeper(const Situation& situation) {
@@ -143,16 +165,16 @@ std::vector<Gap> Situation::gaps() const {
     addRefusedCommands(*this, all);
     addUnsupportedCommands(*this, all);
 
-    if (const auto who = serversThat(*this, [](const auto& each) {
-            return each.member.state != State::Standalone && each.metric("watch_count") &&
-                   !each.metric("digest_mismatches_count");
+    if (const auto who = serversThat(*this, [this](const auto& each) {
+            return compareZnodes(each).result == ZnodeCounts::Result::Apart;
         }))
-        all.push_back(
-            gapInChecks("no-digests",
-                        Core::tr("Digests were not checked for %1, because mntr does not count mismatches "
-                                 "there. Different data on the servers can go unnoticed.",
-                                 who),
-                        Core::tr("Checking the digests requires ZooKeeper 3.6 or later.")));
+        all.push_back(gapInChecks("znode-counts",
+                                  Core::tr("The number of znodes on %1 differs from the leader's, but writes "
+                                           "prevent an exact comparison.",
+                                           who),
+                                  Core::tr("Check again when there are fewer writes, or compare the data "
+                                           "directories with \"viv inspect diff\"."),
+                                  false, Verdict::Omission::Effect::Inconclusive));
 
     if (const auto who =
             serversThat(*this, [](const auto& each) { return each.serves() && each.hasUnlistedClients(); }))

@@ -60,6 +60,7 @@ void MemberTrend::addSample(Sample sample) {
     }
 
     Reading reading = read(sample);
+    takeDigests(sample, reading);
     takeClients(sample, reading);
     takeMetrics(sample);
     show(Metric::Latency, reading.latencyMs);
@@ -94,6 +95,7 @@ void MemberTrend::takeState(const Sample& sample) {
     member.reachable = !fails();
     member.problem = sample.problem;
     member.noAccess = sample.noAccess;
+    connectTimedOut = sample.connectTimedOut;
     member.certificate = sample.certificate;
     member.sources = sample.sources;
     member.zxid = sample.zxid;
@@ -176,6 +178,18 @@ std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {
     const double error = (integers ? 1 : 0.0001) * (weight + 1);
     if (estimate < -error || error > std::max(0.5, estimate / 4)) return std::nullopt;
     return std::max(estimate, 0.0);
+}
+
+// The count of mismatches never decreases, so only a transaction that leaves it unchanged shows a match. The
+// count is read after the zxid, so the previous reading may already have counted that transaction.
+void MemberTrend::takeDigests(const Sample& sample, const Reading& reading) {
+    if (reading.mismatches > 0) {
+        digests = Digests::Differ;
+    } else if (!reading.writesPerSecond) {
+        digests = Digests::Unknown;
+    } else if (*reading.writesPerSecond > 0 && increase(sample, "digest_mismatches_count")) {
+        if (readings.back().continues && readings.back().mismatches == 0) digests = Digests::Match;
+    }
 }
 
 void MemberTrend::takeClients(const Sample& sample, Reading& reading) {

@@ -40,6 +40,9 @@ class MemberTrend {
   public:
     static constexpr std::size_t kReadings = 60;
 
+    // What the digests of the latest transactions under the current leader have shown.
+    enum class Digests { Unknown, Match, Differ };
+
     explicit MemberTrend(Duration interval) : directory(interval, 576), interval_(interval) {}
     void addSample(Sample sample);
     // Prevents the next reading from being compared with the previous one.
@@ -77,6 +80,8 @@ class MemberTrend {
     // The address with the most connections, and their number.
     std::string mostConnectedHost;
     std::size_t mostConnections = 0;
+    Digests digests = Digests::Unknown;
+    bool connectTimedOut = false;         // See Sample::connectTimedOut.
     std::optional<double> directoryBytes; // The size of the snapshots and logs.
     Series directory;                     // Tracks directoryBytes, for two days if polls are 5 s apart.
 
@@ -85,6 +90,7 @@ class MemberTrend {
     Reading read(const Sample& sample);
     std::optional<double> increase(const Sample& sample, std::string_view key) const;
     std::optional<double> currentLatency(const Sample& sample) const;
+    void takeDigests(const Sample& sample, const Reading& reading);
     void takeClients(const Sample& sample, Reading& reading);
     void takeMetrics(Sample& sample);
 

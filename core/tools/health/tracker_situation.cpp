@@ -13,6 +13,15 @@ bool acceptsWritesItself(const MemberTrend& trend) {
            (trend.member.state == State::Leading || trend.member.state == State::Standalone);
 }
 
+// A standalone server is neither a voter nor the leader of the ensemble that the other members form.
+bool servesEnsemble(const Situation& situation, const MemberTrend& trend) {
+    const auto isInEnsemble = [](const MemberTrend& each) {
+        return each.member.state == State::Leading || each.member.state == State::Following ||
+               each.member.state == State::Observing;
+    };
+    return trend.serves() && (isInEnsemble(trend) || std::ranges::none_of(situation.members, isInEnsemble));
+}
+
 std::int64_t epochOf(const Member& member) {
     return member.zxid && member.product != Product::Keeper ? member.zxid->epoch() : 0;
 }
@@ -64,7 +73,8 @@ bool leaderWouldKnow(const Situation& situation, const MemberTrend& member) {
     const MemberTrend* leader = situation.leader();
     if (!leader) return false;
     if (member.member.state == State::NotResponding)
-        return member.readings.empty() && situation.now - member.stateSince > kLongerThanSyncLimit;
+        return (member.readings.empty() || member.connectTimedOut) &&
+               situation.now - member.stateSince > kLongerThanSyncLimit;
     return member.readings.empty() || leader->polledAt > member.stateSince + situation.interval / 2;
 }
 
@@ -81,7 +91,7 @@ VoterTally tallyVoters(const Situation& situation) {
     for (const MemberTrend& each : situation.members) {
         if (each.member.observer || (each.isAlias && each.serves())) continue;
         ++tally.listed;
-        if (each.serves()) ++tally.serving;
+        if (servesEnsemble(situation, each)) ++tally.serving;
         if (each.serves() && each.stuckWrite) ++tally.stuck;
         if (each.member.state == State::Looking) ++tally.looking;
         if (each.member.state == State::Unknown) ++tally.unknown;
@@ -155,7 +165,7 @@ const MemberTrend* Situation::reference() const {
     };
     const MemberTrend* best = nullptr;
     for (const MemberTrend& each : members)
-        if (each.serves() && (!best || rank(each) > rank(*best))) best = &each;
+        if (servesEnsemble(*this, each) && (!best || rank(each) > rank(*best))) best = &each;
     return best;
 }
 
@@ -188,10 +198,13 @@ std::optional<double> Situation::lag(const MemberTrend& member, const Reading& r
     return std::nullopt;
 }
 
-bool Situation::isOnlyUnreachable(const MemberTrend& member) const {
+bool Situation::isCountedByLeader(const MemberTrend& member) const {
     const auto size = ensembleSize(*this);
-    return member.fails() && !member.member.observer && size && votersWithLeader(leader()) >= size &&
-           leaderWouldKnow(*this, member);
+    return member.fails() && !member.member.observer && size && votersWithLeader(leader()) >= size;
+}
+
+bool Situation::isOnlyUnreachable(const MemberTrend& member) const {
+    return isCountedByLeader(member) && leaderWouldKnow(*this, member);
 }
 
 bool Situation::isConfirmedDown(const MemberTrend& member) const {

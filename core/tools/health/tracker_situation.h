@@ -35,6 +35,19 @@ struct Voting {
     std::size_t majority() const { return quorum.voters / 2 + 1; }
 };
 
+// How a member's number of znodes compares with the leader's in their latest polls.
+struct ZnodeCounts {
+    enum class Result {
+        Unknown,
+        Equal,
+        Apart,     // They differ by more than the zxids explain, but were not read at the same zxid.
+        Different, // They differ at the same zxid.
+    };
+    Result result = Result::Unknown;
+    const Reading *member = nullptr,
+                  *leader = nullptr; // These have the same zxid if the result is Different.
+};
+
 // A surveyed znode and its growth.
 struct ZnodeTrend {
     explicit ZnodeTrend(Duration interval) : valueBytes(interval), children(interval), sequence(interval) {}
@@ -60,7 +73,11 @@ struct Situation {
     const MemberTrend* leader() const;
     // Returns the number of transactions by which a member was at least behind the leader at this reading.
     std::optional<double> lag(const MemberTrend& member, const Reading& reading) const;
+    // Compares the member's number of znodes with the leader's.
+    ZnodeCounts compareZnodes(const MemberTrend& member) const;
     // Returns true if the member cannot be reached, although the leader reports that all voters follow it.
+    bool isCountedByLeader(const MemberTrend& member) const;
+    // Returns true if isCountedByLeader() is, and the leader would have noticed a failure by now.
     bool isOnlyUnreachable(const MemberTrend& member) const;
     // Returns true if the voter cannot be reached, and the leader confirms that it has left the quorum.
     bool isConfirmedDown(const MemberTrend& member) const;

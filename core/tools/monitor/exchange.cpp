@@ -133,6 +133,7 @@ void Exchange::lost(const Sentence& why) {
 void Exchange::timedOut() {
     const std::string name = client::toString(server_);
     const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(access_.timeout).count();
+    response_.connectTimedOut = dial_ && !stream_;
     if (!dial_)
         finish(Response::Outcome::NoTunnel, Core::tr("the tunnel is not open yet"));
     else if (!stream_)

@@ -23,6 +23,7 @@ struct Response {
     std::string ip;   // The server's IP address, if it was contacted directly.
     bool noAccess = false; // See health::Sample::noAccess.
     health::ServerCertificate certificate = {};
+    bool connectTimedOut = false; // See health::Sample::connectTimedOut.
 };
 
 // The limit of a response, in MiB. It is enough for `cons` with about 80,000 clients.

@@ -63,7 +63,9 @@ void OwnSession::open() {
     client::Options options = access_.connection();
     survey_ = std::make_unique<health::Survey>(std::exchange(options.connect.chroot, {}));
     options.sessionTimeout = access_.isTarget() ? kTargetSessionTimeout : kOwnSessionTimeout;
-    options.readOnly = options.acceptReadOnly = true;
+    // Read-only servers are not accepted. Apache keeps counting each connection whose session it then
+    // refuses, so the retries would exhaust maxClientCnxns.
+    options.readOnly = true;
     options.expiresByItself = true; // Servers that lost their data would refuse the old session for ever.
     alive_ = std::make_shared<bool>(true);
     transport_ = std::make_unique<net::Transport>(

@@ -51,6 +51,7 @@ void Poller::statusReceived(const Response& response) {
     sample_.time = net::wallNow();
     sample_.problem = response.problem;
     sample_.noAccess = response.noAccess;
+    sample_.connectTimedOut = response.connectTimedOut;
     sample_.certificate = response.certificate;
 
     switch (response.outcome) {

@@ -228,7 +228,6 @@ const HarmlessCondition kHarmlessConditions[] = {
      }},
     {"one election", [](Model& m) { m.elect(0); }},
     {"followers that still report the previous epoch", [](Model& m) { m.elect(2), m.servers[0].behind = (1LL << 32) - 1000; }},
-    {"a few commits that are held back", [](Model& m) { m.servers[0].behind = 2; }},
     {"znode counts that differ while writes are applied", [](Model& m) { m.writesPerSecond = 10, m.servers[0].extraZnodes = 1; }},
     {"occasional slow syncs", [](Model& m) {
          m.writesPerSecond = 10;
@@ -588,6 +587,115 @@ TEST(Rules, ADisagreementIsKeptWhileWritesHideIt) {
     model.poll();
     model.servers[0] = {};
     EXPECT_TRUE(model.poll(5).findings.empty());
+}
+
+TEST(WithheldEvidence, WritesDoNotHideDifferentNumbersOfZnodes) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        Model model;
+        model.srvrOnly = true;
+        model.writesPerSecond = static_cast<std::int64_t>(2 + random() % 20);
+        model.znodesPerSecond = static_cast<double>(random() % 2);
+
+        // A healthy member is off by the transactions that it lacks, and by one that is in flight.
+        const bool hasDiverged = random() % 2 == 0, isInStep = random() % 2 == 0;
+        Model::Server& member = model.servers[random() % 2];
+        model.eachRound = [&] {
+            member.behind = isInStep ? 0 : static_cast<std::int64_t>(1 + random() % 5);
+            member.extraZnodes = static_cast<double>(-member.behind - (hasDiverged ? 62 : 0));
+            if (isInStep) member.extraZnodes -= static_cast<double>(random() % 2);
+        };
+
+        using enum Verdict::Outcome;
+        const Verdict::Outcome ifDiverged = isInStep ? Found : CannotTell;
+        EXPECT_EQ(model.poll(3).verdict().outcome(), hasDiverged ? ifDiverged : NoneFound);
+    }
+}
+
+TEST(Rules, EarlierDigestMismatchesAreAProblemUntilATransactionMatches) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        const bool isRepaired = random() % 2 == 0, isIdle = random() % 3 == 0;
+        Model model;
+        const auto mismatch = [&model] { ++model.servers[0].metrics["digest_mismatches_count"]; };
+        for (Model::Server& each : model.servers)
+            each.metrics["digest_mismatches_count"] = static_cast<double>(1 + random() % 100);
+
+        // The monitor starts either before the repair, or after it.
+        model.writesPerSecond = 5;
+        model.eachRound = mismatch;
+        const bool startsEarly = random() % 2 == 0;
+        model.poll(startsEarly ? 5 : 0);
+        model.elect(1 + random() % 2);
+        if (isRepaired || isIdle) model.eachRound = nullptr;
+        if (isIdle) model.writesPerSecond = 0;
+
+        model.poll(startsEarly ? 7 : 3);
+        const Finding* finding = model.finding("members-disagree");
+        ASSERT_EQ(finding == nullptr, isRepaired && !isIdle);
+        if (finding) EXPECT_EQ(finding->severity, isIdle ? Severity::Warning : Severity::Critical);
+
+        model.writesPerSecond = 0;
+        model.eachRound = nullptr;
+        EXPECT_EQ(model.poll(seed % 10 == 0 ? 70 : 5).findings.empty(), isRepaired && !isIdle);
+    }
+}
+
+TEST(Rules, AStuckMemberIsFoundAtAnyWriteRate) {
+    for (const unsigned seed : test::SeedRange(60)) {
+        std::mt19937 random(seed);
+        Model model;
+        const bool isOld = random() % 2 == 0, isIdle = random() % 2 == 0;
+        for (Model::Server& each : model.servers)
+            each.version = isOld ? "3.8.0" : "3.9.7";
+
+        Model::Server& stuck = model.servers[random() % 3];
+        stuck.behind = static_cast<std::int64_t>(1 + random() % 10);
+        if (!isIdle) model.eachRound = [&] { model.zxid = Zxid(model.zxid.value + 1), ++stuck.behind; };
+
+        // An idle server of the old release may only be holding back its last commits.
+        model.poll(3);
+        EXPECT_EQ(model.finding("member-lagging") == nullptr, isOld && isIdle);
+    }
+}
+
+TEST(Rules, AFirewallIsNotReportedAsAFailedServer) {
+    for (const unsigned seed : test::SeedRange(40)) {
+        std::mt19937 random(seed);
+        Model model;
+        Model::Server& silent = model.servers[random() % 2];
+        silent.state = State::NotResponding;
+        silent.dropsPackets = random() % 2 == 0;
+        model.unseenFollowers = static_cast<int>(random() % 2);
+
+        const bool isFiltered = silent.dropsPackets && model.unseenFollowers == 1;
+        const Report& report = model.poll(static_cast<int>(4 + random() % 8));
+        EXPECT_EQ(report.verdict().outcome(),
+                  isFiltered ? Verdict::Outcome::CannotTell : Verdict::Outcome::Found);
+        EXPECT_EQ(report.quorum.tolerated, 0u);
+    }
+}
+
+TEST(Rules, AStandaloneMemberDoesNotDescribeTheEnsemble) {
+    for (const std::size_t index : {0, 1}) {
+        Model model;
+        model.servers[index].state = State::Standalone;
+        EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: at least 2 of 3 voters");
+        EXPECT_TRUE(model.finding("two-leaders"));
+        EXPECT_FALSE(model.finding("small-ensemble"));
+    }
+}
+
+TEST(WithheldEvidence, Release34IsOneShortOmission) {
+    Model model;
+    model.monitor({0, 1, 2}, {});
+    for (Model::Server& each : model.servers) {
+        each.version = "3.4.13";
+        each.metrics.erase("digest_mismatches_count");
+    }
+    EXPECT_EQ(model.poll(3).verdict().summary(),
+              "No problems found in the available data. ZooKeeper 3.4 does not report its server list, "
+              "digests or directory sizes.");
 }
 
 TEST(Rules, ARestartIsNotAdvisedWhileTheLeaderCountsAMemberThatDoesNotRespond) {
