@@ -91,7 +91,13 @@ void TestClient::reads(bool does) {
     world_.letClientRead(id_, does);
 }
 
+void TestClient::limitSocket(std::size_t capacity) {
+    world_.limitSocket(id_, capacity);
+    hasSocket_ = true;
+}
+
 void TestClient::hear(std::string_view bytes) {
+    if (hasSocket_) world_.consumeOutput(id_, bytes.size());
     unread_ += bytes;
     jute::Reader in(unread_);
     while (in.left() >= 4) {
@@ -119,6 +125,7 @@ void TestClient::hear(std::string_view bytes) {
 }
 
 void TestClient::raw(std::string_view bytes) {
+    if (hasSocket_) return world_.sendClient(id_, std::string(bytes));
     world_.feedClient(id_, bytes);
 }
 

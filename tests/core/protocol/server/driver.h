@@ -99,6 +99,8 @@ class TestClient {
     void read() { hear(std::exchange(link().out, {})); }
     // Whether it takes what the server writes.
     void reads(bool does);
+    // Sends all further bytes through a socket that holds `capacity` bytes. Call it before connect().
+    void limitSocket(std::size_t capacity);
     ClientLink& link() const;
 
     SessionId session = 0; // what the server said; 0: none
@@ -113,7 +115,7 @@ class TestClient {
     World& world_;
     sim::ClientId id_ = 0;
     std::string unread_;
-    bool handshaken_ = false;
+    bool handshaken_ = false, hasSocket_ = false;
     std::int32_t xid_ = 0;
 };
 

@@ -39,6 +39,8 @@ TEST(AbandonedEpoch, OneRestartOfTheLeaderAdmitsTheServer) {
         ASSERT_EQ(world.node(1).condition().notServing, admin::NotServing::HigherEpoch);
 
         world.crash(3);
+        for (const Sid sid : {1, 2}) // A real driver reports the broken connection at once.
+            world.node(sid).electionUndelivered(3);
         world.pass(milliseconds(50));
         world.start(3);
         world.pass(milliseconds(5000));
