@@ -12336,6 +12336,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Check dataLogDir in the zoo.cfg, or specify the log directory (--log-dir).</source>
         <translation>请检查 zoo.cfg 中的 dataLogDir，或指定日志目录（--log-dir）。</translation>
     </message>
+    <message>
+        <source>%1 had a disk write that was still in progress after %2</source>
+        <translation>%1 的一次磁盘写入在 %2 后仍未完成</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

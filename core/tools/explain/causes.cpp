@@ -534,10 +534,14 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
                           Core::tr("Raise the limit that the message names, and restart this server. Check "
                                    "whether the tree or the number of connections has grown."));
     case Kind::SlowDisk:
-        return ownProblem("slow-disk", Weight::Fault, Ending::Quiet,
-                          Core::tr("%1 waited up to %2 for its disk", who, durationText(LogTime(entry.ms))),
-                          Core::tr("Look for other processes or volume limits that slow the disk down. The "
-                                   "transaction log works best on a disk of its own."));
+        return ownProblem(
+            "slow-disk", Weight::Fault, Ending::Quiet,
+            entry.stage == Stage::Writing
+                ? Core::tr("%1 had a disk write that was still in progress after %2", who,
+                           durationText(LogTime(entry.ms)))
+                : Core::tr("%1 waited up to %2 for its disk", who, durationText(LogTime(entry.ms))),
+            Core::tr("Look for other processes or volume limits that slow the disk down. The "
+                     "transaction log works best on a disk of its own."));
     case Kind::Paused:
         return ownProblem(
             "process-paused", Weight::Fault, Ending::Quiet,

@@ -21,6 +21,11 @@ Message meaning(Kind kind, Stage stage) {
     return {.kind = kind, .stage = stage};
 }
 
+// An observer votes like this, with the values that Apache logs.
+Message voteForNobody(Kind kind) {
+    return {.kind = kind, .vote = {INT64_MIN, Zxid(INT64_MIN), 0, INT64_MIN}};
+}
+
 Message exitMessage(Stage stage = Stage::Unknown) {
     return {.kind = Kind::Exited, .stage = stage, .state = ServerState::Crashed};
 }
@@ -268,8 +273,8 @@ const Pattern kPatterns[] = {
      {Kind::VoteSent}},
     {"vote from server {peer} ({peerState}): leader {leader}, zxid {zxid}, epoch {epoch}, round {round}",
      {Kind::VoteReceived}},
-    {"vote sent to server {peer}: no candidate, round {round}", {Kind::VoteSent}},
-    {"vote from server {peer} ({peerState}): no candidate, round {round}", {Kind::VoteReceived}},
+    {"vote sent to server {peer}: no candidate, round {round}", voteForNobody(Kind::VoteSent)},
+    {"vote from server {peer} ({peerState}): no candidate, round {round}", voteForNobody(Kind::VoteReceived)},
     {"election decided: leader {leader}, zxid {zxid}, epoch {epoch}, round {round}", {Kind::Decided}},
     {"serving clients in epoch {epoch}", {Kind::Serving}},
     {"connected, session 0x", {Kind::SessionOpened}},
@@ -304,6 +309,8 @@ const Pattern kPatterns[] = {
     {"but no valid snapshot", {Kind::SnapshotMissing}},
     {"give this user write permission", {Kind::DataInaccessible}},
     {"fsync of {*}took {ms} ms (over", {Kind::SlowDisk}},
+    {"a write to this server's disk has been in progress for {ms} ms",
+     meaning(Kind::SlowDisk, Stage::Writing)},
     {"this server did not run for {ms} ms", {Kind::Paused}},
     {"the zxid counter for this epoch is exhausted", {Kind::ZxidExhausted}},
     {"this server has no quorum", {Kind::NotServing}},

@@ -160,6 +160,7 @@ enum class Stage {
     ReceivingSnapshot,
     Truncating,
     Loading,
+    Writing, // A disk write was still in progress.
     StartingAdminServer,
     Exiting,
 };

@@ -51,6 +51,24 @@ TEST(LogDiagnoses, IndependentProblemsStaySeparate) {
               "Server 1 refused connections from 10.0.0.9, which had reached maxClientCnxns");
 }
 
+TEST(LogDiagnoses, ADiskWriteIsReportedBeforeItCompletes) {
+    const std::string stuck =
+        logged(0, "serving clients in epoch 1") +
+        logged(10, "a write to this server's disk has been in progress for 2000 ms; check the disk");
+    EXPECT_EQ(diagnosesIn(stuck), "Server 1 had a disk write that was still in progress after 2 s");
+    EXPECT_EQ(explained(stuck).verdict.outcome(), Verdict::Outcome::Found);
+
+    const std::string completed = "fsync of log.1 took 30000 ms (over fsync.warningthresholdms)";
+    EXPECT_EQ(diagnosesIn(stuck + logged(38, completed)), "Server 1 waited up to 30 s for its disk");
+}
+
+TEST(LogDiagnoses, AnObserversVoteNamesNoServer) {
+    const std::string text =
+        verdictText(explained(logged(0, "vote from server 4 (LOOKING): no candidate, round 1")).verdict)
+            .english();
+    EXPECT_NE(text.find("that of server 4."), std::string::npos) << text;
+}
+
 TEST(LogDiagnoses, AConnectionThatAStopHasClosedIsNotReported) {
     const std::string closed = "Connection broken for id 2, my id = 1\njava.io.EOFException";
     const std::string stuck =
