@@ -12340,6 +12340,14 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>%1 had a disk write that was still in progress after %2</source>
         <translation>%1 的一次磁盘写入在 %2 后仍未完成</translation>
     </message>
+    <message>
+        <source>%1 fell too far behind the leader, and stopped accepting clients</source>
+        <translation>%1 落后 Leader 太多，因而停止接受客户端</translation>
+    </message>
+    <message>
+        <source>Check its disk and its network connection. Writes may depend on it, so stop it only if the other voters form a quorum.</source>
+        <translation>请检查它的磁盘和网络连接。写入可能依赖于它，因此只有在其他投票成员构成法定人数时才可以停止它。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>

@@ -533,6 +533,12 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
                           Core::tr("%1 ran out of memory, threads or file descriptors", who),
                           Core::tr("Raise the limit that the message names, and restart this server. Check "
                                    "whether the tree or the number of connections has grown."));
+    case Kind::TooFarBehind:
+        return ownProblem(
+            "member-lagging", Weight::Fault, Ending::Restarted,
+            Core::tr("%1 fell too far behind the leader, and stopped accepting clients", who),
+            Core::tr("Check its disk and its network connection. Writes may depend on it, so stop "
+                     "it only if the other voters form a quorum."));
     case Kind::SlowDisk:
         return ownProblem(
             "slow-disk", Weight::Fault, Ending::Quiet,

@@ -68,6 +68,11 @@ bool isReached(const Sequel& at) {
     return awaitsConnection && at.entry().kind == Kind::Accepted && !at.server.isStuck();
 }
 
+// "this server is more than syncLimit behind the leader", and then "this server has caught up".
+bool catchesUp(const Sequel& at) {
+    return at.last.kind == Kind::TooFarBehind && (at.entry().kind == Kind::CaughtUp || at.joins());
+}
+
 // "Socket error occurred" in a client, and then "Session establishment complete".
 bool reconnects(const Sequel& at) {
     return at.endsBy(Ending::Connected) && at.entry().kind == Kind::Connected;
@@ -110,9 +115,9 @@ bool showsRecovery(const Sequel& at) {
     if (at.endsBy(Ending::DataCopied) || at.endsBy(Ending::Aged))
         return replacesData(at) || becomesHistory(at);
 
-    constexpr bool (*kWays[])(const Sequel&) = {
-        rejoins,         joinsAfterRestart, outlastsRestart, hearsFromPeer,
-        regainsFollower, isReached,         reconnects,      fades};
+    constexpr bool (*kWays[])(const Sequel&) = {rejoins,       joinsAfterRestart, outlastsRestart,
+                                                hearsFromPeer, regainsFollower,   isReached,
+                                                reconnects,    catchesUp,         fades};
     return std::ranges::any_of(kWays, [&at](auto way) { return way(at); });
 }
 

@@ -311,6 +311,8 @@ const Pattern kPatterns[] = {
     {"fsync of {*}took {ms} ms (over", {Kind::SlowDisk}},
     {"a write to this server's disk has been in progress for {ms} ms",
      meaning(Kind::SlowDisk, Stage::Writing)},
+    {"this server is more than syncLimit behind the leader", {Kind::TooFarBehind}},
+    {"this server has caught up with the leader", {Kind::CaughtUp}},
     {"this server did not run for {ms} ms", {Kind::Paused}},
     {"the zxid counter for this epoch is exhausted", {Kind::ZxidExhausted}},
     {"this server has no quorum", {Kind::NotServing}},

@@ -48,6 +48,7 @@ enum class Kind {
     SessionOpened,
     ProposalReceived,
     Reconfigured,
+    CaughtUp,
     NotServing,
 
     // The remaining kinds may indicate a problem, and have a case in causeOf(). These concern connections.
@@ -91,6 +92,7 @@ enum class Kind {
 
     // These are reported in addition to nearby problems.
     DirectoryLocked,
+    TooFarBehind,
     SlowDisk,
     Paused,
     ZxidExhausted,

@@ -62,6 +62,16 @@ TEST(LogDiagnoses, ADiskWriteIsReportedBeforeItCompletes) {
     EXPECT_EQ(diagnosesIn(stuck + logged(38, completed)), "Server 1 waited up to 30 s for its disk");
 }
 
+TEST(LogDiagnoses, AServerIsBehindUntilItHasCaughtUp) {
+    std::string log = logged(0, kJoined);
+    for (int round = 1; round <= 4; ++round) {
+        log += logged(20 * round, "this server is more than syncLimit behind the leader");
+        EXPECT_EQ(findingsIn(log + logged(3000, "Snapshotting")), "warning member-lagging");
+        log += logged(20 * round + 10, "this server has caught up with the leader");
+        EXPECT_EQ(findingsIn(log), "past member-lagging");
+    }
+}
+
 TEST(LogDiagnoses, AnObserversVoteNamesNoServer) {
     const std::string text =
         verdictText(explained(logged(0, "vote from server 4 (LOOKING): no candidate, round 1")).verdict)

@@ -67,6 +67,7 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"file-inaccessible", "Unable to access datadir, exiting abnormally"},
     {"out-of-resources", "Severe unrecoverable error\njava.lang.OutOfMemoryError: Java heap space"},
     {"slow-disk", "fsync-ing the write ahead log in SyncThread:1 took 4200ms which will adversely effect"},
+    {"member-lagging", "this server is more than syncLimit behind the leader, so it accepts no clients"},
     {"process-paused", "Detected pause in JVM or host machine (eg GC): pause of approximately 9000 ms"},
     {"zxid-overflow", "zxid lower 32 bits have rolled over, forcing re-election"},
     {"log-truncated", "Last transaction was partial."},
