@@ -68,6 +68,9 @@ SlowDisk findUnfinishedSync(const MemberTrend& trend) {
     // With forceSync=no, or syncEnabled=false on an observer, a server never syncs.
     if (trend.member.observer || trend.metric("cnt_fsynctime").value_or(0) == 0) return {};
 
+    // Vivarium reports its write in progress. Without one, it has logged these transactions earlier.
+    if (const auto age = trend.metric("disk_write_age_ms"); age && *age * 1ms < kShortestStall) return {};
+
     std::size_t pollsWithWrites = 0;
     Instant since = trend.before(0).at;
     for (std::size_t age = 0; age + 1 < trend.readings.size() && trend.before(age).syncs == 0; ++age) {
@@ -142,15 +145,13 @@ void checkStalledWrites(const Situation& situation, Alarm& alarm) {
 }
 
 void raiseStuckWrite(const Situation& situation, const MemberTrend& member, Alarm& alarm) {
-    const Voting& voting = situation.voting;
     Finding& finding = alarm.raise(
         member, Core::tr("Server %1 is waiting for its own disk", shortName(member.member)),
         Core::tr("A disk write has been in progress for %1. Until it completes, the server acknowledges no "
                  "writes and does not count towards the quorum.",
                  durationText(*member.stuckWrite)));
 
-    const bool blocksWrites = voting.exact && voting.quorum.serving < voting.majority() + voting.stuck;
-    if (blocksWrites) finding.severity = Severity::Critical;
+    if (situation.voting.isBlockedByDisks()) finding.severity = Severity::Critical;
 }
 
 } // namespace

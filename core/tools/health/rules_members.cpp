@@ -431,6 +431,7 @@ void checkTolerance(const Situation& situation, Alarm& alarm) {
     };
     if (!quorum.exists || !voting.allPolled || std::ranges::any_of(situation.members, mayBeFiltered))
         return alarm.withdraw(kEnsemble);
+    if (voting.isBlockedByDisks()) return alarm.withdraw(kEnsemble);
     if (!voting.settled || quorum.voters < 3 || quorum.serving > voting.majority()) return;
 
     // ZooKeeper 3.4 does not report its size, so `voters` is then the number of monitored servers.

@@ -33,6 +33,8 @@ struct Voting {
         silentLeader; // The leader, if it does not serve clients (leaderServes=no).
 
     std::size_t majority() const { return quorum.voters / 2 + 1; }
+    // Returns true if stuck disks leave too few voters to commit a write.
+    bool isBlockedByDisks() const { return exact && stuck > 0 && quorum.serving < majority() + stuck; }
 };
 
 // How a member's number of znodes compares with the leader's in their latest polls.

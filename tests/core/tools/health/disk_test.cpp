@@ -21,6 +21,7 @@ struct SyncingServer {
     int writesPerSecond = 5;
     double outstanding = 0;
     bool syncs = true, allowsMntr = true, monitorHasSession = true;
+    std::optional<double> writeAgeMs = {}; // Only Vivarium reports it.
 
     // Returns the severity of the finding slow-disk after that many polls, or nothing.
     std::optional<Severity> severityAfter(int polls) const {
@@ -48,6 +49,7 @@ struct SyncingServer {
 
         const double completed = writesPerSecond > 0 ? std::floor(phase + second / syncSeconds) : 0;
         sample.metrics["watch_count"] = 0;
+        if (writeAgeMs) sample.metrics["disk_write_age_ms"] = *writeAgeMs;
         sample.metrics["cnt_fsynctime"] = syncs ? 50 + completed : 0;
         sample.metrics["sum_fsynctime"] = syncs ? 100 + completed * syncSeconds * 1000 : 0;
         return sample;
@@ -69,6 +71,11 @@ TEST(SlowDisk, AServerThatDoesNotNeedToSyncIsNotSlow) {
     EXPECT_FALSE(SyncingServer{.writesPerSecond = 0}.severityAfter(10));
     EXPECT_FALSE(SyncingServer{.syncs = false}.severityAfter(10)) << "forceSync=no";
     EXPECT_FALSE((SyncingServer{.state = State::Observing, .syncSeconds = 1e9}.severityAfter(10)));
+}
+
+TEST(SlowDisk, AnIdleDiskIsNotSlowWhileCommitsArriveLate) {
+    EXPECT_FALSE((SyncingServer{.syncSeconds = 1e9, .writeAgeMs = 0}.severityAfter(3)));
+    EXPECT_TRUE((SyncingServer{.syncSeconds = 1e9, .writeAgeMs = 1900}.severityAfter(3)));
 }
 
 TEST(SlowDisk, StalledWritesShowWithSrvrAlone) {
