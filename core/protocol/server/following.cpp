@@ -67,6 +67,7 @@ Sentence Following::membersChanged() {
 }
 
 void Following::describe(admin::NodeStatus& status, admin::Parts parts) const {
+    State::describe(status, parts);
     status.leader = leader_;
     if (parts.has(admin::Part::Measures))
         status.counters[Counter::LearnerCommitReceivedCount] = history_.commits();
@@ -224,6 +225,7 @@ void Following::write(const WriteRequest& request, const Origin& origin) {
     const std::size_t bytes = forward(request);
     writes_[request.session].push_back({request.cxid, origin, bytes});
     writeBytes_ += bytes;
+    ++writeCount_;
 }
 
 void Following::sync(const WriteRequest& request, const Origin& origin) {
@@ -252,12 +254,14 @@ Origin Following::applied(const jute::Txn& txn, const TxnHistory::Waiting&) {
     if (writes.front().cxid == txn.header.cxid) {
         origin = writes.front().origin;
         writeBytes_ -= writes.front().bytes;
+        --writeCount_;
         writes.pop_front();
     }
 
     if (writes.empty() || txn.header.type == static_cast<std::int32_t>(jute::OpCode::CloseSession)) {
         for (const Write& abandoned : writes)
             writeBytes_ -= abandoned.bytes;
+        writeCount_ -= std::ssize(writes);
         writes_.erase(place);
     }
     return origin;

@@ -38,7 +38,10 @@ zab::TxnBytes Proposing::prepare(const WriteRequest& request, const Origin& orig
     Preparer& preparer = proposer_->preparer;
     zab::TxnBytes txn =
         history_.propose(zxid, preparer.prepare(request, zxid, common_.wall, common_.now), origin);
-    if (origin.connection != 0) writeBytes_ += zab::costOf(*txn);
+    if (origin.connection != 0) {
+        writeBytes_ += zab::costOf(*txn);
+        ++writeCount_;
+    }
     for (const QuotaExcess& excess : preparer.takeQuotaExcesses())
         quotaExceeded(excess);
     return txn;
@@ -61,7 +64,10 @@ void Proposing::quotaExceeded(const QuotaExcess& excess) {
 
 Origin Proposing::applied(const jute::Txn& txn, const TxnHistory::Waiting& committed) {
     proposer_->preparer.applied(committed.zxid);
-    if (committed.origin.connection != 0) writeBytes_ -= zab::costOf(*committed.bytes);
+    if (committed.origin.connection != 0) {
+        writeBytes_ -= zab::costOf(*committed.bytes);
+        --writeCount_;
+    }
     common_.measures.applied(txn, kind() == trace::ServerState::Leading, false);
     if (txn.header.type == static_cast<std::int32_t>(OpCode::CloseSession))
         proposer_->sessions.remove(txn.header.clientId);

@@ -33,6 +33,10 @@ bool State::hasUnappliedWrites(SessionId session) const {
 }
 
 void State::describe(admin::NodeStatus& status, admin::Parts parts) const {
+    // Clients counts only the requests of open sessions on open connections. In a long stall, clients
+    // reconnect, and their earlier writes and the requests for new sessions are all that is outstanding.
+    status.outstanding = std::max(status.outstanding, writeCount_);
+
     if (!parts.has(admin::Part::Sessions) || sessions_ == nullptr) return;
     const std::int64_t start =
         std::chrono::duration_cast<std::chrono::milliseconds>(common_.startedAt - Instant()).count();

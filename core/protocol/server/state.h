@@ -104,6 +104,7 @@ class State : public Requests {
     QuorumPort& port_;
     bool serving_ = false;
     std::size_t writeBytes_ = 0;
+    std::int64_t writeCount_ = 0;  // The number of writes that writeBytes_ counts.
     Sessions* sessions_ = nullptr; // The sessions that this server expires, if any. The subclass owns them.
 
   private:
