@@ -341,7 +341,7 @@ TEST(Host, ReadsAheadForAClientThatSendsEverythingFirst) {
 TEST(Host, WarnsAtTheLimitOfReadingAheadAndContinuesLater) {
     Directory directory;
     Server server(standalone(directory));
-    server.config.buffers.readAhead = 2'000'000;
+    server.config.buffers.readAhead = 2'000'000 - server.config.jutemaxbuffer; // One request is not counted.
     ASSERT_EQ(server.start(), "");
     Raw raw(server.port());
 
