@@ -12177,10 +12177,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>服务器 %1 正在等待自己的磁盘</translation>
     </message>
     <message>
-        <source>A disk write has been in progress for %1. Until it completes, the server acknowledges no writes and does not count towards the quorum.</source>
-        <translation>一次磁盘写入已持续 %1。在它完成之前，该服务器不确认任何写入，也不计入法定人数。</translation>
-    </message>
-    <message>
         <source>Its data is more than syncLimit old, so it accepts no clients until it has caught up.</source>
         <translation>它的数据落后超过 syncLimit，因此在追上之前不接受客户端。</translation>
     </message>
@@ -12347,6 +12343,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Check its disk and its network connection. Writes may depend on it, so stop it only if the other voters form a quorum.</source>
         <translation>请检查它的磁盘和网络连接。写入可能依赖于它，因此只有在其他投票成员构成法定人数时才可以停止它。</translation>
+    </message>
+    <message>
+        <source>A disk write has been in progress for %1. Until it completes, the server acknowledges no writes. A voter in this state does not count towards the quorum.</source>
+        <translation>一次磁盘写入已持续 %1。在它完成之前，该服务器不会确认任何写入。处于这种状态的投票成员不计入法定人数。</translation>
     </message>
 </context>
 <context>

@@ -251,7 +251,8 @@ int stopServer(const ServerArguments& arguments) {
     while (isRunning(*process) && std::filesystem::exists(pathOf(file))) {
         if (std::chrono::steady_clock::now() > until)
             return fail("Timed out waiting for process " + std::to_string(*process) +
-                        " to exit. It is still running.");
+                        " to exit. It is still running. Check its disk, because it exits only when its "
+                        "writes have completed.");
         std::this_thread::sleep_for(kStopPoll);
     }
     std::cout << "STOPPED\n" << std::flush;

@@ -148,7 +148,7 @@ void raiseStuckWrite(const Situation& situation, const MemberTrend& member, Alar
     Finding& finding = alarm.raise(
         member, Core::tr("Server %1 is waiting for its own disk", shortName(member.member)),
         Core::tr("A disk write has been in progress for %1. Until it completes, the server acknowledges no "
-                 "writes and does not count towards the quorum.",
+                 "writes. A voter in this state does not count towards the quorum.",
                  durationText(*member.stuckWrite)));
 
     if (situation.voting.isBlockedByDisks()) finding.severity = Severity::Critical;
