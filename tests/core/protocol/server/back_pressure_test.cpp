@@ -3,6 +3,7 @@
 #include "small_limits.h"
 
 #include "server/reads.h"
+#include "tests/seeds.h"
 
 namespace zk::server::testing {
 
@@ -139,6 +140,76 @@ TEST_F(ClientBackPressure, WritesOfClosedConnectionsCountButDoNotBlockReads) {
     EXPECT_EQ(other.get("/large").err, ErrorCode::Ok);
     world.releaseDisk(1);
     expectResponses(client, 1);
+}
+
+// A client with a session timeout of 6 s, whose socket holds only `capacity` bytes.
+struct PausedClient : TestClient {
+    static constexpr milliseconds kTimeout{6000};
+
+    PausedClient(World& world, std::size_t capacity) : TestClient(world, 1) {
+        limitSocket(capacity);
+        EXPECT_TRUE(connect(kTimeout.count()));
+    }
+};
+
+TEST(PausedClient, OnlyOneThatStopsSendingIsDisconnected) {
+    for (const std::uint64_t seed : zk::test::SeedRange(20)) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        Rng rng(seed);
+        World world(0, useSmallLimits);
+        // The pings of the live client may not fit into its socket. The other's pipeline arrives at once.
+        PausedClient live(world, 1000 + rng.below(20 * kValueBytes)), silent(world, 1 << 20);
+        live.create("/large");
+
+        world.server().diskHeld = true;
+        for (PausedClient* const client : {&live, &silent})
+            sendWrites(*client, 6 + rng.below(kBurst));
+
+        // Each ping is at most a third of the timeout after the previous one.
+        const auto pingFor = [&](Duration time) {
+            for (const Instant end = world.now() + time; world.now() < end;) {
+                world.pass(std::min<Duration>(end - world.now(), milliseconds(1 + rng.below(2000))));
+                live.send(OpCode::Ping, {}, jute::kXidPing);
+            }
+        };
+        pingFor(PausedClient::kTimeout / 2);
+        EXPECT_TRUE(silent.open);
+        pingFor(PausedClient::kTimeout);
+        EXPECT_FALSE(silent.open);
+        pingFor(8 * PausedClient::kTimeout);
+        EXPECT_TRUE(live.open);
+
+        world.releaseDisk(1);
+        EXPECT_TRUE(world.node().tree().sessions().contains(live.session));
+        EXPECT_FALSE(world.node().tree().sessions().contains(silent.session));
+    }
+}
+
+TEST(PausedClient, OneThatWasDisconnectedHasItsWholeTimeoutToReconnect) {
+    World world(0, useSmallLimits);
+    PausedClient silent(world, 1 << 20);
+    silent.create("/large");
+    world.server().diskHeld = true;
+    sendWrites(silent);
+    ASSERT_TRUE(world.runUntil([&] { return !silent.open; }, 2 * PausedClient::kTimeout));
+
+    world.releaseDisk(1);
+    world.pass(PausedClient::kTimeout - milliseconds(1));
+    EXPECT_TRUE(TestClient(world, 1).connect(6000, silent.session, silent.password));
+}
+
+// Apache's C client behaves like this one.
+TEST(PausedClient, OneThatAwaitsItsOwnPipelineNeedsNoPings) {
+    World world(0, [](config::ServerConfig& config) { config.buffers.clientRequests = kSmallLimit; });
+    PausedClient client(world, 1 << 20);
+    client.create("/large");
+    world.setDiskDelay(1, milliseconds(1500));
+
+    const Instant start = world.now();
+    sendWrites(client);
+    world.runUntil([&] { return client.frames.size() == kBurst; }, std::chrono::minutes(1));
+    EXPECT_GT(world.now() - start, 2 * PausedClient::kTimeout);
+    expectResponses(client, kBurst);
 }
 
 struct DefaultBackPressure : ClientBackPressure {

@@ -72,6 +72,29 @@ TEST(SlowDisk, ASessionThatMovesToAnObserverSeesItsEarlierWrites) {
         expectReadAfterEarlierWrite(4, from, 1, observe);
 }
 
+TEST(SlowDisk, AWriteIsOutstandingAfterItsClientHasLeft) {
+    for (const Sid sid : {1, 3}) { // These are a follower and the leader.
+        World world(3);
+        world.pass(seconds(2));
+        std::optional<TestClient> leaving(std::in_place, world, sid);
+        ASSERT_TRUE(leaving->connect());
+        for (const Sid each : world.servers())
+            world.server(each).diskHeld = true;
+
+        leaving->send(OpCode::Create, jute::CreateRequest{"/pending", "", jute::openAcl(), 0});
+        world.settle();
+        leaving.reset();
+        world.settle();
+        EXPECT_EQ(world.node(sid).status({}).outstanding, 1);
+        EXPECT_FALSE(TestClient(world, sid).connect());
+        EXPECT_EQ(world.node(sid).status({}).outstanding, 2);
+
+        for (const Sid each : world.servers())
+            world.releaseDisk(each);
+        EXPECT_EQ(world.node(sid).status({}).outstanding, 0);
+    }
+}
+
 TEST(SlowDisk, AResumedSessionDoesNotWaitForOtherSessions) {
     World world;
     TestClient before(world, 1), after(world, 1), writer(world, 1);

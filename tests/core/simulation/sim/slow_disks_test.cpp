@@ -90,7 +90,7 @@ TEST_F(Stalls, AThrottledWriteKeepsItsSession) {
 
 TEST_F(Stalls, AVanishedClientsPipelineDoesNotKeepItsSession) {
     addBulkWriters(1);
-    add({Kind::Vanisher, 1, 1200ms, 1});
+    add({Kind::Vanisher, 4, 2400ms, 1});
     for (const int servers : {0, 3}) {
         scenario.servers = servers;
         expectGuaranteesDuring([](World& world) {
@@ -98,6 +98,22 @@ TEST_F(Stalls, AVanishedClientsPipelineDoesNotKeepItsSession) {
             world.runFor(20s);
         });
     }
+
+    // The checker reports a server that takes the waiting requests as a sign of life.
+    const auto hideSockets = [](World& world) {
+        world.tamperWithClients([&world](World::Way, ClientId client, std::string&) {
+            world.clientLink(client).socketInput = nullptr;
+        });
+    };
+    const auto isLateExpiry = [](const std::string& text) {
+        return text.find("still existed") != std::string::npos;
+    };
+    RunOptions blind{.scenario = scenario};
+    blind.prepare = hideSockets;
+    bool isReported = false;
+    for (blind.seed = 1; blind.seed <= 20 && !isReported; ++blind.seed)
+        isReported = std::ranges::any_of(run(blind).violations, isLateExpiry);
+    EXPECT_TRUE(isReported);
 }
 
 TEST_F(Stalls, APausedFollowerKeepsItsSessions) {
