@@ -242,7 +242,7 @@ const Pattern kPatterns[] = {
     {"Len error", {Kind::RequestTooLarge}, kGeneric},
     {"Unsuccessful handshake with session", meaning(Kind::ClientTlsFailed, Failure::Tls)},
     {"codec.DecoderException", {Kind::ClientTlsFailed}, kGeneric},
-    {"Client failed to SASL authenticate", {Kind::ClientLoginRejected}},
+    {"failed to SASL authenticate", {Kind::ClientLoginRejected}},
     {"does not match with any of the expected authentication scheme", {Kind::ClientLoginRejected}},
     {"not found in list of DIGEST-MD5", {Kind::UnknownUser}},
 

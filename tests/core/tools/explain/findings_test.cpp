@@ -80,6 +80,7 @@ const std::pair<std::string, std::string> kLoggedCauses[] = {
     {"client-wrong-protocol", "Len error -720899"},
     {"client-login-failed",
      "Client failed to SASL authenticate: javax.security.sasl.SaslException: DIGEST-MD5"},
+    {"client-login-failed", "Client /10.0.0.9:46972 failed to SASL authenticate: {}"},
     {"client-login-failed", "User 'app' not found in list of DIGEST-MD5 authenticateable users."},
     {"client-tls-failed", "Unsuccessful handshake with session 0x0"},
     {"jaas-invalid",
