@@ -8437,10 +8437,6 @@
         <translation>请将每台服务器的客户端地址添加到连接字符串中。如果它们都没有响应，请从另一台机器检查服务器是否在运行。</translation>
     </message>
     <message>
-        <source>Correct the user name and the password, or renew the Kerberos ticket, and connect again.</source>
-        <translation>请更正用户名和密码，或续期 Kerberos 票据，然后重新连接。</translation>
-    </message>
-    <message>
         <source>No longer observed: %1</source>
         <translation>已不再出现：%1</translation>
     </message>
@@ -12347,6 +12343,22 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>A disk write has been in progress for %1. Until it completes, the server acknowledges no writes. A voter in this state does not count towards the quorum.</source>
         <translation>一次磁盘写入已持续 %1。在它完成之前，该服务器不会确认任何写入。处于这种状态的投票成员不计入法定人数。</translation>
+    </message>
+    <message>
+        <source>Correct the user name and the password, or renew the Kerberos ticket, and connect again. If only some servers reject the login, compare the JAAS files of all servers, and restart those that have an outdated one.</source>
+        <translation>请更正用户名和密码，或续期 Kerberos 票据，然后重新连接。如果只有部分服务器拒绝登录，请比较所有服务器的 JAAS 文件，并重启使用旧文件的服务器。</translation>
+    </message>
+    <message>
+        <source>The checks that need a session are incomplete: %1</source>
+        <translation>需要会话的检查不完整：%1</translation>
+    </message>
+    <message>
+        <source>The server list of %1 could not be read. If the lists differ, the next election may fail.</source>
+        <translation>无法读取%1 的服务器列表。如果各列表不一致，下一次选举可能失败。</translation>
+    </message>
+    <message>
+        <source>Connect with credentials that the servers accept, or allow the command conf.</source>
+        <translation>请使用服务器接受的凭据连接，或允许 conf 命令。</translation>
     </message>
 </context>
 <context>

@@ -193,6 +193,25 @@ class AdminServers(unittest.TestCase):
                 self.assertEqual(peers.mntr(server.client_port)["zk_digest_mismatches_count"], "0", server)
 
 
+class DifferentPasswords(unittest.TestCase):
+    def test_a_member_that_rejects_the_password_is_named(self):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        module = "org.apache.zookeeper.server.auth.DigestLoginModule required"
+        for password in ("old", "new"):
+            (folder / password).write_text(f'Server {{ {module} user_app="{password}"; }};')
+        (folder / "client").write_text(f'Client {{ {module} username="app" password="new"; }};')
+
+        provider = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n"
+        with peers.Ensemble(["apache"] * 2, extra=provider) as ensemble:
+            for server, password in zip(ensemble.servers, ("new", "old")):
+                server.java = [f"-Djava.security.auth.login.config={folder / password}"]
+            ensemble.start()
+
+            ran = health(f"{ensemble[1].address},{ensemble[2].address}", "--json", "--jaas", folder / "client", "--timeout", "30")
+            evidence = {each["id"]: each["evidence"] for each in json.loads(ran.stdout)["findings"]}
+            self.assertIn(f"{ensemble[2].address} rejected", evidence.get("login-rejected", ""), ran.stdout)
+
+
 class BeyondTheFourLetterWords(unittest.TestCase):
     """Apache reveals some things only through its AdminServer."""
 

@@ -209,8 +209,7 @@ void checkVisibility(const Situation& situation, Alarm& alarm) {
 void checkLogin(const Situation& situation, Alarm& alarm) {
     if (situation.loginProblem)
         alarm.raise(kEnsemble, Core::tr("The login was rejected"),
-                    Core::tr("The monitor has no session, so it cannot check the sizes of znodes: %1",
-                             situation.loginProblem));
+                    Core::tr("The checks that need a session are incomplete: %1", situation.loginProblem));
 }
 
 void checkCertificates(const Situation& situation, Alarm& alarm) {

@@ -3,6 +3,7 @@
 #include "base/address.h"
 #include "base/parse.h"
 
+#include <algorithm>
 #include <set>
 #include <tuple>
 
@@ -12,7 +13,7 @@ namespace {
 
 // The part of a server.N line that elections depend on.
 struct PeerEntry {
-    bool observer = false, hasWildcard = false;
+    bool observer = false, hasWildcard = false, isLocalhost = false;
     // Each address has either an IP address or a name, and then the ports.
     std::set<std::tuple<std::optional<IpAddress>, std::string, std::string>> addresses;
 };
@@ -34,14 +35,24 @@ PeerEntry parsePeerEntry(std::string_view value) {
         const std::string host = normalisedHost(isLoopback(written) && bracketed ? "localhost" : written);
         const auto ip = parseIpAddress(host);
         entry.hasWildcard = entry.hasWildcard || isWildcard(host);
+        entry.isLocalhost = entry.isLocalhost || host == "127.0.0.1";
         entry.addresses.emplace(ip, ip ? std::string() : host, address);
     }
     return entry;
 }
 
-bool describeSamePeer(const PeerEntry& one, const PeerEntry& other, bool ignoresAddress) {
+bool haveSameHosts(const PeerEntry& one, const PeerEntry& other) {
+    return std::ranges::equal(one.addresses, other.addresses, [](const auto& first, const auto& second) {
+        return std::get<0>(first) == std::get<0>(second) && std::get<1>(first) == std::get<1>(second);
+    });
+}
+
+bool describeSamePeer(const PeerEntry& one, const PeerEntry& other, bool isOwner) {
     if (one.observer != other.observer) return false;
-    return ignoresAddress || one.hasWildcard || other.hasWildcard || one.addresses == other.addresses;
+
+    // NAT changes the host, and a tunnel or a proxy has its own ports on localhost.
+    const bool mayBeForwarded = isOwner && (other.isLocalhost || !haveSameHosts(one, other));
+    return mayBeForwarded || one.hasWildcard || other.hasWildcard || one.addresses == other.addresses;
 }
 
 } // namespace

@@ -18,8 +18,8 @@ class ServerList {
     // Returns the line of this server, such as "server.1=zk1:2888:3888:participant", or "" if there is none.
     std::string lineOf(Sid id) const;
     // Returns the IDs that only one list has, or whose roles or quorum addresses differ. Client addresses are
-    // ignored, and a wildcard matches every address. The addresses of the two owners are ignored too, because
-    // a server behind NAT listens on another address than the others dial.
+    // ignored, and a wildcard matches every address. The addresses of the two owners are ignored too if their
+    // hosts differ or are localhost, because behind NAT or a proxy they are not those that the others dial.
     //
     // The result is empty if either list is, or if a reconfiguration took place between the two.
     std::vector<Sid> differences(const ServerList& other) const;

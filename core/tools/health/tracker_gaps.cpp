@@ -79,6 +79,26 @@ void addUnsupportedCommands(const Situation& situation, std::vector<Gap>& gaps) 
             Verdict::Omission::Effect::NarrowsScope};
 }
 
+// A list is read with conf or through a session, and the servers may refuse both.
+void addUnreadServerLists(const Situation& situation, std::vector<Gap>& gaps) {
+    const auto hasList = [](const MemberTrend& each) {
+        return each.serves() && each.member.state != State::Standalone && !each.isAlias &&
+               each.member.product != Product::Keeper && !isRelease34(each);
+    };
+    if (std::ranges::count_if(situation.members, hasList) < 2) return;
+
+    const Sentence who = serversThat(situation, [&](const MemberTrend& each) {
+        return hasList(each) && each.serverList.empty() && each.readings.size() >= kRoundsOfACheck;
+    });
+    if (who)
+        gaps.push_back(gapInChecks(
+            "unread-server-list",
+            Core::tr(
+                "The server list of %1 could not be read. If the lists differ, the next election may fail.",
+                who),
+            Core::tr("Connect with credentials that the servers accept, or allow the command conf.")));
+}
+
 bool isKeeper(const Situation& situation) {
     return std::ranges::any_of(situation.members,
                                [](const auto& each) { return each.member.product == Product::Keeper; });
@@ -164,6 +184,7 @@ std::vector<Gap> Situation::gaps() const {
     std::vector<Gap> all;
     addRefusedCommands(*this, all);
     addUnsupportedCommands(*this, all);
+    addUnreadServerLists(*this, all);
 
     if (const auto who = serversThat(*this, [this](const auto& each) {
             return compareZnodes(each).result == ZnodeCounts::Result::Apart;

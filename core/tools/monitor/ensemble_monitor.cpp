@@ -281,6 +281,14 @@ bool EnsembleMonitor::isLoginRejected() const {
            (options_.connection.sasl || !options_.connection.identities.empty());
 }
 
+Sentence EnsembleMonitor::loginProblem() const {
+    if (isLoginRejected()) return session_->problem();
+
+    for (const auto& [name, target] : targets_)
+        if (target.isMember && target.serverList->loginProblem()) return target.serverList->loginProblem();
+    return {};
+}
+
 void EnsembleMonitor::includeInSurvey(const std::vector<std::string>& paths) {
     for (const std::string& path : paths) {
         std::erase(included_, path);
@@ -331,7 +339,7 @@ void EnsembleMonitor::publish() {
     reportAt_ = kNever;
     roundOpen_ = false;
     if (session_ && session_->id() != 0) tracker_->setMonitorSession(session_->id());
-    tracker_->setLoginProblem(isLoginRejected() ? session_->problem() : Sentence());
+    tracker_->setLoginProblem(loginProblem());
     tracker_->setWaitsForSession(waitsForSession());
     health::Report report = tracker_->report(net::now(), net::wallNow());
     report.adminPort = options_.adminPort;

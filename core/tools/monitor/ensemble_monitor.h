@@ -53,6 +53,7 @@ class EnsembleMonitor {
     void readServerLists();
     bool awaitsMember() const;
     bool isLoginRejected() const;
+    Sentence loginProblem() const;
     void survey();
     void takeSurvey(std::vector<health::ZnodeSize> znodes);
     void configurationKnown();

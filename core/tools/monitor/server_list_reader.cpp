@@ -21,12 +21,14 @@ void ServerListReader::complete(health::Sample& sample) {
     if (!inEnsemble || packets_ < before) {
         close();
         lines_.clear();
+        loginProblem_ = {};
         duePoll_ = 0;
     }
 
-    needed_ = inEnsemble && sample.product != health::Product::Keeper &&
-              health::ServerList(sample.settings).empty();
-    if (needed_) sample.configuration = lines_;
+    const bool lacksList = health::ServerList(sample.settings).empty();
+    needed_ =
+        inEnsemble && sample.product != health::Product::Keeper && (lacksList || access_->connection().sasl);
+    if (needed_ && lacksList) sample.configuration = lines_;
 }
 
 void ServerListReader::readIfNeeded() {
@@ -50,16 +52,18 @@ void ServerListReader::readIfNeeded() {
     transport_->use([this](client::Client& client) {
         client.getData("/zookeeper/config", {},
                        [this, &client, alive = std::weak_ptr(alive_)](const Result<client::Data>& data) {
-                           if (!alive.expired()) received(data, client.status().session);
+                           if (!alive.expired()) received(data, client.status());
                        });
     });
 }
 
-void ServerListReader::received(const Result<client::Data>& data, SessionId session) {
+void ServerListReader::received(const Result<client::Data>& data, const client::Status& status) {
+    if (status.authProblem == client::AuthProblem::WrongPassword) loginProblem_ = status.lastError;
     if (data) {
+        loginProblem_ = {};
         lines_ = health::parseSettings(data->bytes.value_or(""));
         // The top byte of a session's ID is the ID of the server that created it.
-        lines_["serverId"] = std::to_string(static_cast<std::uint64_t>(session) >> 56);
+        lines_["serverId"] = std::to_string(static_cast<std::uint64_t>(status.session) >> 56);
     }
     end_.at(net::now(), [this] { close(); }); // A transport must not be closed in its own callback.
 }

@@ -1,6 +1,7 @@
 // ServerListReader obtains the server list of a member that does not allow `conf`, which is Apache's default.
 // Each server has its own list in /zookeeper/config, so the reader opens a short, read-only session on that
-// member. It does so once, and again after the member has restarted. Use it on the loop's thread.
+// member. It does so once, and again after the member has restarted. With SASL it always opens that session,
+// because each server also has its own passwords. Use it on the loop's thread.
 #pragma once
 
 #include "monitor/own_session.h"
@@ -18,15 +19,18 @@ class ServerListReader {
     // Starts reading if the latest poll lacked the list. A failed read is repeated after kRefusalPeriod
     // polls.
     void readIfNeeded();
+    // Returns why the member has rejected the SASL password, or an empty message.
+    const Sentence& loginProblem() const { return loginProblem_; }
 
   private:
-    void received(const Result<client::Data>& data, SessionId session);
+    void received(const Result<client::Data>& data, const client::Status& status);
     void close();
 
     const std::shared_ptr<Access> access_;
     ClosingSessions& closing_;
     const client::Address member_;
     health::ServerSettings lines_;
+    Sentence loginProblem_;
     std::optional<double> packets_; // The member's count of received packets, which a restart resets.
     bool needed_ = false;
     std::uint64_t polls_ = 0, duePoll_ = 0;

@@ -106,6 +106,7 @@ class ModelledEnsemble {
     std::vector<Server> servers = std::vector<Server>(3);
     Product product = Product::Apache;
     bool srvrOnly = false;
+    bool hasSession = true;                     // Without conf, the server lists are read through a session.
     std::map<std::size_t, std::string> refused; // By server index: "mntr", "cons" or "conf".
     ServerCertificate certificate;
     std::string securePort = "-1";
@@ -160,6 +161,11 @@ class ModelledEnsemble {
             if (word->second == "mntr") sample.metrics.clear();
             if (word->second == "cons") sample.connections.reset();
             if (word->second == "conf") sample.settings.clear();
+        }
+
+        if (sample.settings.empty() && hasSession) {
+            sample.configuration = server.serverList;
+            sample.configuration["serverId"] = std::to_string(index + 1);
         }
 
         sample.certificate = certificate;

@@ -59,7 +59,7 @@ const ModelledIncident kModelledIncidents[] = {
     {"no-quorum", Severity::Critical, 1, [](Model& m) { for (auto& each : m.servers) each.state = State::Looking; },
      restoreServers, "The ensemble has no quorum. It accepts no writes and no new sessions."},
     {"login-rejected", Severity::Warning, 1, [](Model& m) { m.tracker.setLoginProblem(Sentence::data("wrong password")); },
-     [](Model& m) { m.tracker.setLoginProblem({}); }, "sizes of znodes: wrong password"},
+     [](Model& m) { m.tracker.setLoginProblem({}); }, "are incomplete: wrong password"},
     {"no-quorum", Severity::Critical, 1, [](Model& m) { m.servers[0].state = m.servers[1].state = State::Looking; },
      restoreServers, "The ensemble has no quorum."},
     {"two-leaders", Severity::Critical, 2, [](Model& m) { m.servers[0].state = State::Leading; }, restoreServers,

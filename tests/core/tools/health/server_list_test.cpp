@@ -50,6 +50,34 @@ TEST(ServerLists, OnlyARealDifferenceEndsTheTolerance) {
     }
 }
 
+TEST(ServerLists, ADifferenceIsFoundOrItsListIsReportedAsUnread) {
+    for (const unsigned seed : zk::test::SeedRange(30)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        const std::size_t owner = random() % 3, hidden = random() % 3;
+        model.servers[owner].serverList["server.4"] = "retired:1:2:participant";
+        model.refused[hidden] = "conf";
+        model.hasSession = random() % 2 == 0;
+
+        const Verdict verdict = model.poll(3).verdict();
+        EXPECT_EQ(verdict.hasOmission("unread-server-list"), !model.hasSession) << verdict.summary();
+        EXPECT_EQ(verdict.outcome() == Verdict::Outcome::Found, model.hasSession || owner != hidden);
+    }
+}
+
+TEST(ServerLists, AServersOwnPortsAreComparedIfItsHostIsTheSame) {
+    for (const unsigned seed : zk::test::SeedRange(20)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        const std::size_t owner = random() % 3;
+        const bool isForwarded = random() % 2 == 0;
+        const std::string id = std::to_string(owner + 1), host = isForwarded ? "10.0.0.1" : "zk" + id;
+        model.servers[owner].serverList["server." + id] =
+            host + (random() % 2 == 0 ? ":2889:3888" : ":2888:3889");
+        EXPECT_EQ(model.poll().quorum.tolerated, isForwarded ? 1U : 0U);
+    }
+}
+
 TEST(ServerLists, AListFromBeforeAReconfigurationOrACutResponseIsNotCompared) {
     ModelledEnsemble model;
     model.servers[0].serverList["version"] = "100000000";
