@@ -2,9 +2,6 @@
 
 #include "base/digest.h"
 #include "plan/executor.h"
-#include "tree/path.h"
-
-#include <algorithm>
 
 namespace zk::formats {
 namespace {
@@ -113,14 +110,10 @@ FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor&
     return record;
 }
 
-FolderRecord recordAfterUndo(FolderRecord record, const acts::Images& restored, const acts::Images& undo) {
-    for (const acts::Image& now : undo) {
-        const auto old = std::ranges::lower_bound(restored, now.path, tree::inTreeOrder, &acts::Image::path);
-        if (now.deleted || old == restored.end() || old->path != now.path)
-            record.erase(now.path);
-        else
-            record[now.path] = {valueHashOf(now.path, old->bytes), now.stat.czxid, now.stat.version};
-    }
+FolderRecord recordAfterUndo(FolderRecord record, const acts::PathSet& undone) {
+    const std::string hashOfNoFile(64, '0');
+    for (auto& [path, agreed] : record)
+        if (undone.contains(path) && !agreed.isDownloaded) agreed.hash = hashOfNoFile;
     return record;
 }
 

@@ -47,9 +47,9 @@ FolderRecord recordAfterDownload(const FolderRecord& before, const acts::Subtree
 FolderRecord recordAfterUpload(const FolderRecord& before, const plan::Executor& upload,
                                const acts::Images& undo = {});
 
-// Returns the record after an upload has been undone, so that its files count as edits again. `restored` has
-// the images of the upload's UndoRecord in tree order, and `undo` those of the undo.
-FolderRecord recordAfterUndo(FolderRecord record, const acts::Images& restored, const acts::Images& undo);
+// Returns the record after the upload of these znodes has been undone. The files that the user wrote count as
+// edits again. The undo itself is a change on the server, so the next upload does not select these znodes.
+FolderRecord recordAfterUndo(FolderRecord record, const acts::PathSet& undone);
 
 // Keeps each record in a file that only this user can read. The manual page formats.md has the format.
 class FolderStore {

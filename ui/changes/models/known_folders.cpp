@@ -98,15 +98,14 @@ void KnownFolders::update(const QString& folder, const std::string& znode,
 void KnownFolders::noteUndo(const zk::undo::Change& change, const Images& undo) {
     const QString folder = fromUtf8(change.origin.source);
     const std::string& root = change.roots.front();
-    if (change.origin.kind != zk::undo::Origin::Kind::Import || !change.before) return;
+    if (change.origin.kind != zk::undo::Origin::Kind::Import) return;
     if (std::ranges::count(links_, linkOf(folder, root)) == 0) return;
 
-    Images written;
+    PathSet undone;
     for (const Image& znode : undo)
-        written.push_back({znode.path, {}, {}, znode.stat, znode.deleted});
-    update(folder, root, [restored = change.before, written](const Record& record) {
-        return zk::formats::recordAfterUndo(record, *restored, written);
-    });
+        undone.insert(znode.path);
+    update(folder, root,
+           [undone](const Record& record) { return zk::formats::recordAfterUndo(record, undone); });
 }
 
 } // namespace viv

@@ -43,8 +43,8 @@ struct RecordedFolder : SimulatedShell {
         EXPECT_TRUE(store.save(link, recordAfterDownload(record, *download.source, result.report)));
     }
 
-    // Applies every row that has no caution, and returns the plan.
-    plan::Plan upload() {
+    // Applies every row that has no caution, or else all rows, and returns the plan.
+    plan::Plan upload(bool heedsCautions = true) {
         auto request = plan::requestToWrite(formats::openFileOrFolder(link.folder).branch, {"/app"});
         request.findsExtras = true;
         std::shared_ptr<plan::Plan> plan;
@@ -55,7 +55,7 @@ struct RecordedFolder : SimulatedShell {
         until([&] { return plan != nullptr; });
 
         selectIf(*plan, [](const plan::Row&) { return true; }, true);
-        markServerChanges(*plan, store.load(link).value());
+        if (heedsCautions) markServerChanges(*plan, store.load(link).value());
         const auto executor = std::make_shared<plan::Executor>(plan, nullptr, nullptr);
         session->use([&](client::Client& client) { executor->start(client); });
         until([&] { return executor->progress().hasEnded(); });
@@ -101,6 +101,39 @@ TEST(FolderRecords, ADownloadCreatesExactlyTheRowsThatAreApplied) {
         for (const plan::Row& row : plan.rows)
             EXPECT_EQ(std::filesystem::exists(folder.directory / row.path.substr(1)), row.isApplied())
                 << "seed " << seed << ", " << row.path;
+    }
+}
+
+// The user overrides every warning, and then undoes that upload.
+TEST(FolderRecords, AfterAnUndoNeitherSideIsOverwrittenByDefault) {
+    for (const std::uint64_t seed : zk::test::SeedRange(10)) {
+        RecordedFolder folder;
+        std::mt19937_64 random(seed);
+        const std::string paths[] = {"/app/0", "/app/1", "/app/2", "/app/3"};
+        for (const std::string& path : paths)
+            folder.asOther("create -p " + path + " first");
+        folder.download();
+
+        acts::PathSet edited, hotfixed;
+        for (const std::string& path : paths) {
+            if (random() % 2 && edited.insert(path).second) folder.editFile(path, "mine", false);
+            if (random() % 2 && hotfixed.insert(path).second) folder.editZnode(path, false);
+        }
+        folder.upload(false);
+
+        acts::PathSet undone = edited;
+        undone.insert(hotfixed.begin(), hotfixed.end());
+        for (const std::string& path : undone)
+            folder.asOther("set " + path + (hotfixed.contains(path) ? " server" : " first"));
+        const formats::FolderRecord record = recordAfterUndo(folder.store.load(folder.link).value(), undone);
+        ASSERT_TRUE(folder.store.save(folder.link, record));
+
+        formats::Download download{folder.link.folder,
+                                   std::make_shared<const acts::SubtreeContents>(folder.read())};
+        const plan::Plan downloaded = planDownload(download, record, {}).value();
+        for (const plan::Row& row : downloaded.rows)
+            EXPECT_EQ(row.selected, !edited.contains(row.path)) << "seed " << seed << ", " << row.path;
+        EXPECT_EQ(folder.upload().summary.applied(), 0U) << "seed " << seed;
     }
 }
 
