@@ -149,7 +149,7 @@ class ActionRules {
         if (rule_ == AclRule::PreferParent && hasConflict(row)) return existingAclAbove(row);
         if (hasProtectedSource(row)) return row.sourceAcl;
 
-        if (row.parent == Row::kNoParent) return open_;
+        if (row.parent == Row::kNoParent) return existingAclAbove(row);
         const Row& parent = plan_.rows[row.parent];
         return parent.action == Action::Create || parent.isApplied() ? parent.acl : existingAclAbove(row);
     }
@@ -182,7 +182,10 @@ class ActionRules {
 
     // Returns the ACL of the nearest ancestor that exists already, or null if the session cannot read it.
     const Acl* existingAclAbove(const Row& row) const {
-        return row.parent == Row::kNoParent ? open_ : existingAcls_[row.parent];
+        if (row.parent != Row::kNoParent) return existingAcls_[row.parent];
+
+        const bool isMissingChroot = row.path == "/" && row.seen.presence == Presence::Missing;
+        return isMissingChroot ? plan_.aclAboveChroot : open_;
     }
 
     // A plan has few distinct ACLs, so the results are cached. `other` is null if it is unknown.

@@ -89,6 +89,7 @@ struct Plan {
     // These members describe the connection for which the plan was made.
     SessionId session = 0;
     std::string chroot;
+    const Acl* aclAboveChroot = nullptr; // It is read only if the chroot is missing, and is null if unknown.
     Access access;
     acts::Quotas quotas;
 

@@ -70,8 +70,13 @@ void Planner::run(client::Client& client, Request request, PlanningOptions optio
         std::make_shared<Planner>(client, std::move(request), std::move(options), std::move(done));
     planner->plan_.session = client.status().session;
     planner->plan_.chroot = client.status().chroot;
-    planner->steps_ = {&Planner::listRoots,  &Planner::inspectRows, &Planner::findExtraChildren,
-                       &Planner::listExtras, &Planner::identify,    &Planner::finish};
+    planner->steps_ = {&Planner::listRoots,
+                       &Planner::inspectRows,
+                       &Planner::inspectChrootParent,
+                       &Planner::findExtraChildren,
+                       &Planner::listExtras,
+                       &Planner::identify,
+                       &Planner::finish};
     planner->proceed();
 }
 
@@ -110,6 +115,28 @@ void Planner::inspectRows() {
     }
 
     forEachRow([this](acts::BulkClient& bulk, Row& row) { inspect(bulk, row); });
+}
+
+// A chroot that does not exist yet can take its parent's ACL, like any other new znode.
+void Planner::inspectChrootParent() {
+    const Row* const root = findRow(plan_, "/");
+    if (plan_.chroot.empty() || root == nullptr || root->seen.presence != Presence::Missing) return proceed();
+
+    const auto received = [this, self = shared_from_this()](const Result<std::string>& body) {
+        if (body) {
+            if (const auto response = jute::decode<jute::GetAclResponse>(*body))
+                plan_.aclAboveChroot = plan_.intern(response->acl);
+        } else if (is(body.error(), ErrorCode::NoNode)) {
+            plan_.aclAboveChroot = plan_.intern(jute::openAcl()); // The creation fails, and reports why.
+        } else if (!is(body.error(), ErrorCode::NoAuth)) {
+            failure_ = {acts::OperationType::Read, "/", body.error()};
+        }
+        proceed();
+    };
+
+    // A raw request ignores the chroot.
+    const jute::PathRecord parent{std::string(tree::parentOf(plan_.chroot))};
+    client_.request(jute::OpCode::GetAcl, jute::encode(parent), received);
 }
 
 // Lists only the znodes that have more children than rows.

@@ -34,6 +34,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
     void proceed();
     void listRoots();
     void inspectRows();
+    void inspectChrootParent();
     void findExtraChildren();
     void listExtras();
     void identify();

@@ -103,6 +103,20 @@ TEST_F(ShellWrites, OmittedQuotasAreReported) {
         EXPECT_TRUE(mentions(run(line), "Znodes with a quota: /shop."));
 }
 
+TEST_F(ShellWrites, ANewChrootTakesItsParentsAclLikeAnyOtherZnode) {
+    run("create -p /source/password secret");
+    run("export /source @/all");
+    run("create /config x world:anyone:cdra");
+    run("import --keep-acls @/all /config/plain");
+    const std::string expected = run("getAcl /config/plain/password");
+    ASSERT_NE(expected, run("getAcl /source/password"));
+
+    session = connect("/config/new");
+    run("import --keep-acls @/all /");
+    EXPECT_EQ(run("getAcl /"), expected);
+    EXPECT_EQ(run("getAcl /password"), expected);
+}
+
 TEST_F(ShellWrites, ZookeeperIsAnOrdinaryNameBelowAChroot) {
     run("create -p /config/zookeeper/connect host");
     const Values before = values("/config");
