@@ -10293,6 +10293,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>有 %1 个节点无法读取，因此不包含其后代节点。</translation>
     </message>
     <message>
+        <source>%1 {znode keeps its|znodes keep their} current value, because the source has none, for example %2. In a folder, an empty file named zknode.data clears such a value.</source>
+        <translation>有 %1 个节点保留当前值，因为源中没有对应的值，例如 %2。在文件夹中放一个名为 zknode.data 的空文件即可清空这样的值。</translation>
+    </message>
+    <message>
         <source>there is not enough undo memory to keep a copy of it. Change it separately, or without keeping a copy.</source>
         <translation>撤销内存不足，无法保留它的副本。请单独更改它，或不保留副本。</translation>
     </message>

@@ -16,8 +16,13 @@ std::int64_t bytesAfter(const Row& row) {
     return row.value() ? static_cast<std::int64_t>(row.value()->size()) : 0;
 }
 
+// Returns true if the znode has a value, and keeps it because the source specifies none.
+bool keepsUncomparedValue(const Row& row) {
+    return row.isIdentical() && row.goal == Goal::Write && !row.wanted->value && row.seen.bytes > 0;
+}
+
 void countRow(Summary& summary, const Row& row) {
-    summary.identical += row.isIdentical();
+    summary.identical += row.isIdentical() && !keepsUncomparedValue(row);
     summary.skipped += row.skip != Skip::None;
     summary.blocked += row.isBlocked();
     summary.extras += row.goal == Goal::DeleteExtra && row.action == Action::Delete;
@@ -124,6 +129,16 @@ void noteDeletedEphemerals(Plan& plan) {
             "%1 ephemeral {znode belongs|znodes belong} to another session and cannot be restored.", count));
 }
 
+void noteKeptValues(Plan& plan) {
+    const auto first = std::ranges::find_if(plan.rows, keepsUncomparedValue);
+    if (first == plan.rows.end() || plan.isUndo) return;
+
+    plan.summary.warnings.push_back(
+        Core::tr("%1 {znode keeps its|znodes keep their} current value, because the source has none, for "
+                 "example %2. In a folder, an empty file named zknode.data clears such a value.",
+                 std::ranges::count_if(plan.rows, keepsUncomparedValue), first->path));
+}
+
 void noteUnlistedChildren(Plan& plan) {
     const auto count = std::ranges::count_if(plan.rows, [](const Row& row) {
         const bool isRecursive = row.goal == Goal::Delete || row.goal == Goal::SetAcl;
@@ -145,6 +160,7 @@ void summarise(Plan& plan) {
         checkQuota(plan, path, quota);
     noteDeletedEphemerals(plan);
     noteUnlistedChildren(plan);
+    noteKeptValues(plan);
     noteAcls(plan);
     noteOversizedValues(plan);
 }

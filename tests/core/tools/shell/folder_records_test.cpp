@@ -104,6 +104,19 @@ TEST(FolderRecords, ADownloadCreatesExactlyTheRowsThatAreApplied) {
     }
 }
 
+TEST(FolderRecords, AValueWhoseFileIsMissingIsNotCalledIdentical) {
+    RecordedFolder folder;
+    folder.asOther("create -p /app/jobs/a first");
+    folder.download();
+    EXPECT_TRUE(folder.upload().summary.warnings.empty());
+
+    folder.asOther("set /app/jobs wrong");
+    const plan::Plan plan = folder.upload();
+    EXPECT_EQ(plan.summary.identical, 2U);
+    ASSERT_EQ(plan.summary.warnings.size(), 1U);
+    EXPECT_TRUE(plan.summary.warnings.front().english().starts_with("1 znode keeps its current value"));
+}
+
 // The user overrides every warning, and then undoes that upload.
 TEST(FolderRecords, AfterAnUndoNeitherSideIsOverwrittenByDefault) {
     for (const std::uint64_t seed : zk::test::SeedRange(10)) {
