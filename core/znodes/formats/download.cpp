@@ -90,7 +90,7 @@ class DownloadPlanner {
 
         const std::string& hash = download_.hashes[file] = hashOfFile(download_, file);
         const AgreedState* const agreed = agreedStateOf(file);
-        row.selected = agreed != nullptr && agreed->hash == hash;
+        row.selected = agreed != nullptr && agreed->isDownloaded && agreed->hash == hash;
         if (!row.selected) row.caution = plan::Caution::EditedFile;
     }
 

@@ -216,7 +216,7 @@ TEST(FolderRecords, ADownloadLosesNoFileOfTheUser) {
             std::mt19937_64 random(seed);
             folder.asOther("create -p /app/always x");
             std::filesystem::create_directories(pathOf(folder.link.folder));
-            acts::PathSet edited, downloaded; // The first has the edits that are not on the server.
+            acts::PathSet edited, downloaded; // An uploaded edit remains an edit.
 
             for (int round = 0; round < 16; ++round) {
                 const std::string name =
@@ -232,10 +232,7 @@ TEST(FolderRecords, ADownloadLosesNoFileOfTheUser) {
                     edited.insert(name);
                     downloaded.erase(name);
                 }
-                if (step == 5)
-                    for (const plan::Row& row : folder.upload().rows)
-                        if (row.isApplied())
-                            edited.erase(row.path.substr(std::min(row.path.size(), std::size_t{5})));
+                if (step == 5) folder.upload();
 
                 const auto before = filesIn(folder.link.folder);
                 folder.review();
@@ -278,7 +275,7 @@ TEST(FolderRecords, ARecordOfTheFirstVersionOpensAndOffersNoDeletion) {
     folder.asOther("set /app/always y");
     folder.review();
     EXPECT_EQ(filesIn(folder.link.folder),
-              (std::map<std::string, std::string>{{"always", "y"}, {"retired", "x"}}));
+              (std::map<std::string, std::string>{{"always", "x"}, {"retired", "x"}}));
 }
 
 TEST(FolderRecords, TheStoreIsPrivateVersionedAndLimited) {
