@@ -56,12 +56,15 @@ std::string settingLine(const std::string& path, const std::string& value, const
 std::string creationLine(const Image& image) {
     const std::string path = zk::shell::asWord(image.path), acl = shellAcl(image.acl);
     if (path.empty() || acl.empty()) return {};
-    const std::string create = "create " + path;
+
+    // It must be one command, because a second one would change a znode that exists already. An ACL can only
+    // follow a value, so a null value becomes an empty one.
     const bool open = image.acl == zk::jute::openAcl();
-    // Without a value it is null, and then no ACL can follow.
-    if (!image.bytes) return open ? create : create + "\nsetAcl " + path + " " + acl;
-    if (isPlain(*image.bytes)) return create + " " + valueWord(*image.bytes) + (open ? "" : " " + acl);
-    return create + " \"\"" + (open ? "" : " " + acl) + "\n" + settingLine(path, *image.bytes);
+    if (!image.bytes && open) return "create " + path;
+
+    const std::string value = image.bytes.value_or(""), ending = open ? "" : " " + acl;
+    if (isPlain(value)) return "create " + path + " " + valueWord(value) + ending;
+    return "create -b " + path + " " + zk::base64(value) + ending;
 }
 
 std::string rowLines(const zk::plan::Plan& plan, std::size_t index) {

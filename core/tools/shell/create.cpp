@@ -1,4 +1,5 @@
 // create: creates one znode and, with -p, its missing ancestors.
+#include "base/base64.h"
 #include "formats/subtree_file.h"
 #include "shell/decoding.h"
 #include "shell/print.h"
@@ -90,6 +91,16 @@ void createWithAncestors(Task task, const std::vector<jute::Acl>& acl) {
 } // namespace
 
 void Task::create() const {
+    if (command.has("b") && command.arguments.size() > 1) {
+        const std::optional<std::string> bytes = fromBase64(command.arguments[1]);
+        if (!bytes) return misuse(Core::tr("\"%1\" is not valid Base64", command.arguments[1]));
+
+        Task decoded = *this;
+        decoded.command.arguments[1] = *bytes;
+        decoded.command.options.erase("b");
+        return decoded.create();
+    }
+
     const bool sequential = command.has("s"), ephemeral = command.has("e"), container = command.has("c"),
                lifetime = command.has("t");
     if (container && (sequential || ephemeral))

@@ -28,10 +28,10 @@ constexpr Spec kSpecs[] = {
      "c w s", 0, 0, false},
     {Verb::Connect, "connect", "host:port,...[/chroot]", "Close the session and open a new one.", "", 0, 1,
      false},
-    {Verb::Create, "create", "[-s] [-e] [-c] [-t ttl] [-p] path [data|-file file] [acl]",
+    {Verb::Create, "create", "[-s] [-e] [-c] [-t ttl] [-p] [-b] path [data|-file file] [acl]",
      "Create a znode. -s makes it sequential, -e ephemeral, -c a container; -t sets a time to live in "
-     "milliseconds. -p creates missing parents, -file reads the data from a file.",
-     "s e c t=long p file=text", 1, 3, true},
+     "milliseconds. -p creates missing parents, -b decodes the data from Base64, -file reads it from a file.",
+     "s e c t=long p b file=text", 1, 3, true},
     {Verb::Delete, "delete", "[-v version] path",
      "Delete a znode that has no children. -v requires the znode to have the given version.", "v=int", 1, 1,
      true},

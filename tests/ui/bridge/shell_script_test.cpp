@@ -66,10 +66,10 @@ TEST(ShellScript, PutsZnodesBackWithTheirValuesAndAcls) {
                                               {"/lock", "", open, ephemeral}});
     EXPECT_EQ(script.toStdString(), "create /text \"two words\"\n"
                                     "create /empty \"\" world:anyone:r\n"
-                                    "create /null\nsetAcl /null world:anyone:r\n"
-                                    "create /bytes \"\"\nset -b /bytes AP8=\n"
-                                    "create /latin \"\"\nset -b /latin Y2Fm6Q==\n"
-                                    "create /option \"\"\nset -b /option LWU=\n"
+                                    "create /null \"\" world:anyone:r\n"
+                                    "create -b /bytes AP8=\n"
+                                    "create -b /latin Y2Fm6Q==\n"
+                                    "create -b /option LWU=\n"
                                     "# (1 znode is omitted from this script: it is ephemeral, too large, or "
                                     "cannot be written as a command)\n");
 }

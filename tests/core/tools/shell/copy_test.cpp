@@ -103,6 +103,12 @@ TEST_F(ShellWrites, OmittedQuotasAreReported) {
         EXPECT_TRUE(mentions(run(line), "Znodes with a quota: /shop."));
 }
 
+TEST_F(ShellWrites, CreateDecodesBase64AndKeepsAnExistingZnode) {
+    run("create -p -b /a/b eAp5");
+    run("create -b /a/b eg==", kStatusFailed);
+    EXPECT_EQ(values("/a").at("/b"), "x\ny");
+}
+
 TEST_F(ShellWrites, ANewChrootTakesItsParentsAclLikeAnyOtherZnode) {
     run("create -p /source/password secret");
     run("export /source @/all");
