@@ -1,9 +1,8 @@
 // Describes the download of a subtree into a folder (folder.h) as a plan, so that the user can review it like
 // any other change. Each row is a znode whose file or subfolder will be created, replaced or deleted.
 //
-// - A file is replaced by default only if the folder's record shows that its contents have been on the
-// server.
-// - A file is offered for deletion only if a download has written it, and it has not been edited since.
+// A file is replaced by default, or offered for deletion, only if a download has written it and it has not
+// been edited since.
 //
 // The functions block, and may be called on any thread.
 #pragma once
