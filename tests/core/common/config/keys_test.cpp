@@ -180,7 +180,8 @@ TEST(Keys, ANumberIsAcceptedInRangeAndReportedOutOfRange) {
             EXPECT_EQ(refusal(name, std::to_string(value)), "");
         }
 
-        roundTrips(name, "2345", name + "=2345");
+        const std::string usual = bounds.least > 2345 ? least : "2345";
+        roundTrips(name, usual, name + "=" + usual);
         const auto hexadecimal = parsed(fileWith(name, "0x10"));
         EXPECT_EQ(hexadecimal && hexadecimal->warnings.empty(), bounds.digits == Bounds::Digits::Decoded);
     }
