@@ -10,6 +10,7 @@ foreach(suite explain files labs lab_run lab_setup lab_settings lab_network)
   set_tests_properties(interop.${suite} PROPERTIES LABELS interop TIMEOUT 300
     ENVIRONMENT "VIV=$<TARGET_FILE:viv>;PYTHONDONTWRITEBYTECODE=1")
 endforeach()
+set_tests_properties(interop.explain PROPERTIES TIMEOUT 900) # It runs viv explain on every incident many times.
 set_tests_properties(interop.lab_network PROPERTIES SKIP_RETURN_CODE 77)
 find_program(INTEROP_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 find_library(ZOOKEEPER_MT zookeeper_mt)
