@@ -6,7 +6,7 @@ namespace {
 
 TEST_F(ShellWrites, AnImportWarnsAboutExactlyTheZnodesThatItOpens) {
     run("addauth digest alice:password");
-    run("create /shop x auth::cdrwa");
+    run("create /shop \"\" auth::cdrwa");
     writeFile("shop/new", "secret");
     EXPECT_EQ(runOn(*session, "import @/shop /public").err, "");
     EXPECT_TRUE(mentions(run("import -n @/shop"), "Would widen access to /shop/new:"));
@@ -110,15 +110,14 @@ TEST_F(ShellWrites, CreateDecodesBase64AndKeepsAnExistingZnode) {
 }
 
 TEST_F(ShellWrites, ANewChrootTakesItsParentsAclLikeAnyOtherZnode) {
-    run("create -p /source/password secret");
-    run("export /source @/all");
+    writeFile("pay/password", "secret");
     run("create /config x world:anyone:cdra");
-    run("import --keep-acls @/all /config/plain");
+    run("import --keep-acls @/pay /config/plain");
     const std::string expected = run("getAcl /config/plain/password");
-    ASSERT_NE(expected, run("getAcl /source/password"));
+    ASSERT_NE(expected, run("getAcl /"));
 
     session = connect("/config/new");
-    run("import --keep-acls @/all /");
+    run("import -f --keep-acls @/pay/. /");
     EXPECT_EQ(run("getAcl /"), expected);
     EXPECT_EQ(run("getAcl /password"), expected);
 }
