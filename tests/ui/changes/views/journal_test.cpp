@@ -163,13 +163,14 @@ TEST_F(JournalWindow, TheScriptOfTheUndoDoesTheSame) {
     if (!QFile::exists(viv)) GTEST_SKIP() << "the command line has not been built";
     create("/app", "two words", zk::jute::openAcl());
     create("/app/it's \"one\"", std::string("\0\x01\n", 3), zk::jute::openAcl());
-    create("/app/null", {}, {{kPermRead, {"world", "anyone"}}});
+    create("/app/null", {}, zk::jute::openAcl());
+    create("/app/empty", "", {{kPermRead, {"world", "anyone"}}});
     create("/app/-e", "-e", {zk::jute::openAcl().front(), {kPermRead, {"ip", "10.0.0.1"}}});
     const Branch before = branch("/app");
     deleteInTree("/app");
     console->window().undoChange();
     auto* preview = dialog<ReviewDialog>();
-    ASSERT_TRUE(reviewShows("4 of 4."));
+    ASSERT_TRUE(reviewShows("5 of 5."));
     const QString script = preview->review().script();
     preview->reject();
     EXPECT_FALSE(exists("/app"));
