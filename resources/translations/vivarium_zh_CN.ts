@@ -18056,10 +18056,6 @@ If they are not kept on disk, they are lost when the tab closes.</source>
         <source>%1 (%2) at %3</source>
         <translation>%1（%2），地址 %3</translation>
     </message>
-    <message>
-        <source>Connection: %1</source>
-        <translation>连接：%1</translation>
-    </message>
 </context>
 <context>
     <name>viv::ConnectionTabs</name>

@@ -133,11 +133,6 @@ ConnectDialog::ConnectDialog(const QStringList& recent, const Connections* saved
     makeProblemText(*problem_);
     auto* column = makeDialogColumn(*this);
     column->addWidget(pages_);
-    target_ = new QLabel(this);
-    target_->setObjectName(QStringLiteral("loginTarget"));
-    target_->setWordWrap(true);
-    target_->setFont(inBold(font()));
-    column->addWidget(target_);
     auto* kept = new QHBoxLayout;
     kept->setSpacing(16);
     kept->addWidget(keepHistory_);
@@ -439,14 +434,10 @@ QString ConnectDialog::problemOf(const Connection& entered) {
 
 // A server accepts any digest password, so the user would not notice one that went to the wrong server.
 void ConnectDialog::showTarget(const Connection& entered) {
-    const bool isNamed = !entered.name.isEmpty();
-    setWindowTitle(isNamed ? tr("Connect to %1").arg(entered.name) : tr("Connect to ZooKeeper"));
+    if (entered.name.isEmpty()) return setWindowTitle(tr("Connect to ZooKeeper"));
 
-    const QString target = isNamed ? tr("%1 (%2) at %3").arg(entered.name, kindWord(entered.kind), entered.hosts)
-                                   : entered.hosts;
-    const bool showsCredentials = pages_->currentIndex() != GeneralTab && pages_->currentWidget() != containers_;
-    target_->setText(tr("Connection: %1").arg(target));
-    target_->setVisible(showsCredentials && !entered.hosts.isEmpty());
+    const QString target = tr("%1 (%2) at %3").arg(entered.name, kindWord(entered.kind), entered.hosts);
+    setWindowTitle(tr("Connect to %1").arg(target));
 }
 
 void ConnectDialog::judge() {

@@ -139,10 +139,7 @@ TEST(PasswordPrompt, NamesItsConnection) {
 
     ConnectDialog dialog({});
     dialog.setConnection(shop);
-    const auto* target = dialog.findChild<QLabel*>(QStringLiteral("loginTarget"));
-    EXPECT_TRUE(target->isVisibleTo(&dialog));
-    EXPECT_EQ(target->text().toLower().toStdString(), "connection: shop (production) at zk1.example:2181");
-    EXPECT_EQ(dialog.windowTitle(), u"Connect to shop");
+    EXPECT_EQ(dialog.windowTitle().toLower(), u"connect to shop (production) at zk1.example:2181");
 }
 
 TEST_F(Connecting, PasswordsGoIntoTheKeychainAndIntoNoFile) {
