@@ -33,6 +33,7 @@ LEFT_OUT = {
     "FakeLink.*": NO_SERVER,
     "Help.*": NO_SERVER,
     "Portable.*": NO_SERVER,
+    "PasswordPrompt.*": NO_SERVER,
     "Production.*": NO_SERVER,
     "Importing.*": NO_SERVER,
     "Plans.*": NO_SERVER,

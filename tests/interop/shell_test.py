@@ -84,7 +84,7 @@ class Shell(peers.EnsembleTest):
             with self.subTest(line):
                 self.assertTrue(theirs)
                 # Our shell adds the cause and its own options.
-                ours = re.sub(r"^An argument is missing\.\n| \[-p\]|\|-file file| \[-file file \[-f\]\]", "", ours)
+                ours = re.sub(r"^An argument is missing\.\n| \[-p\]|\|-file file| \[-file file \[-f\]\]| \[-b\](?= path \[data)", "", ours)
                 if peers.APACHE < (3, 9):
                     ours = OLDER.get(line, ours)
                 # Behind it stand a comment, or since 3.9 what each option does: `help` of ours says that.
