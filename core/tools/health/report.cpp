@@ -13,8 +13,9 @@ void omitUnseenVoters(const Report& report, Verdict& verdict) {
     constexpr std::size_t kPlausibleVoters = 3;
     const Quorum& quorum = report.quorum;
     const Sentence remedy = Core::tr("Add the client address of every server to the connect string.");
-    const auto polled = static_cast<std::size_t>(std::ranges::count_if(
+    const auto listed = static_cast<std::size_t>(std::ranges::count_if(
         report.members, [](const Member& member) { return !member.observer && !member.shared; }));
+    const std::size_t polled = listed - std::min(listed, quorum.duplicates);
 
     const bool isAlreadyStated = polled >= kPlausibleVoters && verdict.hasOmission(kNoServerList);
     if (!quorum.sizeKnown && isAlreadyStated) return;

@@ -125,9 +125,13 @@ struct Quorum {
     std::size_t voters = 0;    // The size of the ensemble, as far as it is known.
     std::size_t serving = 0;   // The voters that are known to be leading or following.
     bool exists = false;       // True if the ensemble is known to accept writes.
-    std::size_t tolerated = 0; // The quorum survives the failure of this many more voters.
+    std::size_t tolerated = 0; // The number of serving voters beyond a majority. See `isToleranceProven`.
     Sentence summary;          // An example is "Quorum: 3 of 3 voters, tolerates 1 failure".
     bool sizeKnown = true;     // False if `voters` is only the number of known members.
+    // True if the voters that remain after `tolerated` failures were examined, and can elect a leader.
+    bool isToleranceProven = false;
+    // The number of listed voters that may be a second address of another one, and are therefore not counted.
+    std::size_t duplicates = 0;
 };
 
 struct Report {

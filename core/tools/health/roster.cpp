@@ -2,6 +2,7 @@
 
 #include "base/address.h"
 #include "base/parse.h"
+#include "health/server_list.h"
 
 #include <algorithm>
 #include <utility>
@@ -177,6 +178,11 @@ bool Roster::addSample(const client::Address& address, const Sample& sample, con
     const bool hasId = id != sample.settings.end() && sample.state != State::Standalone;
     const auto reportedId = hasId ? parseInteger<Sid>(id->second) : std::nullopt;
     sightings_[key].takeIdentity(sample, reportedId);
+
+    facts.leads = sample.state == State::Leading;
+    facts.staticList.clear();
+    if (ServerList(sample.serverLines()).isStatic() && !sample.listMayBeOutdated())
+        facts.staticList = configuredServers(sample.serverLines());
     if (sample.state < State::Looking) return facts != before;
 
     facts.responded = true;
@@ -197,7 +203,20 @@ bool Roster::addSample(const client::Address& address, const Sample& sample, con
             return true;
         }
     }
-    return matched || facts != before;
+    return replaceOutdatedList() || matched || facts != before;
+}
+
+// A leader's configuration znode can still name a server that has been replaced, which would appear to be
+// down. The leader's response to conf is therefore preferred, and then the list of another member. Returns
+// true if the list has changed.
+bool Roster::replaceOutdatedList() {
+    const Facts* witness = &facts_[rosterKey(source_)];
+    if (!fromZnode_ || !witness->leads) return false;
+
+    for (const MemberInfo& member : members_)
+        if (witness->staticList.empty() && !member.shared) witness = &facts_[rosterKey(member.address)];
+    return !witness->staticList.empty() &&
+           std::exchange(servers_, witness->staticList) != witness->staticList;
 }
 
 Roster::Candidate Roster::candidate(const client::Address& address) {
@@ -327,6 +346,7 @@ Roster::Plan Roster::plan() {
 
     // A standalone server can still have the configuration znode of an ensemble that it once belonged to.
     if (facts_[rosterKey(source_)].standalone) servers_.clear();
+    replaceOutdatedList();
 
     Plan made;
     const std::vector<Candidate> configured = configuredCandidates(made.probes);
@@ -373,6 +393,7 @@ Roster::Plan Roster::plan() {
         made.membership.members.push_back(std::move(member.info));
     }
 
+    members_ = made.membership.members;
     made.configured = servers_.size();
     if (!servers_.empty())
         made.membership.voters =

@@ -68,6 +68,9 @@ class Roster {
         std::string fingerprint;   // The settings that identify the server.
         // The server's ID comes from `conf`, from a session ID, or from a matching configured server.
         std::optional<Sid> reportedId, sessionId, matchedId;
+        bool leads = false;
+        // The list from the server's zoo.cfg, if the latest poll has proved it.
+        std::vector<ConfiguredServer> staticList;
         bool operator==(const Facts&) const = default;
     };
     // The recent polls of one address.
@@ -97,6 +100,7 @@ class Roster {
 
     std::vector<client::Address> givenAddresses() const;
     bool compareZxids(const std::string& key, const Sample& sample);
+    bool replaceOutdatedList();
     Candidate candidate(const client::Address& address);
     void dropNonMembers(std::vector<Candidate>& configured, std::vector<client::Address>& probes);
     std::vector<Candidate> configuredCandidates(std::vector<client::Address>& probes);
@@ -110,6 +114,7 @@ class Roster {
     std::vector<ConfiguredServer> servers_;
     client::Address source_; // The server that reported `servers_`.
     bool fromZnode_ = false;
+    std::vector<MemberInfo> members_;    // The members of the previous plan.
     std::map<std::string, Facts> facts_; // The keys of both maps are canonical addresses.
     std::map<std::string, RecentPolls> sightings_;
     std::optional<Zxid> givenZxid_; // The latest zxid from an address that the user gave.

@@ -101,6 +101,11 @@ struct Sample {
     // The member's clients, without the monitor's own polls. Empty if the server does not report them.
     std::optional<std::vector<ClientConnection>> connections;
 
+    // Returns whichever of `settings` and `configuration` has the member's server list.
+    const auto& serverLines() const { return configuration.empty() ? settings : configuration; }
+    // Returns true if that list is a leader's /zookeeper/config. A follower writes its own list to that znode
+    // when it joins, but an Apache leader keeps the one from its snapshot, even if its zoo.cfg has changed.
+    bool listMayBeOutdated() const { return state == State::Leading && !configuration.empty(); }
     // Returns the metric, or nothing if the server did not report it.
     std::optional<double> metric(std::string_view key) const {
         const auto found = metrics.find(key);

@@ -76,7 +76,7 @@ std::string ServerList::lineOf(Sid id) const {
 }
 
 std::vector<Sid> ServerList::differences(const ServerList& other) const {
-    const bool reconfigured = version_ != other.version_ && version_ != "0" && other.version_ != "0";
+    const bool reconfigured = version_ != other.version_ && !isStatic() && !other.isStatic();
     if (empty() || other.empty() || reconfigured || servers_ == other.servers_) return {};
 
     std::vector<Sid> ids;

@@ -15,6 +15,10 @@ class ServerList {
     explicit ServerList(const ServerSettings& lines);
 
     bool empty() const { return servers_.empty(); }
+    // Returns the ID of the server that runs with this list, if it is known.
+    std::optional<Sid> owner() const { return owner_; }
+    // Returns true if the list comes from zoo.cfg, and not from a reconfiguration.
+    bool isStatic() const { return version_ == "0"; }
     // Returns the line of this server, such as "server.1=zk1:2888:3888:participant", or "" if there is none.
     std::string lineOf(Sid id) const;
     // Returns the IDs that only one list has, or whose roles or quorum addresses differ. Client addresses are

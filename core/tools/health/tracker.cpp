@@ -2,6 +2,7 @@
 
 #include "health/rules.h"
 #include "health/rules_wording.h"
+#include "health/tolerance.h"
 
 #include <algorithm>
 #include <set>
@@ -181,7 +182,6 @@ class Tracker::Impl {
             made.rounds = made.members.empty() ? each.polls : std::min(made.rounds, each.polls);
             made.members.push_back(situation.describe(each));
         }
-        made.quorum = situation.voting.quorum;
 
         for (const rules::Alarm& alarm : alarms_)
             alarm.appendTo(made.findings);
@@ -189,6 +189,7 @@ class Tracker::Impl {
             return std::pair(a.severity, !a.clearing) > std::pair(b.severity, !b.clearing);
         });
 
+        made.quorum = rules::describeQuorum(situation, made.findings);
         made.events = std::exchange(events_, {});
         made.gaps = situation.gaps();
         made.sessions = situation.sessions.list();

@@ -97,6 +97,15 @@ void addUnreadServerLists(const Situation& situation, std::vector<Gap>& gaps) {
                 "The server list of %1 could not be read. If the lists differ, the next election may fail.",
                 who),
             Core::tr("Connect with credentials that the servers accept, or allow the command conf.")));
+
+    if (const Sentence leader =
+            serversThat(situation, [&](const auto& each) { return situation.hasDoubtfulServerList(each); }))
+        gaps.push_back(gapInChecks(
+            "unread-server-list",
+            Core::tr("The server list of the leader, %1, is unknown. Its /zookeeper/config differs from "
+                     "that of a follower, but may only be outdated.",
+                     leader),
+            Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files.")));
 }
 
 bool isKeeper(const Situation& situation) {
@@ -226,9 +235,9 @@ std::vector<Gap> Situation::gaps() const {
                 Core::tr("Add the client address of every server to the connect string."), true));
         else if (each.isAlias && each.readings.size() > 1)
             all.push_back(
-                {Core::tr("%1 is probably a second address of the leader, because both report the same "
-                          "zxids. It is not counted as a voter.",
-                          client::toString(each.member.address)),
+                {Core::tr(
+                     "%1 seems to be a second address of another member, so it is not counted as a voter.",
+                     client::toString(each.member.address)),
                  Core::tr("List each server once, under an address of its own."),
                  {},
                  false});

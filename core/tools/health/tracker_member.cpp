@@ -36,8 +36,8 @@ void MemberTrend::addSample(Sample sample) {
         metrics.clear();
         settings = sample.settings = sample.configuration = {};
     }
-    const ServerSettings& lines = sample.configuration.empty() ? sample.settings : sample.configuration;
-    serverList = serves() ? ServerList(lines) : ServerList();
+    serverList = serves() ? ServerList(sample.serverLines()) : ServerList();
+    listMayBeOutdated = sample.listMayBeOutdated();
 
     const auto show = [this](Metric figure, std::optional<double> value) {
         member.values[static_cast<std::size_t>(figure)] = value;

@@ -50,6 +50,8 @@ class MemberTrend {
 
     bool serves() const { return isServing(member.state); }
     bool fails() const { return member.state == State::Down || member.state == State::NotResponding; }
+    // Returns the ID of the server at this address, if its server list or the roster reveals it.
+    std::optional<Sid> serverId() const { return serverList.owner() ? serverList.owner() : member.id; }
     // Returns the metric from the latest poll, or nothing if the member is not serving.
     std::optional<double> metric(std::string_view key) const;
     // Returns the reading `age` polls before the latest one. Precondition: age < readings.size().
@@ -74,7 +76,8 @@ class MemberTrend {
     // The latest metrics and settings. A single poll that lacks one does not remove it.
     decltype(Sample::metrics) metrics;
     decltype(Sample::settings) settings;
-    ServerList serverList; // Empty if it is unknown, or if the member is not serving.
+    ServerList serverList;          // Empty if it is unknown, or if the member is not serving.
+    bool listMayBeOutdated = false; // See Sample::listMayBeOutdated().
     std::size_t pollsWithoutMetrics = 0, pollsWithoutClients = 0, pollsWithUnlisted = 0;
     std::vector<ClientLoad> clients; // The clients are sorted by session.
     // The address with the most connections, and their number.

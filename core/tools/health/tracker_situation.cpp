@@ -22,6 +22,10 @@ bool servesEnsemble(const Situation& situation, const MemberTrend& trend) {
     return trend.serves() && (isInEnsemble(trend) || std::ranges::none_of(situation.members, isInEnsemble));
 }
 
+bool haveDifferentLists(const MemberTrend& one, const MemberTrend& other) {
+    return !one.serverList.differences(other.serverList).empty();
+}
+
 std::int64_t epochOf(const Member& member) {
     return member.zxid && member.product != Product::Keeper ? member.zxid->epoch() : 0;
 }
@@ -66,6 +70,14 @@ bool seemToBeOneLeader(const MemberTrend& one, const MemberTrend& other, Duratio
     return !goesBack(one, other) && !goesBack(other, one);
 }
 
+// Two tunnels can lead to one server. Addresses in different states are different servers.
+bool seemToBeOneServer(const MemberTrend& one, const MemberTrend& other, Duration interval) {
+    const bool areLearners = one.member.state == State::Following || one.member.state == State::Observing;
+    if (areLearners)
+        return one.member.state == other.member.state && one.serverId() && one.serverId() == other.serverId();
+    return seemToBeOneLeader(one, other, interval);
+}
+
 // Returns true if the leader's count of its followers would reflect the failure of this unreachable member.
 bool leaderWouldKnow(const Situation& situation, const MemberTrend& member) {
     // A leader keeps counting a frozen follower until syncLimit has passed, which is usually 10 s.
@@ -81,16 +93,26 @@ bool leaderWouldKnow(const Situation& situation, const MemberTrend& member) {
 // The monitored voters, by what their polls show.
 struct VoterTally {
     std::size_t listed = 0, serving = 0, looking = 0, unknown = 0, stuck = 0;
-    std::size_t unreachable = 0; // Without those that the leader shows to be following.
-    std::size_t unnoticed = 0;   // The unreachable ones that the leader may count although they have failed.
+    std::size_t unreachable = 0;  // Without those that the leader shows to be following.
+    std::size_t unnoticed = 0;    // The unreachable ones that the leader may count although they have failed.
+    std::size_t aliases = 0;      // The addresses that lead to a voter that is already counted.
+    std::size_t unidentified = 0; // The serving ones that may do so, because their IDs are unknown.
     std::vector<const MemberTrend*> possibleLeaders; // See Situation::mayLeadSilently().
 };
 
 VoterTally tallyVoters(const Situation& situation) {
     VoterTally tally;
+    std::size_t followers = 0, identified = 0;
     for (const MemberTrend& each : situation.members) {
-        if (each.member.observer || (each.isAlias && each.serves())) continue;
+        if (each.member.observer) continue;
+        if (each.isAlias && each.serves()) {
+            if (!each.member.shared) ++tally.aliases;
+            continue;
+        }
+
         ++tally.listed;
+        if (each.member.state == State::Following) ++followers;
+        if (each.member.state == State::Following && each.serverId()) ++identified;
         if (servesEnsemble(situation, each)) ++tally.serving;
         if (each.serves() && each.stuckWrite) ++tally.stuck;
         if (each.member.state == State::Looking) ++tally.looking;
@@ -100,6 +122,8 @@ VoterTally tallyVoters(const Situation& situation) {
         ++tally.unreachable;
         if (!leaderWouldKnow(situation, each)) ++tally.unnoticed;
     }
+
+    if (followers > 0) tally.unidentified = followers - std::max<std::size_t>(identified, 1);
     return tally;
 }
 
@@ -121,25 +145,6 @@ Voting::Loss lossWithoutQuorum(const Voting& voting, const VoterTally& tally) {
     const bool amongReachable =
         majorityFailed && tally.looking > 0 && (voting.sizeKnown || tally.listed >= 3);
     return amongReachable ? Voting::Loss::AmongReachable : Voting::Loss::Unknown;
-}
-
-Sentence quorumSummary(const Voting& voting) {
-    const Quorum& quorum = voting.quorum;
-    if (voting.loss == Voting::Loss::Certain) return Core::tr("No quorum");
-    if (voting.loss == Voting::Loss::AmongReachable) return Core::tr("No quorum among the reachable servers");
-    if (!quorum.exists) return Core::tr("Quorum: unknown");
-
-    if (voting.standalone) return Core::tr("Standalone server");
-    if (voting.listsDiffer) return Core::tr("Quorum: yes, but the server lists differ");
-    if (!voting.sizeKnown) return Core::tr("Quorum: yes, the number of voters is unknown");
-
-    if (!voting.exact)
-        return Core::tr("Quorum: at least %1 of %2 {voter|voters}", quorum.serving, quorum.voters);
-    if (quorum.tolerated == 0)
-        return Core::tr("Quorum: %1 of %2 {voter|voters}, tolerates no failure", quorum.serving,
-                        quorum.voters);
-    return Core::tr("Quorum: %1 of %2 {voter|voters}, tolerates %3 {failure|failures}", quorum.serving,
-                    quorum.voters, quorum.tolerated);
 }
 
 } // namespace
@@ -231,8 +236,14 @@ bool Situation::mayLeadSilently(const MemberTrend& member) const {
 std::vector<const MemberTrend*> Situation::withOtherServerList(const MemberTrend& member) const {
     std::vector<const MemberTrend*> others;
     for (const MemberTrend& each : members)
-        if (!member.serverList.differences(each.serverList).empty()) others.push_back(&each);
+        if (!member.listMayBeOutdated && !each.listMayBeOutdated && haveDifferentLists(member, each))
+            others.push_back(&each);
     return others;
+}
+
+bool Situation::hasDoubtfulServerList(const MemberTrend& member) const {
+    return member.listMayBeOutdated &&
+           std::ranges::any_of(members, std::bind_front(haveDifferentLists, std::cref(member)));
 }
 
 bool Situation::hidesClients() const {
@@ -265,7 +276,7 @@ void Situation::countVotes() {
     for (auto each = members.begin(); each != members.end(); ++each)
         each->isAlias =
             each->member.shared || std::any_of(members.begin(), each, [&](const MemberTrend& earlier) {
-                return seemToBeOneLeader(earlier, *each, interval);
+                return seemToBeOneServer(earlier, *each, interval);
             });
     const VoterTally tally = tallyVoters(*this);
     Voting result;
@@ -280,7 +291,10 @@ void Situation::countVotes() {
     const auto counted = votersWithLeader(leader());
     result.sizeKnown = quorum.sizeKnown = size.has_value();
     quorum.voters = size.value_or(std::max(tally.listed, counted.value_or(0)));
-    result.seen = tally.serving + (result.silentLeader ? 1 : 0);
+    // If the size is unknown, the report states only how many of the listed addresses are serving.
+    const std::size_t unidentified = result.sizeKnown ? tally.unidentified : 0;
+    quorum.duplicates = tally.aliases + unidentified;
+    result.seen = tally.serving - unidentified + (result.silentLeader ? 1 : 0);
 
     // Unless a leader is visible, one of the voters that serve no clients may be the leader.
     const bool leaderUnseen = tally.looking > 0 && std::ranges::none_of(members, acceptsWritesItself);
@@ -307,8 +321,6 @@ void Situation::countVotes() {
     result.listsDiffer =
         std::ranges::any_of(members, [this](const auto& each) { return !withOtherServerList(each).empty(); });
     result.stuck = tally.stuck;
-    quorum.tolerated = result.listsDiffer ? 0 : minus(quorum.serving, result.majority() + result.stuck);
-    quorum.summary = quorumSummary(result);
     voting = std::move(result);
 }
 

@@ -17,7 +17,7 @@ struct Voting {
         Certain,        // So many voters report that they are not serving that no majority remains.
     };
 
-    Quorum quorum;
+    Quorum quorum; // describeQuorum() adds the tolerance and the summary.
     Loss loss = Loss::None;
     bool allPolled = false;   // True once every member has been polled.
     bool sizeKnown = false;   // False if `voters` is only the number of known members.
@@ -88,8 +88,10 @@ struct Situation {
     bool othersServeDespite(const MemberTrend& member) const;
     // Returns true if the member may be a leader with leaderServes=no, which responds like a LOOKING server.
     bool mayLeadSilently(const MemberTrend& member) const;
-    // Returns the members whose server lists differ from that of this member.
+    // Returns the members whose server lists are known to differ from that of this member.
     std::vector<const MemberTrend*> withOtherServerList(const MemberTrend& member) const;
+    // Returns true if the member's list differs from another one, but may only be outdated.
+    bool hasDoubtfulServerList(const MemberTrend& member) const;
     // Returns true if there may be clients that no member lists.
     bool hidesClients() const;
     // Returns the member as it is reported, which includes what the other members reveal about it.

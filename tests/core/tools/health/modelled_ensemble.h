@@ -51,6 +51,15 @@ class ModelledEnsemble {
         tracker.setMembership(membership);
     }
 
+    // Polls through tunnels instead, whose addresses reveal no IDs. Each element is the server behind one.
+    void monitorThroughTunnels(std::vector<std::size_t> targets, std::size_t voters) {
+        Membership membership{{}, voters};
+        for (std::size_t index = 0; index < targets.size(); ++index)
+            membership.members.emplace_back().address = address(index);
+        tracker.setMembership(membership);
+        tunnels_ = std::move(targets);
+    }
+
     // Adds sessions to a server. Each sends this many requests per second.
     void connect(std::size_t server, const std::string& host, const std::string& operation,
                  std::int64_t perSecond, int count = 1) {
@@ -78,8 +87,10 @@ class ModelledEnsemble {
             now += kInterval;
             zxid = Zxid(zxid.value + writesPerSecond * kInterval.count());
             znodes += znodesPerSecond * kInterval.count();
-            for (std::size_t index = 0; index < servers.size(); ++index)
-                tracker.addSample(address(index), sampleOf(servers[index], index));
+            for (std::size_t index = 0; index < std::max(servers.size(), tunnels_.size()); ++index) {
+                const std::size_t target = index < tunnels_.size() ? tunnels_[index] : index;
+                tracker.addSample(address(index), sampleOf(servers[target], target));
+            }
             if (rounds_++ % 6 == 0) tracker.addSurvey(surveyed, now);
             report = tracker.report(now, wallTime());
             events.insert(events.end(), report.events.begin(), report.events.end());
@@ -174,6 +185,7 @@ class ModelledEnsemble {
     }
 
     std::vector<std::int64_t> rates_; // Holds the requests per second of each session, at index ID - 1.
+    std::vector<std::size_t> tunnels_;
     int rounds_ = 0;
 };
 

@@ -101,6 +101,20 @@ TEST_F(RosterTest, ServerLinesOfAllForms) {
               expected);
 }
 
+TEST_F(RosterTest, AServerThatOnlyTheLeadersOutdatedZnodeNamesIsNotAMember) {
+    std::string current(kWithClientPorts);
+    current.replace(current.find("server.3=zk3"), 12, "server.4=zk4");
+    responds("zk1:2181", "10.0.0.1", {}, State::Leading);
+    responds("zk2:2181", "10.0.0.2", current);
+    responds("zk4:2181", "10.0.0.4", current);
+
+    // The monitor reads the znode again whenever its session reconnects.
+    for (int connection = 0; connection < 2; ++connection) {
+        connect("zk1", kWithClientPorts);
+        EXPECT_EQ(members(), (Listed{"1=zk1:2181", "2=zk2:2181", "4=zk4:2181"}));
+    }
+}
+
 TEST_F(RosterTest, OneServerRevealsTheOthersIncludingOneThatIsDown) {
     for (const std::string_view configuration : {kWithClientPorts, kWithoutClientPorts}) {
         roster = {};

@@ -60,8 +60,10 @@ TEST(ServerLists, ADifferenceIsFoundOrItsListIsReportedAsUnread) {
         model.hasSession = random() % 2 == 0;
 
         const Verdict verdict = model.poll(3).verdict();
-        EXPECT_EQ(verdict.hasOmission("unread-server-list"), !model.hasSession) << verdict.summary();
-        EXPECT_EQ(verdict.outcome() == Verdict::Outcome::Found, model.hasSession || owner != hidden);
+        const bool isDoubtful = hidden == 2 && owner == hidden; // The leader's znode may be outdated.
+        EXPECT_EQ(verdict.outcome() == Verdict::Outcome::Found,
+                  owner != hidden || (model.hasSession && !isDoubtful));
+        if (!model.hasSession || isDoubtful) EXPECT_TRUE(verdict.hasOmission("unread-server-list"));
     }
 }
 

@@ -98,7 +98,7 @@ TEST(Tracker, TheQuorumSummaryClaimsOnlyWhatIsKnown) {
     model.monitor({1, 2}, 5);
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 5 of 5 voters")
         << "the voters have just changed";
-    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 5 of 5 voters, tolerates 2 failures");
+    EXPECT_EQ(model.poll().quorum.summary, "Quorum: 5 of 5 voters") << "three voters are not examined";
 
     model.monitor({1}, 5);
     EXPECT_EQ(model.poll().quorum.summary, "Quorum: at least 3 of 5 voters");
@@ -122,7 +122,7 @@ TEST(Tracker, ALeaderThatServesNoClientsIsRecognisedByItsFollowers) {
     ModelledEnsemble model;
     model.servers[2].state = State::Looking;
     EXPECT_EQ(model.poll().members[2].state, State::Leading);
-    EXPECT_EQ(model.report.quorum.summary, "Quorum: 3 of 3 voters, tolerates 1 failure");
+    EXPECT_EQ(model.report.quorum.summary, "Quorum: 3 of 3 voters");
     EXPECT_TRUE(model.poll(3).foundNoProblems());
     model.servers[0].state = State::Down;
     EXPECT_EQ(model.poll(2).members[2].state, State::Leading);

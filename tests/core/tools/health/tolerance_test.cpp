@@ -1,0 +1,77 @@
+// Checks that an ensemble is reported to tolerate a failure only if it does, whatever evidence is withheld.
+#include "modelled_ensemble.h"
+#include "tests/seeds.h"
+
+#include <gtest/gtest.h>
+#include <random>
+
+namespace zk::health {
+namespace {
+
+bool claimsTolerance(const Report& report) {
+    const bool inText = report.quorum.summary.english().ends_with("tolerates 1 failure");
+    EXPECT_EQ(inText, report.quorum.isToleranceProven);
+    return inText;
+}
+
+// Hides commands and sessions, and lets tunnels lead to the same server.
+void hideCommandsAndIdentities(ModelledEnsemble& model, std::mt19937& random) {
+    model.srvrOnly = random() % 2 == 0;
+    model.hasSession = random() % 2 == 0;
+    for (std::size_t index = 0; index < 3; ++index)
+        if (random() % 2 == 0) model.refused[index] = random() % 2 == 0 ? "conf" : "mntr";
+    if (random() % 2 == 0) model.monitorThroughTunnels({random() % 3, random() % 3, random() % 3}, 3);
+}
+
+TEST(WithheldEvidence, AnEnsembleWithAFaultNeverToleratesAFailure) {
+    for (const unsigned seed : test::SeedRange(400)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        ModelledEnsemble::Server& follower = model.servers[random() % 2];
+        switch (random() % 4) {
+        case 0: follower.state = State::Down; break;
+        case 1: follower.state = State::Looking; break;
+        case 2: follower.extraZnodes = 100; break;
+        default: model.servers[random() % 3].serverList["server.4"] = "retired:1:2:participant";
+        }
+        hideCommandsAndIdentities(model, random);
+
+        // Different data is found only after two polls.
+        const Report& report = model.poll(3);
+        EXPECT_FALSE(claimsTolerance(report));
+        EXPECT_FALSE(report.verdict().isClean());
+        EXPECT_LE(report.quorum.serving, isServing(follower.state) ? 3U : 2U) << report.quorum.summary;
+    }
+}
+
+TEST(Tolerance, AHealthyEnsembleIsProvenWithTheDefaultWhitelistAndThroughTunnels) {
+    ModelledEnsemble model;
+    model.srvrOnly = true;
+    EXPECT_TRUE(claimsTolerance(model.poll(3)));
+
+    model.monitorThroughTunnels({2, 0, 1}, 3);
+    EXPECT_TRUE(claimsTolerance(model.poll(3)));
+}
+
+TEST(Tolerance, TwoTunnelsToOneFollowerLeaveTheOtherUnknown) {
+    ModelledEnsemble model;
+    model.srvrOnly = true;
+    model.servers[1].state = State::Down;
+    model.monitorThroughTunnels({0, 0, 2}, 3);
+
+    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: at least 2 of 3 voters");
+    EXPECT_EQ(model.report.verdict().outcome(), Verdict::Outcome::CannotTell);
+}
+
+TEST(Tolerance, ALeadersOutdatedZnodeIsNeitherAFindingNorProof) {
+    ModelledEnsemble model;
+    model.srvrOnly = true;
+    model.servers[2].serverList["server.1"] = "replaced:2888:3888:participant";
+
+    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 3 of 3 voters");
+    EXPECT_TRUE(model.report.findings.empty());
+    EXPECT_TRUE(model.report.verdict().hasOmission("unread-server-list"));
+}
+
+} // namespace
+} // namespace zk::health
