@@ -3,15 +3,15 @@
 #include "base/error_message.h"
 #include "viv/commands.h"
 #include "viv/common/terminal.h"
-#include "viv/ensemble/command_lab.h"
 #include "viv/ensemble/search_report.h"
+#include "viv/ensemble/trial_labs.h"
 
 #include "base/parse.h"
 #include "base/path.h"
 #include "base/time_format.h"
 #include "host/quit.h"
-#include "lab/files.h"
 #include "net/clock.h"
+#include "storage/disk.h"
 
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
@@ -60,10 +60,16 @@ std::string subtreeProblem(const std::string& path) {
                                  : "\"" + path + "\" is not a valid znode path. It must start with a slash.";
 }
 
+std::string expectationProblem(const std::string& expression) {
+    if (expression.empty()) return "The expression is empty, and would accept every error.";
+    const auto matcher = matching::Matcher::compile({expression, true});
+    return matcher ? "" : matcher.error().message();
+}
+
 // The command has the user's own options, except those that concern only a whole search.
 RepeatCommand repeatCommandOf(const EnsembleArguments& arguments, const CLI::App& parsed) {
-    const std::set<std::string> omitted{"--faults",  "--inject", "--max-runs", "--jobs",
-                                        "--timeout", "--json",   "--junit"};
+    const std::set<std::string> omitted{"--faults", "--inject", "--max-runs", "--jobs",   "--timeout",
+                                        "--json",   "--junit",  "--expect",   "--verbose"};
     RepeatCommand repeat{.command = arguments.command};
     for (const CLI::Option* const option : parsed.get_options()) {
         if (option->get_positional() || omitted.contains(option->get_name())) continue;
@@ -78,11 +84,13 @@ RepeatCommand repeatCommandOf(const EnsembleArguments& arguments, const CLI::App
 // Prints the progress on standard error: on one changing line in a terminal, and otherwise now and then.
 class SearchProgressPrinter {
   public:
-    ~SearchProgressPrinter() {
-        if (isTerminal_) std::cerr << "\r" << std::string(kWidth, ' ') << "\r";
-    }
+    ~SearchProgressPrinter() { clearLine(); }
 
     void print(const faultsearch::Report& report, const faultsearch::Progress& progress) {
+        if (progress.toRepeat > 0) {
+            clearLine();
+            std::cerr << Core::tr("Repeating %1 failed {run|runs} twice.\n", progress.toRepeat);
+        }
         if (progress.done == 0)
             std::cerr << Core::tr("Selected %1 {request|requests}. Trying %2 {fault|faults}, with a timeout "
                                   "of %3 s for each run.\n",
@@ -98,65 +106,13 @@ class SearchProgressPrinter {
     }
 
   private:
+    void clearLine() const {
+        if (isTerminal_) std::cerr << "\r" << std::string(kWidth, ' ') << "\r";
+    }
+
     static constexpr std::size_t kWidth = 70;
     const bool isTerminal_ = terminals().err;
     Instant nextLine_{};
-};
-
-// Gives each trial a lab of its own. run() may be called on several threads.
-class TrialLabs {
-  public:
-    explicit TrialLabs(const EnsembleArguments& arguments) : arguments_(arguments) {}
-
-    Result<faultsearch::Run> run(const faultsearch::Trial& trial) {
-        const bool isSingle = !arguments_.search.injection.empty();
-        const auto echo = [isSingle](std::string_view bytes) {
-            if (isSingle) std::cerr << bytes;
-        };
-
-        std::unique_lock starting(startMutex_);
-        const faultsearch::TrialEvents events{[&starting] { starting.unlock(); }, echo};
-        if (isSingle && hasStartedOne_)
-            std::cerr << "The fault was not reached. Running the command again.\n";
-        CommandLab lab(arguments_);
-        const auto started = lab.start(std::exchange(hasStartedOne_, true));
-        auto run =
-            started ? faultsearch::runTrial(trial, lab.ensemble(), lab.command(), events) : started.error();
-        std::vector<std::string> warnings = lab.stop();
-        if (!started) std::cerr << evidenceText(warnings, {});
-
-        if (run && (run->hasFailed() || (isSingle && run->recording.faultedStep() != nullptr))) {
-            run->warnings = std::move(warnings);
-            run->keptDirectory = lab.keptDirectory();
-            const std::lock_guard lock(mutex_);
-            kept_.insert(lab.keptDirectory());
-        } else {
-            discard(lab.keptDirectory());
-        }
-        return run;
-    }
-
-    // Deletes the kept labs, except for one example of each kind of failure. Call it after the last run.
-    void keepOnlyExamples(faultsearch::Report& report) {
-        if (report.baseline) kept_.erase(report.baseline->keptDirectory);
-        for (const auto& group : report.failureGroups())
-            kept_.erase(group.front()->run.keptDirectory);
-
-        for (faultsearch::Outcome& outcome : report.outcomes)
-            if (kept_.contains(outcome.run.keptDirectory)) outcome.run.keptDirectory.clear();
-        std::ranges::for_each(kept_, discard);
-    }
-
-  private:
-    static void discard(const std::string& directory) {
-        if (!directory.empty()) (void)lab::removeLab(directory, nullptr);
-    }
-
-    const EnsembleArguments& arguments_;
-    std::mutex startMutex_; // It is held while a lab and its command start, and guards the next field.
-    bool hasStartedOne_ = false;
-    std::mutex mutex_; // Guards kept_.
-    std::set<std::string> kept_;
 };
 
 faultsearch::Report performSearch(const EnsembleArguments& arguments, const std::atomic<int>& signal) {
@@ -165,6 +121,8 @@ faultsearch::Report performSearch(const EnsembleArguments& arguments, const std:
     faultsearch::Search search;
     search.selection = {.paths = given.paths, .excludedPaths = given.excludedPaths};
     search.jobs = given.jobs;
+    for (const std::string& expression : given.expected)
+        search.expected.push_back(matching::Matcher::compile({expression, true}).value());
     if (given.maxRuns > 0) search.maxRuns = static_cast<std::size_t>(given.maxRuns);
     if (given.timeoutSeconds > 0) search.timeout = std::chrono::seconds(given.timeoutSeconds);
     search.run = std::bind_front(&TrialLabs::run, &labs);
@@ -230,16 +188,20 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
     add("--inject", search.injection, "FAULT", "Repeat one run of a search, and show the command's output")
         ->check(injectionProblem)
         ->excludes(faults);
+    add("--expect", search.expected, "REGEX",
+        "Accept a failed run if each of its errors matches, such as ConnectionLoss|SessionExpired. A hang is "
+        "never accepted. This option can be repeated")
+        ->check(expectationProblem);
     add("--path", search.paths, "PATH", "Inject faults only in this subtree. This option can be repeated")
         ->check(subtreeProblem);
     add("--exclude-path", search.excludedPaths, "PATH",
         "Inject no faults in this subtree. This option can be repeated")
         ->check(subtreeProblem);
-    add("--max-runs", search.maxRuns, "INT", "Try at most this many faults")
+    add("--max-runs", search.maxRuns, "N", "Try at most this many faults")
         ->check(CLI::Range(1, 1'000'000))
         ->needs(faults);
-    add("--jobs", search.jobs, "INT",
-        "Number of runs at a time; they must not share files or ports (default: 1)")
+    add("--jobs", search.jobs, "N", "Number of runs at a time; they must not share files or ports")
+        ->capture_default_str()
         ->check(CLI::Range(1, 64))
         ->needs(faults);
     add("--timeout", search.timeoutSeconds, "SECONDS",
@@ -248,12 +210,15 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
         ->check(CLI::Range(1, 1'000'000));
     add("--junit", search.junitFile, "FILE", "Also write the report to this file as JUnit XML")
         ->check(junitFileProblem);
+    command.add_flag("--verbose", search.isVerbose, "Print the details of every kind of failure")
+        ->group("Fault search");
     command.add_flag("--json", arguments.json, "Print the report as one line of JSON")->group("Fault search");
 }
 
 Result<void> checkSearchOptions(const EnsembleArguments& arguments, const CLI::App& parsed) {
     if (!arguments.search.isRequested()) {
-        for (const char* const option : {"--path", "--exclude-path", "--timeout", "--junit", "--json"})
+        for (const char* const option :
+             {"--path", "--exclude-path", "--timeout", "--junit", "--json", "--expect", "--verbose"})
             if (parsed.count(option) > 0)
                 return makeError(Sentence::data(fmt::format("{} requires --faults or --inject.", option)));
         return {};
@@ -286,7 +251,7 @@ int runFaultSearch(const EnsembleArguments& arguments, const CLI::App& parsed) {
 
     const int junitStatus = writeJunitFile(arguments.search.junitFile, report, repeat);
     std::cout << (arguments.json ? boost::json::serialize(searchJson(report, repeat)) + "\n"
-                                 : searchText(report, repeat))
+                                 : searchText(report, repeat, arguments.search.isVerbose))
               << std::flush;
     const auto completed = checkSearchCompleted(report);
     if (!completed) std::cerr << completed.error().message() << "\n";

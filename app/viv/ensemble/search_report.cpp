@@ -2,6 +2,7 @@
 
 #include "base/error_message.h"
 #include "viv/ensemble/command_lab.h"
+#include "viv/ensemble/run_text.h"
 
 #include "base/characters.h"
 #include "base/parse.h"
@@ -9,8 +10,10 @@
 #include <boost/json/array.hpp>
 #include <boost/property_tree/xml_parser.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <span>
 #include <sstream>
 
 namespace zk::viv {
@@ -18,80 +21,13 @@ namespace zk::viv {
 namespace {
 
 namespace search = faultsearch;
-using FailureGroup = std::vector<const search::Outcome*>;
+using search::EndingGroup;
+using search::FailureGroup;
+using search::reportable;
 
-constexpr std::size_t kShownOutputLines = 15, kShownLineBytes = 400, kListedUnreached = 10;
-
-// Returns a client's text without colour codes, and without anything that is invalid in JSON or XML.
-std::string reportable(std::string_view text) {
-    std::string valid;
-    while (!text.empty()) {
-        if (text.starts_with("\x1b[")) {
-            text.remove_prefix(std::min(text.find_first_not_of("0123456789;?", 2), text.size() - 1) + 1);
-            continue;
-        }
-        if (text.starts_with("\r\n")) text.remove_prefix(1);
-
-        const Character first = firstCharacter(text);
-        const bool isControl = first.isControl() && first.code != '\n' && first.code != '\t';
-        if (first.code == '\r')
-            valid += '\n';
-        else
-            valid +=
-                isControl || first.code == 0xFFFE || first.code == 0xFFFF ? "?" : text.substr(0, first.bytes);
-        text.remove_prefix(first.bytes);
-    }
-    return valid;
-}
-
-std::string prefixedLines(std::string_view text, std::string_view prefix) {
-    std::string lines;
-    while (!text.empty())
-        lines += fmt::format("{}{}\n", prefix, takeLine(text));
-    return lines;
-}
+constexpr std::size_t kListedUnreached = 10, kShownErrors = 5, kHeadlineBytes = 60;
 
 // --- One run ---
-
-std::string stepAction(const search::Step& step) {
-    switch (step.type) {
-    case search::Step::Type::Connected: return "opened a new session";
-    case search::Step::Type::Reconnected: return "reconnected";
-    case search::Step::Type::Expired: return "session expired";
-    case search::Step::Type::Omitted: return "...";
-    case search::Step::Type::Request: break;
-    }
-    return fmt::format("{}{}{}{}", search::operationName(step.op), step.path.empty() ? "" : " ",
-                       reportable(withoutControls(step.path)), step.setsWatch ? ", with a watch" : "");
-}
-
-std::string stepResult(const search::Step& step) {
-    if (step.type != search::Step::Type::Request) return {};
-    if (step.fault == search::Kind::LoseRequest) return "request lost";
-    if (!step.result) return "no response";
-    if (step.result == jute::ErrorCode::ConnectionLoss)
-        return "connection closed; may or may not have been processed";
-
-    std::string result(step.result == jute::ErrorCode::Ok ? "OK" : jute::name(*step.result));
-    if (!step.created.empty()) result = "created " + reportable(step.created);
-    return step.fault == search::Kind::LoseReply ? result + "; response lost" : result;
-}
-
-std::string historyText(const search::History& history) {
-    constexpr std::size_t kWidestColumn = 48;
-    std::size_t width = 0;
-    for (const search::Step& step : history)
-        width = std::max(width, std::min(displayWidth(stepAction(step)), kWidestColumn));
-
-    std::string text;
-    for (const search::Step& step : history) {
-        const std::string client = step.client == 0 ? "" : fmt::format("client {}", step.client);
-        const std::string line =
-            fmt::format("{}  {:<{}}  {}", client, stepAction(step), width, stepResult(step));
-        text += fmt::format("{} {}\n", step.fault ? '>' : ' ', trimmed(line));
-    }
-    return text;
-}
 
 // Describes how the command ended, with its last output and the evidence of the lab.
 std::string endingText(const search::Run& run, const search::Report& report) {
@@ -99,14 +35,13 @@ std::string endingText(const search::Run& run, const search::Report& report) {
                            ? fmt::format("The command exited with status {}.", *run.status)
                            : fmt::format("The command did not end within {} s.", timeoutSeconds(report));
 
-    const std::string output = reportable(run.output);
-    std::vector<std::string_view> lines = splitAt(output, '\n');
-    std::erase_if(lines, [](std::string_view line) { return trimmed(line).empty(); });
-    text += lines.empty() ? "\n" : " Its output ended with:\n";
-    for (std::size_t index = lines.size() - std::min(lines.size(), kShownOutputLines); index < lines.size();
-         ++index)
-        text += "  | " + shortened(lines[index], kShownLineBytes) + "\n";
+    const std::string output = lastOutputLines(run.output);
+    text += output.empty() ? "\n" : " Its output ended with:\n" + output;
     return prefixedLines(text + reportable(evidenceText(run.warnings, run.keptDirectory)), "  ");
+}
+
+std::string fileLine(const search::Run& run) {
+    return run.file.empty() ? "" : "  Whole output and history: " + reportable(run.file) + "\n";
 }
 
 std::string repeatLine(const search::Injection& injection, const search::Report& report,
@@ -124,19 +59,26 @@ std::string repeatLine(const search::Injection& injection, const search::Report&
 // --- Failures ---
 
 // Names the real path if all runs of the group had the same, and otherwise the pattern.
-std::string faultSentence(const FailureGroup& group) {
+std::string faultedRequest(const FailureGroup& group) {
     const search::Injection& injection = group.front()->injection;
-    const search::Step* const step = group.front()->run.recording.faultedStep();
-    if (step == nullptr) return "the command failed before any fault was injected";
-
+    const std::string& path = group.front()->run.recording.faultedStep()->path;
     const auto hasSamePath = [&](const search::Outcome* each) {
-        return each->run.recording.faultedStep()->path == step->path;
+        return each->run.recording.faultedStep()->path == path;
     };
-    const std::string path =
-        std::ranges::all_of(group, hasSamePath) ? step->path : injection.generalised().pattern;
-    const std::string request =
-        fmt::format("\"{} {}\"", injection.operation, reportable(withoutControls(path)));
-    switch (injection.kind) {
+    const std::string shown =
+        std::ranges::all_of(group, hasSamePath) ? path : injection.generalised().pattern;
+    return injection.operation + " " + reportable(withoutControls(shown));
+}
+
+bool hasFault(const FailureGroup& group) {
+    return group.front()->run.recording.faultedStep() != nullptr;
+}
+
+std::string faultSentence(const FailureGroup& group) {
+    if (!hasFault(group)) return "the command failed before any fault was injected";
+
+    const std::string request = '"' + faultedRequest(group) + '"';
+    switch (group.front()->injection.kind) {
     case search::Kind::LoseReply: return "the response to " + request + " was lost";
     case search::Kind::Expire: return "the session expired after " + request;
     case search::Kind::LoseRequest: return "the request " + request + " was lost";
@@ -144,16 +86,120 @@ std::string faultSentence(const FailureGroup& group) {
     return {};
 }
 
-std::string failureDetails(const search::Outcome& failure, const search::Report& report,
-                           const RepeatCommand& repeat) {
-    std::string text = historyText(failure.run.recording.history) + endingText(failure.run, report);
-    if (failure.run.recording.faultedStep() == nullptr)
+// Returns the errors of a run, except those that `shown` already contains.
+std::string errorLines(const search::Ending& ending, const std::string& shown) {
+    std::vector<std::string> errors = ending.errors;
+    std::erase_if(errors, [&](const std::string& error) { return shown.find(error) != std::string::npos; });
+
+    std::string text;
+    for (std::size_t index = 0; index < std::min(errors.size(), kShownErrors); ++index)
+        text += "  Error: " + errors[index] + "\n";
+    if (errors.size() > kShownErrors)
+        text += fmt::format("  More errors: {}\n", errors.size() - kShownErrors);
+    return text;
+}
+
+// Returns the errors of a failed run, and how to examine and repeat it. They follow `details`.
+std::string failureText(const search::Outcome& failure, const std::string& details,
+                        const search::Report& report, const RepeatCommand& repeat) {
+    std::string text = details + errorLines(failure.ending, details) + fileLine(failure.run);
+    if (!hasFault({&failure}))
         return text + "  The command may be unreliable, or may share files or ports with other runs.\n";
 
-    if (failure.recurred == false)
-        text += "  The failure did not recur at this fault. It may depend on timing, or on files that a run "
-                "leaves behind.\n";
+    if (failure.repetitions > 0) {
+        const bool isDoubtful = failure.recurrences < failure.repetitions;
+        text += Core::tr("  It failed again in %1 of %2 {repetition|repetitions}.", failure.recurrences,
+                         failure.repetitions)
+                    .english() +
+                (isDoubtful ? " It may depend on timing, or on files that a run leaves behind.\n" : "\n");
+    }
     return text + "  To repeat this run:\n    " + repeatLine(failure.injection, report, repeat) + "\n";
+}
+
+// A search shows the steps around the fault, and a single run shows all.
+std::string runDetails(const search::Run& run, const search::Report& report) {
+    return historyText(report.baseline ? run.recording.excerpt() : run.recording.history) +
+           endingText(run, report);
+}
+
+// --- The table of endings ---
+
+std::string runCount(std::size_t runs) {
+    return fmt::format("{} {}", runs, runs == 1 ? "run" : "runs");
+}
+
+std::string faultsCell(const EndingGroup& ending, bool isVerbose) {
+    const FailureGroup& first = ending.front();
+    if (!hasFault(first)) return "before any fault";
+
+    if (ending.size() > 1) {
+        std::set<std::string> requests;
+        for (const FailureGroup& group : ending)
+            requests.insert(faultedRequest(group));
+        const std::string faults = requests.size() == 1 ? "several faults at " + *requests.begin()
+                                                        : fmt::format("{} requests", requests.size());
+        return isVerbose ? faults : faults + " (--verbose lists them)";
+    }
+
+    switch (first.front()->injection.kind) {
+    case search::Kind::LoseReply: return "lost response to " + faultedRequest(first);
+    case search::Kind::Expire: return "expiry after " + faultedRequest(first);
+    case search::Kind::LoseRequest: return "lost request " + faultedRequest(first);
+    }
+    return {};
+}
+
+std::string endingsTable(const std::vector<EndingGroup>& endings, bool isVerbose) {
+    std::vector<std::size_t> runs;
+    std::vector<std::string> headlines;
+    for (const EndingGroup& ending : endings) {
+        runs.emplace_back();
+        for (const FailureGroup& group : ending)
+            runs.back() += group.size();
+        headlines.push_back(shortened(ending.front().front()->ending.headline, kHeadlineBytes));
+    }
+    if (endings.empty()) return {};
+
+    const std::size_t digits = std::to_string(std::ranges::max(runs)).size();
+    const std::size_t width = displayWidth(std::ranges::max(headlines, {}, displayWidth));
+    std::string text;
+    for (std::size_t row = 0; row < endings.size(); ++row) {
+        const search::Outcome& example = *endings[row].front().front();
+        text += fmt::format("{:>{}} {:<4}  {}{}  {}{}\n", runs[row], digits, runs[row] == 1 ? "run" : "runs",
+                            headlines[row], std::string(width - displayWidth(headlines[row]), ' '),
+                            faultsCell(endings[row], isVerbose),
+                            example.recurrences < example.repetitions ? "; does not always recur" : "");
+    }
+    return text + "\n";
+}
+
+// By default, each ending has one example, and only the most important one has its history and output.
+std::string failuresText(const search::Report& report, const RepeatCommand& repeat, bool isVerbose) {
+    const std::vector<EndingGroup> endings = report.endings(search::Verdict::Failed);
+    std::string text = report.baseline ? endingsTable(endings, isVerbose) : "";
+    for (const EndingGroup& ending : endings)
+        for (const FailureGroup& group : std::span(ending).first(isVerbose ? ending.size() : 1)) {
+            const search::Run& run = group.front()->run;
+            const std::string details = isVerbose || &ending == &endings.front()
+                                            ? runDetails(run, report)
+                                            : prefixedLines(evidenceText({}, run.keptDirectory), "  ");
+            text += fmt::format("Failed in {}: {}\n{}\n", runCount(group.size()), faultSentence(group),
+                                failureText(*group.front(), details, report, repeat));
+        }
+    return text;
+}
+
+std::string acceptedText(const search::Report& report, bool isVerbose) {
+    const std::vector<EndingGroup> endings = report.endings(search::Verdict::Accepted);
+    if (endings.empty()) return {};
+
+    std::string text = "Accepted by --expect:\n" + endingsTable(endings, isVerbose);
+    if (!isVerbose) return text;
+    for (const EndingGroup& ending : endings)
+        for (const FailureGroup& group : ending)
+            text += fmt::format("Accepted in {}: {}\n{}", runCount(group.size()), faultSentence(group),
+                                errorLines(group.front()->ending, {}));
+    return text + "\n";
 }
 
 bool hasFailedBaseline(const search::Report& report) {
@@ -171,7 +217,8 @@ std::string unreachedText(const search::Report& report) {
     std::string text;
     std::size_t count = 0;
     for (const search::Outcome& outcome : report.outcomes)
-        if (outcome.verdict == search::Verdict::NotReached && ++count <= kListedUnreached)
+        if (outcome.verdict == search::Verdict::NotReached && !outcome.isAmbiguous &&
+            ++count <= kListedUnreached)
             text += "  " + idOf(outcome.injection) + "\n";
     if (count == 0) return {};
 
@@ -195,33 +242,33 @@ std::string coverageWarnings(const search::Report& report) {
         text += fmt::format(
             "--path {} selected no request. Check its spelling, and include the client's chroot.\n", path);
 
-    bool reliesOnClientOrder = false;
-    std::set<std::string> sharedPatterns;
-    for (const search::Outcome& outcome : report.outcomes) {
-        if (outcome.verdict != search::Verdict::Passed) continue;
-        if (outcome.injection.client != search::Injection::kAnyClient) reliesOnClientOrder = true;
-        if (outcome.injection.reliesOnZnodeOrder)
-            sharedPatterns.insert(outcome.injection.generalised().pattern);
-    }
-
-    if (reliesOnClientOrder)
-        text += "Some clients were identified by the order in which they connected. If it varies, a fault "
-                "may have hit another client.\n";
-    for (const std::string& pattern : sharedPatterns)
-        text += fmt::format("The znodes that match {} were identified by the order of their requests. If it "
-                            "varies, some may not have been tested.\n",
-                            pattern);
+    std::map<std::string, std::size_t> ambiguous;
+    for (const search::Outcome& outcome : report.outcomes)
+        if (outcome.isAmbiguous)
+            ++ambiguous[outcome.injection.operation + " " + outcome.injection.generalised().pattern];
+    for (const auto& [request, faults] : ambiguous)
+        text +=
+            fmt::format("The requests \"{}\" varied between runs in number, order or result. Faults that may "
+                        "have hit another of them, and count as not reached: {}.\n",
+                        request, faults);
     return reportable(text);
 }
 
 std::string searchTotals(const search::Report& report) {
     using enum search::Verdict;
-    std::string text = fmt::format("Faults: {}, passed: {}, failed: {}, not reached: {}, not run: {}.\n",
+    const std::size_t accepted = report.count(Accepted);
+    std::string text = fmt::format("Faults: {}, passed: {}, failed: {}, not reached: {}, not run: {}{}.\n",
                                    report.outcomes.size(), report.count(Passed), report.count(Failed),
-                                   report.count(NotReached), report.count(NotRun));
+                                   report.count(NotReached), report.count(NotRun),
+                                   accepted > 0 ? fmt::format(", accepted: {}", accepted) : "");
     text += coverageWarnings(report);
-    if (report.count(Failed) > 0)
-        text += "A failed run is not always a bug: a library may rightly report the error to its caller.\n";
+
+    const auto isConnectionError = [](const search::Outcome& each) {
+        return each.verdict == Failed && each.ending.kind == search::Ending::Kind::ConnectionError;
+    };
+    if (std::ranges::any_of(report.outcomes, isConnectionError))
+        text +=
+            "A library may rightly report a connection error to its caller. To accept that, use --expect.\n";
     return text;
 }
 
@@ -231,6 +278,7 @@ const char* verdictKey(search::Verdict verdict) {
     case search::Verdict::Passed: return "passed";
     case search::Verdict::Failed: return "failed";
     case search::Verdict::NotReached: return "notReached";
+    case search::Verdict::Accepted: return "accepted";
     }
     return "";
 }
@@ -242,7 +290,8 @@ boost::json::object endingJson(const search::Run& run) {
     return {{"status", run.status ? boost::json::value(*run.status) : boost::json::value()},
             {"output", reportable(run.output)},
             {"warnings", std::move(warnings)},
-            {"directory", run.keptDirectory}};
+            {"directory", run.keptDirectory},
+            {"file", run.file}};
 }
 
 boost::json::object failureJson(const FailureGroup& group, const search::Report& report,
@@ -251,7 +300,7 @@ boost::json::object failureJson(const FailureGroup& group, const search::Report&
     boost::json::array faults, steps;
     for (const search::Outcome* const each : group)
         faults.emplace_back(idOf(each->injection));
-    for (const search::Step& step : example.run.recording.history)
+    for (const search::Step& step : example.run.recording.excerpt())
         steps.push_back(boost::json::object{{"client", step.client},
                                             {"action", stepAction(step)},
                                             {"result", stepResult(step)},
@@ -261,7 +310,11 @@ boost::json::object failureJson(const FailureGroup& group, const search::Report&
     fields["message"] = faultSentence(group);
     fields["faults"] = std::move(faults);
     fields["steps"] = std::move(steps);
-    fields["recurred"] = example.recurred ? boost::json::value(*example.recurred) : boost::json::value();
+    fields["outcome"] = example.ending.headline;
+    fields["errors"] = boost::json::array(example.ending.errors.begin(), example.ending.errors.end());
+    fields["recurred"] = example.repetitions > 0 ? boost::json::value(example.recurrences > 0) : nullptr;
+    fields["repetitions"] = example.repetitions;
+    fields["recurrences"] = example.recurrences;
     fields["repeat"] = repeatLine(example.injection, report, repeat);
     return fields;
 }
@@ -288,7 +341,8 @@ Result<void> checkSearchCompleted(const search::Report& report) {
                 ? "The command failed without faults, so none was injected. Make it pass first."
                 : "The command passed once and then failed without faults, so none was injected. It must "
                   "pass every time on a new lab.");
-    if (report.count(search::Verdict::Passed) + report.count(search::Verdict::Failed) > 0) return {};
+    using enum search::Verdict;
+    if (report.count(Passed) + report.count(Failed) + report.count(Accepted) > 0) return {};
 
     if (!report.outcomes.empty()) return incomplete("Nothing was tested, because no fault was reached.");
     if (!report.baseline) return incomplete("The search has not finished.");
@@ -298,19 +352,18 @@ Result<void> checkSearchCompleted(const search::Report& report) {
             "--exclude-path. Paths must include the client's chroot.");
     return incomplete(report.baselineRuns == 1
                           ? "Nothing was tested, because the command did not connect to the lab. "
-                            "It must use the connect string in ZOOKEEPER_CONNECT."
+                            "It must use the connect string in ZOOKEEPER_CONNECT, and must not need standard "
+                            "input, which a search does not pass on."
                           : "Nothing was tested, because the command connected only in its first "
                             "run. Disable any caching of test results.");
 }
 
-std::string searchText(const search::Report& report, const RepeatCommand& repeat) {
-    if (hasFailedBaseline(report)) return "Failed without faults:\n" + endingText(*report.baseline, report);
+std::string searchText(const search::Report& report, const RepeatCommand& repeat, bool isVerbose) {
+    if (report.baseline && report.baseline->hasFailed())
+        return "Failed without faults:\n" + endingText(*report.baseline, report) + fileLine(*report.baseline);
     if (report.outcomes.empty()) return {};
 
-    std::string text;
-    for (const FailureGroup& group : report.failureGroups())
-        text += Core::tr("Failed in %1 {run|runs}: ", group.size()).english() + faultSentence(group) + "\n" +
-                failureDetails(*group.front(), report, repeat) + "\n";
+    std::string text = failuresText(report, repeat, isVerbose) + acceptedText(report, isVerbose);
 
     // The user who repeats one run after a fix wants to see the recovery.
     if (const search::Outcome& only = report.outcomes.front();
@@ -328,7 +381,7 @@ boost::json::object searchJson(const search::Report& report, const RepeatCommand
                                {"timeoutMs", 1000 * timeoutSeconds(report)},
                                {"unrecordedRequests", unrecordedRequests(report)}};
     using enum search::Verdict;
-    for (const search::Verdict verdict : {Passed, Failed, NotReached, NotRun})
+    for (const search::Verdict verdict : {Passed, Failed, NotReached, NotRun, Accepted})
         fields[verdictKey(verdict)] = report.count(verdict);
     fields["withoutFaults"] =
         report.baseline ? boost::json::value(endingJson(*report.baseline)) : boost::json::value();
@@ -338,8 +391,9 @@ boost::json::object searchJson(const search::Report& report, const RepeatCommand
         runs.push_back(boost::json::object{{"fault", idOf(outcome.injection)},
                                            {"verdict", verdictKey(outcome.verdict)},
                                            {"durationMs", outcome.run.took / std::chrono::milliseconds(1)}});
-    for (const FailureGroup& group : report.failureGroups())
-        failures.push_back(failureJson(group, report, repeat));
+    for (const EndingGroup& ending : report.endings(Failed))
+        for (const FailureGroup& group : ending)
+            failures.push_back(failureJson(group, report, repeat));
     fields["runs"] = std::move(runs);
     fields["failures"] = std::move(failures);
     return fields;
@@ -353,14 +407,16 @@ std::string searchJunit(const search::Report& report, const RepeatCommand& repea
 
     ptree document;
     ptree& suite = document.add("testsuites.testsuite", "");
-    suite.put("<xmlattr>.name", "ZooKeeper fault search");
+    // A CI server identifies a test by its class and name, and keeps only one test of each.
+    const std::string command = reportable(fmt::format("{}", fmt::join(repeat.command, " ")));
+    suite.put("<xmlattr>.name", "ZooKeeper fault search: " + command);
     suite.put("<xmlattr>.tests", report.outcomes.size() + errors);
     suite.put("<xmlattr>.failures", report.count(Failed));
     suite.put("<xmlattr>.errors", errors);
     suite.put("<xmlattr>.skipped", report.count(NotReached) + report.count(NotRun));
-    const auto addCase = [&suite](const std::string& name, Duration took) -> ptree& {
+    const auto addCase = [&](const std::string& name, Duration took) -> ptree& {
         ptree& test = suite.add("testcase", "");
-        test.put("<xmlattr>.classname", "faults");
+        test.put("<xmlattr>.classname", "faults: " + command);
         test.put("<xmlattr>.name", reportable(name));
         test.put("<xmlattr>.time", fmt::format("{:.3f}", std::chrono::duration<double>(took).count()));
         return test;
@@ -372,12 +428,17 @@ std::string searchJunit(const search::Report& report, const RepeatCommand& repea
             .put("<xmlattr>.message", problem);
     for (const search::Outcome& outcome : report.outcomes) {
         ptree& test = addCase(idOf(outcome.injection), outcome.run.took);
-        if (outcome.verdict == Failed)
-            test.add("failure", failureDetails(outcome, report, repeat))
-                .put("<xmlattr>.message", faultSentence({&outcome}));
-        else if (outcome.verdict != Passed)
+        if (outcome.verdict == Failed) {
+            // Some CI servers show only the text of a failure, and others only its message.
+            const std::string fault = faultSentence({&outcome});
+            const std::string details = failureText(outcome, runDetails(outcome.run, report), report, repeat);
+            test.add("failure", "Failed: " + fault + "\n" + details)
+                .put("<xmlattr>.message", fault + "; " + outcome.ending.headline);
+        }
+        if (outcome.verdict == NotRun || outcome.verdict == NotReached)
             test.put("skipped.<xmlattr>.message", outcome.verdict == NotRun ? "not run" : "not reached");
-        if (outcome.verdict == Failed) test.add("system-out", reportable(outcome.run.output));
+        if (outcome.verdict == Failed || outcome.verdict == Accepted)
+            test.add("system-out", reportable(outcome.run.output));
     }
     if (hasFailedBaseline(report)) suite.add("system-out", reportable(report.baseline->output));
     suite.add("system-err", coverageWarnings(report));

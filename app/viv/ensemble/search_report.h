@@ -18,8 +18,9 @@ std::int64_t timeoutSeconds(const faultsearch::Report& report);
 // Fails if the search ended early or tested nothing.
 Result<void> checkSearchCompleted(const faultsearch::Report& report);
 
-// The text does not include the error of checkSearchCompleted(), but the other two forms do.
-std::string searchText(const faultsearch::Report& report, const RepeatCommand& repeat);
+// The text does not include the error of checkSearchCompleted(), but the other two forms do. It opens with a
+// table of the ways in which runs have ended. If `isVerbose` is true, it has the details of every group.
+std::string searchText(const faultsearch::Report& report, const RepeatCommand& repeat, bool isVerbose);
 boost::json::object searchJson(const faultsearch::Report& report, const RepeatCommand& repeat);
 // Each fault is a test case, which is skipped if it was not reached or not run.
 std::string searchJunit(const faultsearch::Report& report, const RepeatCommand& repeat);

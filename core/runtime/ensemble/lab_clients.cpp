@@ -8,15 +8,27 @@
 
 namespace zk::ensemble {
 
+std::string quotedForWindows(const std::string& text) {
+    std::string quoted = "\"";
+    std::size_t backslashes = 0; // They are special only before a quotation mark.
+    for (const char c : text) {
+        if (c == '"') quoted += std::string(backslashes + 1, '\\');
+        quoted += c;
+        backslashes = c == '\\' ? backslashes + 1 : 0;
+    }
+    return quoted + std::string(backslashes, '\\') + '"';
+}
+
 std::string commandWord(const std::string& text) {
     const auto isSafe = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                std::string_view("-_./:,=").find(c) != std::string_view::npos;
     };
     if (!text.empty() && std::ranges::all_of(text, isSafe)) return text;
-    // Double quotes also work in cmd.exe and in an IDE. A path on Windows cannot contain one.
-    constexpr bool kOnWindows = std::filesystem::path::preferred_separator == '\\';
-    if (kOnWindows || text.find_first_of("\"$`\\!") == std::string::npos) return '"' + text + '"';
+    if (std::filesystem::path::preferred_separator == '\\') return quotedForWindows(text);
+
+    // Double quotes also work in an IDE.
+    if (text.find_first_of("\"$`\\!") == std::string::npos) return '"' + text + '"';
     std::string word = "'";
     for (const char c : text)
         word += c == '\'' ? std::string("'\\''") : std::string(1, c);

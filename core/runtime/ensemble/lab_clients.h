@@ -53,6 +53,8 @@ inline constexpr ContainerEngine kUsualContainerEngine = ContainerEngine::Virtua
 LabClientSettings clientSettings(const EnsembleView& lab, std::string_view user = kLabUser,
                                  ContainerEngine engine = kUsualContainerEngine);
 
+// Returns the text in quotation marks, escaped as the C runtime of Windows expects.
+std::string quotedForWindows(const std::string& text);
 // Returns the text as one word of a command line for this system's shell.
 std::string commandWord(const std::string& text);
 

@@ -26,7 +26,7 @@ class Foreground {
   public:
     struct End {
         int status = 0;
-        bool wasInterrupted = false; // True if this process received SIGINT, and SIGINT ended the command.
+        bool isFromInterrupt = false; // True if SIGINT ended the command.
     };
 
     // Records the files that are open now. The command inherits those, but none that is opened later.
@@ -35,6 +35,9 @@ class Foreground {
     // Runs the command and waits for it. From then on, signals that would end this process are passed to the
     // command instead.
     End run(const UserCommand& command) const;
+    // Returns true if this process has received SIGINT since run() was called. Any thread may be handling
+    // that signal when run() returns, so join the other threads first.
+    static bool wasInterrupted();
 
   private:
     std::set<int> inherited_;
@@ -43,7 +46,8 @@ class Foreground {
 // Runs a command without input or a terminal, and passes both of its output streams to `print`. Returns its
 // status, or nothing if `proceed`, which is called regularly, returned false first. In both cases, and if
 // this process is killed, all processes that the command has started are killed. On macOS, those that have
-// left its process group survive. Several threads may call this function at the same time.
+// left its process group survive. Except on Windows, a command that is still running first gets SIGINT, and
+// five seconds to clean up. Several threads may call this function at the same time.
 //
 // Until the first call of `proceed`, a child may hold this process's sockets and locks open.
 std::optional<int> runUnattended(const UserCommand& command,

@@ -16,6 +16,7 @@
 #include <array>
 #include <atomic>
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 #include <filesystem>
 #include <iostream>
@@ -26,7 +27,7 @@ namespace zk::launch {
 
 namespace {
 
-constexpr int kCommandPollMs = 20;
+constexpr int kCommandPollMs = 20, kCleanUpMs = 5000;
 constexpr std::array kForwardedSignals{SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2};
 
 // --- Starting a command ---
@@ -208,7 +209,16 @@ bool killAdoptedChildren() {
     return hasKilled;
 }
 
-// Returns the command's status, or 1 if the supervisor's input is closed first.
+// Lets the command's process group clean up, as after Ctrl+C. Python then also prints where it was waiting.
+void interruptGroup(pid_t command) {
+    ::kill(-command, SIGINT);
+    const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(kCleanUpMs);
+    while (::kill(-command, 0) == 0 && std::chrono::steady_clock::now() < until)
+        if (::waitpid(-1, nullptr, WNOHANG) <= 0) ::poll(nullptr, 0, kCommandPollMs);
+}
+
+// Returns the command's status. If the supervisor's input is closed first, it interrupts the command and
+// returns 1.
 int awaitSupervised(pid_t command) {
     std::signal(SIGCHLD, [](int) {}); // It interrupts poll().
     pollfd lifeline{STDIN_FILENO, POLLIN, 0};
@@ -217,6 +227,8 @@ int awaitSupervised(pid_t command) {
         for (pid_t ended = 0; (ended = ::waitpid(-1, &status, WNOHANG)) > 0;)
             if (ended == command) return shellStatus(status);
     } while (::poll(&lifeline, 1, kCommandPollMs) <= 0);
+
+    interruptGroup(command);
     return 1;
 }
 
@@ -236,6 +248,7 @@ int awaitSupervised(pid_t command) {
     ::setpgid(process, 0); // Both processes do this, because either may run first.
     if (process == 0) {
         ::dup2(::open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+        std::signal(SIGINT, SIG_DFL); // A background job of a script ignores it.
         command.execute();
     }
     for (const int number : kForwardedSignals) // A signal for all processes of this program must not end it.
@@ -287,7 +300,11 @@ Foreground::End Foreground::run(const UserCommand& command) const {
     if (const int number = pendingSignal.exchange(0)) ::kill(process, number);
     int status = awaitChild(process);
     commandProcess = -1;
-    return {shellStatus(status), WIFSIGNALED(status) && WTERMSIG(status) == SIGINT && hasReceivedInterrupt};
+    return {shellStatus(status), WIFSIGNALED(status) && WTERMSIG(status) == SIGINT};
+}
+
+bool Foreground::wasInterrupted() {
+    return hasReceivedInterrupt;
 }
 
 std::optional<int> runUnattended(const UserCommand& command,
@@ -313,7 +330,8 @@ std::optional<int> runUnattended(const UserCommand& command,
         if (int ended = 0; ::waitpid(supervisor, &ended, WNOHANG) > 0) status = shellStatus(ended);
     }
     ::close(lifeline[1]);
-    if (!status) awaitChild(supervisor);
+    while (!status && ::waitpid(supervisor, nullptr, WNOHANG) == 0)
+        relayOutput(output[0], kCommandPollMs, print);
 
     constexpr int kLastPieces = 16; // A process that could not be killed may still be writing.
     for (int piece = 0; piece < kLastPieces && relayOutput(output[0], 0, print); ++piece) {

@@ -111,6 +111,9 @@ std::wstring environmentBlock(const std::map<std::string, std::string>& added) {
 // A command and all processes that it starts. They are killed with this object, unless release() is called.
 class CommandJob {
   public:
+    // If `mayBreakAway` is true, a process can leave the job, and so can the children of a nested job.
+    explicit CommandJob(bool mayBreakAway) : breakaway_(mayBreakAway ? JOB_OBJECT_LIMIT_BREAKAWAY_OK : 0) {}
+
     // Starts the command. If that fails, it prints the cause and returns the status.
     std::optional<int> start(UserCommand command, const Streams& streams, DWORD flags, const Print& print) {
         const auto fail = [&](int status, const std::string& cause) {
@@ -158,7 +161,7 @@ class CommandJob {
   private:
     void setLimits(DWORD flags) const {
         JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
-        limits.BasicLimitInformation.LimitFlags = flags | JOB_OBJECT_LIMIT_BREAKAWAY_OK;
+        limits.BasicLimitInformation.LimitFlags = flags | breakaway_;
         SetInformationJobObject(job_.get(), JobObjectExtendedLimitInformation, &limits, sizeof limits);
     }
 
@@ -205,6 +208,7 @@ class CommandJob {
         return ERROR_SUCCESS;
     }
 
+    const DWORD breakaway_;
     Handle job_{CreateJobObjectW(nullptr, nullptr)}, process_;
 };
 
@@ -228,7 +232,7 @@ Foreground::End Foreground::run(const UserCommand& command) const {
     std::atomic<bool> mustStop = false;
     const host::EndSignals signals([&mustStop](int number) { mustStop = number == SIGTERM; });
 
-    CommandJob job;
+    CommandJob job(true);
     const Streams streams{GetStdHandle(STD_INPUT_HANDLE), GetStdHandle(STD_OUTPUT_HANDLE),
                           GetStdHandle(STD_ERROR_HANDLE)};
     std::optional<int> status =
@@ -243,6 +247,10 @@ Foreground::End Foreground::run(const UserCommand& command) const {
     return {status.value_or(128 + SIGTERM)};
 }
 
+bool Foreground::wasInterrupted() {
+    return false;
+}
+
 std::optional<int> runUnattended(const UserCommand& command, const Print& print,
                                  const std::function<bool()>& proceed) {
     constexpr DWORD kPipeBytes = 1 << 20;
@@ -255,7 +263,7 @@ std::optional<int> runUnattended(const UserCommand& command, const Print& print,
     const Handle noInput(CreateFileW(L"NUL", GENERIC_READ, FILE_SHARE_READ | FILE_SHARE_WRITE, nullptr,
                                      OPEN_EXISTING, 0, nullptr));
 
-    CommandJob job;
+    CommandJob job(false);
     std::optional<int> status = job.start(command, {noInput.get(), to, to}, CREATE_NO_WINDOW, print);
     if (status) return status;
     while (!status && proceed())

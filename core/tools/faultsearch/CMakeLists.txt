@@ -1,3 +1,3 @@
 zk_module(faultsearch
-  SOURCES path_pattern.cpp plan.cpp recorder.cpp search.cpp trial.cpp
-  DEPENDS launch)
+  SOURCES ending.cpp occurrences.cpp path_pattern.cpp plan.cpp recorder.cpp search.cpp trial.cpp
+  DEPENDS launch matching)

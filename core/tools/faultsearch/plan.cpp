@@ -90,8 +90,6 @@ class RequestDescriber {
 
         const std::vector<std::size_t>& own = senders[step.client];
         injection.occurrence = static_cast<int>(std::ranges::lower_bound(own, position) - own.begin()) + 1;
-        injection.reliesOnZnodeOrder =
-            std::ranges::any_of(own, [&](std::size_t other) { return run_[other].path != step.path; });
         if (senders.size() > 1) identifyClient(injection, step.client, senders);
         return injection;
     }
@@ -224,7 +222,7 @@ Injection Injection::generalised() const {
     return {kind, kAnyClient, operation, withoutNumbers(pattern)};
 }
 
-bool RequestFinder::isTarget(const Step& request, bool isSelected) {
+bool RequestFinder::isOccurrence(const Step& request, bool isSelected) {
     bool isClient = injection_.client == Injection::kAnyClient || injection_.client == request.client;
     for (const auto& [pattern, isRequired] : injection_.landmarks) {
         if (matchesPattern(pattern, request.path)) visits_.emplace(request.client, pattern);
@@ -232,7 +230,11 @@ bool RequestFinder::isTarget(const Step& request, bool isSelected) {
     }
 
     return isSelected && isClient && injection_.operation == operationName(request.op) &&
-           injection_.covers(request.path) && ++occurrences_ == injection_.occurrence;
+           injection_.covers(request.path);
+}
+
+bool RequestFinder::isTarget(const Step& request, bool isSelected) {
+    return isOccurrence(request, isSelected) && ++occurrences_ == injection_.occurrence;
 }
 
 std::string idOf(const Injection& injection) {

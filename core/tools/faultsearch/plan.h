@@ -50,9 +50,6 @@ struct Injection {
     std::map<std::string, bool> landmarks = {};
     // Paths that match one of these narrower patterns have faults of their own, and are not occurrences.
     std::set<std::string> exceptions = {};
-    // True if the occurrences have different paths, which only their order distinguishes. This is not in the
-    // ID.
-    bool reliesOnZnodeOrder = false;
 
     // Returns true if the path matches the pattern, but none of the exceptions.
     bool covers(std::string_view path) const;
@@ -81,8 +78,9 @@ struct Selection {
 class RequestFinder {
   public:
     explicit RequestFinder(Injection injection) : injection_(std::move(injection)) {}
-    // Takes the run's next request, and returns true if it is the one. Only selected requests count as
-    // occurrences.
+    // Takes the run's next request, and returns true if it is an occurrence. Only selected requests count.
+    bool isOccurrence(const Step& request, bool isSelected);
+    // Takes the run's next request, and returns true if it is the occurrence that gets the fault.
     bool isTarget(const Step& request, bool isSelected);
 
   private:

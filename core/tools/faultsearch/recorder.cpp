@@ -22,6 +22,24 @@ const Step* Recording::faultedStep() const {
     return found == history.end() ? nullptr : &*found;
 }
 
+History Recording::excerpt() const {
+    const auto fault = std::ranges::find_if(history, [](const Step& step) { return step.fault.has_value(); });
+    const auto before = std::min<std::ptrdiff_t>(fault - history.begin(), kStepsBeforeFault);
+    History steps(fault - before, fault);
+    if (fault == history.end()) return steps;
+
+    steps.push_back(*fault);
+    std::map<int, std::size_t> shown{{fault->client, 0}}; // The key is the client's number.
+    for (auto step = fault + 1; step != history.end(); ++step) {
+        const bool isFollowed = shown.contains(step->client) || shown.size() < kClientsAfterFault;
+        if (step->type != Step::Type::Omitted && isFollowed && ++shown[step->client] <= kStepsPerClient)
+            steps.push_back(*step);
+        else if (steps.back().type != Step::Type::Omitted)
+            steps.push_back({Step::Type::Omitted});
+    }
+    return steps;
+}
+
 Recorder::Recorder(Selection selection, std::optional<Injection> injection,
                    std::function<void(SessionId)> expire)
     : selection_(std::move(selection)), injection_(std::move(injection)), expire_(std::move(expire)) {}
@@ -36,20 +54,17 @@ Recording Recorder::finish() {
 }
 
 std::uint64_t Recorder::record(Step step) {
-    if (!injection_) {
-        if (!step.path.starts_with('/')) return 0;
-        const std::size_t count = selection_.selects(step) ? recording_.requests : ++unselected_;
-        if (count > kRecordedRequestLimit) return 0;
-    } else if (!victim_) {
-        if (steps_.size() > kStepsBeforeFault) steps_.erase(steps_.begin());
-    } else {
-        const bool isFollowed =
-            stepsAfterFault_.contains(step.client) || stepsAfterFault_.size() < kClientsAfterFault;
-        if (!isFollowed || ++stepsAfterFault_[step.client] > kStepsPerClient) {
-            if (steps_.rbegin()->second.type != Step::Type::Omitted)
-                steps_[++lastTicket_] = {Step::Type::Omitted};
-            return 0;
-        }
+    if (!injection_ && !step.path.starts_with('/')) return 0;
+
+    std::size_t count = recording_.requests;
+    if (victim_)
+        count = ++afterFault_;
+    else if (!selection_.selects(step))
+        count = ++unselected_;
+    if (count > kRecordedRequestLimit && !step.fault) {
+        if (injection_ && steps_.rbegin()->second.type != Step::Type::Omitted)
+            steps_[++lastTicket_] = {Step::Type::Omitted};
+        return 0;
     }
 
     steps_[++lastTicket_] = std::move(step);
@@ -70,7 +85,6 @@ Recorder::Decision Recorder::requested(const Request& request) {
     if (!injection_ || !finder_.isTarget(step, isSelected)) return {record(std::move(step))};
 
     step.fault = injection_->kind;
-    stepsAfterFault_[step.client] = 0;
     const std::uint64_t ticket = record(std::move(step));
     victim_ = request.session;
     return {ticket, treatmentFor(injection_->kind)};

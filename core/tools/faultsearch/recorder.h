@@ -9,22 +9,22 @@
 
 namespace zk::faultsearch {
 
-// A run without a fault records this many selected requests, and as many others.
+// A run records this many selected requests, as many other steps, and as many steps after its fault.
 inline constexpr std::size_t kRecordedRequestLimit = 10'000;
-// A run with a fault records this many steps before it. After it, each client has its own limit, so that a
-// busy one does not hide the recovery of another.
+// An excerpt has this many steps before the fault. After it, each client has its own limit, so that a busy
+// one does not hide the recovery of another.
 inline constexpr std::size_t kStepsBeforeFault = 5, kStepsPerClient = 6, kClientsAfterFault = 4;
 
 struct Recording {
-    // Without a fault, these are the requests. Otherwise they are the steps around the fault, or the
-    // last ones if it was not reached.
-    History history;
+    History history;          // In a run without a fault, it has only the requests that have a path.
     std::size_t requests = 0; // The number of selected requests, including those beyond the limit.
     int sessions = 0;
     Duration sessionTimeout{}; // The longest of all sessions.
 
     // Returns the request at which the fault was injected, or null.
     const Step* faultedStep() const;
+    // Returns the steps around the fault, or the last ones if it was not reached.
+    History excerpt() const;
 };
 
 class Recorder final : public ensemble::RequestInterceptor, public ensemble::Observer {
@@ -58,9 +58,8 @@ class Recorder final : public ensemble::RequestInterceptor, public ensemble::Obs
     std::uint64_t lastTicket_ = 0;
     std::map<SessionId, Client> clients_;
     RequestFinder finder_{injection_.value_or(Injection())};
-    std::size_t unselected_ = 0;                 // The number of requests with a path that were not selected.
-    std::optional<SessionId> victim_;            // It is set when the fault is injected.
-    std::map<int, std::size_t> stepsAfterFault_; // The key is the client's number.
+    std::size_t unselected_ = 0, afterFault_ = 0; // These count steps, including those beyond the limit.
+    std::optional<SessionId> victim_;             // It is set when the fault is injected.
 };
 
 } // namespace zk::faultsearch

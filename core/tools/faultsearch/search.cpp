@@ -1,5 +1,7 @@
 #include "faultsearch/search.h"
 
+#include "faultsearch/occurrences.h"
+#include "launch/program.h"
 #include "net/clock.h"
 
 #include <algorithm>
@@ -9,14 +11,15 @@ namespace zk::faultsearch {
 
 namespace {
 
-Verdict verdictOf(const Run& run) {
-    if (run.hasFailed()) return Verdict::Failed;
-    return run.recording.faultedStep() != nullptr ? Verdict::Passed : Verdict::NotReached;
+constexpr std::size_t kMostHarmlessLines = 100'000;
+
+bool hasReachedFault(const Run& run) {
+    return run.recording.faultedStep() != nullptr;
 }
 
-std::string groupOf(const Outcome& failure) {
-    if (failure.run.recording.faultedStep() == nullptr) return {};
-    return idOf(failure.injection.generalised());
+Verdict verdictOf(const Run& run) {
+    if (run.hasFailed()) return Verdict::Failed;
+    return hasReachedFault(run) ? Verdict::Passed : Verdict::NotReached;
 }
 
 // A correct command may wait for an abandoned session to expire, and parallel runs slow each other down.
@@ -26,89 +29,29 @@ Duration derivedTimeout(const Run& baseline, int jobs) {
     return std::chrono::ceil<std::chrono::seconds>((2 + jobs) * baseline.took + recovery);
 }
 
+Result<Run> runOnce(const Search& search, const Trial& trial) {
+    auto run = search.run(trial);
+    if (!run) return run;
+
+    run->lines = notableLines(run->output);
+    run->output = run->output.substr(run->output.size() - std::min(run->output.size(), launch::kPrintedMax));
+    return run;
+}
+
 Result<Run> runUntilReached(const Search& search, const Trial& trial) {
     for (int attempt = 1;; ++attempt) {
-        auto run = search.run(trial);
+        auto run = runOnce(search, trial);
         if (!run || verdictOf(*run) != Verdict::NotReached || attempt == kAttemptsToReach) return run;
     }
 }
 
-// Hands the planned faults of a report to the threads that call work().
-class FaultQueue {
-  public:
-    FaultQueue(const Search& search, Report& report) : search_(search), report_(report) {
-        progress_.total = std::min(report.outcomes.size(), search.maxRuns);
-        progress_.left = report.baseline->took * static_cast<int>(progress_.total) / search.jobs;
-        search.progressed(report, progress_);
-    }
+// Sets the ending of a failed run, and accepts it if the user expects its errors.
+void judgeFailure(Outcome& outcome, const Search& search, const std::set<std::string>& harmless) {
+    if (!outcome.run.hasFailed() || outcome.verdict == Verdict::NotRun) return;
 
-    void work() {
-        std::unique_lock lock(mutex_);
-        while (next_ < progress_.total && !report_.error) {
-            Outcome& outcome = report_.outcomes[next_++];
-            if (const auto tried = tryFault(outcome, lock); !tried) {
-                report_.error = tried.error();
-                return;
-            }
-
-            ++progress_.done;
-            if (outcome.verdict == Verdict::Failed) ++progress_.failed;
-            // The other jobs have been working on their current runs too.
-            const int paid = std::max(static_cast<int>(progress_.done), search_.jobs);
-            progress_.left =
-                (net::now() - started_) / paid * static_cast<int>(progress_.total - progress_.done);
-            search_.progressed(report_, progress_);
-        }
-    }
-
-  private:
-    // Releases the lock while the command runs.
-    Result<void> tryFault(Outcome& outcome, std::unique_lock<std::mutex>& lock) {
-        const Trial trial{search_.selection, outcome.injection, report_.timeout, search_.isCancelled};
-        lock.unlock();
-        auto run = search_.run(trial);
-        lock.lock();
-        if (!run) return run.error();
-
-        outcome.verdict = verdictOf(*run);
-        outcome.run = run->hasFailed() ? std::move(*run) : Run{run->status, run->took};
-        const std::string group = groupOf(outcome);
-        if (group.empty() || confirmed_.contains(group)) return {};
-
-        lock.unlock();
-        const auto again = runUntilReached(search_, trial);
-        lock.lock();
-        if (!again) return again.error();
-
-        outcome.recurred = again->hasFailed() && again->recording.faultedStep() != nullptr;
-        if (*outcome.recurred) confirmed_.insert(group);
-        return {};
-    }
-
-    const Search& search_;
-    const Instant started_ = net::now();
-    std::mutex mutex_; // Guards the fields below.
-    Report& report_;
-    Progress progress_;
-    std::size_t next_ = 0;
-    std::set<std::string> confirmed_; // The groups in which a failure has recurred.
-};
-
-// Runs the command without faults. Returns true if it has passed and has sent a selected request.
-bool recordBaseline(const Search& search, Report& report) {
-    auto run = search.run({search.selection, std::nullopt, report.timeout, search.isCancelled});
-    if (!run) {
-        report.error = run.error();
-        return false;
-    }
-
-    ++report.baselineRuns;
-    report.baseline = std::move(*run);
-    if (report.baseline->hasFailed()) return false;
-    if (!search.timeout)
-        report.timeout =
-            std::max(report.timeout.value_or(Duration()), derivedTimeout(*report.baseline, search.jobs));
-    return report.baseline->recording.requests > 0;
+    outcome.ending = endingOf(outcome.run.status, outcome.run.lines, harmless);
+    const bool isAccepted = hasReachedFault(outcome.run) && outcome.ending.isExpected(search.expected);
+    outcome.verdict = isAccepted ? Verdict::Accepted : Verdict::Failed;
 }
 
 std::vector<std::string> unmatchedPaths(const Selection& selection, const History& run) {
@@ -121,6 +64,166 @@ std::vector<std::string> unmatchedPaths(const Selection& selection, const Histor
     return unmatched;
 }
 
+// A connection error that reached the caller is rarely a bug, so one of its groups is enough.
+std::vector<FailureGroup> groupsToRepeat(const Report& report) {
+    std::vector<FailureGroup> groups;
+    for (const EndingGroup& ending : report.endings(Verdict::Failed)) {
+        const Outcome& example = *ending.front().front();
+        if (!hasReachedFault(example.run)) continue;
+
+        const bool needsAll = example.ending.kind != Ending::Kind::ConnectionError;
+        groups.insert(groups.end(), ending.begin(), needsAll ? ending.end() : ending.begin() + 1);
+    }
+    return groups;
+}
+
+// Performs one search. Use each object once.
+class Searcher {
+  public:
+    explicit Searcher(const Search& search) : search_(search) { report_.timeout = search.timeout; }
+
+    Report run() {
+        // The second run reveals random names, and a command that cannot be repeated.
+        if (!recordBaseline(first_) || !recordBaseline(second_)) return std::move(report_);
+        for (Injection& injection : planInjections(second_, first_, search_.selection))
+            report_.outcomes.push_back({std::move(injection)});
+        report_.unmatchedPaths = unmatchedPaths(search_.selection, second_);
+
+        tryFaults();
+        repeatFailures();
+        return std::move(report_);
+    }
+
+  private:
+    Trial trialOf(std::optional<Injection> injection) const {
+        return {search_.selection, std::move(injection), report_.timeout, search_.isCancelled};
+    }
+
+    void noteHarmless(const Run& passed) {
+        for (const OutputLine& line : passed.lines)
+            if (harmless_.size() < kMostHarmlessLines) harmless_.insert(line.key);
+    }
+
+    // Runs the command without faults. Returns true if it has passed and has sent a selected request.
+    bool recordBaseline(History& history) {
+        auto run = runOnce(search_, trialOf(std::nullopt));
+        if (!run) {
+            report_.error = run.error();
+            return false;
+        }
+
+        ++report_.baselineRuns;
+        const Run& baseline = report_.baseline.emplace(std::move(*run));
+        if (baseline.hasFailed()) return false;
+
+        noteHarmless(baseline);
+        history = baseline.recording.history;
+        if (!search_.timeout)
+            report_.timeout =
+                std::max(report_.timeout.value_or(Duration()), derivedTimeout(baseline, search_.jobs));
+        return baseline.recording.requests > 0;
+    }
+
+    // Calls `work` for each index below `count`, on all jobs, until a call fails.
+    void inParallel(std::size_t count, const std::function<Result<void>(std::size_t)>& work) {
+        std::size_t next = 0;
+        const auto job = [&] {
+            for (std::unique_lock lock(mutex_); next < count && !report_.error;) {
+                const std::size_t index = next++;
+                lock.unlock();
+                const auto done = work(index);
+                lock.lock();
+                if (!done) report_.error = done.error();
+            }
+        };
+
+        std::vector<std::future<void>> jobs;
+        for (int started = 0; started < search_.jobs; ++started)
+            jobs.push_back(std::async(std::launch::async, job));
+        for (std::future<void>& each : jobs)
+            each.get();
+    }
+
+    void tryFaults() {
+        started_ = net::now();
+        progress_.total = std::min(report_.outcomes.size(), search_.maxRuns);
+        progress_.left = report_.baseline->took * static_cast<int>(progress_.total) / search_.jobs;
+        search_.progressed(report_, progress_);
+        inParallel(progress_.total, [this](std::size_t index) { return tryFault(report_.outcomes[index]); });
+
+        // Later runs may have shown that more lines are harmless.
+        for (Outcome& outcome : report_.outcomes)
+            judgeFailure(outcome, search_, harmless_);
+    }
+
+    Result<void> tryFault(Outcome& outcome) {
+        auto run = runOnce(search_, trialOf(outcome.injection));
+        if (!run) return run.error();
+        const bool isAmbiguous = verdictOf(*run) == Verdict::Passed &&
+                                 mayHaveHitAnotherOccurrence(outcome.injection, search_.selection, first_,
+                                                             second_, run->recording.history);
+
+        const std::lock_guard lock(mutex_);
+        outcome.isAmbiguous = isAmbiguous;
+        outcome.verdict = isAmbiguous ? Verdict::NotReached : verdictOf(*run);
+        if (!run->hasFailed()) noteHarmless(*run);
+        outcome.run = run->hasFailed() ? std::move(*run) : Run{run->status, run->took};
+        judgeFailure(outcome, search_, harmless_);
+
+        ++progress_.done;
+        if (outcome.verdict == Verdict::Failed) ++progress_.failed;
+        // The other jobs have been working on their current runs too.
+        const int paid = std::max(static_cast<int>(progress_.done), search_.jobs);
+        progress_.left = (net::now() - started_) / paid * static_cast<int>(progress_.total - progress_.done);
+        search_.progressed(report_, progress_);
+        return {};
+    }
+
+    void repeatFailures() {
+        const std::vector<FailureGroup> groups = groupsToRepeat(report_);
+        if (groups.empty() || report_.error) return;
+        progress_.toRepeat = groups.size();
+        search_.progressed(report_, progress_);
+
+        inParallel(groups.size(), [&](std::size_t index) -> Result<void> {
+            for (Outcome& outcome : report_.outcomes) {
+                if (std::ranges::count(groups[index], &outcome) == 0) continue;
+                if (auto repeated = repeat(outcome); !repeated || outcome.recurrences > 0) return repeated;
+            }
+            return {};
+        });
+    }
+
+    Result<void> repeat(Outcome& failure) const {
+        Trial trial = trialOf(failure.injection);
+        trial.isRepetition = true;
+        while (failure.repetitions < kRepetitions) {
+            const auto again = runUntilReached(search_, trial);
+            if (!again) return again.error();
+
+            ++failure.repetitions;
+            if (again->hasFailed() && hasReachedFault(*again)) ++failure.recurrences;
+        }
+        return {};
+    }
+
+    const Search& search_;
+    History first_, second_; // The runs without faults.
+    Instant started_;
+    std::mutex mutex_; // Guards the fields below while the jobs run.
+    Report report_;
+    Progress progress_;
+    std::set<std::string> harmless_; // The keys of the lines that passing runs have printed.
+};
+
+// Returns the element of `groups` for this key, and adds one if the key is new.
+template <class Group>
+Group& groupFor(const std::string& key, std::map<std::string, std::size_t>& positions,
+                std::vector<Group>& groups) {
+    const auto [position, isNew] = positions.emplace(key, groups.size());
+    return isNew ? groups.emplace_back() : groups[position->second];
+}
+
 } // namespace
 
 std::size_t Report::count(Verdict verdict) const {
@@ -131,52 +234,44 @@ bool Report::wasInterrupted() const {
     return error && error->code == boost::system::errc::operation_canceled;
 }
 
-std::vector<std::vector<const Outcome*>> Report::failureGroups() const {
-    std::vector<std::vector<const Outcome*>> groups;
-    std::map<std::string, std::size_t> positions;
-    for (const Outcome& outcome : outcomes) {
-        if (outcome.verdict != Verdict::Failed) continue;
-        const auto [position, isNew] = positions.emplace(groupOf(outcome), groups.size());
-        (isNew ? groups.emplace_back() : groups[position->second]).push_back(&outcome);
-    }
+std::vector<EndingGroup> Report::endings(Verdict verdict) const {
+    std::vector<const Outcome*> failures;
+    for (const Outcome& outcome : outcomes)
+        if (outcome.verdict == verdict) failures.push_back(&outcome);
+    std::ranges::stable_sort(failures, {}, [](const Outcome* each) {
+        return std::tuple(!hasReachedFault(each->run), each->ending.kind, -each->recurrences);
+    });
 
-    for (auto& group : groups)
-        std::stable_partition(group.begin(), group.end(),
-                              [](const Outcome* each) { return each->recurred == true; });
+    std::vector<EndingGroup> groups;
+    std::map<std::string, std::size_t> endingPositions;
+    std::map<std::string, std::map<std::string, std::size_t>> faultPositions;
+    for (const Outcome* const failure : failures) {
+        const bool isReached = hasReachedFault(failure->run);
+        const std::string ending = (isReached ? "after " : "before ") + failure->ending.key;
+        const std::string fault = isReached ? idOf(failure->injection.generalised()) : "";
+        groupFor(fault, faultPositions[ending], groupFor(ending, endingPositions, groups)).push_back(failure);
+    }
     return groups;
 }
 
 Report searchFaults(const Search& search) {
-    Report report;
-    report.timeout = search.timeout;
-    if (!recordBaseline(search, report)) return report;
-
-    // The second run reveals random names, and a command that cannot be repeated.
-    const History first = report.baseline->recording.history;
-    if (!recordBaseline(search, report)) return report;
-    for (Injection& injection : planInjections(report.baseline->recording.history, first, search.selection))
-        report.outcomes.push_back({std::move(injection)});
-    report.unmatchedPaths = unmatchedPaths(search.selection, report.baseline->recording.history);
-
-    FaultQueue queue(search, report);
-    std::vector<std::future<void>> jobs;
-    for (int job = 0; job < search.jobs; ++job)
-        jobs.push_back(std::async(std::launch::async, [&queue] { queue.work(); }));
-    for (std::future<void>& job : jobs)
-        job.get();
-    return report;
+    return Searcher(search).run();
 }
 
 Report repeatFault(const Search& search, const Injection& injection) {
     Report report;
     report.timeout = search.timeout;
-    report.outcomes.push_back({injection});
+    Outcome& outcome = report.outcomes.emplace_back(Outcome{injection});
 
     auto run = runUntilReached(search, {search.selection, injection, search.timeout, search.isCancelled});
-    if (run)
-        report.outcomes.front() = {injection, verdictOf(*run), std::move(*run)};
-    else
+    if (!run) {
         report.error = run.error();
+        return report;
+    }
+
+    outcome.verdict = verdictOf(*run);
+    outcome.run = std::move(*run);
+    judgeFailure(outcome, search, {});
     return report;
 }
 

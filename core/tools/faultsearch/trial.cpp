@@ -1,6 +1,5 @@
 #include "faultsearch/trial.h"
 
-#include "launch/program.h"
 #include "local/ask_and_wait.h"
 #include "local/lab_faults.h"
 #include "net/clock.h"
@@ -23,7 +22,9 @@ Result<Run> runTrial(const Trial& trial, ensemble::Ensemble& lab, const launch::
 
     Run run;
     const auto print = [&](std::string_view bytes) {
-        launch::appendTail(run.output, bytes);
+        run.output += bytes;
+        if (run.output.size() > 2 * kOutputLimitBytes)
+            run.output.replace(0, run.output.size() - kOutputLimitBytes, "[Earlier output was dropped.]\n");
         events.printed(bytes);
     };
     // Only a short part of each interval counts, so that Ctrl+Z does not turn a run into a hang.
@@ -31,10 +32,14 @@ Result<Run> runTrial(const Trial& trial, ensemble::Ensemble& lab, const launch::
         if (events.started) std::exchange(events.started, nullptr)();
         const Instant now = net::now();
         run.took += std::min<Duration>(now - std::exchange(last, now), std::chrono::seconds(1));
-        return !trial.isCancelled() && (!trial.timeout || run.took < *trial.timeout);
+        events.running(run.took);
+        if (!trial.isCancelled() && (!trial.timeout || run.took < *trial.timeout)) return true;
+
+        run.recording = recorder->finish(); // The requests with which the command cleans up do not count.
+        return false;
     };
     run.status = launch::runUnattended(command, print, proceed);
-    run.recording = recorder->finish();
+    if (run.status) run.recording = recorder->finish();
 
     if (trial.isCancelled()) return Error{make_error_code(boost::system::errc::operation_canceled), {}};
     return run;

@@ -1,1 +1,1 @@
-zk_test(faultsearch SOURCES plan_test.cpp search_test.cpp DEPENDS faultsearch)
+zk_test(faultsearch SOURCES ending_test.cpp plan_test.cpp search_test.cpp DEPENDS faultsearch)

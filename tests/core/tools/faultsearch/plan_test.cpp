@@ -68,9 +68,7 @@ TEST(FaultPlan, FindsEveryRequestAgainInARunWithOtherRandomNames) {
         for (const Injection& injection :
              planInjections(randomApplication(seed, 3 * seed), randomApplication(seed, 3 * seed + 1),
                             {{Kind::Expire}})) {
-            Injection parsed = parseInjection(idOf(injection)).value();
-            parsed.reliesOnZnodeOrder = injection.reliesOnZnodeOrder;
-            EXPECT_EQ(parsed, injection);
+            EXPECT_EQ(parseInjection(idOf(injection)).value(), injection);
             const Step* const target = targetIn(later, injection);
             EXPECT_NE(target, nullptr) << idOf(injection);
             reached.insert(target);
@@ -133,7 +131,7 @@ History shuffledDeletes(std::vector<std::string> paths, std::mt19937& random, in
     return run;
 }
 
-TEST(FaultPlan, AFaultHitsOnlyItsOwnRequestUnlessItIsMarkedAsRelyingOnOrder) {
+TEST(FaultPlan, AFaultHitsOnlyItsOwnRequestUnlessOnlyARandomIdDistinguishesIt) {
     const std::vector<std::vector<std::string>> families{
         {"/acct-4000000001", "/acct-4000000002", "/acct-4000000007"},
         {"/padded-0000000003", "/padded-0000000017"},
@@ -156,8 +154,7 @@ TEST(FaultPlan, AFaultHitsOnlyItsOwnRequestUnlessItIsMarkedAsRelyingOnOrder) {
             History later = shuffledDeletes(paths, random, 1);
             const Step *const planned = targetIn(first, injection), *const hit = targetIn(later, injection);
             ASSERT_TRUE(planned != nullptr && hit != nullptr);
-            ASSERT_EQ(injection.reliesOnZnodeOrder, planned->created.starts_with("/?"));
-            if (injection.reliesOnZnodeOrder) continue;
+            if (planned->created.starts_with("/?")) continue;
 
             ASSERT_EQ(hit->created, planned->created);
             std::erase_if(later, [&](const Step& step) { return step.created == planned->created; });

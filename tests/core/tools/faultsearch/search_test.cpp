@@ -1,6 +1,10 @@
 #include "faultsearch/search.h"
 
+#include "tests/seeds.h"
+
 #include <gtest/gtest.h>
+
+#include <random>
 
 namespace zk::faultsearch {
 namespace {
@@ -18,11 +22,13 @@ Run runWithWrites(const Trial& trial, std::size_t writes, int status = 0) {
     return {status, 1s, {}, recorder.finish()};
 }
 
-Report searchExpiries(std::function<Result<Run>(const Trial&)> run, std::size_t maxRuns = SIZE_MAX) {
+Report searchExpiries(std::function<Result<Run>(const Trial&)> run, std::size_t maxRuns = SIZE_MAX,
+                      const char* expected = nullptr) {
     Search search;
     search.selection.kinds = {Kind::Expire};
     search.maxRuns = maxRuns;
     search.run = std::move(run);
+    if (expected != nullptr) search.expected = {matching::Matcher::compile({expected, true}).value()};
     return searchFaults(search);
 }
 
@@ -40,15 +46,88 @@ TEST(FaultSearch, TheExampleOfAGroupIsAFailureThatRecurred) {
     const Report report = searchExpiries([&](const Trial& trial) {
         if (!trial.injection) return runWithWrites(trial, 4);
         tried.push_back(trial.injection->occurrence);
-        return runWithWrites(trial, 3, tried.size() == 2 ? 0 : 1);
+        return runWithWrites(trial, 3, tried.size() > 4 && tried.size() < 8 ? 0 : 1);
     });
 
-    EXPECT_EQ(tried, (std::vector{1, 1, 2, 2, 3, 4}));
-    EXPECT_EQ(report.outcomes.front().recurred, false);
-    const auto groups = report.failureGroups();
-    ASSERT_EQ(groups.size(), 2U) << "the last run failed without its fault";
-    EXPECT_EQ(groups.front().size(), 3U);
-    EXPECT_EQ(groups.front().front()->injection.occurrence, 2);
+    EXPECT_EQ(tried, (std::vector{1, 2, 3, 4, 1, 1, 2, 2}));
+    EXPECT_EQ(report.outcomes.front().recurrences, 0);
+    const auto endings = report.endings(Verdict::Failed);
+    ASSERT_EQ(endings.size(), 2U) << "the last run failed without its fault";
+    const FailureGroup& group = endings.front().front();
+    EXPECT_EQ(group.size(), 3U);
+    EXPECT_EQ(group.front()->injection.occurrence, 2);
+    EXPECT_EQ(std::pair(group.front()->recurrences, group.front()->repetitions), std::pair(1, 2));
+}
+
+TEST(FaultSearch, EachWayOfEndingHasItsOwnGroupAndOnlyExpectedErrorsAreAccepted) {
+    // The first passes, the second hangs, and only the last is a mere connection error.
+    const std::vector<std::string> endings{"",
+                                           "",
+                                           "AssertionError: 8 items left\n",
+                                           "AssertionError: 7 items left\n",
+                                           "kazoo.exceptions.ConnectionLoss\nthe count is wrong\n",
+                                           "kazoo.exceptions.ConnectionLoss\n"};
+    for (const unsigned seed : zk::test::SeedRange(30)) {
+        std::mt19937 random(seed);
+        std::vector<std::size_t> truth(12);
+        std::ranges::generate(truth, [&] { return random() % endings.size(); });
+        const auto run = [&](const Trial& trial) {
+            const std::size_t ending = trial.injection ? truth[trial.injection->occurrence - 1] : 0;
+            faultsearch::Run made = runWithWrites(trial, truth.size(), ending == 0 ? 0 : 1);
+            if (ending == 1) made.status.reset();
+            made.output =
+                "12:00:" + std::to_string(random() % 60) + " ConnectionLoss, retrying\n" + endings[ending];
+            return made;
+        };
+
+        const bool expects = random() % 2 == 0;
+        const Report report = searchExpiries(run, SIZE_MAX, expects ? "ConnectionLoss" : nullptr);
+        std::set<std::size_t> failing(truth.begin(), truth.end());
+        failing.erase(0);
+        if (expects) failing.erase(5);
+        EXPECT_EQ(std::ssize(truth) - std::ranges::count(truth, 0U),
+                  report.count(Verdict::Failed) + report.count(Verdict::Accepted));
+
+        std::vector<std::size_t> shown;
+        for (const EndingGroup& group : report.endings(Verdict::Failed)) {
+            shown.push_back(truth[group.front().front()->injection.occurrence - 1]);
+            for (const Outcome* const each : group.front())
+                EXPECT_EQ(truth[each->injection.occurrence - 1], shown.back());
+        }
+        ASSERT_EQ(std::set(shown.begin(), shown.end()), failing);
+        EXPECT_EQ(shown.size(), failing.size());
+        EXPECT_EQ(shown.front() == 1, failing.contains(1));
+        EXPECT_EQ(shown.back() == 5, failing.contains(5));
+    }
+}
+
+// The command polls a varying number of times, and then sends the same request twice more.
+TEST(FaultSearch, AFaultThatHitAnotherOccurrenceDoesNotPass) {
+    for (const unsigned seed : zk::test::SeedRange(50)) {
+        std::mt19937 random(seed);
+        const bool varies = seed % 5 != 0;
+        int plannedPolls = 0;
+        std::map<int, bool> hitAnother;
+        const Report report = searchExpiries([&](const Trial& trial) {
+            const int polls = varies ? 1 + static_cast<int>(random() % 3) : 2;
+            Recorder recorder(trial.selection, trial.injection, nullptr);
+            recorder.event({{}, {}, 1, trace::ClientConnected{7, ""}});
+            for (int request = 0; request < polls + 2; ++request)
+                recorder.completed(recorder.requested({7, jute::OpCode::Exists, "/flag"}).ticket,
+                                   request < polls ? jute::ErrorCode::NoNode : jute::ErrorCode::Ok, "/flag");
+
+            if (!trial.injection) plannedPolls = polls;
+            const int occurrence = trial.injection ? trial.injection->occurrence : 0;
+            hitAnother[occurrence] = polls != plannedPolls && occurrence > std::min(polls, plannedPolls);
+            return faultsearch::Run{0, 1s, {}, recorder.finish()};
+        });
+
+        for (const Outcome& outcome : report.outcomes) {
+            const bool hasPassed = outcome.verdict == Verdict::Passed;
+            EXPECT_FALSE(hasPassed && hitAnother[outcome.injection.occurrence]) << idOf(outcome.injection);
+            EXPECT_TRUE(hasPassed || varies) << "a run that never varies needs no warning";
+        }
+    }
 }
 
 TEST(FaultSearch, StopsIfEitherRunWithoutFaultsFails) {
@@ -64,14 +143,13 @@ TEST(FaultSearch, StopsIfEitherRunWithoutFaultsFails) {
 TEST(FaultSearch, AnInterruptedRepetitionKeepsTheFailure) {
     int runs = 0;
     const Report report = searchExpiries([&](const Trial& trial) -> Result<faultsearch::Run> {
-        if (++runs > 3) return Error{make_error_code(boost::system::errc::operation_canceled), {}};
+        if (++runs > 4) return Error{make_error_code(boost::system::errc::operation_canceled), {}};
         return runWithWrites(trial, 2, trial.injection ? 1 : 0);
     });
 
     EXPECT_TRUE(report.wasInterrupted());
-    EXPECT_EQ(report.count(Verdict::Failed), 1U);
-    EXPECT_EQ(report.count(Verdict::NotRun), 1U);
-    EXPECT_EQ(report.outcomes.front().recurred, std::nullopt);
+    EXPECT_EQ(report.count(Verdict::Failed), 2U);
+    EXPECT_EQ(report.outcomes.front().repetitions, 0);
 }
 
 TEST(FaultSearch, RecordingsAreLimited) {
@@ -81,10 +159,12 @@ TEST(FaultSearch, RecordingsAreLimited) {
     EXPECT_EQ(whole.requests, kRecordedRequestLimit + 1);
 
     trial.injection = parseInjection("lose-reply:1:setData:/a:50").value();
-    const Recording around = runWithWrites(trial, 100).recording;
-    ASSERT_EQ(around.history.size(), kStepsBeforeFault + kStepsPerClient + 2);
-    EXPECT_EQ(around.faultedStep(), &around.history[kStepsBeforeFault]);
-    EXPECT_EQ(around.history.back().type, Step::Type::Omitted);
+    const Recording faulted = runWithWrites(trial, kRecordedRequestLimit + 100).recording;
+    EXPECT_EQ(faulted.history.size(), 1 + 50 + kRecordedRequestLimit + 1);
+    const History around = faulted.excerpt();
+    ASSERT_EQ(around.size(), kStepsBeforeFault + kStepsPerClient + 2);
+    EXPECT_TRUE(around[kStepsBeforeFault].fault);
+    EXPECT_EQ(around.back().type, Step::Type::Omitted);
 }
 
 } // namespace

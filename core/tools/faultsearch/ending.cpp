@@ -1,0 +1,164 @@
+#include "faultsearch/ending.h"
+
+#include "base/bytes.h"
+#include "base/characters.h"
+#include "base/parse.h"
+#include "matching/replacer.h"
+
+#include <algorithm>
+
+namespace zk::faultsearch {
+
+namespace {
+
+constexpr std::size_t kLastLines = 200, kMostErrorLines = 1000, kKeptLineBytes = 400;
+constexpr int kHighestExitStatus = 128; // A higher status means that a signal ended the command.
+
+// Each alternative is the form in which some languages report an error.
+constexpr const char* kErrorLine =
+    R"re(^(?:E +|Caused by: |Exception in thread "[^"]*" |=> )?)re"     // The prefixes of pytest and Java
+    R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*))re" // An exception's name
+    R"re((?:$|: | \[))re"
+    R"re(|^E +(?:assert |Failed: ))re"                                    // pytest
+    R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re"                // Go
+    R"re(|^error: ['"]|^not ok )re"                                       // TAP, as in node --test
+    R"re(|:\d+: Failure$|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re"; // GoogleTest, C and Rust
+
+// A test runner ends its output with one of these lines, whatever the error was.
+constexpr const char* kFooterLine =
+    R"re(^\W*$|^[= ]*\d+ (?:failed|errors?)\b|^FAILED |^Tests run: |^\[(?:INFO|ERROR)\]|^BUILD FAILED)re"
+    R"re(|^\d+ actionable task|^\[ +\d+ tests |^FAIL(?:\t|$)|^exit status \d|^Node\.js v|^(?:#|\x{2139}) )re"
+    R"re(|^npm |^\d+ FAILED TEST|^make.*: \*\*\* |^Errors while running CTest|^note: run with )re"
+    R"re(|^error: test failed)re";
+
+// The names of the two errors in the clients for Java, Python, C, Go and Node, and in viv shell.
+constexpr const char* kConnectionError =
+    "(?i)connection[ _]?(?:loss|closed|was lost)|session[ _]?(?:has )?(?:been )?expired";
+
+constexpr const char* kVaryingPart =
+    R"re(0x[0-9a-fA-F]+|\b[0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{12,}|\d+(?:[:.,]\d+)+|\d{4,}|\d+ ?m?s\b)re";
+
+matching::Matcher compiled(const char* expression) {
+    return matching::Matcher::compile({expression, true}).value();
+}
+
+bool containsMatch(std::string_view text, const matching::Matcher& matcher) {
+    const auto found = matcher.matches(text);
+    return found && *found;
+}
+
+bool isConnectionError(const std::string& line) {
+    static const matching::Matcher kMatcher = compiled(kConnectionError);
+    static const matching::Matcher kAssertion = compiled("(?i)assert|expected");
+    return containsMatch(line, kMatcher) && !containsMatch(line, kAssertion);
+}
+
+bool isFooter(const OutputLine& line) {
+    static const matching::Matcher kMatcher = compiled(kFooterLine);
+    return containsMatch(line.text, kMatcher);
+}
+
+// Small numbers remain, because "expected 1 but was 0" and "expected 1 but was 2" are different bugs. A
+// connection error is the same at every znode.
+std::string keyOfLine(const std::string& text) {
+    static const auto kNumbers = matching::Replacer::compile({kVaryingPart, true}, "#").value();
+    static const auto kPaths = matching::Replacer::compile({R"(/\S*)", true}, "/").value();
+
+    auto replaced = kNumbers.replace(text);
+    if (replaced && isConnectionError(text)) replaced = kPaths.replace(replaced->text);
+    return replaced ? replaced->text : text;
+}
+
+// Returns the lines that name errors. The last line counts too, because a script may report a wrong result in
+// its own words after it has logged an exception.
+std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
+    std::vector<OutputLine> errors;
+    std::ranges::copy_if(lines, std::back_inserter(errors), &OutputLine::namesError);
+
+    const auto last = std::find_if_not(lines.rbegin(), lines.rend(), isFooter);
+    if (last == lines.rend() || last->namesError) return errors;
+    if (errors.empty() || (last == lines.rbegin() && !last->isIndented)) errors.push_back(*last);
+    return errors;
+}
+
+} // namespace
+
+bool Ending::isExpected(const std::vector<matching::Matcher>& patterns) const {
+    return !errors.empty() && std::ranges::all_of(errors, [&](const std::string& error) {
+        return std::ranges::any_of(patterns, std::bind_front(containsMatch, error));
+    });
+}
+
+std::string reportable(std::string_view text) {
+    std::string valid;
+    while (!text.empty()) {
+        if (text.starts_with("\x1b[")) {
+            text.remove_prefix(std::min(text.find_first_not_of("0123456789;?", 2), text.size() - 1) + 1);
+            continue;
+        }
+        if (text.starts_with("\r\n")) text.remove_prefix(1);
+
+        const Character first = firstCharacter(text);
+        const bool isControl = first.isControl() && first.code != '\n' && first.code != '\t';
+        if (first.code == '\r')
+            valid += '\n';
+        else
+            valid +=
+                isControl || first.code == 0xFFFE || first.code == 0xFFFF ? "?" : text.substr(0, first.bytes);
+        text.remove_prefix(first.bytes);
+    }
+    return valid;
+}
+
+std::vector<OutputLine> notableLines(std::string_view output) {
+    static const matching::Matcher kMatcher = compiled(kErrorLine);
+    const std::string plain = reportable(output);
+    std::vector<std::string_view> lines = splitAt(plain, '\n');
+    std::erase_if(lines, [](std::string_view line) { return trimmed(line).empty(); });
+
+    std::vector<OutputLine> notable;
+    std::set<std::string> errors;
+    for (std::size_t index = 0; index < lines.size(); ++index) {
+        OutputLine line;
+        line.text = shortened(trimmed(lines[index]), kKeptLineBytes);
+        line.isIndented = lines[index].starts_with(' ') || lines[index].starts_with('\t');
+        line.namesError = containsMatch(line.text, kMatcher);
+        const bool isLate = index + kLastLines >= lines.size();
+        if (!isLate && !line.namesError) continue;
+
+        line.key = keyOfLine(line.text);
+        if (isLate || (errors.size() < kMostErrorLines && errors.insert(line.key).second))
+            notable.push_back(std::move(line));
+    }
+    return notable;
+}
+
+Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
+                const std::set<std::string>& harmless) {
+    if (!status) return {Ending::Kind::Hang, "the command did not end"};
+    Ending ending{.headline = "exit status " + std::to_string(*status), .key = std::to_string(*status)};
+
+    std::vector<OutputLine> evidence = lines;
+    std::erase_if(evidence, [&](const OutputLine& line) { return harmless.contains(line.key); });
+    // An exception that ends this run may be one that other runs have logged and survived.
+    if (!lines.empty() && lines.back().namesError) evidence.push_back(lines.back());
+
+    // If no line names an error, any of them may be the one that matters.
+    const std::vector<OutputLine> errors = errorsAmong(evidence);
+    std::set<std::string> keys;
+    for (const OutputLine& line : std::ranges::any_of(errors, &OutputLine::namesError) ? errors : evidence)
+        keys.insert(line.key);
+    for (const std::string& key : keys)
+        ending.key += '\n' + key;
+    if (errors.empty() || *status > kHighestExitStatus) return ending;
+
+    for (const OutputLine& line : errors)
+        if (keys.erase(line.key) > 0) ending.errors.push_back(line.text);
+    const auto other = std::ranges::find_if_not(ending.errors, isConnectionError);
+    ending.kind = other == ending.errors.end() ? Ending::Kind::ConnectionError : Ending::Kind::Other;
+    ending.headline = other == ending.errors.end() ? ending.errors.back() : *other;
+    if (ending.headline.starts_with("E ")) ending.headline = std::string(trimmed(ending.headline.substr(1)));
+    return ending;
+}
+
+} // namespace zk::faultsearch

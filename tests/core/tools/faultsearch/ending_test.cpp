@@ -1,0 +1,56 @@
+#include "faultsearch/ending.h"
+
+#include <gtest/gtest.h>
+
+namespace zk::faultsearch {
+namespace {
+
+Ending endingOfOutput(const std::string& output, int status = 1) {
+    return endingOf(status, notableLines(output), {"cleaning up"});
+}
+
+TEST(Ending, TheHeadlineIsTheErrorAndNotTheRunnersFooter) {
+    const std::pair<const char*, const char*> runners[] = {
+        {"Traceback (most recent call last):\n    assert n == 9\nAssertionError: 8 left\n",
+         "AssertionError: 8 left"},
+        {">  assert n == 9\nE  assert 8 == 9\nFAILED t.py::test - assert\n=== 1 failed in 0.12s ===\n",
+         "assert 8 == 9"},
+        {"AssertionError: 8 != 9\n------\nRan 1 test in 0.1s\n\nFAILED (failures=1)\n",
+         "AssertionError: 8 != 9"},
+        {"java.lang.AssertionError: was 8\n\tat T.a(T.java:4)\n[ERROR] [Help 1]\n",
+         "java.lang.AssertionError: was 8"},
+        {"--- FAIL: TestA (0.10s)\n    a_test.go:12: got 8\nFAIL\tapp\t0.2s\n", "a_test.go:12: got 8"},
+        {"AssertionError [ERR_ASSERTION]: 8\n    at a.js:1:1\nNode.js v18.19.0\n",
+         "AssertionError [ERR_ASSERTION]: 8"},
+        {"\x1b[31mthe count is 8\x1b[0m\ncleaning up\n", "the count is 8"},
+        {"cleaning up\n", "exit status 1"}};
+
+    for (const auto& [output, headline] : runners) {
+        EXPECT_EQ(endingOfOutput(output).headline, headline);
+        EXPECT_EQ(endingOfOutput(output).kind, Ending::Kind::Other) << output;
+    }
+}
+
+TEST(Ending, AConnectionErrorIsTheSameAtEveryRequest) {
+    const std::string error =
+        "org.apache.zookeeper.KeeperException$ConnectionLossException: ConnectionLoss for ";
+    const Ending first = endingOfOutput(error + "/a\n\tat A.a(A.java:1)\n");
+    EXPECT_EQ(first.kind, Ending::Kind::ConnectionError);
+    EXPECT_EQ(first.key, endingOfOutput(error + "/b/c\n\tat B.b(B.java:2)\n").key);
+}
+
+TEST(Ending, AnotherErrorOrACrashIsNotExpected) {
+    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+    const std::string loss = "kazoo.exceptions.ConnectionLoss\n";
+    EXPECT_TRUE(endingOfOutput(loss).isExpected(expected));
+
+    EXPECT_FALSE(endingOfOutput(loss, 139).isExpected(expected));
+    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).isExpected(expected));
+    std::string manyLines;
+    for (int line = 0; line < 1000; ++line)
+        manyLines += "working\n";
+    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).isExpected(expected));
+}
+
+} // namespace
+} // namespace zk::faultsearch
