@@ -18,6 +18,9 @@ namespace zk::viv {
 // Gives the exit status.
 using Action = std::function<int()>;
 
+// The heading in --help of the options for TLS and authentication.
+inline constexpr const char* kSecurityOptions = "Security";
+
 // Says why it was not done. Gives the exit status.
 inline int fail(const std::string& sentence) {
     std::cerr << sentence << "\n";
@@ -46,9 +49,11 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
 void addSimulateCommand(CLI::App& program, Action& chosen);
 void addLessonCommand(CLI::App& program, Action& chosen);
 
-// Inside `viv ensemble run`, makes a parsed shell, health or bench command without --server use that lab and
-// its credentials. Fails if the lab no longer runs.
-Result<void> defaultToEnclosingLab(CLI::App& program);
+// Adds --lab to a command that already has --server.
+void addLabNameOption(CLI::App& command);
+// Makes a parsed shell, health or bench command without --server use the lab that --lab names, or else that
+// of an enclosing `viv ensemble run`, with its credentials. Fails if the lab is not running.
+Result<void> useSelectedLab(CLI::App& program);
 
 // Adds the second dash to -server and -client-configuration if the words are a viv health command.
 std::vector<std::string> withLongHealthOptions(std::vector<std::string> words);

@@ -5,6 +5,9 @@
 #include "viv/common/terminal.h"
 #include "viv/completion/completion.h"
 #include "viv/container/entry_point.h"
+#include "viv/help/formatter.h"
+#include "viv/help/topics.h"
+#include "viv/help/usage_errors.h"
 #include "viv/shell/shell_options.h"
 
 #include "launch/serve_for_parent.h"
@@ -18,35 +21,64 @@
 
 namespace {
 
-constexpr const char* kFooter =
-    R"(For the options of a subcommand, run: viv SUBCOMMAND --help
+constexpr int kUsageError = 2;
+constexpr const char* kFooter = R"(For the options of a command, run: viv help COMMAND
 
 Exit status:
   0    success
   1    failure; the cause is printed on standard error
   2    invalid command line
   3    cannot connect to a server (viv shell and viv health only)
-  4    the ensemble has a warning or a critical finding (viv health, viv explain);
-       the data directory has a problem (viv inspect check)
+  4    the ensemble has a warning or a critical finding (viv health, viv explain), or the data directory has a problem (viv inspect check)
   127  unknown shell command (viv shell only)
-  130  the command was interrupted (viv shell only)
+  130  the command was interrupted (viv shell only))";
 
-viv ensemble run exits with the status of its command. With --faults or
---inject, it exits with 1 if a run failed or nothing was tested.)";
-
-// As CLI11 says it, but where a subcommand is missing, what stands in its place is named.
-std::string faultText(const CLI::App* program, const CLI::Error& error) {
-    const CLI::App* last = program;
-    std::string name = program->get_name();
-    while (!last->get_subcommands().empty()) {
-        last = last->get_subcommands().front();
-        name += " " + last->get_name();
+// Handles "viv help ensemble up" and "viv ensemble help up". Returns nothing if the words are another
+// command.
+std::optional<int> printRequestedHelp(const CLI::App& program, const std::vector<std::string>& words) {
+    const CLI::App* command = &program;
+    bool isRequested = false;
+    for (const std::string& word : words) {
+        const bool hasSubcommands = !zk::viv::visibleSubcommands(*command).empty();
+        if (const CLI::App* const next = zk::viv::subcommandNamed(*command, word)) {
+            command = next;
+        } else if (word == "help" && hasSubcommands) {
+            isRequested = true;
+        } else if (isRequested && hasSubcommands && !word.starts_with('-')) {
+            std::cerr << zk::viv::unknownWordText(*command, word) << "\n";
+            return kUsageError;
+        } else {
+            break;
+        }
     }
-    const std::vector<std::string> unknown = last->remaining();
-    if (last->get_require_subcommand_min() == 0 || unknown.empty())
-        return CLI::FailureMessage::simple(program, error);
-    const char* const kind = unknown.front().starts_with('-') ? ": unknown option " : ": unknown command ";
-    return name + kind + unknown.front() + ". Run " + name + " --help for usage.\n";
+
+    if (!isRequested) return std::nullopt;
+    std::cout << zk::viv::helpText(*command);
+    return 0;
+}
+
+// Parses the words. Returns the exit status if no command is to run.
+std::optional<int> parseWords(CLI::App& program, std::vector<std::string> words) {
+    if (const auto status = printRequestedHelp(program, words)) return status;
+    if (words == std::vector<std::string>{"version"}) words = {"--version"};
+
+    try {
+        words = zk::viv::withLongHealthOptions(zk::viv::withLongOptions(words));
+        program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
+        return std::nullopt;
+    } catch (const CLI::CallForHelp&) {
+        std::cout << zk::viv::helpText(zk::viv::innermostCommand(program));
+        return 0;
+    } catch (const CLI::Success& request) {
+        return program.exit(request);
+    } catch (const CLI::ParseError& error) {
+        const CLI::App& command = zk::viv::innermostCommand(program);
+        if (command.get_require_subcommand_min() > 0 && program.remaining(true).empty())
+            std::cout << zk::viv::helpText(command);
+        else
+            std::cerr << zk::viv::usageErrorText(program, error);
+        return kUsageError;
+    }
 }
 
 int runCommandLine(int count, char** arguments) {
@@ -56,10 +88,10 @@ int runCommandLine(int count, char** arguments) {
     if (const auto status = zk::launch::serveForParent(count, arguments)) return *status;
     zk::viv::printUtf8();
     CLI::App program("viv: ZooKeeper servers, ensembles and a shell, without a JVM", "viv");
-    program.set_version_flag("--version", std::string("viv ") + VIV_VERSION);
+    program.set_help_flag("-h,--help", "Print the help of any command");
+    program.set_version_flag("--version", std::string("viv ") + VIV_VERSION, "Print the version");
     program.allow_windows_style_options(false); // what begins with "/" is a znode or a file
     program.require_subcommand(1);
-    program.failure_message(faultText);
     zk::viv::Action chosen;
     zk::viv::addServerCommand(program, chosen);
     zk::viv::addShellCommand(program, chosen);
@@ -72,15 +104,11 @@ int runCommandLine(int count, char** arguments) {
     zk::viv::addLessonCommand(program, chosen);
     zk::viv::addCompleteCommand(program, chosen);
     program.footer(kFooter); // Set last, so that the subcommands do not inherit it.
+    zk::viv::groupByTopic(program);
+    if (const auto status = parseWords(program, {arguments + 1, arguments + count})) return *status;
+
     try {
-        std::vector<std::string> words(arguments + 1, arguments + count);
-        words = zk::viv::withLongHealthOptions(zk::viv::withLongOptions(words));
-        program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
-    } catch (const CLI::ParseError& error) {
-        return program.exit(error) == 0 ? 0 : 2;
-    }
-    try {
-        if (const auto found = zk::viv::defaultToEnclosingLab(program); !found) {
+        if (const auto found = zk::viv::useSelectedLab(program); !found) {
             std::cerr << found.error().message() << "\n";
             return 3;
         }

@@ -8537,10 +8537,6 @@
         <translation>请指定 AdminServer 端口。</translation>
     </message>
     <message>
-        <source>%1 is probably a second address of the leader, because both report the same zxids. It is not counted as a voter.</source>
-        <translation>%1 很可能是 Leader 的另一个地址，因为两者报告的 zxid 相同。它不计为投票成员。</translation>
-    </message>
-    <message>
         <source>List each server once, under an address of its own.</source>
         <translation>每台服务器请只列出一次，并使用它自己的地址。</translation>
     </message>
@@ -12363,6 +12359,22 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>Connect with credentials that the servers accept, or allow the command conf.</source>
         <translation>请使用服务器接受的凭据连接，或允许 conf 命令。</translation>
+    </message>
+    <message>
+        <source>Lab %1 is running. To use it, add --name %1.</source>
+        <translation>实验集群 %1 正在运行。要使用它，请加上 --name %1。</translation>
+    </message>
+    <message>
+        <source>Quorum: %1 of %2 {voter|voters}</source>
+        <translation>法定人数：%2 个投票成员中 %1 个在线</translation>
+    </message>
+    <message>
+        <source>The server list of the leader, %1, is unknown. Its /zookeeper/config differs from that of a follower, but may only be outdated.</source>
+        <translation>Leader（%1）的服务器列表未知。它的 /zookeeper/config 与某台 Follower 的不同，但可能只是已过时。</translation>
+    </message>
+    <message>
+        <source>%1 seems to be a second address of another member, so it is not counted as a voter.</source>
+        <translation>%1 似乎是另一个成员的第二个地址，因此不计为投票成员。</translation>
     </message>
 </context>
 <context>
@@ -20965,10 +20977,6 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>删除实验集群 %1？</translation>
     </message>
     <message>
-        <source>The servers keep their ports and settings, and will start with no data.</source>
-        <translation>服务器的端口和设置保持不变，启动后数据为空。</translation>
-    </message>
-    <message>
         <source>The lab&apos;s servers and their settings will be deleted. The directory %1 will also be deleted unless it contains other files.</source>
         <translation>将删除实验集群的服务器及其设置。目录 %1 中若没有其他文件，也会一并删除。</translation>
     </message>
@@ -20997,6 +21005,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Cannot read the lab&apos;s contents: %1</source>
         <translation>无法读取实验集群的内容：%1</translation>
+    </message>
+    <message>
+        <source>The servers keep their ports and settings, and will start with no data. Restart any connected applications afterwards, because they cannot reconnect.</source>
+        <translation>服务器会保留端口和设置，并以空数据启动。之后请重启已连接的应用，因为它们无法重连。</translation>
     </message>
 </context>
 <context>

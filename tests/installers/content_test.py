@@ -74,7 +74,7 @@ class Content(unittest.TestCase):
 
     def test_every_subcommand_has_its_manual_page(self):
         viv = self.root / "usr/bin/viv"
-        listed = run(viv, "--help").stdout.lower().split("subcommands:\n")[1]
+        listed = run(viv, "--help").stdout.split("Options:\n")[0]
         subcommands = re.findall(r"^  ([a-z]+) ", listed, re.M)
         self.assertIn("server", subcommands)
         for name in ["vivarium", "viv"] + ["viv-" + each for each in subcommands]:

@@ -153,7 +153,28 @@ class Search(RunCase):
         self.assertEqual(ElementTree.parse(self.home / "r.xml").find(".//system-err").text, report["coverageWarnings"])
 
         script = r"printf 'create /job-1%s\ncreate /job-2%s\n' $$ $$ | viv shell; true"
-        self.assertIn("match /job-* were identified by the order", self.script(script, "--faults", "lose-reply").stdout)
+        self.assertNotIn("varied", self.script(script, "--faults", "lose-reply").stdout)
+        script = "viv shell create /a; echo 'stat /a' >> polls; viv shell < polls; true"
+        self.assertIn('"exists /a" varied between runs', self.script(script, "--faults", "expire").stdout)
+
+    def test_the_report_opens_with_the_outcomes_and_accepts_only_expected_errors(self):
+        script = ("viv shell create -s /a || { echo ConnectionLoss; exit 1; }; viv shell create -s /b || { echo ConnectionLoss; exit 1; }\n"
+                  "viv shell create -s /c || { echo first line; seq 100000; echo wrong count; exit 1; }")
+        lines = self.script(f"exec 2>&-; {script}", "--faults", "lose-reply", status=1).stdout.splitlines()
+        self.assertEqual(lines[:2], ["1 run   wrong count     lost response to create /c",
+                                     "2 runs  ConnectionLoss  2 requests (--verbose lists them)"])
+        saved = pathlib.Path(next(line for line in lines if "Whole output" in line).split(": ")[1]).read_text()
+        self.assertIn("first line\n1\n", saved)
+        self.assertIn("create /a", saved)
+
+        options = "--faults", "lose-reply", "--expect", "ConnectionLoss"
+        self.assertIn("failed: 1, not reached: 0, not run: 0, accepted: 2", self.script(script, *options, status=1).stdout)
+        self.script(script, *options, "--exclude-path", "/c")
+
+    def test_a_hanging_command_cleans_up_and_is_never_accepted(self):
+        script = "trap 'echo cleaned up; exit 1' INT; viv shell create -s /a || while :; do :; done"
+        done = self.script(script, "--inject", "lose-reply:any:create:/a:1", "--timeout", "3", "--expect", ".", status=1)
+        self.assertIn("| cleaned up", done.stdout)
 
     def test_junit_has_more_output_than_the_text(self):
         self.script("viv shell create -s /a || { echo cause; seq 50; false; }", "--faults", "lose-reply", "--junit", "r.xml", status=1)

@@ -5,9 +5,6 @@
 
 The script exits with 1 if the generated block of resources/help/cli.md or of a translation is out of date. If VIV_REWRITE
 is set, it updates the pages instead.
-
-CLI11 2.5 changed the layout of --help. With that layout, the script compares only the names of commands and options,
-and refuses to rewrite the pages.
 """
 import argparse
 import difflib
@@ -16,16 +13,14 @@ import pathlib
 import re
 import subprocess
 import sys
-import textwrap
 from collections.abc import Iterator
 
 MARKER, END_MARKER = "<!-- generated: commands -->\n", "<!-- end generated -->\n"
 WIDTH = 110
-DESCRIPTION_COLUMN = 30
 
 
 def help_of(programs: pathlib.Path, command: list[str]) -> str:
-    environment = {**os.environ, "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen"}
+    environment = {**os.environ, "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen", "COLUMNS": str(WIDTH)}
     done = subprocess.run([*command, "--help"], executable=programs / command[0], env=environment, check=True,
                           capture_output=True, encoding="utf-8", timeout=60)
     # Qt adds --help-all, and its description depends on the version of Qt.
@@ -33,34 +28,16 @@ def help_of(programs: pathlib.Path, command: list[str]) -> str:
 
 
 def subcommands_in(text: str) -> list[str]:
-    section = re.search(r"^Subcommands:\n((?: .*\n)+)", text, re.M | re.I)
-    return re.findall(r"^  ([a-z][\w-]*)", section[1], re.M) if section else []
-
-
-def wrapped(text: str) -> str:
-    """Wraps long lines. The description of an option or subcommand stays in its column."""
-    lines: list[str] = []
-    for line in text.strip().splitlines():
-        indent = " " * DESCRIPTION_COLUMN if line.startswith(" ") else ""
-        lines += textwrap.wrap(line, WIDTH, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False) or [""]
-    return "\n".join(lines)
+    return re.findall(r"^  ([a-z][\w-]*)", "".join(re.findall(r"^[\w ]*commands:\n((?: .*\n)+)", text, re.M | re.I)), re.M)
 
 
 def sections(programs: pathlib.Path, command: list[str]) -> Iterator[str]:
     """Yields the section of a command, followed by those of its subcommands."""
     text = help_of(programs, command)
     level = "#" * max(2, len(command))
-    yield f"\n{level} {' '.join(command)}\n\n```text\n{wrapped(text)}\n```\n"
+    yield f"\n{level} {' '.join(command)}\n\n```text\n{text.strip()}\n```\n"
     for name in subcommands_in(text):
         yield from sections(programs, [*command, name])
-
-
-def names_in(reference: str) -> list[str]:
-    """Returns the headings, each followed by the options that its section mentions."""
-    names: list[str] = []
-    for section in re.split(r"^#+ ", reference, flags=re.M)[1:]:
-        names += [section.splitlines()[0], *sorted(set(re.findall(r"--[a-z][a-z-]*", section)))]
-    return names
 
 
 def main() -> int:
@@ -72,12 +49,6 @@ def main() -> int:
     programs, manual = arguments.programs.resolve(), arguments.source / "resources/help"
 
     reference = "".join([*sections(programs, ["viv"]), *sections(programs, ["vivarium"]), END_MARKER])
-    same_layout = "\nOPTIONS:\n" not in reference
-    if rewrite and not same_layout:
-        sys.exit("This build has a different --help layout. To rewrite the pages, build with CLI11 2.4 or older.")
-
-    def lines_of(text: str) -> list[str]:
-        return text.splitlines() if same_layout else names_in(text)
 
     status = 0
     for page in [manual / "cli.md", *sorted(manual.glob("*/cli.md"))]:
@@ -86,7 +57,7 @@ def main() -> int:
             sys.exit(f"{page} does not contain this line: {MARKER}")
         if rewrite:
             page.write_text(introduction + MARKER + reference, encoding="utf-8")
-        elif difference := list(difflib.unified_diff(lines_of(current), lines_of(reference), str(page), "--help", lineterm="")):
+        elif difference := list(difflib.unified_diff(current.splitlines(), reference.splitlines(), str(page), "--help", lineterm="")):
             print(*difference, f"{page} is out of date. Run this test with VIV_REWRITE=1.", sep="\n")
             status = 1
     return status

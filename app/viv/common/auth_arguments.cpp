@@ -18,6 +18,8 @@ void addJaasOption(CLI::App& command, std::string& file) {
     command
         .add_option("--jaas", file,
                     "Log in with SASL (DIGEST-MD5 or Kerberos), using the Client section of this JAAS file")
+        ->type_name("FILE")
+        ->group(kSecurityOptions)
         ->check(CLI::Validator(check, ""));
 }
 
@@ -26,10 +28,13 @@ void addAuthOptions(CLI::App& command, AuthArguments& to) {
         .add_option("--auth", to.identities,
                     "Authenticate as digest:USER and prompt for the password. digest:USER:PASSWORD also "
                     "works, but other users can see the password in the process list")
+        ->type_name("IDENTITY")
+        ->group(kSecurityOptions)
         ->allow_extra_args(false);
     command
         .add_option("--auth-file", to.files,
                     "Read credentials from a file with one digest:USER:PASSWORD entry per line")
+        ->group(kSecurityOptions)
         ->allow_extra_args(false);
     addJaasOption(command, to.jaasFile);
 }

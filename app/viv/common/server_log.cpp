@@ -1,6 +1,7 @@
 #include "viv/common/server_log.h"
 
 #include "host/log_queue.h"
+#include "viv/common/colours.h"
 
 #include <spdlog/sinks/rotating_file_sink.h>
 #include <spdlog/sinks/stdout_color_sinks.h>
@@ -57,7 +58,8 @@ Result<std::unique_ptr<ServerLog>> ServerLog::toFile(const std::string& file) {
 }
 
 std::unique_ptr<ServerLog> ServerLog::toStandardOutput() {
-    auto sink = std::make_shared<spdlog::sinks::stdout_color_sink_mt>();
+    auto sink = std::make_shared<spdlog::sinks::stdout_color_sink_mt>(
+        Colours::ofStandardOutput().areEnabled() ? spdlog::color_mode::automatic : spdlog::color_mode::never);
     return std::unique_ptr<ServerLog>(new ServerLog(std::make_unique<Impl>(std::move(sink))));
 }
 

@@ -12,6 +12,11 @@ struct Terminals {
 };
 Terminals terminals();
 
+// Returns the number of columns of standard output, or nothing if it is not a terminal.
+std::optional<std::size_t> terminalWidth();
+// Returns true if standard output is a terminal that displays colours. On Windows, this also enables them.
+bool terminalHasColours();
+
 // Returns true if standard input and standard error are terminals, so that the user can answer a question.
 bool canAskUser();
 // Prints the question on standard error, and returns true if the user answers yes. Ctrl+D declines.

@@ -1,13 +1,27 @@
 #include "viv/common/terminal.h"
 
 #include <fcntl.h>
+#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
+
+#include <cstdlib>
 
 namespace zk::viv {
 
 Terminals terminals() {
     return {::isatty(STDOUT_FILENO) != 0, ::isatty(STDERR_FILENO) != 0};
+}
+
+std::optional<std::size_t> terminalWidth() {
+    winsize size{};
+    if (::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0) return std::nullopt;
+    return size.ws_col;
+}
+
+bool terminalHasColours() {
+    const char* const type = std::getenv("TERM");
+    return terminals().out && type != nullptr && std::string_view(type) != "dumb";
 }
 
 bool canAskUser() {

@@ -15,6 +15,18 @@ Terminals terminals() {
     return {_isatty(_fileno(stdout)) != 0, _isatty(_fileno(stderr)) != 0};
 }
 
+std::optional<std::size_t> terminalWidth() {
+    CONSOLE_SCREEN_BUFFER_INFO screen{};
+    if (!GetConsoleScreenBufferInfo(GetStdHandle(STD_OUTPUT_HANDLE), &screen)) return std::nullopt;
+    return static_cast<std::size_t>(screen.srWindow.Right - screen.srWindow.Left + 1);
+}
+
+bool terminalHasColours() {
+    const HANDLE output = GetStdHandle(STD_OUTPUT_HANDLE);
+    DWORD mode = 0;
+    return GetConsoleMode(output, &mode) && SetConsoleMode(output, mode | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
+}
+
 bool canAskUser() {
     return _isatty(_fileno(stdin)) != 0 && terminals().err;
 }

@@ -43,6 +43,10 @@ void addTlsOptions(CLI::App& command, TlsArguments& to) {
     command.add_option(
         "--cert", to.own,
         "Use TLS with the client certificate and private key in this file (PEM, PKCS12 or JKS)");
+
+    command.get_option("--tls")->group(kSecurityOptions);
+    for (const char* const name : {"--client-configuration", "--trust", "--cert"})
+        command.get_option(name)->type_name("FILE")->group(kSecurityOptions);
 }
 
 Result<config::ClientSettings> clientSettingsOf(const TlsArguments& arguments, const std::string& jaasFile) {

@@ -1,23 +1,16 @@
 #include "viv/completion/completion.h"
 
+#include "viv/completion/lab_words.h"
+#include "viv/help/formatter.h"
+
 #include <algorithm>
 #include <iostream>
 #include <memory>
+#include <span>
 
 namespace zk::viv {
 
 namespace {
-
-// Returns the allowed values of an option. CLI11 lists them in the type name: "TEXT:{mixed,read,write}".
-std::vector<Candidate> valuesOf(const CLI::Option& option) {
-    const std::string type = option.get_type_name();
-    const std::size_t open = type.find('{'), close = type.find('}', open);
-    if (close == std::string::npos) return {};
-    std::vector<Candidate> values;
-    for (const std::string& value : CLI::detail::split(type.substr(open + 1, close - open - 1), ','))
-        values.push_back({value, {}});
-    return values;
-}
 
 std::vector<Candidate> optionsOf(const CLI::App& command) {
     std::vector<Candidate> options;
@@ -31,48 +24,96 @@ std::vector<Candidate> optionsOf(const CLI::App& command) {
 
 std::vector<Candidate> subcommandsOf(const CLI::App& command) {
     std::vector<Candidate> subcommands;
-    for (const CLI::App* const subcommand : command.get_subcommands([](const CLI::App*) { return true; }))
-        if (!subcommand->get_group().empty())
-            subcommands.push_back({subcommand->get_name(), subcommand->get_description()});
+    for (const CLI::App* const subcommand : visibleSubcommands(command))
+        subcommands.push_back({subcommand->get_name(), subcommand->get_description()});
     return subcommands;
 }
 
-// Returns null if there is no subcommand with this name.
-const CLI::App* subcommandNamed(const CLI::App& command, const std::string& name) {
-    const auto all = command.get_subcommands([&](const CLI::App* each) { return each->get_name() == name; });
-    return all.empty() ? nullptr : all.front();
+// What the words before the cursor have selected.
+struct CompletionContext {
+    const CLI::App* command = nullptr;
+    const CLI::Option* unfinished = nullptr; // The option whose value comes next.
+    std::size_t positionals = 0;
+    std::map<std::string, std::string> values = {}; // The key is the name of an option.
+};
+
+// Bash splits --seconds=5 into three words. This splits it in the same way for the other shells.
+std::vector<std::string> withoutEqualsSigns(const std::vector<std::string>& words) {
+    std::vector<std::string> split;
+    for (const std::string& word : words) {
+        const std::size_t equals = word.starts_with("--") ? word.find('=') : std::string::npos;
+        if (word != "=") split.push_back(word.substr(0, equals));
+        if (equals != std::string::npos) split.push_back(word.substr(equals + 1));
+    }
+    if (words.back() == "=") split.emplace_back();
+    return split;
+}
+
+CompletionContext contextOf(const CLI::App& program, std::span<const std::string> words) {
+    CompletionContext context{&program};
+    for (const std::string& word : words) {
+        const CLI::App* const subcommand =
+            context.positionals > 0 ? nullptr : subcommandNamed(*context.command, word);
+        if (context.unfinished != nullptr) {
+            context.values[std::exchange(context.unfinished, nullptr)->get_name()] = word;
+        } else if (word.starts_with('-')) {
+            const CLI::Option* const option = context.command->get_option_no_throw(word);
+            if (option != nullptr && option->get_items_expected_max() > 0) context.unfinished = option;
+        } else if (subcommand != nullptr) {
+            context.command = subcommand;
+        } else {
+            ++context.positionals;
+        }
+    }
+    return context;
+}
+
+// Returns the option or argument to which the next word belongs, or null.
+const CLI::Option* nextParameter(const CompletionContext& context) {
+    if (context.unfinished != nullptr) return context.unfinished;
+
+    const auto positionals =
+        context.command->get_options([](const CLI::Option* each) { return each->get_positional(); });
+    if (context.positionals < positionals.size()) return positionals[context.positionals];
+    return !positionals.empty() && positionals.back()->get_items_expected_max() > 1 ? positionals.back()
+                                                                                    : nullptr;
+}
+
+std::vector<Candidate> valuesFor(CompletionContext context, const std::string& typed) {
+    const CLI::Option* const parameter = nextParameter(context);
+    if (parameter == nullptr)
+        return context.positionals == 0 ? subcommandsOf(*context.command) : std::vector<Candidate>();
+
+    const std::string name = parameter->get_name();
+    const bool isLabCommand = context.command->get_option_no_throw("--dir") != nullptr;
+    if (name == "--lab" || (isLabCommand && name == "--name")) return labNames();
+    if (isLabCommand && (name == "SID" || name == "FROM" || name == "TO"))
+        return serverWords(*parameter, context.values["--name"], context.values["--dir"]);
+    if (name == "--faults") return faultKinds(typed);
+    if (name == "--set") return labSettings();
+
+    std::vector<Candidate> choices;
+    for (const std::string& choice : choicesOf(*parameter))
+        choices.push_back({choice, {}});
+    return choices;
 }
 
 } // namespace
 
 std::vector<Candidate> candidates(const CLI::App& program, const std::vector<std::string>& words) {
     if (words.empty()) return {};
+    const std::vector<std::string> split = withoutEqualsSigns(words);
+    const std::string& typed = split.back();
+    const CompletionContext context = contextOf(program, std::span(split).first(split.size() - 1));
 
-    const CLI::App* command = &program;
-    const CLI::Option* unfinished = nullptr; // an option whose value comes next
-    bool plain = false;                      // True after a positional argument, which no subcommand follows.
-    for (const std::string& word : std::vector(words.begin(), words.end() - 1)) {
-        if (unfinished) {
-            if (word != "=") unfinished = nullptr; // Bash splits --seconds=5 into three words.
-        } else if (word.starts_with('-')) {
-            const CLI::Option* const option = command->get_option_no_throw(word);
-            if (option && option->get_items_expected_max() > 0) unfinished = option;
-        } else if (const CLI::App* const subcommand = plain ? nullptr : subcommandNamed(*command, word)) {
-            command = subcommand;
-        } else {
-            plain = true;
-        }
-    }
+    const bool isOption = context.unfinished == nullptr && typed.starts_with('-');
+    std::vector<Candidate> found = isOption ? optionsOf(*context.command) : valuesFor(context, typed);
+    std::erase_if(found, [&](const Candidate& each) { return !each.word.starts_with(typed); });
 
-    std::vector<Candidate> found;
-    if (unfinished)
-        found = valuesOf(*unfinished);
-    else if (words.back().starts_with('-'))
-        found = optionsOf(*command);
-    else if (!plain)
-        found = subcommandsOf(*command);
-
-    std::erase_if(found, [&](const Candidate& each) { return !each.word.starts_with(words.back()); });
+    // A candidate replaces the shell's whole word, which may begin with the option.
+    if (words.back().ends_with(typed) && words.back() != "=")
+        for (Candidate& each : found)
+            each.word.insert(0, words.back(), 0, words.back().size() - typed.size());
     return found;
 }
 

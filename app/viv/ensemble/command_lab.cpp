@@ -20,8 +20,6 @@ namespace zk::viv {
 
 namespace {
 
-constexpr std::chrono::seconds kRunStartTimeout{60};
-
 Result<ensemble::LabOptions> withRunDirectory(const EnsembleArguments& arguments) {
     ensemble::LabOptions options = arguments.lab;
     if (options.data != ensemble::LabOptions::Data::Temporary || !options.directory.empty())
@@ -80,7 +78,7 @@ void awaitImports(const ensemble::Ensemble& lab) {
         return server.serving && server.zxid < imported;
     };
 
-    const Instant until = net::now() + kRunStartTimeout;
+    const Instant until = net::now() + kServingTimeout;
     while (std::ranges::any_of(lab.view().servers, lags) && net::now() < until)
         std::this_thread::sleep_for(kPollInterval);
 }
@@ -111,7 +109,7 @@ Result<void> CommandLab::open(std::function<void()> onShutDown) {
 Result<void> CommandLab::start(bool isQuiet, std::function<void()> onShutDown) {
     if (auto opened = open(std::move(onShutDown)); !opened) return opened;
     if (!isQuiet) printLabNotices(arguments_, ensemble().view());
-    if (auto ready = awaitServing(ensemble(), kRunStartTimeout); !ready) return ready;
+    if (auto ready = awaitServing(ensemble(), kServingTimeout); !ready) return ready;
 
     std::ostringstream discarded;
     for (const std::string& fixture : arguments_.imports)

@@ -4,6 +4,7 @@
 
 #include "viv/ensemble/ensemble_clients.h"
 #include "viv/ensemble/ensemble_faults.h"
+#include "viv/ensemble/ensemble_files.h"
 #include "viv/ensemble/ensemble_record.h"
 #include "viv/ensemble/ensemble_text.h"
 #include "viv/ensemble/ensemble_up.h"
@@ -19,17 +20,11 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
-#include <chrono>
 #include <iostream>
 
 namespace zk::viv {
 
-using namespace std::chrono_literals;
-
 namespace {
-
-constexpr auto kDownPatience = 30s;
-constexpr auto kWaitTimeout = 60s;
 
 int printLabs(const EnsembleArguments& arguments) {
     const lab::SavedLabs saved(net::portIsFree);
@@ -47,7 +42,7 @@ int printLabs(const EnsembleArguments& arguments) {
 int down(const EnsembleArguments& arguments) {
     const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
-    if (const auto stopped = local::shutDownLab(**attached, arguments.lab.directory, kDownPatience); !stopped)
+    if (const auto stopped = local::shutDownLab(**attached, arguments.lab.directory, kDownTimeout); !stopped)
         return fail(stopped.error().message());
     std::cout << "Stopped\n";
     return 0;
@@ -63,8 +58,24 @@ bool acceptsRole(const ensemble::LabCommand& command) {
     return std::set{Stop, Crash, Restart, Pause, RemoveServer}.contains(command.verb);
 }
 
+bool acceptsAll(const ensemble::LabCommand& command) {
+    return startsServer(command.verb) || command.verb == ensemble::Verb::Stop;
+}
+
+void addServerArgument(CLI::App& added, const ensemble::LabCommand& command, EnsembleArguments& arguments) {
+    const std::string words = std::string(acceptsRole(command) ? ", or leader, follower or observer" : "") +
+                              (acceptsAll(command) ? ", or all" : "");
+    const auto problem = [&command, words](const std::string& word) -> std::string {
+        const bool isRole = acceptsRole(command) && serverWordProblem(word).empty();
+        if (parseServerId(word) || isRole || (word == "all" && acceptsAll(command))) return {};
+        return "\"" + withoutControls(word) + "\" is not a valid server. Specify its ID" + words + ".";
+    };
+    added.add_option("SID", arguments.server, "Server ID" + words)->required()->check(problem);
+}
+
 // Sets the operand to the server that the user has named. A role requires a running lab.
 Result<void> selectServer(EnsembleArguments& arguments) {
+    if (arguments.server == "all") return {};
     if (const auto sid = parseServerId(arguments.server)) {
         arguments.operand = *sid;
         return {};
@@ -78,14 +89,17 @@ Result<void> selectServer(EnsembleArguments& arguments) {
     return {};
 }
 
-// Runs a command on one server of a running lab.
+// Runs a command on one server of a running lab, or on all servers to which it applies.
 int act(const EnsembleArguments& arguments, ensemble::Verb verb) {
     const auto attached = local::attachLab(arguments.lab.directory);
     if (!attached) return fail(attached.error().message());
-    if (startsServer(verb)) printConfigWarnings(arguments.lab.directory, arguments.operand);
-    auto result =
-        local::askAndWait([&](const auto& done) { (*attached)->act(verb, arguments.operand, done); });
-    if (result && arguments.wait) result = awaitServing(**attached, kWaitTimeout, arguments.operand);
+    const auto only = arguments.server == "all" ? std::nullopt : std::optional<Sid>(arguments.operand);
+    if (startsServer(verb)) printConfigWarnings(arguments.lab.directory, only);
+
+    auto result = local::askAndWait([&](const auto& done) {
+        only ? (*attached)->act(verb, *only, done) : (*attached)->actOnAll(verb, done);
+    });
+    if (result && arguments.wait) result = awaitServing(**attached, kServingTimeout, only);
     if (startsServer(verb))
         std::ranges::for_each(ensemble::configurationWarnings((*attached)->view()), printWarning);
     return result ? 0 : fail(result.error().message());
@@ -104,7 +118,10 @@ changeLab(const EnsembleArguments& arguments,
     if (const auto changed = local::askAndWait([&](const auto& done) { change(*opened->ensemble, done); });
         !changed)
         return Error{config::Errc::Contradiction, changed.error().sentence()};
-    return opened->ensemble->view();
+
+    ensemble::EnsembleView view = opened->ensemble->view();
+    view.hostExited = !lab.attachOnly; // This process closes the lab again.
+    return view;
 }
 
 // Changes the members or the ports of a lab, and prints its new status.
@@ -135,7 +152,7 @@ using Add = AddLabCommand;
 void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
                    const ensemble::LabCommand& command) {
     CLI::App* const added = add(command.name, command.help, [arguments, &command] {
-        if (acceptsRole(command))
+        if (command.operand == ensemble::Operand::Server)
             if (const auto selected = selectServer(*arguments); !selected)
                 return fail(selected.error().message());
         return command.changesLab ? reshape(*arguments, command.verb) : act(*arguments, command.verb);
@@ -144,19 +161,11 @@ void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arg
         added->add_flag("--wait", arguments->wait,
                         "Wait until the server serves clients; fail if that takes more than 60 seconds");
     switch (command.operand) {
-    case ensemble::Operand::Server:
-        if (acceptsRole(command))
-            added->add_option("SID", arguments->server, kServerWordHelp)
-                ->required()
-                ->check(serverWordProblem);
-        else
-            added->add_option("SID", arguments->operand, "Server ID")->required();
-        break;
+    case ensemble::Operand::Server: addServerArgument(*added, command, *arguments); break;
     case ensemble::Operand::Port:
         added
             ->add_option("PORT", arguments->operand,
                          "New client port of the first server; the others use consecutive ports")
-            ->type_name("UINT")
             ->required()
             ->check(CLI::Range(1, 65535));
         break;
@@ -178,6 +187,7 @@ void addClientSettings(const Add& add, const std::shared_ptr<EnsembleArguments>&
             });
     CLI::Option* const client =
         command->add_option("--for", arguments->client, "Print only the settings for this kind of client")
+            ->type_name("CLIENT")
             ->check(CLI::IsMember({"shell", "java", "python", "compose"}));
     command->add_option("--user", arguments->user, "User of a secured lab; ACLs do not apply to admin")
         ->check(CLI::IsMember({std::string(ensemble::kLabUser), std::string(ensemble::kLabSuperUser)}))
@@ -236,6 +246,9 @@ void addRun(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
                    "each kind of failure")
         ->excludes("--memory", "--temporary");
     addSearchOptions(*command, *arguments);
+    command->footer(
+        "The exit status is that of the command. With --faults or --inject, it is 1 if a run failed "
+        "or nothing was tested.");
     command->positionals_at_end();
     command->add_option("COMMAND", arguments->command, "The command and its arguments; put -- before them")
         ->required();
@@ -246,14 +259,21 @@ void addRun(const Add& add, const std::shared_ptr<EnsembleArguments>& arguments,
 void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std::string>& words) {
     CLI::App* const ensemble =
         program.add_subcommand("ensemble", "Run and control a lab (an ensemble on this machine)");
-    ensemble->require_subcommand(1);
+    ensemble->require_subcommand(1)->alias("lab");
     const auto arguments = std::make_shared<EnsembleArguments>();
     const Add add = [&](const char* name, const char* what, std::function<int()> work) {
         CLI::App* const command = ensemble->add_subcommand(name, what);
         CLI::Option* const place = command->add_option(
             "--dir", arguments->lab.directory, "Use the lab in this directory instead of a saved lab");
+        // An unset shell variable must not select the default lab for deletion.
+        const auto checkEmpty = [isDestructive =
+                                     name == std::string_view("rm") ||
+                                     name == std::string_view("reset")](const std::string& value) {
+            return isDestructive && value.empty() ? "the value is empty" : "";
+        };
         command->add_option("--name", arguments->name, "Name of the saved lab (default: lab)")
-            ->excludes(place);
+            ->check(checkEmpty)
+            ->excludes(place->check(checkEmpty));
         command->callback(
             [arguments, work = std::move(work), &chosen, isRun = name == std::string_view("run")] {
                 chosen = [arguments, work, isRun] {
@@ -291,8 +311,13 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
         [arguments] { return down(*arguments); });
     for (const zk::ensemble::LabCommand& command : zk::ensemble::labCommands())
         if (command.help != nullptr) addLabCommand(add, arguments, command);
+    addFileCommands(add, arguments);
     addFaultCommands(add, arguments->lab.directory);
     addRecording(add, arguments);
+    // This is set last, so that the subcommands do not inherit it.
+    ensemble->footer(
+        "viv lab is another name for viv ensemble. Each command works on the saved lab that --name "
+        "selects, or on the one named \"lab\".");
 }
 
 } // namespace zk::viv

@@ -34,6 +34,11 @@ std::string settingProblem(const std::string& text) {
 
 } // namespace
 
+std::string labSelector(const EnsembleArguments& arguments) {
+    if (!arguments.name.empty()) return " --name " + ensemble::commandWord(arguments.name);
+    return arguments.lab.directory.empty() ? "" : " --dir " + ensemble::commandWord(arguments.lab.directory);
+}
+
 void addSetupOptions(CLI::App& command, EnsembleArguments& arguments) {
     command
         .add_option("--set", arguments.settings,
@@ -93,7 +98,7 @@ Result<void> awaitServing(const ensemble::Ensemble& lab, Duration timeout, std::
         const bool hasStopped = !ensemble::isRunning(late->state);
         if (!hasStopped && net::now() < until) continue;
 
-        std::string status = viewText(view);
+        std::string status = viewText(view, Colours());
         status.pop_back();
         const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(timeout).count();
         const std::string message =

@@ -17,13 +17,18 @@ namespace zk::viv {
 // The variable in which `viv ensemble run` passes the directory of its lab to its command.
 inline constexpr const char* kLabVariable = "VIV_LAB";
 
+// A command waits this long for a lab's process to exit, and for its servers to serve clients.
+inline constexpr std::chrono::seconds kDownTimeout{30}, kServingTimeout{60};
+
 // The options of the fault search.
 struct SearchArguments {
     std::string kinds, injection; // The values of --faults and --inject.
     std::vector<std::string> paths, excludedPaths;
+    std::vector<std::string> expected;   // The regular expressions of --expect.
     int maxRuns = 0, timeoutSeconds = 0; // These are 0 unless they were given.
     int jobs = 1;
     std::string junitFile;
+    bool isVerbose = false;
 
     bool isRequested() const { return !kinds.empty() || !injection.empty(); }
 };
@@ -34,8 +39,10 @@ struct EnsembleArguments {
     bool detach = false, json = false, memory = false, temporary = false;
     bool processes = false;         // If true, each server has its own process.
     bool shaped = false;            // True if --servers or --observers was given.
+    bool isNew = false;             // True if the lab did not exist when the command started.
     bool expectsUsualPorts = false; // The lab is new, and no client port was given.
-    bool wait = false, all = false;
+    bool wait = false, all = false, follow = false, yes = false;
+    std::string copyName;              // The name of a clone.
     std::vector<std::string> settings; // Each value of --set, as KEY=VALUE.
     std::optional<std::string> listen;
     std::string server;                           // An ID or a role, which determines `operand`.
@@ -47,6 +54,9 @@ struct EnsembleArguments {
     bool keep = false;
     SearchArguments search;
 };
+
+// Returns the option that selects this lab in another command, such as " --name shop", or an empty text.
+std::string labSelector(const EnsembleArguments& arguments);
 
 // Adds --set and --listen. Their values are validated during parsing.
 void addSetupOptions(CLI::App& command, EnsembleArguments& arguments);

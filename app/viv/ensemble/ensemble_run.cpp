@@ -7,6 +7,8 @@
 
 #include "config/environment.h"
 #include "host/quit.h"
+#include "lab/saved_labs.h"
+#include "net/sockets.h"
 
 #include <csignal>
 #include <future>
@@ -26,6 +28,10 @@ int runInForeground(const EnsembleArguments& arguments) {
     // The command has its own thread, because it may stop the lab with `viv ensemble down`.
     std::future<launch::Foreground::End> running;
     if (started) {
+        if (arguments.isNew && !arguments.name.empty())
+            std::cerr << "There was no lab named \"" << arguments.name
+                      << "\", so it was created. To delete it, run: "
+                      << "viv ensemble rm" << labSelector(arguments) << "\n";
         running = std::async(std::launch::async, [&, command = lab.command()] {
             const launch::Foreground::End end = foreground.run(command);
             quit.request();
@@ -38,12 +44,12 @@ int runInForeground(const EnsembleArguments& arguments) {
     deadline.reset();
 
     const launch::Foreground::End end =
-        started ? running.get()
-                : launch::Foreground::End{fail(started.error().message()),
-                                          started.error().code == boost::system::errc::operation_canceled};
+        started ? running.get() : launch::Foreground::End{fail(started.error().message())};
+    const bool wasInterrupted = started ? end.isFromInterrupt && launch::Foreground::wasInterrupted()
+                                        : started.error().code == boost::system::errc::operation_canceled;
     if (end.status == 0) warnings.clear();
     std::cerr << evidenceText(warnings, lab.keptDirectory());
-    return end.wasInterrupted ? launch::endWithSignal(SIGINT) : end.status;
+    return wasInterrupted ? launch::endWithSignal(SIGINT) : end.status;
 }
 
 } // namespace
@@ -69,7 +75,16 @@ int runWithLab(EnsembleArguments arguments, const CLI::App& parsed) {
     return searches ? runFaultSearch(arguments, parsed) : runInForeground(arguments);
 }
 
-Result<void> defaultToEnclosingLab(CLI::App& program) {
+void addLabNameOption(CLI::App& command) {
+    // An unset shell variable must not select the default server.
+    const auto checkEmpty = [](const std::string& name) { return name.empty() ? "the name is empty" : ""; };
+    command.add_option("--lab", "Use the running lab with this name, and its credentials")
+        ->type_name("NAME")
+        ->check(checkEmpty)
+        ->excludes("--server");
+}
+
+Result<void> useSelectedLab(CLI::App& program) {
     CLI::App& command = *program.get_subcommands().front();
     if (command.get_name() != "shell" && command.get_name() != "health" && command.get_name() != "bench")
         return {};
@@ -82,20 +97,31 @@ Result<void> defaultToEnclosingLab(CLI::App& program) {
                (inner.get_option_no_throw(name) != nullptr && inner.count(name) > 0);
     };
 
-    const std::string directory = config::processVariable(kLabVariable);
+    std::string directory = config::processVariable(kLabVariable);
+    const CLI::Option* const named = command.get_option_no_throw("--lab");
+    const std::string name = named != nullptr && named->count() > 0 ? named->as<std::string>() : "";
+    if (!name.empty()) {
+        const auto saved = lab::SavedLabs(net::portIsFree).directoryOf(name);
+        if (!saved) return saved.error();
+        directory = *saved;
+    }
     if (directory.empty() || isGiven("--server")) return {};
+
     const auto lab = local::attachLab(directory);
+    if (!lab && !name.empty())
+        return makeError(Sentence::data("No lab named \"" + name +
+                                        "\" is running. To list the labs, run: viv ensemble list"));
     if (!lab)
         return Error{lab.error().code,
                      Core::tr("The lab in %1, which %2 names, is not running. Specify --server, or unset %2.",
                               directory, kLabVariable)};
     const ensemble::EnsembleView view = (*lab)->view();
     const ensemble::LabUserFiles files = ensemble::userFiles(view);
-    for (const auto& [name, value] :
+    for (const auto& [flag, value] :
          {std::pair("--server", view.connectString), std::pair("--jaas", files.jaas),
           std::pair("--trust", files.trustStore), std::pair("--cert", files.keyStore)}) {
-        CLI::Option* const option = command.get_option(name);
-        if (value.empty() || isGiven(name)) continue;
+        CLI::Option* const option = command.get_option(flag);
+        if (value.empty() || isGiven(flag)) continue;
         option->add_result(value);
         option->run_callback();
     }

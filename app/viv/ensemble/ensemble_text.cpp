@@ -42,12 +42,16 @@ const std::string& titleOfLab(const ensemble::SavedLab& lab) {
 
 } // namespace
 
-std::string viewText(const ensemble::EnsembleView& view) {
+std::string viewText(const ensemble::EnsembleView& view, Colours colours) {
     std::string text;
     for (const ensemble::ServerView& server : view.servers) {
-        text += fmt::format("server {}  {:<10}  {}:{}  epoch {}  zxid {}{}\n", server.sid,
-                            trace::name(server.state), server.host, server.clientPort, server.epoch,
-                            hex(server.zxid),
+        // Only a server that has started has read its data.
+        const std::string progress = view.hostExited
+                                         ? "epoch -  zxid -"
+                                         : fmt::format("epoch {}  zxid {}", server.epoch, hex(server.zxid));
+        text += fmt::format("server {}  {}  {}:{}  {}{}\n", server.sid,
+                            colours.painted(fmt::format("{:<10}", trace::name(server.state))), server.host,
+                            server.clientPort, progress,
                             !server.isMember  ? "  not a member"
                             : server.observer ? "  observer"
                                               : "");

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ensemble/lab_clients.h"
+#include "viv/common/colours.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -13,7 +14,7 @@ namespace zk::viv {
 
 // "server 1  LEADING     127.0.0.1:2181  epoch 1  zxid 0x100000000", a line each, with its problem where it
 // has one.
-std::string viewText(const ensemble::EnsembleView& view);
+std::string viewText(const ensemble::EnsembleView& view, Colours colours = Colours::ofStandardOutput());
 boost::json::object viewJson(const ensemble::EnsembleView& view);
 
 // Returns one line for each address at which other machines reach the lab.

@@ -73,6 +73,27 @@ bool isServerRunning(const ensemble::ServerView& server) {
     return ensemble::isRunning(server.state);
 }
 
+// A lab that keeps its data also keeps its log, which viv ensemble logs prints.
+Result<ensemble::Subscription> startLogFile(ensemble::Ensemble& lab) {
+    const auto log = LabLog::follow(lab, true);
+    if (!log) return log.error();
+    return ensemble::Subscription(*log);
+}
+
+// A lab's process outlives its servers, for example after "stop all".
+Result<void> checkNotOpenAndStopped(const EnsembleArguments& arguments) {
+    if (arguments.lab.data != ensemble::LabOptions::Data::Kept) return {};
+    const auto open = local::attachLab(arguments.lab.directory);
+    if (!open || std::ranges::any_of((*open)->view().servers, isServerRunning)) return {};
+
+    const auto directory = lab::SavedLabs(net::portIsFree).placeOf(arguments.lab.directory);
+    if (!directory || !storage::lockOwner(*directory)) return {}; // That process has lost the directory.
+    return makeError(
+        Sentence::data("Another process has this lab open, but its servers are stopped. To start "
+                       "them, run: viv ensemble start all" +
+                       labSelector(arguments)));
+}
+
 // With --json, it prints one line with the lab's addresses and nothing else, so that a program can wait for
 // it.
 int upInForeground(const EnsembleArguments& arguments) {
@@ -112,7 +133,8 @@ int upInForeground(const EnsembleArguments& arguments) {
                       << std::flush;
             return ensemble.subscribe(watch);
         },
-        memberFactoryOf(arguments));
+        memberFactoryOf(arguments),
+        options.data == ensemble::LabOptions::Data::Kept ? startLogFile : nullptr);
 
     if (!hosted) return fail(hosted.error().message());
     if (!arguments.json) std::cout << "Stopped\n";
@@ -131,13 +153,9 @@ int runDetached(const EnsembleArguments& arguments, const Report& report) {
         if (failed) quit.request();
         return {};
     };
-    const auto startLog = [](ensemble::Ensemble& lab) -> Result<ensemble::Subscription> {
-        const auto log = LabLog::follow(lab, true);
-        if (!log) return log.error();
-        return ensemble::Subscription(*log);
-    };
 
-    const auto hosted = local::hostLab(arguments.lab, quit, started, memberFactoryOf(arguments), startLog);
+    const auto hosted =
+        local::hostLab(arguments.lab, quit, started, memberFactoryOf(arguments), startLogFile);
     if (!hosted) report(hosted.error().message());
     return hosted && !failed ? 0 : 1;
 }
@@ -201,9 +219,9 @@ Result<void> prepareLab(EnsembleArguments& arguments, const CLI::App& parsed) {
     if (auto valid = checkSecurityFlags(lab); !valid) return valid;
 
     arguments.shaped = parsed.count("--servers") + parsed.count("--observers") > 0;
-    const bool isNew = isNewLab(lab);
-    arguments.expectsUsualPorts = !lab.clientPort && isNew;
-    if (isNew) return {};
+    arguments.isNew = isNewLab(lab);
+    arguments.expectsUsualPorts = !lab.clientPort && arguments.isNew;
+    if (arguments.isNew) return {};
 
     printConfigWarnings(lab.directory);
     for (const char* const option : {"--quorum-port", "--election-port"})
@@ -215,6 +233,7 @@ Result<void> prepareLab(EnsembleArguments& arguments, const CLI::App& parsed) {
 int labUp(EnsembleArguments arguments, const CLI::App& parsed) {
     if (const auto prepared = prepareLab(arguments, parsed); !prepared)
         return fail(prepared.error().message());
+    if (const auto free = checkNotOpenAndStopped(arguments); !free) return fail(free.error().message());
     if (!arguments.detach) return upInForeground(arguments);
     if (std::string& directory = arguments.lab.directory; !directory.empty())
         directory = std::filesystem::absolute(pathOf(directory)).generic_string();
@@ -262,7 +281,7 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetac
         "Generate users for a new lab, and require SASL (DIGEST-MD5) of clients and between servers");
 
     CLI::Option* const detach =
-        canDetach ? command.add_flag("--detach", arguments.detach, "Run the ensemble in the background")
+        canDetach ? command.add_flag("-d,--detach", arguments.detach, "Run the lab in the background")
                   : nullptr;
     CLI::Option* const memory = command.add_flag(
         "--memory", arguments.memory,
@@ -271,7 +290,7 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetac
     CLI::Option* const temporary =
         command
             .add_flag("--temporary", arguments.temporary,
-                      "Keep the data in a temporary directory that is deleted when the ensemble stops")
+                      "Keep the data in a temporary directory that is deleted when the lab stops")
             ->excludes(memory);
     if (canDetach) detach->excludes(temporary)->excludes(memory);
 
@@ -279,6 +298,10 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetac
         .add_flag("--processes", arguments.processes,
                   "Run each server in its own process, so that viv ensemble kill performs a real kill -9")
         ->excludes(memory);
+
+    for (const char* const name :
+         {"--client-port", "--quorum-port", "--election-port", "--listen", "--tls", "--sasl"})
+        command.get_option(name)->group("Network and security");
 }
 
 } // namespace zk::viv

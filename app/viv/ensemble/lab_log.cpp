@@ -20,7 +20,7 @@ Result<std::shared_ptr<LabLog>> LabLog::follow(ensemble::Ensemble& lab, bool wri
 }
 
 void LabLog::add(const trace::Event& event) {
-    if (file_) file_->event(event, "server " + std::to_string(event.server) + ": ");
+    if (file_) file_->event(event, labLogPrefix(event));
     if (trace::severityOf(event) == trace::Severity::Info) return;
 
     warnings_.emplace_back(trimmed(eventLine(event)));

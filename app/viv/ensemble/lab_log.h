@@ -12,6 +12,11 @@ namespace zk::viv {
 inline constexpr const char* kLabLogName = "viv-ensemble.log";
 inline constexpr std::size_t kRememberedWarnings = 20;
 
+// Returns the start of an event's line in a lab's log, which names the server.
+inline std::string labLogPrefix(const trace::Event& event) {
+    return "server " + std::to_string(event.server) + ": ";
+}
+
 class LabLog {
   public:
     // Subscribes to the lab. Call it before the servers start, so that no event is missed. Fails if the file

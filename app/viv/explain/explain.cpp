@@ -1,6 +1,7 @@
 // viv explain: reads text logs, and prints the causes of the problems in them.
 #include "viv/commands.h"
 
+#include "viv/common/colours.h"
 #include "viv/common/terminal.h"
 #include "viv/health/health_text.h"
 #include "viv/inspect/inspect.h"
@@ -48,9 +49,8 @@ std::string logFindingTitle(const explain::Finding& finding) {
 std::string diagnosisText(const explain::Diagnosis& diagnosis, bool namesSources) {
     constexpr const char* kLabels[] = {"Info", "Warning", "Critical"};
     const explain::Finding& cause = diagnosis.cause;
-    std::string text =
-        fmt::format("{}: {}\n", cause.clearing ? "Past" : kLabels[static_cast<int>(cause.severity)],
-                    logFindingTitle(cause));
+    const std::string label = cause.clearing ? "Past" : kLabels[static_cast<int>(cause.severity)];
+    std::string text = Colours::ofStandardOutput().painted(label) + ": " + logFindingTitle(cause) + "\n";
 
     for (const explain::SourceLine& line : cause.lines)
         text +=

@@ -216,9 +216,11 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
                     "Servers to check, as HOST:PORT,...[/chroot], kubernetes:NAME[.NAMESPACE][@CONTEXT], "
                     "docker:NAME or podman:NAME; -server is also accepted")
         ->capture_default_str();
+    addLabNameOption(command);
     command.add_flag("--watch", arguments->watch, "Print a report after every poll, until Ctrl+C is pressed");
     command.add_flag("--json", arguments->json, "Print each report as one line of JSON");
-    command.add_option("--report", arguments->reportFile, "Also save the last report in this HTML file");
+    command.add_option("--report", arguments->reportFile, "Also save the last report in this HTML file")
+        ->type_name("FILE");
 
     command
         .add_option("--interval", arguments->interval,
@@ -242,6 +244,7 @@ void addHealthCommand(CLI::App& program, Action& chosen) {
     command
         .add_option("--admin-trust", arguments->adminTrust,
                     "Use HTTPS for the AdminServer and trust the certificate authorities in this file")
+        ->type_name("FILE")
         ->check(CLI::ExistingFile)
         ->needs("--admin-port");
 

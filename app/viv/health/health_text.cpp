@@ -3,6 +3,7 @@
 #include "base/bytes.h"
 #include "base/verdict_json.h"
 #include "shell/local_time.h"
+#include "viv/common/colours.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -92,11 +93,14 @@ std::string memberTable(const std::vector<health::Member>& members) {
         for (std::size_t column = 0; column < row.size(); ++column)
             widths[column] = std::max(widths[column], row[column].size());
 
+    constexpr std::size_t kStateColumn = 2;
+    const Colours colours = Colours::ofStandardOutput();
     std::string text;
     for (const auto& row : rows) {
         for (std::size_t column = 0; column + 1 < row.size(); ++column) {
             const std::string padding(widths[column] - row[column].size(), ' ');
-            text += (column < firstFigure ? row[column] + padding : padding + row[column]) + "  ";
+            const std::string cell = column == kStateColumn ? colours.painted(row[column]) : row[column];
+            text += (column < firstFigure ? cell + padding : padding + cell) + "  ";
         }
         text += row.back() + "\n";
     }
@@ -192,7 +196,8 @@ std::string healthText(const health::Report& report) {
 
     for (const health::Finding& finding : report.findings) {
         constexpr const char* kLabels[] = {"INFO", "WARNING", "CRITICAL"};
-        text += fmt::format("\n{}: {} [{}]\n", kLabels[static_cast<int>(finding.severity)],
+        text += fmt::format("\n{}: {} [{}]\n",
+                            Colours::ofStandardOutput().painted(kLabels[static_cast<int>(finding.severity)]),
                             withoutControls(finding.title.english()), finding.id);
         text += healthParagraph("", finding.evidence) + healthParagraph("Remedy: ", finding.remedy);
     }
@@ -219,6 +224,7 @@ std::string healthJson(const health::Report& report) {
                                            {"voters", report.quorum.voters},
                                            {"serving", report.quorum.serving},
                                            {"tolerated", report.quorum.tolerated},
+                                           {"tolerance_proven", report.quorum.isToleranceProven},
                                            {"message", report.quorum.summary.english()}};
     object["members"] = std::move(members);
     object["findings"] = std::move(findings);

@@ -1,6 +1,7 @@
 // viv shell: a session from the command line. Knows the options, the files and the terminal; the shell itself
 // is ShellLoop.
 #include "viv/commands.h"
+#include "viv/help/usage_errors.h"
 
 #include "viv/common/auth_arguments.h"
 #include "viv/common/tls_arguments.h"
@@ -138,6 +139,7 @@ void addShellCommand(CLI::App& program, Action& chosen) {
             "Servers to connect to, as HOST:PORT,...[/chroot], kubernetes:NAME[.NAMESPACE][@CONTEXT], "
             "docker:NAME or podman:NAME; -server is also accepted")
         ->capture_default_str();
+    addLabNameOption(*shell);
     shell
         ->add_option("--timeout", arguments->timeoutMs,
                      "Session timeout, in milliseconds; -timeout is also accepted")
@@ -152,8 +154,8 @@ void addShellCommand(CLI::App& program, Action& chosen) {
     addTlsOptions(*shell, arguments->tls);
     shell->add_flag("--json", arguments->json, "Print each result as one line of JSON");
     shell->footer(
-        "To run a single command, add it after the options, as in: viv shell ls /\nWithout a command, the "
-        "shell reads commands from the terminal or standard input.\nTo list the commands, run: viv shell "
+        "To run a single command, add it after the options. Without a command, the "
+        "shell reads commands from the terminal or standard input. To list the commands, run: viv shell "
         "help\n\nExit status (for a script, that of the last command that failed):\n  0    success\n  1    "
         "the server rejected the command, the login failed, or the connection was lost\n  2    invalid "
         "options or arguments\n  "
@@ -161,6 +163,10 @@ void addShellCommand(CLI::App& program, Action& chosen) {
         "diff exits with 0 if the subtrees are equal, 1 if they differ, and 2 if it fails.");
     shell->prefix_command();
     shell->callback([arguments, shell, &chosen] {
+        // The shell reports a mistyped option as an unknown command.
+        if (const auto words = shell->remaining();
+            !words.empty() && words[0].size() > 2 && words[0].starts_with("--"))
+            std::cerr << unknownWordText(*shell, words[0]) << "\n";
         chosen = [arguments, words = shell->remaining()] { return runShell(*arguments, words); };
     });
 }

@@ -10,7 +10,7 @@ std::vector<std::string> withLongOptions(std::vector<std::string> words) {
         if (word == "-server" || word == "-timeout" || word == "-client-configuration" ||
             word == "-waitforconnection")
             word.insert(0, "-");
-        for (const char* const valued : {"--server", "--timeout", "--auth", "--auth-file", "--jaas",
+        for (const char* const valued : {"--server", "--lab", "--timeout", "--auth", "--auth-file", "--jaas",
                                          "--client-configuration", "--trust", "--cert"})
             if (word == valued) {
                 ++index;

@@ -20,7 +20,7 @@ struct CommandTable {
          .titleForAll = Core::tr("Start all")},
         {.verb = Verb::Stop,
          .name = "stop",
-         .help = "Shut down one server cleanly; the rest of the lab keeps running",
+         .help = "Shut down a server cleanly; the lab's process keeps running",
          .keyword = "stop",
          .appliesTo = isRunning,
          .icon = "stop",

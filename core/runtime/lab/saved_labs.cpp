@@ -240,8 +240,9 @@ ensemble::SavedLab SavedLabs::look(const std::string& name, const std::string& d
 }
 
 // `failure` starts the error message, for example: Cannot rename lab "shop".
-Result<SavedLabs::Held> SavedLabs::hold(const std::string& name, const Sentence& failure) const {
-    auto directory = directoryOf(name);
+Result<SavedLabs::Held> SavedLabs::hold(const std::string& name, const Sentence& failure,
+                                        const std::string& place) const {
+    auto directory = place.empty() ? directoryOf(name) : placeOf(place);
     if (!directory) return directory.error();
     const auto refused = [&](const Error& why) { return Error{why.code, Core::tr("%1: %2", failure, why)}; };
     const auto there = disk_->exists(*directory);
@@ -348,8 +349,9 @@ Result<void> SavedLabs::rename(const std::string& name, const std::string& newNa
 }
 
 // The copy gets its name last: what is half copied is no lab.
-Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOptions& copy) const {
-    const auto held = hold(name, Core::tr("Cannot clone lab %1", quoted(name)));
+Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOptions& copy,
+                              const std::string& directory) const {
+    const auto held = hold(name, Core::tr("Cannot clone lab %1", quoted(name)), directory);
     if (!held) return held.error();
     const auto servers = readLayout(*disk_, held->directory);
     if (!servers) return servers.error();
@@ -399,8 +401,8 @@ Result<void> SavedLabs::clone(const std::string& name, const ensemble::LabOption
     return ports ? Result<void>() : ports.error();
 }
 
-Result<void> SavedLabs::wipe(const std::string& name) const {
-    const auto held = hold(name, Core::tr("Cannot wipe lab %1", quoted(name)));
+Result<void> SavedLabs::wipe(const std::string& name, const std::string& directory) const {
+    const auto held = hold(name, Core::tr("Cannot wipe lab %1", quoted(name)), directory);
     if (!held) return held.error();
     const auto servers = readLayout(*disk_, held->directory);
     if (!servers) return servers.error();
@@ -408,8 +410,8 @@ Result<void> SavedLabs::wipe(const std::string& name) const {
     return removeEach(held->files.data);
 }
 
-Result<void> SavedLabs::remove(const std::string& name) const {
-    auto held = hold(name, Core::tr("Cannot delete lab %1", quoted(name)));
+Result<void> SavedLabs::remove(const std::string& name, const std::string& directory) const {
+    auto held = hold(name, Core::tr("Cannot delete lab %1", quoted(name)), directory);
     if (!held) return held.error();
     return removeLab(held->directory, held->locks);
 }

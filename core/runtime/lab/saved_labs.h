@@ -34,15 +34,18 @@ class SavedLabs {
     ensemble::LabOptions withPorts(ensemble::LabOptions options, const std::string& directory) const;
     Result<void> create(const ensemble::LabOptions& options) const;
     Result<void> rename(const std::string& name, const std::string& newName) const;
-    Result<void> clone(const std::string& name, const ensemble::LabOptions& copy) const;
-    Result<void> wipe(const std::string& name) const;
-    Result<void> remove(const std::string& name) const;
+    // If `directory` is given, these three work on the lab in it, and use `name` only in their messages.
+    Result<void> clone(const std::string& name, const ensemble::LabOptions& copy,
+                       const std::string& directory = {}) const;
+    Result<void> wipe(const std::string& name, const std::string& directory = {}) const;
+    Result<void> remove(const std::string& name, const std::string& directory = {}) const;
+    // Describes the lab in this directory. It has no servers if there is none, or if it cannot be read.
+    ensemble::SavedLab look(const std::string& name, const std::string& directory) const;
 
   private:
     struct Held;
-    Result<Held> hold(const std::string& name, const Sentence& failure) const;
+    Result<Held> hold(const std::string& name, const Sentence& failure, const std::string& place = {}) const;
     Result<std::string> newPlace(const std::string& name) const;
-    ensemble::SavedLab look(const std::string& name, const std::string& directory) const;
 
     const PortIsFree isFree_;
     const std::string home_;

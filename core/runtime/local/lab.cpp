@@ -3,6 +3,7 @@
 #include "base/error_message.h"
 #include "base/path.h"
 #include "control/control.h"
+#include "ensemble/lab_clients.h"
 #include "host/process_status.h"
 #include "host/quit.h"
 #include "lab/files.h"
@@ -358,6 +359,12 @@ Result<std::shared_ptr<control::AttachedEnsemble>> attachLab(const std::string& 
             *directory);
         if (!wanted.empty()) return Error{storage::Errc::Missing, problem};
         // They are only named, because a command such as "down" must not reach the lab of another program.
+        if (const auto saved = lab::SavedLabs(net::portIsFree).list())
+            for (const ensemble::SavedLab& other : *saved)
+                if (other.process != 0)
+                    problem = Core::tr("%1 %2", problem,
+                                       Core::tr("Lab %1 is running. To use it, add --name %1.",
+                                                ensemble::commandWord(other.name)));
         for (const std::string& other : lab::runningTemporaries(*disk))
             problem =
                 Core::tr("%1 %2", problem,

@@ -37,6 +37,14 @@ TEST(Completion, OffersTheValuesOfAnOptionThatHasAFew) {
     EXPECT_EQ(offered({"bench", "--workload", "w"}), Words{"write"});
 }
 
+TEST(Completion, OffersFaultsAndSettings) {
+    EXPECT_EQ(offered({"lab", "run", "--faults", "expire,lose-rep"}), Words{"expire,lose-reply"});
+    EXPECT_EQ(offered({"lab", "run", "--faults=ea"}), Words{"--faults=each"});
+    EXPECT_EQ(offered({"lab", "run", "--faults", "="}).size(), 4U);
+    EXPECT_EQ(offered({"ensemble", "settings", "--set", "maxCli"}), Words{"maxClientCnxns="});
+    EXPECT_TRUE(offered({"ensemble", "settings", "--set", "dataDi"}).empty()) << "a lab sets this key itself";
+}
+
 TEST(Completion, LeavesFilesAndTheShellsCommandsToTheShell) {
     EXPECT_TRUE(offered({"server", "run", ""}).empty());
     EXPECT_TRUE(offered({"server", "run", "--log-file", "s"}).empty());

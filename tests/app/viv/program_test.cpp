@@ -290,11 +290,12 @@ TEST_F(Program, ACommandThatDoesNotExistIsNamed) {
         EXPECT_EQ(ran.status, 2);
         return ran.err;
     };
-    EXPECT_EQ(fault({"shel", "ls", "/"}), "viv: unknown command shel. Run viv --help for usage.\n");
-    EXPECT_EQ(fault({"server", "strat", "zoo.cfg"}),
-              "viv server: unknown command strat. Run viv server --help for usage.\n");
-    EXPECT_EQ(fault({"--bogus"}), "viv: unknown option --bogus. Run viv --help for usage.\n");
-    EXPECT_EQ(fault({"server"}), "A subcommand is required\nRun with --help for more information.\n");
+    EXPECT_EQ(fault({"shel", "ls", "/"}),
+              "viv: unknown command \"shel\". Did you mean \"shell\"?\nRun \"viv --help\" for usage.\n");
+    EXPECT_TRUE(fault({"server", "strat", "zoo.cfg"})
+                    .starts_with("viv server: unknown command \"strat\". Did you mean \"start\"?"));
+    EXPECT_TRUE(fault({"--bogus"}).starts_with("viv: unknown option \"--bogus\".\n"));
+    EXPECT_EQ(fault({"server"}), "");
     EXPECT_NE(fault({"ensemble", "kill"}).find("SID is required"), std::string::npos);
 }
 

@@ -93,7 +93,8 @@ LabRemovalDialog::LabRemovalDialog(Act act, const SavedLab& lab, bool openHere, 
 void LabRemovalDialog::makeRest(Act act, const SavedLab& lab, bool openHere) {
     QStringList sentences;
     if (act == Act::Wipe)
-        sentences += tr("The servers keep their ports and settings, and will start with no data.");
+        sentences += tr("The servers keep their ports and settings, and will start with no data. Restart any "
+                        "connected applications afterwards, because they cannot reconnect.");
     else
         sentences += tr("The lab's servers and their settings will be deleted. The directory %1 will also be "
                         "deleted unless it contains other files.")

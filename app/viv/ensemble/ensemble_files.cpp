@@ -1,0 +1,216 @@
+#include "viv/ensemble/ensemble_files.h"
+
+#include "viv/common/terminal.h"
+#include "viv/ensemble/lab_log.h"
+
+#include "base/path.h"
+#include "ensemble/fault_injector.h"
+#include "host/quit.h"
+#include "lab/layout.h"
+#include "lab/saved_labs.h"
+#include "local/lab.h"
+#include "net/sockets.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <fstream>
+
+namespace zk::viv {
+
+namespace {
+
+// The lab that a command has selected.
+struct SelectedLab {
+    ensemble::SavedLab files; // Its name is the directory if the lab is not saved by name.
+    std::shared_ptr<control::AttachedEnsemble> running; // It is null if no process runs the lab.
+    bool isSaved = false;
+
+    std::string title() const {
+        return isSaved ? fmt::format("lab \"{}\" in {}", files.name, files.directory)
+                       : "the lab in " + files.directory;
+    }
+};
+
+// A directory that the user has named counts as a lab only if it has servers. A saved lab may be damaged.
+Result<SelectedLab> selectLab(const EnsembleArguments& arguments) {
+    const lab::SavedLabs saved(net::portIsFree);
+    const auto directory = saved.placeOf(arguments.lab.directory);
+    if (!directory) return directory.error();
+
+    SelectedLab selected;
+    selected.isSaved = !arguments.name.empty() || arguments.lab.directory.empty();
+    const std::string name = selected.isSaved ? pathOf(*directory).filename().string() : *directory;
+    selected.files = saved.look(name, *directory);
+    if (const auto attached = local::attachLab(*directory)) selected.running = *attached;
+
+    std::error_code ignored;
+    const bool isDamaged =
+        selected.files.problem && std::filesystem::is_directory(pathOf(*directory), ignored);
+    if (selected.running || selected.files.servers > 0 || (selected.isSaved && isDamaged)) return selected;
+    if (isDamaged) return makeError(selected.files.problem);
+    return makeError(Sentence::data(
+        fmt::format("There is no lab in {}. To list the labs, run: viv ensemble list --all", *directory)));
+}
+
+// Prints what a command will delete. Returns true if the user has agreed.
+bool confirmsDeletion(const std::string& preview, const char* question, const EnsembleArguments& arguments) {
+    std::cerr << preview << "This cannot be undone.\n";
+    if (arguments.yes) return true;
+    if (canAskUser() && askYesOrNo(question)) return true;
+
+    std::cerr << (canAskUser() ? "Nothing was deleted.\n" : "Nothing was deleted. To confirm, add --yes.\n");
+    return false;
+}
+
+int removeWholeLab(const EnsembleArguments& arguments) {
+    const auto selected = selectLab(arguments);
+    if (!selected) return fail(selected.error().message());
+    const ensemble::SavedLab& files = selected->files;
+
+    std::string preview = "This deletes " + selected->title() + ", with its znodes, settings and logs.\n";
+    if (selected->running) preview += "The lab is running, and will be stopped first.\n";
+    for (const std::string& path : files.foreign)
+        preview += "This is not one of the lab's own files, and is kept: " + withoutControls(path) + "\n";
+    if (!confirmsDeletion(preview, "Delete the lab?", arguments)) return 1;
+
+    if (selected->running)
+        if (const auto stopped = local::shutDownLab(*selected->running, files.directory, kDownTimeout);
+            !stopped)
+            return fail(stopped.error().message());
+    std::error_code ignored;
+    if (std::filesystem::exists(pathOf(files.directory), ignored)) // A temporary lab deletes itself.
+        if (const auto removed = lab::SavedLabs(net::portIsFree).remove(files.name, files.directory);
+            !removed)
+            return fail(removed.error().message());
+
+    std::cout << "Deleted " << selected->title() << "\n";
+    return 0;
+}
+
+// The lab's process keeps running, so this also works for a lab in the console or in memory.
+Result<void> resetRunningLab(ensemble::Ensemble& lab) {
+    const auto actOnAll = [&lab](ensemble::Verb verb) {
+        return local::askAndWait([&](const auto& done) { lab.actOnAll(verb, done); });
+    };
+    if (auto cleared = local::askAndWait([&](const auto& done) { lab.faultInjector()->clear(done); });
+        !cleared)
+        return cleared;
+
+    for (const ensemble::Verb verb : {ensemble::Verb::Stop, ensemble::Verb::Wipe, ensemble::Verb::Start})
+        if (auto done = actOnAll(verb); !done) return done;
+    return awaitServing(lab, kServingTimeout);
+}
+
+int resetLab(const EnsembleArguments& arguments) {
+    const auto selected = selectLab(arguments);
+    if (!selected) return fail(selected.error().message());
+    if (selected->files.problem) return fail(selected->files.problem.english());
+
+    std::string preview =
+        "This deletes all znodes of " + selected->title() + ". The servers keep their ports and settings.\n";
+    if (selected->running) preview += "The servers are running, and will be restarted.\n";
+    preview += "Restart any connected applications afterwards, because they cannot reconnect.\n";
+    if (!confirmsDeletion(preview, "Delete all znodes?", arguments)) return 1;
+
+    const auto reset =
+        selected->running
+            ? resetRunningLab(*selected->running)
+            : lab::SavedLabs(net::portIsFree).wipe(selected->files.name, selected->files.directory);
+    if (!reset) return fail(reset.error().message());
+    std::cout << "Reset " << selected->title() << "\n";
+    return 0;
+}
+
+int cloneLab(const EnsembleArguments& arguments) {
+    const auto selected = selectLab(arguments);
+    if (!selected) return fail(selected.error().message());
+    if (selected->running)
+        return fail("Cannot clone " + selected->title() +
+                    " while it is running. Close it in the console, or run: viv ensemble down" +
+                    labSelector(arguments));
+
+    const lab::SavedLabs saved(net::portIsFree);
+    const ensemble::SavedLab& files = selected->files;
+    ensemble::LabOptions copy;
+    copy.name = arguments.copyName;
+    copy.clientPort = arguments.lab.clientPort;
+    if (!copy.clientPort)
+        copy.clientPort = saved.findClientPorts(lab::kClientPort, files.servers + files.observers);
+    if (const auto cloned = saved.clone(files.name, copy, files.directory); !cloned)
+        return fail(cloned.error().message());
+
+    std::cout << fmt::format("Created lab \"{}\". To start it, run: viv ensemble up --detach --name {}\n",
+                             copy.name, ensemble::commandWord(copy.name));
+    return 0;
+}
+
+// Returns false if the file cannot be read.
+bool printLogFile(const std::string& directory) {
+    std::ifstream file(pathOf(directory + "/" + kLabLogName), std::ios::binary);
+    for (std::string line; std::getline(file, line);)
+        std::cout << line << "\n";
+    std::cout << std::flush;
+    return file.eof();
+}
+
+// New lines come from the lab's process, because a lab in the console or in memory writes no file.
+int followLog(ensemble::Ensemble& lab, const std::string& directory) {
+    constexpr std::chrono::milliseconds kExitCheckInterval{200};
+    host::Quit quit;
+    const host::EndSignals signals([&quit](int) { quit.request(); });
+    const std::unique_ptr<ServerLog> output = ServerLog::toStandardOutput();
+
+    std::mutex order; // Lines that arrive while the file is printed wait for its end.
+    EnsembleWatch watch([&](const trace::Event& event) {
+        const std::lock_guard lock(order);
+        output->event(event, labLogPrefix(event));
+    });
+    std::unique_lock printing(order);
+    const ensemble::Subscription subscription = lab.subscribe(watch);
+    printLogFile(directory);
+    printing.unlock();
+
+    while (!quit.wait(kExitCheckInterval) && !lab.view().hostExited) {
+    }
+    return 0;
+}
+
+int printLog(const EnsembleArguments& arguments) {
+    const auto selected = selectLab(arguments);
+    if (!selected) return fail(selected.error().message());
+    if (arguments.follow && selected->running)
+        return followLog(*selected->running, selected->files.directory);
+    if (printLogFile(selected->files.directory)) return 0;
+
+    return fail(
+        fmt::format("Cannot read {}/{}. Only a lab that viv runs and keeps on disk writes this file. To see "
+                    "the new lines of any running lab, add --follow.",
+                    selected->files.directory, kLabLogName));
+}
+
+} // namespace
+
+void addFileCommands(const AddLabCommand& add, const std::shared_ptr<EnsembleArguments>& arguments) {
+    for (CLI::App* const command :
+         {add("reset", "Delete all znodes of a lab, and keep its servers, ports and settings",
+              [arguments] { return resetLab(*arguments); }),
+          add("rm", "Stop a lab and delete it; files that are not its own are kept",
+              [arguments] { return removeWholeLab(*arguments); })})
+        command->add_flag("-y,--yes", arguments->yes,
+                          "Do not ask for confirmation; required outside a terminal");
+
+    CLI::App* const clone = add("clone", "Copy a stopped lab with its data and settings to a new saved lab",
+                                [arguments] { return cloneLab(*arguments); });
+    clone->add_option("NEW", arguments->copyName, "Name of the copy")->required();
+    clone->add_option(
+        "--client-port", arguments->lab.clientPort,
+        "Client port of the copy's first server; 0 picks free ports. By default, the copy gets ports "
+        "that no saved lab has");
+
+    add("logs", "Print the log of a lab's servers", [arguments] { return printLog(*arguments); })
+        ->add_flag("-f,--follow", arguments->follow,
+                   "Also print new lines, until Ctrl+C or until the lab stops");
+}
+
+} // namespace zk::viv
