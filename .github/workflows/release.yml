@@ -1,4 +1,4 @@
-# Builds and tests the programs of a version tag, packages them, and uploads a draft release. See "Releasing" in CONTRIBUTING.md.
+# Builds and tests the programs of a version tag, packages them, and uploads a draft release. See installers/release/README.md.
 # Only the steps that sign receive the secrets.
 name: release
 on:
