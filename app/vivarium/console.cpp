@@ -32,7 +32,12 @@ Console::Console(zk::ensemble::Stage& stage, zk::ensemble::Dialer& dialer, Choic
     connect(&openLabs_, &OpenLabs::changed, this, [this] { labs_.refresh(); });
     if (monitored()) connect(monitored(), &MonitoredEnsembles::replaced, this, &Console::showFront);
     language_.switchTo(settings_.value(Choice::Language).toString());
+
+    // While a style sheet is set, adding a widget to a layout restyles all of its descendants.
+    const QString sheet = qApp->styleSheet();
+    qApp->setStyleSheet({});
     makeWindow();
+    qApp->setStyleSheet(sheet);
 }
 
 Console::~Console() {
