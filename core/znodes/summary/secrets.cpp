@@ -183,7 +183,8 @@ class SecretScanner {
         if (has(sign, ":") && (has(value, "\n") || has(value, "\r\n"))) return maskNextLines(start, value);
 
         const bool isUrlParameter = before == '?' || before == '&';
-        const bool isJdbcProperty = before == ';' && has(end, "=");
+        const bool isIniComment = skip(text_.rfind('\n', start) + 1, " \t;") == start;
+        const bool isJdbcProperty = before == ';' && has(end, "=") && !isIniComment;
         const bool isInMapping = has(end, "\"") || (lineHasBrace_ && has(end, ": "));
         if (isUrlParameter) return maskValue(value, "&\"<\r\n");
         if (isJdbcProperty) return maskValue(value, ";\r\n");

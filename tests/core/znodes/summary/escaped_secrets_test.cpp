@@ -87,6 +87,7 @@ TEST(CopiedMasks, AreFoundOnlyInPlaceOfASecret) {
 }
 
 TEST(Secrets, TheSettingsAfterOneOnTheSameLineStayVisible) {
+    EXPECT_EQ(withoutSecrets("[db]\n;password=a;b"), "[db]\n;password=***");
     EXPECT_EQ(withoutSecrets("jdbc:sqlserver://h;password=a b;database=shop"),
               "jdbc:sqlserver://h;password=***;database=shop");
     EXPECT_EQ(withoutSecrets("db: {password: hush, host: a}"), "db: {password: ***, host: a}");
