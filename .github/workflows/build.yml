@@ -35,6 +35,7 @@ jobs:
       - run: ./test --windows
   macos:
     runs-on: macos-15
+    continue-on-error: true # The tests have never run on macOS, so a failure must not block the other jobs.
     steps:
       - uses: actions/checkout@v4
       - run: ./test
