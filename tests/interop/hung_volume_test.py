@@ -4,7 +4,9 @@ import os
 import re
 import shutil
 import signal
+import socket
 import subprocess
+import types
 import unittest
 
 from kazoo.client import KazooClient
@@ -88,6 +90,27 @@ class HungVolume(unittest.TestCase):
                     self.assertFalse(result.ready())
                 result.get(timeout=30)
                 self.assertIn("znode=/audited", (server.data / "zookeeper_audit.log").read_text())
+
+    def test_a_hung_audit_log_is_reported_and_holds_no_abandoned_connection(self):
+        with peers.Ensemble(["vivarium"]) as ensemble:
+            server, volume = ensemble.servers[0], types.SimpleNamespace(folder=ensemble.folder, data=ensemble.folder / "audit")
+            volume.data.mkdir()
+            volume.kill = server.kill
+            server.config.write_text(server.config.read_text() + f"\naudit.enable=true\naudit.file={volume.data}/audit.log\n")
+            with self.own_volume(volume):
+                volume.log.touch()
+                ensemble.start()
+                with connected(server) as reader, connected(server) as writer, self.frozen(volume):
+                    writer.create_async("/audited")
+                    peers.wait_for("the report", lambda: peers.mntr(server.client_port)["zk_disk_write_stuck"] == "1", 30)
+                    peers.wait_for("the warning", lambda: "disk of the audit log" in server.log_text(), 30)
+
+                    # The server closes its side as soon as it reads the end, so one later request is enough to wait for that.
+                    abandoned = writer._connection._socket
+                    port = abandoned.getsockname()[1]
+                    abandoned.shutdown(socket.SHUT_WR)
+                    reader.exists("/")
+                    self.assertNotIn(f":{port}[", peers.word(server.client_port, "cons"))
 
     @unittest.skipUnless(shutil.which("strace"), "strace is not installed")
     def test_the_network_thread_touches_no_file(self):

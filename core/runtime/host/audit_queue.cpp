@@ -1,5 +1,7 @@
 #include "host/audit_queue.h"
 
+#include "net/clock.h"
+
 namespace zk::host {
 
 Result<void> AuditQueue::open(storage::Disk& disk, const config::ServerConfig& config) {
@@ -34,7 +36,9 @@ void AuditQueue::submit(std::string lines) {
 }
 
 void AuditQueue::write(const std::string& lines) {
+    writingSince_ = net::now();
     const auto appended = log_->append(lines);
+    writingSince_ = kNever;
     {
         const std::lock_guard lock(mutex_);
         if (appended)
@@ -43,6 +47,11 @@ void AuditQueue::write(const std::string& lines) {
             progress_.failure = appended.error().sentence();
     }
     progressed_();
+}
+
+Duration AuditQueue::writeAge() const {
+    const Instant now = net::now();
+    return now - std::min(now, writingSince_.load());
 }
 
 AuditQueue::Progress AuditQueue::takeProgress() {

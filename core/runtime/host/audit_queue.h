@@ -6,6 +6,7 @@
 #include "host/audit_log.h"
 #include "host/file_thread.h"
 
+#include <atomic>
 #include <vector>
 
 namespace zk::host {
@@ -34,6 +35,8 @@ class AuditQueue {
     // Returns the position after the last submitted line.
     std::uint64_t submitted() const { return submitted_; }
     Progress takeProgress();
+    // Returns how long the current write has been in progress, or 0 if the log is idle.
+    Duration writeAge() const;
     // Waits until every submitted line has been written, or the log has failed.
     void drain() { thread_.drain(); }
 
@@ -44,6 +47,7 @@ class AuditQueue {
     std::uint64_t submitted_ = 0;
     std::mutex mutex_; // It guards progress_.
     Progress progress_;
+    std::atomic<Instant> writingSince_ = kNever;
     std::unique_ptr<AuditLog> log_;
     FileThread thread_; // It is last, because its jobs use the other members.
 };

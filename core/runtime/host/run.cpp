@@ -90,7 +90,7 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config) {
 Run::Run(net::Loop& loop, config::ServerConfig config, std::unique_ptr<storage::Disk> disk, trace::Sink& sink)
     : loop_(loop), config_(std::move(config)), tracer_(config_.self.value_or(1), sink),
       sink_(sink, [this] { publishReasonSoon(); }), disk_(std::move(disk), config_.fsyncWarning),
-      timer_(loop), reasonTimer_(loop) {}
+      timer_(loop), reasonTimer_(loop), auditTimer_(loop) {}
 
 Run::~Run() {
     *alive_ = false;
@@ -125,7 +125,10 @@ Result<std::unique_ptr<Run>> Run::start(net::Loop& loop, config::ServerConfig co
         std::make_unique<AdminServer>(*run, loop, run->config_, run->disk_, compressionOf(run->config_));
     run->registerAsRunning();
     if (run->registrar_) run->registrar_->drain();
-    if (run->audit_) run->collectAudit();
+    if (run->audit_) {
+        run->collectAudit();
+        run->watchAudit();
+    }
     run->again();
     return run;
 }
@@ -277,6 +280,10 @@ Result<void> Run::recover() {
     if (config_.sasl.login) node_->setDefaultRealm(sasl::defaultRealm());
     node_->onStatus([this](admin::NodeStatus& status, admin::Parts parts) {
         if (parts.has(admin::Part::Process)) fillProcessStatus(status);
+        if (audit_)
+            status.diskWriteAgeMs = std::max<std::int64_t>(status.diskWriteAgeMs,
+                                                           audit_->writeAge() / std::chrono::milliseconds(1));
+        status.condition.diskStuck = status.condition.diskStuck || isAuditStuck_;
         if (parts.has(admin::Part::Files)) dataStatus_.fill(status, config_.dataDir, config_.dataLogDir);
         if (parts.has(admin::Part::Measures)) disk_.fillSyncTimes(status);
     });
@@ -308,6 +315,23 @@ void Run::collectAudit() {
 
     fault_ = progress.failure;
     log(trace::Severity::Error, std::move(progress.failure));
+}
+
+void Run::watchAudit() {
+    constexpr std::chrono::milliseconds kInterval{500};
+    const Duration age = audit_->writeAge();
+    const bool isStuck = age >= std::max<Duration>(config_.tickTime, config_.fsyncWarning);
+    if (std::exchange(isAuditStuck_, isStuck) != isStuck) {
+        again(); // The end of a turn publishes the condition.
+        if (isStuck)
+            log(trace::Severity::Warning,
+                Core::tr(
+                    "a write to this server's disk has been in progress for %1 ms; check the disk of the "
+                    "audit log, %2",
+                    age / std::chrono::milliseconds(1), config_.auditFile()));
+    }
+
+    auditTimer_.at(net::now() + kInterval, [this] { watchAudit(); });
 }
 
 bool Run::collect() {
@@ -352,8 +376,9 @@ void Run::finishTurn() {
         queue_->submit(ready.storeBatch, std::move(ready.store));
         sync_.await(net::now());
     }
-    if (const admin::Condition current = node_->condition(); std::exchange(condition_, current) != current)
-        publishReasonSoon();
+    admin::Condition current = node_->condition();
+    current.diskStuck = current.diskStuck || isAuditStuck_;
+    if (std::exchange(condition_, current) != current) publishReasonSoon();
     if (ready.members) setMembers(*ready.members);
     if (elections_) elections_->finish(ready);
     if (quorums_) quorums_->finish(ready);

@@ -71,6 +71,7 @@ class Run : public Turn {
     Result<void> recover();
     Result<void> openAuditLog();
     void collectAudit();
+    void watchAudit();
     // Tells the node what has become durable. Was there anything?
     bool collect();
     void wake(Instant at);
@@ -82,6 +83,7 @@ class Run : public Turn {
     GatedDisk disk_;
     std::unique_ptr<AuditQueue> audit_; // Null unless the audit log is enabled.
     bool auditFailed_ = false;
+    bool isAuditStuck_ = false; // Clients wait for the audit log too, so this counts as a stuck disk.
     std::unique_ptr<storage::Store> store_; // until the disk queue has it
     std::unique_ptr<ClientLinks> clients_;
     // The gate is null for a standalone server. It must outlive the links that use it.
@@ -97,7 +99,7 @@ class Run : public Turn {
     std::unique_ptr<FileThread> registrar_; // It writes sign_, and must be destroyed first.
     DataStatus dataStatus_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for what was posted to the loop
-    net::Timer timer_, reasonTimer_;
+    net::Timer timer_, reasonTimer_, auditTimer_;
     bool isReasonPending_ = false; // True while reasonTimer_ is running.
     Instant wakeAt_ = kNever, lastTurn_ = net::now();
     bool inTurn_ = false, anotherTurn_ = false;

@@ -94,7 +94,8 @@ void Stream::Impl::readable(error_code error) {
 
 // The other side says nothing more. It may still listen, as `nc -N` does: what stands in `out` goes first.
 void Stream::Impl::endOfInput(const Sentence& why) {
-    if (out->empty()) return end(why);
+    // Held output may wait for long, while a client that has given up needs its place to reconnect.
+    if (out->empty() || holdsOutput) return end(why);
     farewell = why;
     closeWhenWritten(kHalfOpenPatience);
 }
