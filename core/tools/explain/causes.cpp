@@ -456,7 +456,7 @@ std::optional<Cause> synchronisationProblem(const Server& server, const Entry& e
                                    "dataDir and dataLogDir "
                                    "of every server. Do not start a server that still has the later data, "
                                    "because it would discard it."),
-                          Core::tr("Its data ended at zxid %1, but an earlier snapshot had reached %2.",
+                          Core::tr("Its data ended at zxid %1, but a server had reached %2 earlier.",
                                    hex(entry.learnerZxid), hex(entry.vote.zxid)));
     case Kind::EpochReused:
         return ownProblem(

@@ -344,7 +344,7 @@ class Examination {
             if (isStandalone && entry.kind == Kind::SnapshotWritten) own = entry.vote.zxid;
             if (!own || !entry.time) continue;
 
-            // Clocks may differ, but a snapshot from an earlier epoch cannot be later than this term.
+            // Clocks may differ, but a zxid from an earlier epoch cannot be later than this term.
             const Zxid committed = committedBefore(*entry.time, isStandalone);
             const bool isEarlier = isStandalone || committed.epoch() < entry.vote.zxid.epoch();
             if (committed <= *own || committed.counter() == 0 || !isEarlier) continue;
@@ -356,15 +356,15 @@ class Examination {
         if (latest) judge(*latest);
     }
 
-    // Returns the highest zxid among the servers' last snapshots before this time.
+    // Returns the highest zxid that a server last had while it was serving before this time.
     Zxid committedBefore(LogTime time, bool onlyOwn) const {
         Zxid highest;
         for (const Server& each : all_) {
             const bool isStandalone = each.status().state == trace::ServerState::Standalone;
             if (&each != &server_ && (onlyOwn || isStandalone)) continue;
 
-            const auto next = each.snapshots.lower_bound(time);
-            if (next != each.snapshots.begin()) highest = std::max(highest, std::prev(next)->second);
+            const auto next = each.committed.lower_bound(time);
+            if (next != each.committed.begin()) highest = std::max(highest, std::prev(next)->second);
         }
         return highest;
     }

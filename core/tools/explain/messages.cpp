@@ -84,6 +84,7 @@ const Pattern kPatterns[] = {
      "(n.state), {peer} (n.sid), {epoch} (n.peerE{*}{state} (my state)",
      {Kind::VoteReceived}},
     {"Notification time out: {ms}", meaning(Kind::NoVotes, ServerState::Looking)},
+    {"Getting a diff from the leader {zxid}", {Kind::Synchronising}},
     {"Getting a diff from the leader", {Kind::Synchronising}},
     {"Getting a snapshot from leader", meaning(Kind::Synchronising, Stage::ReceivingSnapshot)},
     {"Truncating log to get in sync with the leader {zxid}", meaning(Kind::Synchronising, Stage::Truncating)},

@@ -39,8 +39,8 @@ struct Server {
     std::vector<Leader> leaders = {};
     std::vector<Outage> outages = {};
     std::vector<std::size_t> joinings = {}; // The indices of the entries at which the server joined a quorum.
-    std::map<LogTime, Zxid> snapshots =
-        {}; // The snapshots that it took while serving, whose data is committed.
+    // The zxids that it had while serving, which are committed: those of its snapshots and synchronisations.
+    std::map<LogTime, Zxid> committed = {};
     // True if the server has lacked a leader for longer than a healthy election takes, and no later entry
     // shows a recovery. Gaps in the log, and the time in which the server loads its data or is not running,
     // neither count nor reset the duration.

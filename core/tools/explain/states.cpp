@@ -59,13 +59,24 @@ class StateTracker {
             takeState(entry);
             take(entry, index);
             updateOutage(entry);
-            if (server_.statuses.back().hasJoined != true && status_.hasJoined == true)
-                server_.joinings.push_back(index);
+            if (server_.statuses.back().hasJoined != true && status_.hasJoined == true) takeJoining(index);
         }
         server_.statuses.push_back(status_);
     }
 
   private:
+    // The transactions that a learner has received are committed once it serves.
+    void takeJoining(std::size_t index) {
+        server_.joinings.push_back(index);
+
+        for (std::size_t at = index + 1; at-- > 0;) {
+            const Entry& entry = server_.entries[at];
+            if (entry.kind == Kind::Synchronising && entry.vote.zxid != Zxid() && server_.entries[index].time)
+                server_.committed[*server_.entries[index].time] = entry.vote.zxid;
+            if (entry.kind == Kind::Synchronising || entry.kind == Kind::State || entry.followsGap) return;
+        }
+    }
+
     // Returns true if a server without a leader would have logged more before this entry, so lines are
     // missing.
     bool omitsRecovery(const Entry& entry) const {
@@ -140,7 +151,7 @@ class StateTracker {
             break;
         case Kind::PhaseChanged: logsPhases_ = true; break;
         case Kind::SnapshotWritten:
-            if (status_.hasJoined == true && entry.time) server_.snapshots[*entry.time] = entry.vote.zxid;
+            if (status_.hasJoined == true && entry.time) server_.committed[*entry.time] = entry.vote.zxid;
             break;
         case Kind::LearnerCompared: takeLearner(entry); break;
         case Kind::VoteSent:

@@ -22,7 +22,7 @@ const std::vector<Rule> kRules{
               "from another machine whether the servers are running.")},
     {"two-leaders", Severity::Critical, 2, Page::Commands, checkRivalLeaders, "`srvr`",
      "Two servers are leading or standalone in two consecutive polls, and their zxids or settings show that "
-     "they are different servers.",
+     "they are different servers; or a standalone server is listed with a follower.",
      Core::tr("Check that all addresses belong to one ensemble, and that the servers' configurations list "
               "the same members. If the ensemble has split, stop the side with the wrong data and correct "
               "its configuration. While the other side has a quorum, let the stopped servers rejoin one at a "
@@ -31,7 +31,7 @@ const std::vector<Rule> kRules{
     {"zxid-decreased", Severity::Critical, 0, Page::Logs, checkDataLoss, "`srvr`",
      "The leader or a standalone server has a lower zxid than in one of its last 60 polls. The finding then "
      "stays at least until the next election or restart. A restored backup from the latest epoch goes "
-     "unnoticed, but `viv explain` can find it.",
+     "unnoticed, but `viv explain` may find it.",
      Core::tr("Stop the applications that write. Check that dataDir and dataLogDir are persistent, and keep "
               "any server or backup that still has the earlier data. Clients that have seen a later zxid "
               "cannot reconnect until they restart. If the data was reset on purpose, restart the clients "

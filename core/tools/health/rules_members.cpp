@@ -31,6 +31,8 @@ Sentence describeFailures(const Situation& situation) {
         text = followedBy(text, Core::tr("Not responding: %1.", names));
     if (const Sentence names = named(State::Looking))
         text = followedBy(text, Core::tr("Looking for a leader: %1.", names));
+    if (const Sentence names = named(State::Standalone))
+        text = followedBy(text, Core::tr("Standalone, with data of its own: %1.", names));
     if (std::ranges::any_of(situation.members, isReadOnly, &MemberTrend::member))
         text = followedBy(text, Core::tr("Servers in read-only mode still serve reads, which may be stale."));
     return text;

@@ -27,6 +27,11 @@ class ServerList {
     //
     // The result is empty if either list is, or if a reconfiguration took place between the two.
     std::vector<Sid> differences(const ServerList& other) const;
+    // Returns true if the other list has a different address for this list's owner, and neither is a
+    // wildcard. That is correct only if the address is forwarded.
+    bool listsOwnerElsewhereThan(const ServerList& other) const;
+    // Returns true if the other list is known to lead to this list's owner, which is polled at this host.
+    bool isOwnerReachableBy(const ServerList& other, const std::string& polledHost) const;
 
   private:
     std::map<Sid, std::string> servers_;

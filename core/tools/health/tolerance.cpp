@@ -8,13 +8,21 @@ namespace {
 
 // Keeper replicates its server list, so its members cannot have different ones.
 bool hasConfirmedServerList(const Situation& situation, const MemberTrend& voter) {
-    return voter.member.product == Product::Keeper ||
-           (!voter.serverList.empty() && !situation.hasDoubtfulServerList(voter));
+    if (voter.member.product == Product::Keeper) return true;
+
+    const auto canReachVoter = [&voter](const MemberTrend& other) {
+        return &other == &voter || other.isAlias || other.serverList.empty() ||
+               voter.serverList.isOwnerReachableBy(other.serverList, voter.member.address.host);
+    };
+    return !voter.serverList.empty() && !situation.hasDoubtfulServerList(voter) &&
+           std::ranges::all_of(situation.members, canReachVoter);
 }
 
 bool isExaminedVoter(const Situation& situation, const MemberTrend& trend) {
     const bool isVoter = trend.member.state == State::Leading || trend.member.state == State::Following;
-    return isVoter && !trend.isAlias && trend.serverId() && hasConfirmedServerList(situation, trend);
+    const bool reportsItsDisk = trend.pollsWithoutMetrics == 0;
+    return isVoter && !trend.isAlias && trend.serverId() && reportsItsDisk &&
+           hasConfirmedServerList(situation, trend);
 }
 
 // A stuck disk is not a doubt, because its voter has already been subtracted.

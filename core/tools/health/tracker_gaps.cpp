@@ -108,6 +108,24 @@ void addUnreadServerLists(const Situation& situation, std::vector<Gap>& gaps) {
             Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files.")));
 }
 
+// A server that was replaced has its new address only in its own list, until the others are restarted.
+void addMovedServers(const Situation& situation, std::vector<Gap>& gaps) {
+    const Sentence who = serversThat(situation, [&](const MemberTrend& each) {
+        return std::ranges::any_of(situation.members, [&each](const MemberTrend& other) {
+            return !each.listMayBeOutdated && !other.listMayBeOutdated &&
+                   each.serverList.listsOwnerElsewhereThan(other.serverList);
+        });
+    });
+    if (who && !situation.voting.listsDiffer)
+        gaps.push_back(gapInChecks(
+            "own-address-differs",
+            Core::tr(
+                "The own server.N line of %1 has another address than the other servers use. Unless that "
+                "address is forwarded, the next election may fail.",
+                who),
+            Core::tr("Before you restart a server, compare the server.N lines in all zoo.cfg files.")));
+}
+
 bool isKeeper(const Situation& situation) {
     return std::ranges::any_of(situation.members,
                                [](const auto& each) { return each.member.product == Product::Keeper; });
@@ -194,6 +212,7 @@ std::vector<Gap> Situation::gaps() const {
     addRefusedCommands(*this, all);
     addUnsupportedCommands(*this, all);
     addUnreadServerLists(*this, all);
+    addMovedServers(*this, all);
 
     if (const auto who = serversThat(*this, [this](const auto& each) {
             return compareZnodes(each).result == ZnodeCounts::Result::Apart;
@@ -234,13 +253,12 @@ std::vector<Gap> Situation::gaps() const {
                          client::toString(each.member.address)),
                 Core::tr("Add the client address of every server to the connect string."), true));
         else if (each.isAlias && each.readings.size() > 1)
-            all.push_back(
-                {Core::tr(
-                     "%1 seems to be a second address of another member, so it is not counted as a voter.",
-                     client::toString(each.member.address)),
-                 Core::tr("List each server once, under an address of its own."),
-                 {},
-                 false});
+            all.push_back(gapInChecks(
+                "second-address",
+                Core::tr(
+                    "%1 seems to be a second address of another member, so it is not counted as a voter.",
+                    client::toString(each.member.address)),
+                Core::tr("List each server once, under an address of its own.")));
     }
     return all;
 }

@@ -13,13 +13,19 @@ bool acceptsWritesItself(const MemberTrend& trend) {
            (trend.member.state == State::Leading || trend.member.state == State::Standalone);
 }
 
-// A standalone server is neither a voter nor the leader of the ensemble that the other members form.
+// A standalone server is neither a voter nor the leader of the ensemble to which the other members belong.
 bool servesEnsemble(const Situation& situation, const MemberTrend& trend) {
     const auto isInEnsemble = [](const MemberTrend& each) {
-        return each.member.state == State::Leading || each.member.state == State::Following ||
-               each.member.state == State::Observing;
+        return each.member.state >= State::Looking && each.member.state != State::Standalone;
     };
     return trend.serves() && (isInEnsemble(trend) || std::ranges::none_of(situation.members, isInEnsemble));
+}
+
+// A follower passes its writes to a leader, which is never a standalone server.
+bool writeIndependently(const MemberTrend& one, const MemberTrend& other) {
+    if (one.member.state == State::Standalone || other.member.state == State::Standalone)
+        return one.serves() && other.serves() && !one.isAlias && !other.isAlias;
+    return acceptsWritesItself(one) && acceptsWritesItself(other);
 }
 
 bool haveDifferentLists(const MemberTrend& one, const MemberTrend& other) {
@@ -152,13 +158,16 @@ Voting::Loss lossWithoutQuorum(const Voting& voting, const VoterTally& tally) {
 // The last sample of a former leader may be older than the first one of its successor. Leaders are rivals
 // only if each was seen again after the other took office.
 std::vector<const MemberTrend*> Situation::rivalLeaders() const {
+    const auto stateOf = [](const MemberTrend& each) { return each.member.state; };
     std::vector<const MemberTrend*> rivals;
     for (const MemberTrend& one : members) {
         const auto overlaps = [&one](const MemberTrend& other) {
-            return &other != &one && acceptsWritesItself(other) &&
+            return &other != &one && writeIndependently(one, other) &&
                    std::min(one.polledAt, other.polledAt) > std::max(one.stateSince, other.stateSince);
         };
-        if (acceptsWritesItself(one) && std::ranges::any_of(members, overlaps)) rivals.push_back(&one);
+        const bool isLeaderVisible = std::ranges::count(members, State::Leading, stateOf) > 0;
+        const bool representsItsSide = acceptsWritesItself(one) || !isLeaderVisible;
+        if (representsItsSide && std::ranges::any_of(members, overlaps)) rivals.push_back(&one);
     }
     return rivals;
 }
@@ -177,7 +186,7 @@ const MemberTrend* Situation::reference() const {
 const MemberTrend* Situation::leader() const {
     const MemberTrend* best = reference();
     const bool alone = std::ranges::count_if(members, acceptsWritesItself) == 1;
-    return alone && best->member.state == State::Leading ? best : nullptr;
+    return alone && best != nullptr && best->member.state == State::Leading ? best : nullptr;
 }
 
 // The members are not polled at exactly the same moment. The leader's zxid is therefore reduced by what it

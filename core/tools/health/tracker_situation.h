@@ -67,6 +67,7 @@ struct Situation {
     // Returns the time this many polls ago.
     Instant ago(int polls) const { return now - interval * polls; }
     // Returns the servers that were leading or standalone at the same time, or nothing if there is only one.
+    // If no leader is monitored, its followers represent it.
     std::vector<const MemberTrend*> rivalLeaders() const;
     // Returns the most recent leader or standalone server, or else any serving member, or else null. The
     // metrics of the whole ensemble come from it.

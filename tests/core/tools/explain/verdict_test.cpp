@@ -176,7 +176,7 @@ TEST(LogVerdict, AnotherServersStartDoesNotEndAProblem) {
               "critical address-not-local");
 }
 
-TEST(LogVerdict, AStartBeforeTheLastSnapshotShowsLostData) {
+TEST(LogVerdict, AStartBeforeACommittedZxidShowsLostData) {
     for (const unsigned seed : zk::test::SeedRange(40)) {
         std::mt19937 random(seed);
         const bool isStandalone = random() % 3 == 0;
@@ -185,6 +185,10 @@ TEST(LogVerdict, AStartBeforeTheLastSnapshotShowsLostData) {
         const std::string role = isStandalone ? "running in standalone mode" : kJoined;
 
         std::string log = logged(0, role, witness) + logged(5, "Snapshotting: " + hex(reached), witness);
+        if (!isStandalone && random() % 2 == 0)
+            log = logged(0, "FOLLOWING", witness) +
+                  logged(1, "Getting a diff from the leader " + hex(reached), witness) +
+                  logged(2, "Peer state changed: following - broadcast", witness);
         log += logged(60, kStarted);
         if (isStandalone)
             log += logged(61, role) + logged(62, "Snapshotting: " + hex(loaded));

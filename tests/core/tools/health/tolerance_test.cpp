@@ -28,10 +28,13 @@ TEST(WithheldEvidence, AnEnsembleWithAFaultNeverToleratesAFailure) {
         std::mt19937 random(seed);
         ModelledEnsemble model;
         ModelledEnsemble::Server& follower = model.servers[random() % 2];
-        switch (random() % 4) {
+        switch (random() % 7) {
         case 0: follower.state = State::Down; break;
         case 1: follower.state = State::Looking; break;
         case 2: follower.extraZnodes = 100; break;
+        case 3: follower.metrics.insert({{"disk_write_age_ms", 45'000}, {"disk_write_stuck", 1}}); break;
+        case 4: model.servers[0].serverList["server.1"] = "replacement:2888:3888:participant"; break;
+        case 5: follower.state = State::Standalone; break;
         default: model.servers[random() % 3].serverList["server.4"] = "retired:1:2:participant";
         }
         hideCommandsAndIdentities(model, random);
@@ -40,17 +43,40 @@ TEST(WithheldEvidence, AnEnsembleWithAFaultNeverToleratesAFailure) {
         const Report& report = model.poll(3);
         EXPECT_FALSE(claimsTolerance(report));
         EXPECT_FALSE(report.verdict().isClean());
-        EXPECT_LE(report.quorum.serving, isServing(follower.state) ? 3U : 2U) << report.quorum.summary;
+        EXPECT_LE(report.quorum.serving, follower.state == State::Following ? 3U : 2U)
+            << report.quorum.summary;
     }
 }
 
-TEST(Tolerance, AHealthyEnsembleIsProvenWithTheDefaultWhitelistAndThroughTunnels) {
+TEST(Tolerance, AHealthyEnsembleIsProvenAlsoThroughTunnels) {
     ModelledEnsemble model;
-    model.srvrOnly = true;
     EXPECT_TRUE(claimsTolerance(model.poll(3)));
 
     model.monitorThroughTunnels({2, 0, 1}, 3);
     EXPECT_TRUE(claimsTolerance(model.poll(3)));
+}
+
+TEST(Tolerance, AWildcardIsProvenOnlyAtTheAddressThatTheOthersUse) {
+    ModelledEnsemble model;
+    model.servers[0].serverList["server.1"] = "0.0.0.0:2888:3888:participant";
+    EXPECT_TRUE(claimsTolerance(model.poll(3)));
+
+    for (const std::size_t other : {1, 2})
+        model.servers[other].serverList["server.1"] = "replaced:2888:3888:participant";
+    EXPECT_FALSE(claimsTolerance(model.poll(3)));
+}
+
+TEST(Tolerance, AStandaloneReplacementIsCriticalWithoutAVisibleLeader) {
+    for (const State other : {State::Following, State::Looking}) {
+        ModelledEnsemble model;
+        model.servers[0].state = State::Standalone;
+        model.servers[1].state = other;
+        model.monitor({0, 1}, 3);
+
+        ASSERT_FALSE(model.poll(3).findings.empty());
+        EXPECT_EQ(model.report.findings.front().severity, Severity::Critical);
+        EXPECT_NE(model.report.quorum.summary, "Standalone server");
+    }
 }
 
 TEST(Tolerance, TwoTunnelsToOneFollowerLeaveTheOtherUnknown) {
