@@ -12229,10 +12229,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>除非是有意恢复了备份，否则请停止客户端，并备份每台服务器的 dataDir 和 dataLogDir。不要启动仍有较新数据的服务器，因为它会丢弃这些数据。</translation>
     </message>
     <message>
-        <source>Its data ended at zxid %1, but an earlier snapshot had reached %2.</source>
-        <translation>它的数据止于 zxid %1，但之前的一个快照已经到达 %2。</translation>
-    </message>
-    <message>
         <source>Add -Djute.maxbuffer=BYTES to SERVER_JVMFLAGS on all servers, with the same value above the logged length, and restart them. Apache ZooKeeper ignores this setting in zoo.cfg. If the server failed while loading its data, first run &quot;viv inspect check zoo.cfg&quot;, which distinguishes a large record from a damaged file. Otherwise a length of hundreds of megabytes means that another program connected to the quorum port.</source>
         <translation>请在所有服务器的 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES，取值须相同且大于日志中的长度，然后重启它们。Apache ZooKeeper 会忽略 zoo.cfg 中的这项设置。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。</translation>
     </message>
@@ -12375,6 +12371,26 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 seems to be a second address of another member, so it is not counted as a voter.</source>
         <translation>%1 似乎是另一个成员的第二个地址，因此不计为投票成员。</translation>
+    </message>
+    <message>
+        <source>a write to this server&apos;s disk has been in progress for %1 ms; check the disk of the audit log, %2</source>
+        <translation>本服务器的一次磁盘写入已持续 %1 毫秒；请检查审计日志 %2 所在的磁盘</translation>
+    </message>
+    <message>
+        <source>A lab needs the name %1, but another file has it. Move that file, or choose another directory.</source>
+        <translation>实验集群需要使用文件名 %1，但它已被其他文件占用。请移走该文件，或选择其他目录。</translation>
+    </message>
+    <message>
+        <source>Its data ended at zxid %1, but a server had reached %2 earlier.</source>
+        <translation>它的数据止于 zxid %1，但此前已有服务器达到 %2。</translation>
+    </message>
+    <message>
+        <source>Standalone, with data of its own: %1.</source>
+        <translation>以单机方式运行，数据独立：%1。</translation>
+    </message>
+    <message>
+        <source>The own server.N line of %1 has another address than the other servers use. Unless that address is forwarded, the next election may fail.</source>
+        <translation>%1 自己的 server.N 行中的地址与其他服务器使用的不同。除非该地址经过转发，否则下一次选举可能失败。</translation>
     </message>
 </context>
 <context>
@@ -21007,8 +21023,8 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>无法读取实验集群的内容：%1</translation>
     </message>
     <message>
-        <source>The servers keep their ports and settings, and will start with no data. Restart any connected applications afterwards, because they cannot reconnect.</source>
-        <translation>服务器会保留端口和设置，并以空数据启动。之后请重启已连接的应用，因为它们无法重连。</translation>
+        <source>The servers keep their ports and settings, and will start with no data. Restart any connected applications afterwards, because they may be unable to reconnect.</source>
+        <translation>服务器会保留端口和设置，并以空数据启动。之后请重启已连接的应用，因为它们可能无法重连。</translation>
     </message>
 </context>
 <context>

@@ -61,6 +61,13 @@ class Life(LabCase):
         self.ensemble("rm", "--yes", "shop", status=2)
         self.assertIn("no lab", self.ensemble("rm", "--yes", "--name", "typo", status=1).stderr)
         self.assertIn("no lab", self.ensemble("rm", "--yes", "--dir", ".", status=1).stderr)
+        (self.home / "own/server1").mkdir(parents=True)
+        own = {"ensemble.json": '{"hosts": []}', "server1/zoo.cfg": "dataDir=data\nclientPort=1\n"}
+        for name, text in own.items():
+            (self.home / "own" / name).write_text(text)
+        self.ensemble("run", "--dir", "own", "true", status=1)
+        self.ensemble("rm", "--yes", "--dir", "own", status=1)
+        self.assertEqual({name: (self.home / "own" / name).read_text() for name in own}, own)
         self.assertIn("Nothing was deleted", self.in_terminal("lab", "rm", typed="\n"))
         self.assertEqual(len(self.running()), 1)
 

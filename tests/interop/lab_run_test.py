@@ -173,7 +173,7 @@ class Search(RunCase):
 
     def test_a_hanging_command_cleans_up_and_is_never_accepted(self):
         script = "trap 'echo cleaned up; exit 1' INT; viv shell create -s /a || while :; do :; done"
-        done = self.script(script, "--inject", "lose-reply:any:create:/a:1", "--timeout", "3", "--expect", ".", status=1)
+        done = self.script(script, "--inject", "lose-reply:any:create:/a:1", "--timeout", "3", "--expect", r"\w", status=1)
         self.assertIn("| cleaned up", done.stdout)
 
     def test_junit_has_more_output_than_the_text(self):

@@ -157,6 +157,8 @@ void addLabCommand(const Add& add, const std::shared_ptr<EnsembleArguments>& arg
                 return fail(selected.error().message());
         return command.changesLab ? reshape(*arguments, command.verb) : act(*arguments, command.verb);
     });
+    if (acceptsAll(command))
+        added->footer("To start or stop the whole lab with its process, use up or down.");
     if (startsServer(command.verb))
         added->add_flag("--wait", arguments->wait,
                         "Wait until the server serves clients; fail if that takes more than 60 seconds");

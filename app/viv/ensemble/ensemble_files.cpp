@@ -32,7 +32,8 @@ struct SelectedLab {
     }
 };
 
-// A directory that the user has named counts as a lab only if it has servers. A saved lab may be damaged.
+// A directory that the user has named counts as a lab only if it has servers and has been opened as one,
+// which leaves a lock file. A saved lab may be damaged.
 Result<SelectedLab> selectLab(const EnsembleArguments& arguments) {
     const lab::SavedLabs saved(net::portIsFree);
     const auto directory = saved.placeOf(arguments.lab.directory);
@@ -47,8 +48,11 @@ Result<SelectedLab> selectLab(const EnsembleArguments& arguments) {
     std::error_code ignored;
     const bool isDamaged =
         selected.files.problem && std::filesystem::is_directory(pathOf(*directory), ignored);
-    if (selected.running || selected.files.servers > 0 || (selected.isSaved && isDamaged)) return selected;
-    if (isDamaged) return makeError(selected.files.problem);
+    const bool isOwn =
+        selected.isSaved || std::filesystem::exists(pathOf(*directory + "/vivarium.lock"), ignored);
+    if (selected.running || (isOwn && selected.files.servers > 0) || (selected.isSaved && isDamaged))
+        return selected;
+    if (isOwn && isDamaged) return makeError(selected.files.problem);
     return makeError(Sentence::data(
         fmt::format("There is no lab in {}. To list the labs, run: viv ensemble list --all", *directory)));
 }
@@ -110,7 +114,7 @@ int resetLab(const EnsembleArguments& arguments) {
     std::string preview =
         "This deletes all znodes of " + selected->title() + ". The servers keep their ports and settings.\n";
     if (selected->running) preview += "The servers are running, and will be restarted.\n";
-    preview += "Restart any connected applications afterwards, because they cannot reconnect.\n";
+    preview += "Restart any connected applications afterwards, because they may be unable to reconnect.\n";
     if (!confirmsDeletion(preview, "Delete all znodes?", arguments)) return 1;
 
     const auto reset =

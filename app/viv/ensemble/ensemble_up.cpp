@@ -281,7 +281,8 @@ void addUpOptions(CLI::App& command, EnsembleArguments& arguments, bool canDetac
         "Generate users for a new lab, and require SASL (DIGEST-MD5) of clients and between servers");
 
     CLI::Option* const detach =
-        canDetach ? command.add_flag("-d,--detach", arguments.detach, "Run the lab in the background")
+        canDetach ? command.add_flag("-d,--detach", arguments.detach,
+                                     "Run the lab in the background; not with --memory or --temporary")
                   : nullptr;
     CLI::Option* const memory = command.add_flag(
         "--memory", arguments.memory,

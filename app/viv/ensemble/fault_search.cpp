@@ -61,9 +61,13 @@ std::string subtreeProblem(const std::string& path) {
 }
 
 std::string expectationProblem(const std::string& expression) {
-    if (expression.empty()) return "The expression is empty, and would accept every error.";
     const auto matcher = matching::Matcher::compile({expression, true});
-    return matcher ? "" : matcher.error().message();
+    if (!matcher) return matcher.error().message();
+
+    const auto matchesAnything = matcher->matches(" ");
+    return matchesAnything && *matchesAnything ? "This expression would accept every error. Name the errors, "
+                                                 "as in ConnectionLoss|SessionExpired."
+                                               : "";
 }
 
 // The command has the user's own options, except those that concern only a whole search.
@@ -189,8 +193,10 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
         ->check(injectionProblem)
         ->excludes(faults);
     add("--expect", search.expected, "REGEX",
-        "Accept a failed run if each of its errors matches, such as ConnectionLoss|SessionExpired. A hang is "
-        "never accepted. This option can be repeated")
+        "Accept a failed run if every error in its output matches, including their causes, such as "
+        "ConnectionLoss|SessionExpired. A hang is never accepted, but a check that fails silently cannot be "
+        "seen. "
+        "This option can be repeated")
         ->check(expectationProblem);
     add("--path", search.paths, "PATH", "Inject faults only in this subtree. This option can be repeated")
         ->check(subtreeProblem);

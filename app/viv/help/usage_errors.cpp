@@ -105,6 +105,8 @@ std::string unknownWordText(const CLI::App& command, const std::string& word) {
 std::string usageErrorText(const CLI::App& program, const CLI::Error& error) {
     const CLI::App* command = &innermostCommand(program);
     std::string text = fullNameOf(*command) + ": " + rewordedError(error);
+    if (error.get_name() == "RequiredError" && command->get_option_no_throw("SID") != nullptr)
+        text += " " + command->get_option("SID")->get_description() + ". " + command->get_footer();
     const std::string hint = fmt::format("\nRun \"{} --help\" for usage.\n", fullNameOf(*command));
 
     for (; command != nullptr; command = command->get_parent()) {

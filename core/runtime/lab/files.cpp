@@ -3,6 +3,7 @@
 #include "base/path.h"
 #include "lab/credentials.h"
 #include "lab/layout.h"
+#include "lab/pass.h"
 #include "storage/snapshot_file.h"
 #include "storage/txn_log.h"
 
@@ -98,6 +99,7 @@ Result<void> look(const fs::path& directory, Place place, Files& found) {
                                                        : static_cast<Place>(static_cast<int>(place) + 1);
             if (auto looked = look(each->path(), next, found); !looked) return looked;
         } else if (!fs::is_regular_file(status) ||
+                   (name == "ensemble.json" && isForeignPassFile(directory.generic_string())) ||
                    !(isOwnFile(place, name) || (place == Place::Server && isServersBackup(each->path())))) {
             found.foreign.push_back(path);
         } else if (place != Place::Version) {

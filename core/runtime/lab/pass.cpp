@@ -1,9 +1,11 @@
 #include "lab/pass.h"
 
+#include "base/path.h"
 #include "jute/archive.h"
 
 #include <boost/property_tree/json_parser.hpp>
 
+#include <fstream>
 #include <random>
 #include <sstream>
 
@@ -11,6 +13,12 @@ namespace zk::lab {
 
 std::string passFile(const std::string& directory) {
     return directory + "/ensemble.json";
+}
+
+bool isForeignPassFile(const std::string& directory) {
+    std::string start(256, '\0');
+    std::ifstream(pathOf(passFile(directory)), std::ios::binary).read(start.data(), std::ssize(start));
+    return start.front() != '\0' && start.find("\"pid\"") == std::string::npos;
 }
 
 std::string newToken() {

@@ -17,6 +17,9 @@ struct Pass {
 };
 
 std::string passFile(const std::string& directory);
+// Returns true if a file of that name exists, but was not written by a lab. A crash can leave a lab's own
+// file empty or zeroed, because it is not synced.
+bool isForeignPassFile(const std::string& directory);
 // One that nobody guesses.
 std::string newToken();
 Result<void> writePass(storage::Disk& disk, const std::string& directory, const Pass& pass);

@@ -239,6 +239,11 @@ Result<OpenedLab> openAmong(const lab::SavedLabs& others, const ensemble::LabOpt
     }
     if (const auto there = disk->exists(*directory); options.mustExist && there && !*there)
         return Error{storage::Errc::Missing, Core::tr("The lab in %1 no longer exists.", *directory)};
+    if (lab::isForeignPassFile(*directory))
+        return makeError(
+            Core::tr("A lab needs the name %1, but another file has it. Move that file, or choose "
+                     "another directory.",
+                     lab::passFile(*directory)));
     if (const auto made = disk->makeDirectories(*directory); !made) return made.error();
     return soon([&]() -> Result<OpenedLab> {
         auto lock = disk->lock(*directory);

@@ -6,20 +6,21 @@
 #include "matching/replacer.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zk::faultsearch {
 
 namespace {
 
 constexpr std::size_t kLastLines = 200, kMostErrorLines = 1000, kKeptLineBytes = 400;
-constexpr int kHighestExitStatus = 128; // A higher status means that a signal ended the command.
+// From this status on, the command was ended by timeout(1) or by a signal, or could not be run.
+constexpr int kFirstAbnormalStatus = 124;
 
 // Each alternative is the form in which some languages report an error.
 constexpr const char* kErrorLine =
-    R"re(^(?:E +|Caused by: |Exception in thread "[^"]*" |=> )?)re"     // The prefixes of pytest and Java
+    R"re(^(?:Caused by: |Exception in thread "[^"]*" |=> )?)re"         // The prefixes of Java
     R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*))re" // An exception's name
     R"re((?:$|: | \[))re"
-    R"re(|^E +(?:assert |Failed: ))re"                                    // pytest
     R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re"                // Go
     R"re(|^error: ['"]|^not ok )re"                                       // TAP, as in node --test
     R"re(|:\d+: Failure$|\b[Aa]ssertion\b.*\bfailed\b|\bpanicked at )re"; // GoogleTest, C and Rust
@@ -68,6 +69,36 @@ std::string keyOfLine(const std::string& text) {
     if (replaced && isConnectionError(text)) replaced = kPaths.replace(replaced->text);
     return replaced ? replaced->text : text;
 }
+
+// Finds the errors in the reports of Python and pytest by their position, because an exception can have any
+// name.
+class PythonErrors {
+  public:
+    // Takes the next line of the output. Returns the error that it states, or an empty text.
+    std::string_view take(std::string_view line) {
+        // The lines of an ExceptionGroup are framed.
+        const std::size_t frame = line.find_first_not_of(" +");
+        if (frame != std::string_view::npos && frame > 0 && line.substr(frame).starts_with("| "))
+            line.remove_prefix(frame + 2);
+
+        const bool continuesBlock = std::exchange(isInErrorBlock_, line == "E" || line.starts_with("E "));
+        if (isInErrorBlock_) return continuesBlock ? "" : trimmed(line.substr(1));
+        if (line.ends_with("Traceback (most recent call last):")) {
+            isInTraceback_ = true;
+            return {};
+        }
+        if (!line.starts_with(' ') && std::exchange(isInTraceback_, false)) return line;
+
+        // This is pytest's summary of a test. A message that it has shortened cannot be matched.
+        const std::size_t dash = line.find(" - ");
+        const bool isSummary = (line.starts_with("FAILED ") || line.starts_with("ERROR ")) &&
+                               dash != std::string_view::npos && line.find("::") < dash;
+        return isSummary && !line.ends_with("...") ? line.substr(dash + 3) : "";
+    }
+
+  private:
+    bool isInTraceback_ = false, isInErrorBlock_ = false;
+};
 
 // Returns the lines that name errors. The last line counts too, because a script may report a wrong result in
 // its own words after it has logged an exception.
@@ -118,11 +149,13 @@ std::vector<OutputLine> notableLines(std::string_view output) {
 
     std::vector<OutputLine> notable;
     std::set<std::string> errors;
+    PythonErrors python;
     for (std::size_t index = 0; index < lines.size(); ++index) {
         OutputLine line;
-        line.text = shortened(trimmed(lines[index]), kKeptLineBytes);
+        const std::string_view error = python.take(lines[index]);
+        line.text = shortened(trimmed(error.empty() ? lines[index] : error), kKeptLineBytes);
         line.isIndented = lines[index].starts_with(' ') || lines[index].starts_with('\t');
-        line.namesError = containsMatch(line.text, kMatcher);
+        line.namesError = !error.empty() || containsMatch(line.text, kMatcher);
         const bool isLate = index + kLastLines >= lines.size();
         if (!isLate && !line.namesError) continue;
 
@@ -150,14 +183,13 @@ Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
         keys.insert(line.key);
     for (const std::string& key : keys)
         ending.key += '\n' + key;
-    if (errors.empty() || *status > kHighestExitStatus) return ending;
+    if (errors.empty() || *status >= kFirstAbnormalStatus) return ending;
 
     for (const OutputLine& line : errors)
         if (keys.erase(line.key) > 0) ending.errors.push_back(line.text);
     const auto other = std::ranges::find_if_not(ending.errors, isConnectionError);
     ending.kind = other == ending.errors.end() ? Ending::Kind::ConnectionError : Ending::Kind::Other;
     ending.headline = other == ending.errors.end() ? ending.errors.back() : *other;
-    if (ending.headline.starts_with("E ")) ending.headline = std::string(trimmed(ending.headline.substr(1)));
     return ending;
 }
 

@@ -94,7 +94,7 @@ void LabRemovalDialog::makeRest(Act act, const SavedLab& lab, bool openHere) {
     QStringList sentences;
     if (act == Act::Wipe)
         sentences += tr("The servers keep their ports and settings, and will start with no data. Restart any "
-                        "connected applications afterwards, because they cannot reconnect.");
+                        "connected applications afterwards, because they may be unable to reconnect.");
     else
         sentences += tr("The lab's servers and their settings will be deleted. The directory %1 will also be "
                         "deleted unless it contains other files.")

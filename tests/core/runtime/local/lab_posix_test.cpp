@@ -40,7 +40,7 @@ TEST(Lab, ALockThatLeadsElsewhereIsNotWrittenThrough) {
                       ("vivarium-lab-trap" + std::to_string(std::random_device()()));
     std::filesystem::create_directories(trap);
     std::ofstream(directory / "precious") << "keep me";
-    std::ofstream(trap / "ensemble.json") << "{}";
+    std::ofstream(trap / "ensemble.json") << R"({"pid": "1"})";
     std::ofstream(trap / "vivarium.temporary").close();
     std::filesystem::create_symlink(directory / "precious", trap / "vivarium.lock");
     const ensemble::LabOptions with = temporaryLab();

@@ -224,7 +224,7 @@ TEST(Lab, WhatAKilledProcessLeftBehindGoesWithTheNextTemporaryLab) {
                          ("vivarium-lab-new" + std::to_string(std::random_device()()));
     std::filesystem::create_directories(left / "server1");
     std::filesystem::create_directories(foreign); // on its way up: no ensemble.json yet
-    std::ofstream(left / "ensemble.json") << "{}";
+    std::ofstream(left / "ensemble.json") << R"({"pid": "1"})";
     std::ofstream(left / "vivarium.temporary").close();
     const ensemble::LabOptions with = temporaryLab();
     const auto lab = openLab(with);
@@ -243,7 +243,7 @@ TEST(Lab, AKeptOneStaysWhateverItsName) {
     with.clientPort = 0;
     with.servers = 1;
     ASSERT_TRUE(openLab(with).has_value());
-    std::ofstream(kept / "ensemble.json") << "{}"; // as a process that was killed leaves it
+    std::ofstream(kept / "ensemble.json") << R"({"pid": "1"})"; // as a process that was killed leaves it
     std::ofstream(kept / "note") << "mine";
     const auto temporary = openLab(temporaryLab());
     ASSERT_TRUE(temporary.has_value()) << temporary.error().message();

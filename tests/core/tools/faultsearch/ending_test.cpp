@@ -44,7 +44,13 @@ TEST(Ending, AnotherErrorOrACrashIsNotExpected) {
     const std::string loss = "kazoo.exceptions.ConnectionLoss\n";
     EXPECT_TRUE(endingOfOutput(loss).isExpected(expected));
 
-    EXPECT_FALSE(endingOfOutput(loss, 139).isExpected(expected));
+    for (const int status : {124, 139})
+        EXPECT_FALSE(endingOfOutput(loss, status).isExpected(expected));
+    for (const char* const other : {"E   StopIteration\nt.py:4: StopIteration\n",
+                                    "Traceback (most recent call last):\n  File t.py\nGaveUp: no\n",
+                                    "  | Traceback (most recent call last):\n  |   File t.py\n  | GaveUp\n",
+                                    "FAILED t.py::a - Failed: wrong\n"})
+        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").isExpected(expected)) << other;
     EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).isExpected(expected));
     std::string manyLines;
     for (int line = 0; line < 1000; ++line)
