@@ -171,7 +171,7 @@ void ConsoleWindow::addClassroom(ClassroomModel& model) {
     connect(this, &ConsoleWindow::frontChanged, classroom_, &ClassroomPage::setLabs);
     connect(classroom_, &ClassroomPage::shownChanged, this, &ConsoleWindow::targetVisibleLab);
 
-    CommandSet{*this, MenuSection::LabTools}.add(
+    CommandSet{*this, MenuSection::LabMore}.add(
         "lab.replayElection", tr("Replay the last election"), nullptr, {},
         [this] { replayElection(ensemblePanel().lab(), std::nullopt); },
         [this] { return ensemblePanel().lab() != nullptr; });

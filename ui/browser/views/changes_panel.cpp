@@ -159,10 +159,10 @@ void ChangesPanel::makePending() {
     connect(commit_, &QPushButton::clicked, this, [this] { reviewPendingChanges(browser_->tree()); });
     addButtonCommand(*commit_, {.id = "changes.commit",
                                 .text = tr("Commit the pending changes"),
-                                .section = MenuSection::EditChanges});
+                                .section = MenuSection::EditPending});
     addButtonCommand(*clear_, {.id = "changes.discard",
                                .text = tr("Discard the pending changes"),
-                               .section = MenuSection::EditChanges});
+                               .section = MenuSection::EditPending});
 }
 
 void ChangesPanel::makeJournal() {

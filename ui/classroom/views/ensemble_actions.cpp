@@ -300,7 +300,7 @@ void EnsembleActions::fill(QMenu& menu) {
     }
 
     menu.addSeparator();
-    menu.addActions({crashLeader_, partition_, heal_, startAll_, load_});
+    menu.addMenu(tr("Ensemble"))->addActions({crashLeader_, partition_, heal_, startAll_, load_});
     menu.addSeparator();
     menu.addAction(tr("What is t&his?"), &view_, &DiagramView::explainSelection);
 }

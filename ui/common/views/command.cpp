@@ -30,6 +30,22 @@ int menuPositionOf(const CommandAction* command) {
 
 } // namespace
 
+QString submenuTitle(MenuSection section) {
+    switch (section) {
+    case MenuSection::FileThisConnection: return CommandAction::tr("This connection");
+    case MenuSection::EditPending: return CommandAction::tr("Pending changes");
+    case MenuSection::ViewNavigation: return CommandAction::tr("Navigate");
+    case MenuSection::ViewZoom: return CommandAction::tr("Zoom");
+    case MenuSection::ZnodeImport: return CommandAction::tr("Import");
+    case MenuSection::ZnodeExport: return CommandAction::tr("Export");
+    case MenuSection::LabSingleServers: return CommandAction::tr("Servers");
+    case MenuSection::LabFaults: return CommandAction::tr("Faults");
+    case MenuSection::ZnodeMore:
+    case MenuSection::LabMore: return CommandAction::tr("More");
+    default: return {};
+    }
+}
+
 CommandAction::CommandAction(QWidget& owner, const CommandDefinition& definition)
     : QAction(definition.text, &owner), id(definition.id.toString()), group(definition.group),
       section(definition.section), context(definition.context),
@@ -79,17 +95,31 @@ bool CommandAction::isInContext() const {
 
 QWidget& CommandAction::owner() const {
     auto* widget = static_cast<QWidget*>(parent());
-    return qobject_cast<QMenu*>(widget) != nullptr ? *widget->parentWidget() : *widget;
+    while (qobject_cast<QMenu*>(widget) != nullptr)
+        widget = widget->parentWidget();
+    return *widget;
 }
 
 QString CommandAction::title() const {
-    return group.isEmpty() ? withoutItsKey(text()) : tr("%1: %2").arg(group, withoutItsKey(text()));
+    const QString name = withoutItsKey(text() == shortText_ ? fullText_ : text());
+    return group.isEmpty() ? name : tr("%1: %2").arg(group, name);
+}
+
+void CommandAction::shortenInMenus(const QString& shortText) {
+    fullText_ = text();
+    shortText_ = shortText;
+    setText(shortText);
+}
+
+// A Window command is also added to the window itself, which is always visible.
+bool CommandAction::isOnScreen() const {
+    const auto isShown = [](const QObject* each) { return each->property("visible").toBool(); };
+    return owner().isVisible() ||
+           (context != CommandContext::Window && std::ranges::any_of(associatedObjects(), isShown));
 }
 
 QString CommandAction::shortcutHint() const {
-    const auto isShown = [](const QObject* each) { return each->property("visible").toBool(); };
-    const bool applies = context == CommandContext::Window || owner().isVisible() ||
-                         std::ranges::any_of(associatedObjects(), isShown);
+    const bool applies = context == CommandContext::Window || isOnScreen();
     return applies ? shortcut().toString(QKeySequence::NativeText) : QString();
 }
 

@@ -14,32 +14,50 @@ class QMenu;
 
 namespace viv {
 
-// The sections of the menu bar, in their order. The first word of a name is its menu.
+// The sections of the menu bar, in their order. The first word of a name is its menu. A section for which
+// submenuTitle() returns a title is a submenu.
 enum class MenuSection {
     None, // The command is in no menu, but the search finds it.
     FileOpen,
     FileConnection,
+    FileThisConnection,
     FileApplication,
     EditChanges,
-    EditClipboard,
+    EditPending,
+    EditSave,
+    EditValue,
     EditFind,
     ViewWorkspaces,
     ViewPages,
     ViewNavigation,
+    ViewTree,
     ViewAppearance,
+    ViewZoom,
+    ZnodeCreate,
     ZnodeEdit,
+    ZnodeDelete, // The menu has one entry for this section: the command whose owner has the focus.
+    ZnodeClipboard,
+    ZnodePath,
     ZnodeSubtree,
-    ZnodeValue,
-    ZnodeMarks,
+    ZnodeImport,
+    ZnodeExport,
+    ZnodeMore,
     LabOpen,
     LabServers,
+    LabSingleServers,
+    LabFaults,
     LabTools,
+    LabMore,
     LabClose,
     WindowPanels,
     WindowLayout,
     WindowTabs,
     Help,
 };
+
+// Returns the title of the submenu that holds the section's commands, or an empty string if they are at the
+// top level. Unlike a command's group, this title does not appear in the search.
+QString submenuTitle(MenuSection section);
 
 // Specifies when a command is offered, and when its shortcut works.
 enum class CommandContext {
@@ -91,8 +109,13 @@ class CommandAction : public QAction {
     bool isInContext() const;
     // Returns the widget that registered the command. For a menu, this is the menu's parent.
     QWidget& owner() const;
-    // Returns the text with its group, as in "Theme: Dark".
+    // Returns the full name with its group, as in "Theme: Dark".
     QString title() const;
+    // Makes menus show a shorter text, such as "Cut". title() still returns the full name, "Cut znodes",
+    // which lists without the context of a menu need.
+    void shortenInMenus(const QString& shortText);
+    // Returns true if the owner, or a page with which it shares this command, is visible.
+    bool isOnScreen() const;
     // Returns the shortcut for display next to the command. The result is empty on a page where the shortcut
     // does not run this command, because it may run another one there.
     QString shortcutHint() const;
@@ -104,6 +127,7 @@ class CommandAction : public QAction {
 
   private:
     std::function<bool()> enabled_, checked_;
+    QString shortText_, fullText_; // They are empty unless shortenInMenus() has been called.
 };
 
 // Registers a command until `owner` or the returned action is deleted. The owner needs no parent yet. The

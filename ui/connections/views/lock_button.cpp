@@ -45,13 +45,13 @@ void LockButton::refresh() {
 void LockButton::forEachCommand(const std::function<void(const CommandDefinition&)>& use) {
     use({.id = "connection.lock",
          .text = tr("&Lock now"),
-         .section = MenuSection::FileConnection,
+         .section = MenuSection::FileThisConnection,
          .enabled = [this] { return session_ && session_->unlockedUntil(); },
          .run = [this] { session_->setReadOnly(true); }});
     for (const int minutes : {5, 15, 60})
         use({.id = QStringLiteral("connection.unlock%1").arg(minutes),
              .text = tr("Unlock for &%1 minutes").arg(minutes),
-             .section = MenuSection::FileConnection,
+             .section = MenuSection::FileThisConnection,
              .enabled = [this] { return session_ && (session_->readOnly() || session_->unlockedUntil()); },
              .run = [this, minutes] { session_->unlockFor(std::chrono::minutes(minutes)); }});
 }

@@ -110,7 +110,7 @@ void registerFaultCommands(QWidget& owner, LabFaults* faults, zk::SessionId sess
     const auto update = [&](const Command& command, const QString& group) {
         QAction* action = findCommand(owner, command.id);
         if (action == nullptr)
-            action = addCommand(owner, {.id = command.id, .section = MenuSection::LabTools, .group = group});
+            action = addCommand(owner, {.id = command.id, .section = MenuSection::LabFaults, .group = group});
         unused.removeOne(action);
 
         action->setVisible(true);

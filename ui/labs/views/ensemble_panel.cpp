@@ -172,8 +172,8 @@ QLayout* EnsemblePanel::makeButtons() {
         if (lab_) lab_->load().setRunning(!lab_->load().isRunning());
     });
     addButtonCommand(*crashLeader_,
-                     {.id = "lab.crashLeader", .icon = "crash", .section = MenuSection::LabTools});
-    addButtonCommand(*load_, {.id = "lab.generateLoad", .section = MenuSection::LabTools, .checked = [this] {
+                     {.id = "lab.crashLeader", .icon = "crash", .section = MenuSection::LabFaults});
+    addButtonCommand(*load_, {.id = "lab.generateLoad", .section = MenuSection::LabMore, .checked = [this] {
                                   return lab_ && lab_->load().isRunning();
                               }});
     auto* row = new QHBoxLayout;

@@ -48,21 +48,29 @@ ServerMenu::ServerMenu(OpenLab& lab, zk::Sid sid, QWidget& owner) : QMenu(&owner
 }
 
 void ServerMenu::addFaults() {
+    QMenu* const faults = addMenu(submenuTitle(MenuSection::LabFaults));
+    refreshOnShow(*faults);
+    const auto addFault = [this, faults](const char* name, const QString& text, const char* iconName,
+                                         std::function<void()> run, std::function<bool()> possible) {
+        faults->addAction(
+            makeCommand(MenuSection::LabFaults, name, text, iconName, std::move(run), std::move(possible)));
+    };
+
     const auto hasLinks = [this] { return lab_->faults().isAvailable() && lab_->servers().rowCount() > 1; };
     for (const bool cut : {true, false})
-        add(
+        addFault(
             cut ? "isolate" : "reconnect", cut ? tr("Isolate from peers") : tr("Reconnect to peers"),
             cut ? "isolate" : "heal",
             [this, cut] { lab_->faults().cutLinks(linksOfServer(lab_->faults().view(), sid_), cut); },
             [this, cut, hasLinks] { return hasLinks() && isIsolated(lab_->faults().view(), sid_) != cut; });
 
-    add(
+    addFault(
         "links", tr("Cut or delay links…"), "connect",
         [this] { (new LinkFaultDialog(lab_->faults(), sid_, parentWidget()->window()))->open(); }, hasLinks);
 
     for (const zk::ensemble::FaultType& type : zk::ensemble::faultTypes())
         if (type.target == zk::ensemble::FaultTarget::Server)
-            add(
+            addFault(
                 type.command, fromCore(type.title) + u'\u2026', type.icon,
                 [this, &type] {
                     (new ServerFaultDialog(lab_->faults(), type, sid_, parentWidget()->window()))->open();
@@ -72,15 +80,22 @@ void ServerMenu::addFaults() {
 
 CommandAction* ServerMenu::add(const char* name, const QString& text, const char* iconName,
                                std::function<void()> run, std::function<bool()> possible) {
+    CommandAction* const command =
+        makeCommand(MenuSection::LabSingleServers, name, text, iconName, std::move(run), std::move(possible));
+    addAction(command);
+    return command;
+}
+
+CommandAction* ServerMenu::makeCommand(MenuSection section, const char* name, const QString& text,
+                                       const char* iconName, std::function<void()> run,
+                                       std::function<bool()> possible) {
     const auto enabled = [this, check = std::move(possible)] {
         return server() != nullptr && (!check || check());
     };
-    const CommandSet set{*parentWidget(), MenuSection::LabServers, CommandContext::Window,
-                         tr("Server %1").arg(sid_), enabled};
-    CommandAction* command = set.add(QStringLiteral("lab.server%1.%2").arg(sid_).arg(QLatin1String(name)),
-                                     text, iconName, {}, std::move(run));
-    addAction(command);
-    return command;
+    const CommandSet set{*parentWidget(), section, CommandContext::Window, tr("Server %1").arg(sid_),
+                         enabled};
+    return set.add(QStringLiteral("lab.server%1.%2").arg(sid_).arg(QLatin1String(name)), text, iconName, {},
+                   std::move(run));
 }
 
 const zk::ensemble::ServerView* ServerMenu::server() const {

@@ -28,6 +28,9 @@ class ServerMenu : public QMenu {
     QString verbText(const zk::ensemble::LabCommand& command) const;
     CommandAction* add(const char* name, const QString& text, const char* iconName, std::function<void()> run,
                        std::function<bool()> possible = {});
+    CommandAction* makeCommand(MenuSection section, const char* name, const QString& text,
+                               const char* iconName, std::function<void()> run,
+                               std::function<bool()> possible);
     void addFaults();
 
     QPointer<OpenLab> lab_;

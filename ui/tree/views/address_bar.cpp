@@ -61,7 +61,8 @@ AddressBar::AddressBar(QWidget* parent)
         for (const std::string& path : bookmarks())
             marks_->addAction(withoutKeys(fromUtf8(path)), this, [this, path] { open(path); });
         if (marks_->isEmpty())
-            marks_->addAction(tr("No bookmarks yet. Add one from the Znode menu."))->setEnabled(false);
+            marks_->addAction(tr("No bookmarks yet. To add one, choose Znode > More > Bookmark the znode."))
+                ->setEnabled(false);
     });
     refresh();
 }

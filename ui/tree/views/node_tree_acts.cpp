@@ -158,15 +158,15 @@ bool NodeTree::areMarksOutOfView() const {
 void NodeTree::remove() {
     if (!remove_->isEnabled()) return;
     if (areMarksOutOfView())
-        return Q_EMIT missing(tr("Nothing was deleted, because the marked znodes are not on screen. In the "
-                                 "Znode menu, choose “Delete the marked znodes” or “Unmark all”."));
+        return Q_EMIT missing(tr("Nothing was deleted, because the marked znodes are not on screen. Scroll "
+                                 "to one of them and try again, or choose Znode > More > Unmark all."));
     if (const auto paths = chosenToGo(); !paths.empty()) confirmDelete(paths);
 }
 
 void NodeTree::removeMarked() {
     if (!session_ || session_->readOnly()) return;
     if (model_->marked() == 0)
-        return Q_EMIT missing(tr("No znodes are marked. Mark some first with Ctrl+click or the Znode menu."));
+        return Q_EMIT missing(tr("No znodes are marked. Mark some first with Ctrl+click or Znode > More."));
     if (const auto paths = chosenToGo(); !paths.empty()) confirmDelete(paths);
 }
 
@@ -274,56 +274,81 @@ void NodeTree::setLook(const QVariantMap& look) {
 
 // These shortcuts need the tree's focus, because text fields use the same keys.
 void NodeTree::addCommands() {
-    CommandSet set{*view_, MenuSection::EditClipboard, CommandContext::Focus};
+    CommandSet set{*view_, MenuSection::ZnodeClipboard, CommandContext::Focus};
     set.enabled = [this] { return view_->currentIndex().isValid(); };
     const auto writable = [this] { return mayWrite(); };
     const auto movable = [this] { return mayWrite() && mayGo(currentPath()); };
     const auto hasTarget = [this] { return model_->marked() > 0 || !currentPath().empty(); };
     const auto removable = [this] { return remove_->isEnabled(); };
-    set.add("znode.cut", tr("Cut znodes"), nullptr, "Ctrl+X", [this] { cut(); }, removable);
-    set.add("znode.copy", tr("Copy znodes"), "copy", "Ctrl+C", [this] { copy(); }, hasTarget);
     set.add(
-        "znode.paste", tr("Paste znodes as children…"), nullptr, "Ctrl+V", [this] { paste(); },
-        [this] { return create_->isEnabled(); });
-    set.add("tree.selectAll", tr("Select all"), nullptr, "Ctrl+A", [this] { markChildren(); });
-    set.section = MenuSection::ZnodeSubtree;
-    set.add("znode.rename", tr("Rename or move the znode…"), nullptr, "F2", [this] { rename(); }, movable);
-    set.add("znode.duplicate", tr("Duplicate the znode…"), nullptr, {}, [this] { duplicate(); }, movable);
-    QAction* erase = set.add(
+           "znode.cut", tr("Cut znodes"), nullptr, "Ctrl+X", [this] { cut(); }, removable)
+        ->shortenInMenus(tr("Cut"));
+    set.add(
+           "znode.copy", tr("Copy znodes"), "copy", "Ctrl+C", [this] { copy(); }, hasTarget)
+        ->shortenInMenus(tr("Copy"));
+    set.add(
+           "znode.paste", tr("Paste znodes as children…"), nullptr, "Ctrl+V", [this] { paste(); },
+           [this] { return create_->isEnabled(); })
+        ->shortenInMenus(tr("Paste"));
+
+    set.section = MenuSection::ZnodeEdit;
+    set.add(
+           "znode.rename", tr("Rename or move the znode…"), nullptr, "F2", [this] { rename(); }, movable)
+        ->shortenInMenus(tr("Rename or move…"));
+    set.add(
+           "znode.duplicate", tr("Duplicate the znode…"), nullptr, {}, [this] { duplicate(); }, movable)
+        ->shortenInMenus(tr("Duplicate…"));
+
+    set.section = MenuSection::ZnodeDelete;
+    CommandAction* erase = set.add(
         "znode.delete", tr("Delete the znode…"), "trash", standardKeys(Shortcut::Delete),
         [this] { remove(); }, removable);
+    erase->shortenInMenus(tr("Delete…"));
     connect(model_, &TreeModel::marksChanged, erase, [this, erase, single = erase->text()] {
         const int marked = int(model_->marked());
         erase->setText(marked < 2 ? single : tr("Delete %Ln marked znodes…", nullptr, marked));
     });
+
+    set.section = MenuSection::ZnodeExport;
     set.add("znode.export", tr("Export znodes…"), "save", {}, [this] { askToExport(); }, hasTarget);
-    set.add("znode.import", tr("Import znodes…"), nullptr, {}, [this] { askToImport(); }, writable);
     set.add(
         "znode.download", tr("Download to a folder…"), nullptr, {}, [this] { askToDownload(); },
         [this] { return !currentPath().empty(); });
+
+    set.section = MenuSection::ZnodeImport;
+    set.add("znode.import", tr("Import znodes…"), nullptr, {}, [this] { askToImport(); }, writable);
     set.add("znode.upload", tr("Upload a folder…"), nullptr, {}, [this] { askToUpload(); }, writable);
-    set.section = MenuSection::None; // The context menu has it. The Znode menu must fit a low screen.
     set.add(
         "znode.uploadAgain", tr("Upload the same folder again…"), nullptr, {}, [this] { uploadAgain(); },
         [this] { return mayWrite() && KnownFolders::of(*session_).containing(currentPath()); });
-    set.section = MenuSection::ZnodeMarks;
+
+    set.section = MenuSection::ZnodeMore;
     set.add("marks.toggle", tr("Mark or unmark the znode"), "marked", "Space", [this] { toggleMark(); });
+    set.section = MenuSection::None; // The menus have "Mark all children", which does the same.
+    set.add("tree.selectAll", tr("Select all"), nullptr, "Ctrl+A", [this] { markChildren(); });
 }
 
 void NodeTree::contextMenuEvent(QContextMenuEvent* event) {
     if (!view_->currentIndex().isValid()) return;
+
+    const auto fill = [this](QMenu& target, std::initializer_list<std::string_view> ids) {
+        for (const std::string_view id : ids) {
+            if (id.empty()) target.addSeparator();
+            if (QAction* command = findCommand(*view_, id)) target.addAction(command);
+        }
+        refreshOnShow(target);
+    };
+
     QMenu menu(this);
-    for (const std::string_view id :
-         {"znode.create", "znode.delete", "", "znode.searchSubtree", "znode.replace", "znode.compare", "",
-          // The clipboard and files.
-          "znode.copyPath", "znode.copy", "znode.cut", "znode.paste", "znode.duplicate", "znode.rename", "",
-          "znode.export", "znode.import", "znode.download", "znode.upload", "znode.uploadAgain", "",
-          // The view.
-          "window.refresh", "marks.toggle", "znode.pin", "znode.authenticate"}) {
-        if (id.empty()) menu.addSeparator();
-        if (QAction* command = findCommand(*view_, id)) menu.addAction(command);
-    }
-    refreshOnShow(menu);
+    fill(menu, {"znode.create", "znode.rename", "znode.duplicate", "znode.delete", ""});
+    fill(menu, {"znode.cut", "znode.copy", "znode.paste", "znode.copyPath", ""});
+    fill(menu, {"znode.searchSubtree", "znode.replace", "znode.compare", ""});
+    fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeImport)),
+         {"znode.import", "znode.upload", "znode.uploadAgain"});
+    fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeExport)), {"znode.export", "znode.download"});
+    fill(*menu.addMenu(submenuTitle(MenuSection::ZnodeMore)),
+         {"window.refresh", "znode.bookmark", "znode.pin", "znode.authenticate", "", "marks.toggle",
+          "marks.children", "marks.clear"});
     menu.exec(event->globalPos());
 }
 

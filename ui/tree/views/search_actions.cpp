@@ -25,11 +25,12 @@ SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QW
     : QWidget(parent), results_(results), tree_(std::move(tree)) {
     const auto hasSelection = [this] { return results_.selectionModel()->hasSelection(); };
     const auto isWritable = [this] { return tree_().session() != nullptr && !tree_().session()->readOnly(); };
-    const CommandSet set{results, MenuSection::None, CommandContext::Focus, {}, hasSelection};
+    CommandSet set{results, MenuSection::None, CommandContext::Focus, {}, hasSelection};
     set.add("search.copy", tr("Copy the selected results"), "copy", "Ctrl+C",
             [this] { tree_().copyPaths(subtreesOfHits(selectedHits()), results_.selectedText()); });
     set.add("search.export", tr("Export the selected results…"), "save", {},
             [this] { tree_().askToExportPaths(subtreesOfHits(selectedHits())); });
+    set.section = MenuSection::ZnodeDelete;
     set.add(
         "search.delete", tr("Delete the selected results…"), "trash", standardKeys(Shortcut::Delete),
         [this] { remove(); }, [=] { return hasSelection() && isWritable(); });

@@ -18,7 +18,7 @@ static void filterChildren(NodeTree& tree) {
 }
 
 static void addTreeOptions(CommandSet set, const std::function<NodeTree&()>& tree) {
-    set.section = MenuSection::ViewAppearance;
+    set.section = MenuSection::ViewTree;
     set.group = QObject::tr("Live updates");
     const auto addLive = [&](const char* id, const QString& text, TreeModel::Live live) {
         set.addChoice(id, text, [=] { tree().setLive(live); }, [=] { return tree().model().live() == live; });
@@ -60,7 +60,7 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
             Q_EMIT tree().sought();
             work(tree());
         };
-        set.add(id, text, icon, keys, run, condition);
+        return set.add(id, text, icon, keys, run, condition);
     };
     const auto writable = [tree] { return tree().mayWrite(); };
     const auto selected = [tree] { return tree().view().currentIndex().isValid(); };
@@ -78,12 +78,19 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
         [&address](NodeTree&) { address.showBookmarks(); });
     set.section = MenuSection::EditFind;
     add("tree.filter", QObject::tr("Filter children by name"), "filter", "Ctrl+J", filterChildren);
-    add("znode.replace", QObject::tr("Replace in the subtree…"), nullptr, "", &NodeTree::replaceText,
-        [tree] { return tree().mayWrite() && !tree().currentPath().empty(); });
-    set.section = MenuSection::ZnodeEdit;
-    add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create,
-        [tree] { return tree().mayWrite() && !tree().currentPath().empty(); });
+
+    set.section = MenuSection::ZnodeSubtree;
+    add("znode.replace", QObject::tr("Replace in the subtree…"), nullptr, "", &NodeTree::replaceText, [tree] {
+        return tree().mayWrite() && !tree().currentPath().empty();
+    })->shortenInMenus(QObject::tr("Replace…"));
+    set.section = MenuSection::ZnodeCreate;
+    add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create, [tree] {
+        return tree().mayWrite() && !tree().currentPath().empty();
+    })->shortenInMenus(QObject::tr("Create…"));
+    set.section = MenuSection::ZnodePath;
     add("znode.copyPath", QObject::tr("Copy path"), "copy", "Ctrl+Shift+C", &NodeTree::copyPath, selected);
+
+    set.section = MenuSection::ZnodeMore;
     add(
         "znode.bookmark", QObject::tr("Bookmark the znode"), "bookmark", "Ctrl+D",
         [&address](NodeTree&) { address.bookmark(); }, selected);
@@ -91,11 +98,12 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
         selected);
     add("znode.authenticate", QObject::tr("Authenticate…"), "padlock", "Ctrl+Shift+K",
         &NodeTree::authenticate);
-    set.section = MenuSection::ZnodeMarks;
     add("marks.children", QObject::tr("Mark all children"), nullptr, "Ctrl+Shift+A", &NodeTree::markChildren,
         selected);
     add("marks.clear", QObject::tr("Unmark all"), nullptr, "Ctrl+Shift+U",
         [](NodeTree& in) { in.model().clearMarks(); });
+
+    set.section = MenuSection::None; // The tree's own Delete also applies to the marked znodes.
     add("marks.delete", QObject::tr("Delete the marked znodes…"), "trash", "Ctrl+Shift+Del",
         &NodeTree::removeMarked, writable);
 }

@@ -476,7 +476,7 @@ void BrowseWorkspace::addConnectionCommands() {
     CommandSet{*this, MenuSection::FileOpen}.add("connection.open", tr("Connect…"), "connect", "Ctrl+O",
                                                  [this] { askToConnect(); });
 
-    CommandSet set{.owner = *this, .section = MenuSection::FileConnection, .enabled = [this] {
+    CommandSet set{.owner = *this, .section = MenuSection::FileThisConnection, .enabled = [this] {
                        return session() != nullptr;
                    }};
     set.add("connection.edit", tr("Edit connection…"), nullptr, {}, [this] { change(session()); });
@@ -487,6 +487,7 @@ void BrowseWorkspace::addConnectionCommands() {
         [this] { connector_->showServerCertificate(session()->options()); },
         [this] { return session() != nullptr && session()->options().tls; });
     status_->findChild<LockButton*>()->registerCommands();
+    set.section = MenuSection::FileConnection;
     set.add(
         "connection.close", tr("Close this connection"), "close", "Ctrl+W",
         [this] { window_.perform(Request::Close); }, [this] { return session() != nullptr || !isVisible(); });
@@ -505,7 +506,7 @@ void BrowseWorkspace::addConnectionCommands() {
     set.add("changes.undo", tr("Undo the last change"), "undo", standardKeys(QKeySequence::Undo),
             [this] { connections_->current().undo(); });
 
-    set.section = MenuSection::ZnodeValue;
+    set.section = MenuSection::EditSave;
     set.add("value.save", tr("Save the value"), "save", standardKeys(QKeySequence::Save), [this] {
         if (page().showsActiveEdit())
             page().save();
@@ -515,24 +516,30 @@ void BrowseWorkspace::addConnectionCommands() {
     set.enabled = [this] { return page().mayDo("review"); };
     set.add("value.review", tr("Review changes and save…"), nullptr, "Ctrl+Shift+S",
             [this] { page().reviewAndSave(); });
+    set.section = MenuSection::EditPending;
     set.add("value.collect", tr("Add the value to the pending changes"), nullptr, "Ctrl+Shift+P",
             [this] { page().collect(); });
 }
 
 void BrowseWorkspace::addViewCommands() {
+    CommandSet{window_, MenuSection::EditFind}.add("znode.search", tr("Search znodes…"), "search",
+                                                   "Ctrl+Shift+F",
+                                                   [this] { window_.perform(Request::Search); });
+    const CommandSet subtree{.owner = *this, .section = MenuSection::ZnodeSubtree, .enabled = [this] {
+                                 return session() != nullptr;
+                             }};
+    subtree
+        .add("znode.searchSubtree", tr("Search this subtree…"), "search", {},
+             [this] { searchSubtree(tree().openPath()); })
+        ->shortenInMenus(tr("Search…"));
     addTreeCommands(*this, *addressBar_, [this]() -> NodeTree& { return tree(); });
-    CommandSet{*this, MenuSection::EditFind}.add("znode.search", tr("Search znodes…"), "search",
-                                                 "Ctrl+Shift+F",
-                                                 [this] { window_.perform(Request::Search); });
-    const CommandSet subtree{
-        .owner = *this, .section = MenuSection::EditFind, .enabled = [this] { return session() != nullptr; }};
-    subtree.add("znode.searchSubtree", tr("Search this subtree…"), "search", {},
-                [this] { searchSubtree(tree().openPath()); });
     subtree.add("znode.compare", tr("Compare this subtree…"), "compare", {},
                 [this] { Q_EMIT compareRequested(tree().openPath()); });
     CommandSet{*this, MenuSection::EditFind, CommandContext::Visible}.add(
         "value.replace", tr("Replace in the value…"), nullptr, standardKeys(Shortcut::Replace),
         [this] { page().replace(); }, [this] { return !page().shownPath().empty(); });
+
+    findCommand(*this, "znode.compare")->shortenInMenus(tr("Compare…"));
 
     // The classroom registers the same command for its own chart.
     CommandSet{*this, MenuSection::ViewPages, CommandContext::Visible}.add(

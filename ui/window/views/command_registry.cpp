@@ -10,6 +10,7 @@
 #include <QApplication>
 #include <QHelpEvent>
 #include <QMenu>
+#include <QMenuBar>
 #include <QStackedLayout>
 #include <QTabBar>
 #include <QToolTip>
@@ -53,6 +54,33 @@ static void addMenuBarEntry(QMenu& menu, CommandAction& command) {
     entry->setEnabled(command.isAvailable());
     entry->setCheckable(command.isCheckable());
     entry->setChecked(command.isChecked());
+}
+
+// Returns true if the section's commands are listed only while the view that owns them is on screen.
+static bool belongsToOneView(MenuSection section) {
+    using enum MenuSection;
+    const auto isIn = [section](MenuSection first, MenuSection last) {
+        return section >= first && section <= last;
+    };
+    return isIn(EditSave, EditFind) || isIn(ViewPages, ViewTree) || isIn(ZnodeCreate, ZnodeMore) ||
+           isIn(WindowPanels, WindowLayout);
+}
+
+// Returns true if a separator precedes the section.
+static bool startsMenuBlock(MenuSection section) {
+    using enum MenuSection;
+    const bool continuesBlock =
+        section == EditValue || section == ZnodeEdit || section == ZnodeDelete || section == ZnodePath;
+    return !continuesBlock && submenuTitle(section).isEmpty();
+}
+
+// Returns the submenu with this title, which is created on first use, or `menu` if the title is empty.
+static QMenu& submenuNamed(QMenu& menu, const QString& title) {
+    if (title.isEmpty()) return menu;
+
+    for (const QAction* entry : menu.actions())
+        if (entry->menu() != nullptr && entry->text() == title) return *entry->menu();
+    return *menu.addMenu(title);
 }
 
 CommandRegistry::CommandRegistry(QWidget& window, Settings& settings)
@@ -117,19 +145,46 @@ QList<CommandAction*> CommandRegistry::commands() {
     return distinct;
 }
 
+// Returns the commands of the sections from `first` to `last` that apply to what is on screen.
+QList<CommandAction*> CommandRegistry::menuCommands(MenuSection first, MenuSection last) {
+    QList<CommandAction*> listed = commands();
+    listed.removeIf([&](const CommandAction* command) {
+        return command->section < first || command->section > last || !command->isInContext() ||
+               (belongsToOneView(command->section) && !command->isOnScreen());
+    });
+
+    // The menu bar takes the focus while the user moves from one menu to the next.
+    const QWidget* focus = window_.focusWidget();
+    if (qobject_cast<const QMenuBar*>(focus) != nullptr) focus = focusBeforeMenuBar_;
+
+    const CommandAction* deletion = nullptr;
+    for (const CommandAction* command : std::as_const(listed)) {
+        if (command->section != MenuSection::ZnodeDelete) continue;
+        if (command->owner().isAncestorOf(focus)) {
+            deletion = command;
+            break;
+        }
+        if (command->id == QLatin1String("znode.delete")) deletion = command;
+    }
+    listed.removeIf([deletion](const CommandAction* command) {
+        return command->section == MenuSection::ZnodeDelete && command != deletion;
+    });
+    return listed;
+}
+
 void CommandRegistry::fill(QMenu& menu, MenuSection first, MenuSection last) {
     menu.clear();
     qDeleteAll(menu.findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
-    QHash<QString, QMenu*> groups{{QString(), &menu}};
+
     MenuSection section = first;
-    for (CommandAction* command : commands()) {
-        if (command->section < first || command->section > last) continue;
-        if (!command->group.isEmpty() && !command->isInContext()) continue;
-        if (std::exchange(section, command->section) != command->section) menu.addSeparator();
-        QMenu*& group = groups[command->group];
-        if (group == nullptr) group = menu.addMenu(command->group);
-        addMenuBarEntry(*group, *command);
+    for (CommandAction* command : menuCommands(first, last)) {
+        const bool isNewSection = std::exchange(section, command->section) != command->section;
+        if (isNewSection && startsMenuBlock(section) && !menu.isEmpty()) menu.addSeparator();
+        addMenuBarEntry(submenuNamed(submenuNamed(menu, submenuTitle(section)), command->group), *command);
     }
+
+    // An empty menu would not open, and macOS would hide it.
+    if (menu.isEmpty()) menu.addAction(tr("No commands in this view"))->setEnabled(false);
 }
 
 // Qt ignores a shortcut that two commands have. A stored shortcut therefore overrides a default one, and of
@@ -235,6 +290,8 @@ bool CommandRegistry::eventFilter(QObject* watched, QEvent* event) {
     if (widget == nullptr) return false;
     // Qt sends this event just before it looks up a shortcut, so the commands are up to date by then.
     if (event->type() == QEvent::ShortcutOverride && widget->isWindow()) refreshForShortcut();
+    if (event->type() == QEvent::FocusIn && widget->window() == &window_ && !widget->inherits("QMenuBar"))
+        focusBeforeMenuBar_ = widget;
     if (event->type() == QEvent::ParentChange) revision_.reset();
     if (event->type() != QEvent::ToolTip || widget->window() != &window_) return false;
     const auto* help = static_cast<QHelpEvent*>(event);

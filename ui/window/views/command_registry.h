@@ -9,6 +9,7 @@
 #include "ui/common/views/command.h"
 
 #include <QHash>
+#include <QPointer>
 
 #include <optional>
 
@@ -26,7 +27,8 @@ class CommandRegistry : public QObject {
     // Returns one refreshed command for each identifier, in menu order. Of several instances, it returns the
     // one that is in context.
     QList<CommandAction*> commands();
-    // Replaces the contents of `menu` with the commands of the sections from `first` to `last`.
+    // Replaces the contents of `menu` with the commands of the sections from `first` to `last`. It omits
+    // those that belong to a view that is not on screen.
     void fill(QMenu& menu, MenuSection first, MenuSection last);
 
     // Returns the title of another command or button that can respond to `keys` at the same time as
@@ -50,6 +52,7 @@ class CommandRegistry : public QObject {
     using StoredShortcuts = QHash<QString, QList<QKeySequence>>; // The keys are identifiers in lower case.
 
     QList<CommandAction*> commandsInWindow() const;
+    QList<CommandAction*> menuCommands(MenuSection first, MenuSection last);
     StoredShortcuts readStoredShortcuts() const;
     void update();
     void applyShortcuts();
@@ -63,6 +66,7 @@ class CommandRegistry : public QObject {
     StoredShortcuts stored_;
     std::optional<quint64> revision_; // The revision of commands_. It is empty after a widget was reparented.
     QStringList reported_;
+    QPointer<QWidget> focusBeforeMenuBar_;
 };
 
 } // namespace viv

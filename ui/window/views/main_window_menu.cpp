@@ -34,8 +34,8 @@ void MainWindow::makeMenuBar() {
     };
     add(tr("File"), MenuSection::FileOpen, MenuSection::FileApplication);
     add(tr("Edit"), MenuSection::EditChanges, MenuSection::EditFind);
-    add(tr("View"), MenuSection::ViewWorkspaces, MenuSection::ViewAppearance);
-    add(tr("Znode"), MenuSection::ZnodeEdit, MenuSection::ZnodeMarks);
+    add(tr("View"), MenuSection::ViewWorkspaces, MenuSection::ViewZoom);
+    add(tr("Znode"), MenuSection::ZnodeCreate, MenuSection::ZnodeMore);
     add(tr("Lab"), MenuSection::LabOpen, MenuSection::LabClose);
     add(tr("Window"), MenuSection::WindowPanels, MenuSection::WindowTabs);
     add(tr("Help"), MenuSection::Help, MenuSection::Help);
@@ -57,9 +57,9 @@ void MainWindow::addCommands() {
     const CommandSet find{*this, MenuSection::EditFind}, help{*this, MenuSection::Help};
     find.add("window.find", tr("Find in the current view"), "search", standardKeys(QKeySequence::Find),
              [this] { perform(Request::Find); });
-    CommandSet{*this, MenuSection::ViewNavigation}.add("window.refresh", tr("Refresh"), "refresh",
-                                                       standardKeys(QKeySequence::Refresh),
-                                                       [this] { perform(Request::Refresh); });
+    CommandSet{*this, MenuSection::ViewTree}.add("window.refresh", tr("Refresh"), "refresh",
+                                                 standardKeys(QKeySequence::Refresh),
+                                                 [this] { perform(Request::Refresh); });
     help.add("help.manual", tr("Help"), nullptr, standardKeys(Shortcut::Help), [this] { showHelp(); });
     help.add("help.shortcuts", tr("Keyboard shortcuts"), nullptr, "Ctrl+F1", [this] { showShortcuts(); });
     palette_ = help.add("help.search", tr("Search commands…"), "search", "Ctrl+K", [this] { showPalette(); });
@@ -89,7 +89,7 @@ void MainWindow::addZoomCommands(Settings& settings) {
         settings.set(Choice::Zoom,
                      std::clamp(settings.value(Choice::Zoom).toInt() + percent, rule.least, rule.most));
     };
-    const CommandSet zoom{*this, MenuSection::ViewAppearance};
+    const CommandSet zoom{*this, MenuSection::ViewZoom};
     zoom.add("window.zoomIn", tr("Zoom in"), nullptr, "Ctrl+=; Ctrl++", [zoomBy] { zoomBy(kStepPercent); });
     zoom.add("window.zoomOut", tr("Zoom out"), nullptr, "Ctrl+-", [zoomBy] { zoomBy(-kStepPercent); });
     zoom.add("window.zoomReset", tr("Reset zoom"), nullptr, "Ctrl+0",
@@ -115,6 +115,8 @@ void MainWindow::showPalette() {
         all.push_back(
             {command->icon(), command->title(), tr("not available now"), nullptr, command->isAvailable()});
         all.back().keywords = searchKeywords(command->id);
+        if (!command->title().endsWith(withoutItsKey(command->text())))
+            all.back().keywords += u' ' + command->text(); // The menus show a shorter name.
         // The search has no check marks, so a button that toggles is listed under its current label.
         if (const auto* button = qobject_cast<QAbstractButton*>(&command->owner());
             button != nullptr && command->isChecked())

@@ -90,7 +90,7 @@ QLayout* AclPage::makeEntryButtons() {
     presets_->setText(tr("Presets") + QStringLiteral(" \u25be"));
     presets_->setAccessibleName(tr("Use a common ACL"));
     presets_->setToolTip(tr("Use a common ACL (Alt+P)"));
-    CommandSet{*this, MenuSection::ZnodeValue, CommandContext::Visible}.addButton(
+    CommandSet{*this, MenuSection::EditValue, CommandContext::Visible}.addButton(
         *presets_, "acl.presets", presets_->accessibleName(), "Alt+P");
     presets_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(presets_);

@@ -36,7 +36,7 @@ ChildrenPage::ChildrenPage(QWidget* parent)
     QAction* const editValue = addCommand(*table_, {.id = "znode.editChild",
                                                     .text = tr("Edit the child's value"),
                                                     .keys = "F2",
-                                                    .section = MenuSection::ZnodeValue,
+                                                    .section = MenuSection::EditValue,
                                                     .context = CommandContext::Focus,
                                                     .run = [this] { startEdit(); }});
     table_->setMenuEntries([this, editValue](QMenu& menu, const QModelIndex& cell) {
@@ -81,7 +81,7 @@ void ChildrenPage::attach(NodeTree& tree, QWidget& page) {
             return Q_EMIT failed(tr("The selected znodes belong to ZooKeeper, and cannot be deleted."));
         connect(&tree.confirmDelete(paths)->review(), &Review::worked, model_, &ChildrenModel::poll);
     };
-    CommandSet{*table_, MenuSection::ZnodeValue, CommandContext::Focus}.add(
+    CommandSet{*table_, MenuSection::ZnodeDelete, CommandContext::Focus}.add(
         "children.delete", tr("Delete the selected children…"), "trash", standardKeys(Shortcut::Delete),
         erase,
         [this] { return session_ && !session_->readOnly() && table_->selectionModel()->hasSelection(); });

@@ -93,7 +93,7 @@ void NodePage::makeSaving() {
     saveOtherwise_->setAccessibleName(tr("Other ways to save"));
     saveOtherwise_->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(saveOtherwise_);
-    const CommandSet set{*this, MenuSection::ZnodeValue, CommandContext::Visible};
+    CommandSet set{*this, MenuSection::EditPending, CommandContext::Visible};
     const auto add = [&](const char* name, const QString& text, void (NodePage::*run)()) {
         QAction* action = set.add(std::string("value.") + name, text, nullptr, {}, std::bind_front(run, this),
                                   [this, name] { return mayDo(name); });
@@ -102,6 +102,8 @@ void NodePage::makeSaving() {
     };
     add("collectDeletion", tr("Add this znode's deletion to pending changes"), &NodePage::collectDeletion);
     menu->addSeparator();
+    set.section = MenuSection::EditValue;
+    set.group = ValueEditor::tr("Value");
     add("toFile", tr("Save to a file…"), &NodePage::saveToFile);
     add("fromFile", tr("Load from a file…"), &NodePage::takeFromFile);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {

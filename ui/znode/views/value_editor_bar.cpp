@@ -36,7 +36,7 @@ QWidget* ValueEditor::makeViewModes() {
         {Face::Image, tr("Image"), tr("Show the value as an image (Alt+3)")},
         {Face::Java, tr("Java"), tr("Show the Java objects in the value (Alt+4)")}};
 
-    const CommandSet set{*this, MenuSection::ZnodeValue, CommandContext::Visible, tr("Value")};
+    const CommandSet set{*this, MenuSection::EditValue, CommandContext::Visible, tr("Value")};
     for (const auto& [face, name, tip] : faces) {
         auto* button = new QToolButton(frame);
         button->setText(name);
@@ -73,7 +73,7 @@ void ValueEditor::makeBar() {
     format_->setPopupMode(QToolButton::InstantPopup);
 
     auto* layouts = new QMenu(format_);
-    const CommandSet set{*layouts, MenuSection::ZnodeValue, CommandContext::Visible, tr("Value")};
+    const CommandSet set{*layouts, MenuSection::EditValue, CommandContext::Visible, tr("Value")};
     set.add("value.indent", tr("&Indent"), nullptr, {}, [this] { layOut(Layout::Indented); })
         ->setObjectName(QStringLiteral("indent"));
     set.add("value.compact", tr("&Compact"), nullptr, {}, [this] { layOut(Layout::Compact); })

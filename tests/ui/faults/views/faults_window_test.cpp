@@ -94,8 +94,15 @@ class FaultsWindow : public LabWindow {
     }
     static void choose(QMenu& menu, const std::string& text) {
         Q_EMIT menu.aboutToShow();
-        for (QAction* action : menu.actions())
-            if (action->text().startsWith(fromUtf8(text))) return action->trigger();
+        QList<QAction*> entries = menu.actions();
+        for (QMenu* submenu : menu.findChildren<QMenu*>()) {
+            Q_EMIT submenu->aboutToShow();
+            entries += submenu->actions();
+        }
+
+        for (QAction* action : std::as_const(entries))
+            if (action->menu() == nullptr && action->text().startsWith(fromUtf8(text)))
+                return action->trigger();
         ADD_FAILURE() << "the menu has no " << text;
     }
     static void chooseFromContextMenu(QWidget& widget, const QPoint& where, const std::string& text) {

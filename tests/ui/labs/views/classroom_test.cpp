@@ -163,7 +163,7 @@ TEST_F(Classroom, CommandsActOnTheEnsembleOnScreen) {
     classroom->model().replay(classroom->ensemble()->toRecorded(), QStringLiteral("earlier"));
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     for (const CommandAction* command : console->window().registry().commands())
-        if (command->section == MenuSection::LabServers || command->id.startsWith(QLatin1String("fault."))) {
+        if (command->section >= MenuSection::LabServers && command->section <= MenuSection::LabFaults) {
             EXPECT_TRUE(!command->isAvailable() || command->id.startsWith(QLatin1String("classroom.")))
                 << command->id.toStdString();
         }

@@ -25,6 +25,7 @@
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTabWidget>
+#include <QTimer>
 #include <QToolButton>
 #include <QToolTip>
 #include <QTreeView>
@@ -76,9 +77,24 @@ class Registry : public LabWindow {
         for (const QAction* title : window().menuBar()->actions()) {
             Q_EMIT title->menu()->aboutToShow();
             for (QAction* entry : title->menu()->actions())
-                if (entry->text().startsWith(QLatin1String(text))) return entry;
+                if (entry->text().startsWith(QString::fromUtf8(text))) return entry;
         }
         return nullptr;
+    }
+    // Returns the texts of a menu's visible entries, without their shortcuts.
+    static QStringList entriesOf(const QMenu& menu) {
+        QStringList texts;
+        for (const QAction* entry : menu.actions())
+            if (entry->isVisible() && !entry->isSeparator()) texts += entry->text().section(u'\t', 0, 0);
+        return texts;
+    }
+    // Returns the menus of the window, except the lists of choices, such as encodings and metrics.
+    QList<QPointer<QMenu>> allMenus() {
+        QList<QPointer<QMenu>> menus;
+        for (QMenu* menu : window().findChildren<QMenu*>())
+            if (menu->isEmpty() || !std::ranges::all_of(menu->actions(), &QAction::isCheckable))
+                menus += menu;
+        return menus;
     }
     // Some pages exist only after their first use.
     void createAllPages() {
@@ -128,8 +144,93 @@ TEST_F(Registry, TheSearchAndTheMenuBarListEveryCommand) {
         EXPECT_EQ(found.match(found.index(0, 0), Qt::DisplayRole, each->title(), -1, Qt::MatchExactly).size(),
                   1);
         EXPECT_TRUE(entries.contains(each->text()) || each->section == MenuSection::None ||
-                    !each->isInContext());
+                    each->section == MenuSection::ZnodeDelete || !each->isInContext() || !each->isOnScreen());
     }
+}
+
+TEST_F(Registry, ReleasedCommandsKeepTheirIdentifiersShortcutsAndNames) {
+    createAllPages();
+    command("operate.health").trigger();
+    command("workspace.classroom").trigger(); // Some of its commands exist only while it shows a lab.
+    QFile released(QStringLiteral(VIV_TESTS_DIR "/ui/window/views/released_commands.tsv"));
+    ASSERT_TRUE(released.open(QIODevice::ReadOnly | QIODevice::Text));
+    released.readLine(); // The first line is a comment.
+
+    window().showPalette();
+    const std::unique_ptr<CommandPalette> palette(window().findChild<CommandPalette*>());
+    const QList<CommandAction*> all = window().registry().commands();
+    while (!released.atEnd()) {
+        const QStringList fields = QString::fromUtf8(released.readLine()).trimmed().split(u'\t');
+        SCOPED_TRACE(qPrintable(fields.at(0)));
+        const auto found = std::ranges::find(all, fields.at(0), &CommandAction::id);
+        if (found == all.end()) {
+            ADD_FAILURE() << "the command no longer exists";
+            continue;
+        }
+#ifdef Q_OS_LINUX
+        EXPECT_EQ(QKeySequence::listToString((*found)->defaultKeys).toStdString(),
+                  fields.at(1).toStdString());
+#endif
+
+        palette->line().setText(fields.at(2));
+        const QAbstractItemModel& list = *palette->list().model();
+        EXPECT_FALSE(
+            list.match(list.index(0, 0), Qt::DisplayRole, (*found)->title(), 1, Qt::MatchExactly).isEmpty());
+    }
+}
+
+TEST_F(Registry, MenusAreShortAndOmitTheCommandsOfOtherViews) {
+    createAllPages();
+    for (const std::string_view workspace : {"workspace.browse", "operate.health", "workspace.classroom"}) {
+        SCOPED_TRACE(workspace);
+        command(workspace.data()).trigger();
+        for (const QPointer<QMenu>& menu : allMenus())
+            if (menu) Q_EMIT menu->aboutToShow();
+        for (const QMenu* menu : allMenus())
+            EXPECT_LE(entriesOf(*menu).size(), 14) << qPrintable(entriesOf(*menu).join(u'|'));
+
+        for (const char* ofBrowse : {"Create…", "Save the value", "Sort", "Panels"})
+            EXPECT_EQ(menuEntry(ofBrowse) != nullptr, workspace == "workspace.browse") << ofBrowse;
+        const QStringList view = entriesOf(*window().menuBar()->actions().at(2)->menu());
+        EXPECT_EQ(view.count(u"Operate"), workspace == "operate.health" ? 2 : 1) << "it is also a submenu";
+    }
+}
+
+TEST_F(Registry, TheTreeHasAShortContextMenu) {
+    QStringList entries;
+    QTimer::singleShot(0, &window(), [&entries] {
+        auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        entries = entriesOf(*menu);
+        menu->close();
+    });
+    QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
+    QApplication::sendEvent(&tree(), &event);
+
+    EXPECT_EQ(entries.join(u'|').toStdString(),
+              "Create…|Rename or move…|Duplicate…|Delete…|Cut|Copy|Paste|Copy path|"
+              "Search…|Replace…|Compare…|Import|Export|More");
+    EXPECT_TRUE(matches("Compare…").contains(command("znode.compare").title()));
+}
+
+TEST_F(Registry, TheOnlyDeleteActsOnTheSelectionThatHasTheFocus) {
+    const auto deletions = [this] {
+        QMenu& menu = *window().menuBar()->actions().at(3)->menu();
+        Q_EMIT menu.aboutToShow();
+        return entriesOf(menu).filter(QStringLiteral("Delete")).join(u'|').toStdString();
+    };
+    window().showSearch();
+    type("Alt+5");
+    EXPECT_EQ(deletions(), "Delete…");
+
+    command("children.delete").owner().setFocus();
+    EXPECT_EQ(deletions(), "Delete the selected children…");
+    window().menuBar()->setFocus();
+    EXPECT_EQ(deletions(), "Delete the selected children…");
+
+    command("search.delete").owner().setFocus();
+    EXPECT_EQ(deletions(), "Delete the selected results…");
+    tree().view().setFocus();
+    EXPECT_EQ(deletions(), "Delete…");
 }
 
 TEST_F(Registry, NoShortcutsConflict) {
