@@ -6,6 +6,7 @@
 #include "ui/bridge/text.h"
 #include "ui/changes/models/session_models.h"
 #include "ui/changes/models/znode_edits.h"
+#include "ui/common/models/name_display.h"
 #include "ui/value/models/acl_model.h"
 #include "ui/value/models/value_display.h"
 #include "undo/reversal.h"
@@ -214,7 +215,7 @@ const Image* Journal::imageOf(int row) const {
 }
 
 QString rootsText(const std::vector<std::string>& roots) {
-    const QString first = fromUtf8(roots.front());
+    const QString first = displayedName(roots.front(), false);
     return roots.size() == 1 ? first : Journal::tr("%1 and %2 more").arg(first, countText(roots.size() - 1));
 }
 
@@ -222,7 +223,7 @@ QString pathsText(const std::vector<std::string>& paths) {
     constexpr std::size_t kListed = 3;
     QStringList first;
     for (std::size_t at = 0; at < std::min(paths.size(), kListed); ++at)
-        first += fromUtf8(paths[at]);
+        first += displayedName(paths[at], false);
     return paths.size() <= kListed
                ? listed(first)
                : Journal::tr("%1 and %2 more").arg(listed(first), countText(paths.size() - kListed));

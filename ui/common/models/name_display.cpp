@@ -13,6 +13,17 @@ QString displayedName(std::string_view nameOrPath, bool decodes) {
     QString name = decodes ? fromUtf8(zk::acts::decodedName(nameOrPath)) : fromUtf8(nameOrPath);
     for (QChar& each : name)
         if (each.unicode() < 0x20) each = QChar(kControlPictures + each.unicode());
+
+    const auto markSpaces = [](auto at, auto end) {
+        for (bool isAtEdge = true; at != end; ++at) {
+            if (isAtEdge && at->isSpace())
+                *at = u'␣';
+            else
+                isAtEdge = *at == u'/';
+        }
+    };
+    markSpaces(name.begin(), name.end());
+    markSpaces(name.rbegin(), name.rend());
     return name;
 }
 

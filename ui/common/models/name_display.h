@@ -11,6 +11,7 @@
 namespace viv {
 
 // Returns a name or path, percent-decoded if `decodes` is true, with visible symbols for control characters.
+// Spaces at the beginning or end of each name are shown as "␣".
 QString displayedName(std::string_view nameOrPath, bool decodes = true);
 
 // Returns `name` without the leading words that it shares with both neighbours. An empty neighbour is

@@ -6,6 +6,7 @@
 #include "ui/changes/models/recording_client.h"
 #include "ui/changes/views/mask_warning.h"
 #include "ui/changes/views/write_confirmation.h"
+#include "ui/common/models/name_display.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 #include "ui/labs/views/ttl_offer.h"
@@ -231,15 +232,20 @@ void CreateDialog::judge() {
     QString fault;
     if (!name.isEmpty() || sequential)
         fault = fromCore(zk::tree::pathFault(sequential ? path() + "1" : path()));
-    QString preview =
-        fromUtf8(path()) + (sequential ? tr("0000000000 (number assigned by the server)") : QString());
+    QString preview = displayedName(path(), false) +
+                      (sequential ? tr("0000000000 (number assigned by the server)") : QString());
     const bool below = name.contains(QLatin1Char('/'));
     if (below && fault.isEmpty())
         preview += tr("\nMissing parents are created as persistent znodes with this ACL.");
     preview_->setText(session_ ? session_->describe(preview) : preview);
     if (fault.isEmpty()) showInheritedAcl();
-    problem_->setText(fault);
-    problem_->setVisible(!fault.isEmpty());
+
+    const bool hasOuterSpace = fault.isEmpty() && displayedName(name.toStdString(), false) != name;
+    problem_->setText(hasOuterSpace ? tr("The name begins or ends with a space, which is shown as ␣. "
+                                         "Applications will find the znode only if they include the space.")
+                                    : fault);
+    problem_->setVisible(!problem_->text().isEmpty());
+
     ttl_->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
     ttlOffer_->setNeeded(ttl_->isEnabled());
     const bool whole = !submitted_ && fault.isEmpty() && (sequential || !name.isEmpty());

@@ -86,7 +86,7 @@ void NodeTree::connectModel() {
         enable();
         view_->viewport()->update();
     });
-    connect(model_, &TreeModel::unreachable, this, &NodeTree::missing);
+    connect(model_, &TreeModel::unreachable, this, &NodeTree::onUnreachable);
     connect(model_, &TreeModel::revealStarted, this, [this](const std::string& path) {
         // Without a current row, the view would open the root when it gets the focus.
         if (!view_->currentIndex().isValid()) moveCursor(model_->index(0, 0));
@@ -263,6 +263,7 @@ void NodeTree::onCurrent() {
 
 void NodeTree::open(const std::string& path) {
     openPath_ = path;
+    pathWithoutSpaces_.clear();
     createdLeaf_.clear();
     enable();
     if (visited_.empty() || visited_[at_] != path) {
@@ -301,7 +302,21 @@ void NodeTree::onRearranged(const QModelIndex& branch) {
 void NodeTree::go(const QString& path) {
     const std::string raw = zk::client::withoutTrailingSlash(path.toStdString());
     const std::string trimmed = zk::client::withoutTrailingSlash(path.trimmed().toStdString());
-    goExactly(model_->indexOf(raw).isValid() ? raw : belowChroot(trimmed));
+    if (model_->indexOf(raw).isValid()) return goExactly(raw);
+    if (raw == trimmed || zk::tree::pathFault(raw)) return goExactly(belowChroot(trimmed));
+
+    // A final space is usually pasted by accident, but it can also be part of the name.
+    goExactly(belowChroot(raw));
+    if (currentPath().empty()) pathWithoutSpaces_ = belowChroot(trimmed);
+}
+
+void NodeTree::onUnreachable(const QString& message) {
+    if (pathWithoutSpaces_.empty()) return Q_EMIT missing(message);
+
+    // Back must not lead to the path that does not exist.
+    visited_.resize(at_);
+    at_ = visited_.empty() ? 0 : visited_.size() - 1;
+    goExactly(std::string(pathWithoutSpaces_));
 }
 
 // A whole path, as it is copied, leads to its znode, unless there is the chroot's name once more below it.

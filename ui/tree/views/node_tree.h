@@ -139,6 +139,7 @@ class NodeTree : public QWidget {
     void onAnnounced(const std::string& path, int names, qint64 bytes);
     void onLoading(const std::string& path, const QString& state);
     void onDenied(const std::string& path);
+    void onUnreachable(const QString& message);
     void endFilter();
     void showMatches();
     ReviewDialog* openDeletion(ReviewRequest request);
@@ -172,6 +173,8 @@ class NodeTree : public QWidget {
     QLabel *empty_, *title_, *marks_;
     QToolButton *create_, *remove_, *refresh_;
     std::string openPath_;
+    // go() opens this path instead if openPath_, which ends with a space, does not exist.
+    std::string pathWithoutSpaces_;
     std::string createdLeaf_;   // The leaf that create() has just opened, until the user selects a znode.
     bool movingCursor_ = false; // True while the view's current row changes without the user's action.
     std::vector<std::string> visited_;

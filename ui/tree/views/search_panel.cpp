@@ -215,7 +215,9 @@ void SearchPanel::startOrStop() {
     Results& results = results_[session_];
     if (isSearching()) return results.search->cancel();
     Search::Query query;
-    query.root = zk::client::withoutTrailingSlash(root_->text().trimmed().toStdString());
+    // A path that the user has not edited comes from the tree, so a final space is part of its name.
+    const QString root = root_->isModified() ? root_->text().trimmed() : root_->text();
+    query.root = zk::client::withoutTrailingSlash(root.toStdString());
     query.text = text_->text();
     query.names = names_->isChecked(), query.values = values_->isChecked();
     query.isExpression = expression_->isChecked(), query.capitalsCount = capitals_->isChecked();

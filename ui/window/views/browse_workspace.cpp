@@ -5,6 +5,7 @@
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/browser/views/empty_lab_bar.h"
 #include "ui/changes/views/mask_warning.h"
+#include "ui/common/models/name_display.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
@@ -575,10 +576,10 @@ void BrowseWorkspace::addSearchEntries(std::vector<Command>& all) {
 
     if (session() == nullptr) return;
     for (const std::string& path : addressBar_->bookmarks())
-        all.push_back({icon(QStringLiteral("bookmark")), fromUtf8(path), tr("bookmark"),
+        all.push_back({icon(QStringLiteral("bookmark")), displayedName(path, false), tr("bookmark"),
                        [this, path] { tree().goExactly(path); }});
     for (const std::string& path : tree().model().loadedPaths(kMaxZnodes))
-        all.push_back({{}, fromUtf8(path), {}, [this, path] { tree().goExactly(path); }});
+        all.push_back({{}, displayedName(path, false), {}, [this, path] { tree().goExactly(path); }});
 }
 
 } // namespace viv

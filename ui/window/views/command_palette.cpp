@@ -117,12 +117,13 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void CommandPalette::run() {
-    const QString typed = line_->text().trimmed();
+    const QString typed = line_->text();
     const QModelIndex chosen = list_->currentIndex();
     // Taken out first: what runs may open a dialog of its own.
-    const auto work = chosen.isValid()                              ? commands_->at(chosen.row()).run
-                      : typed.startsWith(QLatin1Char('/')) && goTo_ ? [go = goTo_, typed] { go(typed); }
-                                                                    : std::function<void()>();
+    const auto work = chosen.isValid() ? commands_->at(chosen.row()).run
+                      : typed.trimmed().startsWith(QLatin1Char('/')) && goTo_
+                          ? [go = goTo_, typed] { go(typed); }
+                          : std::function<void()>();
     if (!work) return;
     close();
     work();

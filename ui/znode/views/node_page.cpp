@@ -3,6 +3,7 @@
 #include "acts/znode_kind.h"
 #include "ui/bridge/login_name.h"
 #include "ui/bridge/text.h"
+#include "ui/common/models/name_display.h"
 #include "ui/common/models/settings.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
@@ -318,7 +319,7 @@ void NodePage::open(const std::string& path) {
     leave();
     edit_ = &next;
     connectEdit();
-    title_->setText(fromUtf8(path));
+    title_->setText(displayedName(path, false));
     title_->setToolTip(title_->text());
     summary_->clear();
     stack_->setCurrentIndex(1);

@@ -15,5 +15,12 @@ TEST(DistinctSuffix, OmitsTheWordsThatBothNeighboursShare) {
     EXPECT_EQ(distinctSuffix("服务/甲", "服务/乙", {}), "甲") << "no character is split";
 }
 
+TEST(DisplayedName, ShowsSpacesAtTheEndsOfEachName) {
+    EXPECT_EQ(displayedName("db ").toStdString(), "db␣");
+    EXPECT_EQ(displayedName("/  a b /c\u00a0").toStdString(), "/␣␣a b␣/c␣");
+    EXPECT_EQ(displayedName("db%20").toStdString(), "db␣");
+    EXPECT_EQ(displayedName(" ").toStdString(), "␣");
+}
+
 } // namespace
 } // namespace viv::test

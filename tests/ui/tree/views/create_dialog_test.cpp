@@ -85,6 +85,33 @@ TEST_F(NewZnode, NeedsAChoiceIfTheParentsAclIsHidden) {
     }
 }
 
+TEST_F(NewZnode, WarnsAboutAFinalSpaceButAllowsIt) {
+    openDialog("/", "my db");
+    EXPECT_TRUE(child<QLabel>("createProblem", dialog)->isHidden());
+    child<QLineEdit>("name", dialog)->setText(QStringLiteral("db "));
+    EXPECT_TRUE(child<QLabel>("createProblem", dialog)->text().contains(u"ends with a space"));
+    EXPECT_TRUE(child<QLabel>("writeTarget", dialog)->text().endsWith(u"/db␣"));
+
+    pressEnter();
+    ASSERT_TRUE(closed());
+    EXPECT_TRUE(exists("/db "));
+}
+
+TEST_F(NewZnode, IsOpenedWithItsFinalSpaceOnlyIfItHasOne) {
+    for (const char* path : {"/a", "/a/db", "/a/db ", "/b", "/b/db"})
+        make(path);
+
+    tree().go(QStringLiteral("/a/db "));
+    ASSERT_TRUE(wait([this] { return tree().currentPath() == "/a/db "; }));
+    EXPECT_EQ(tree().view().currentIndex().data().toString().toStdString(), "db␣");
+
+    tree().go(QStringLiteral("/b/db "));
+    ASSERT_TRUE(wait([this] { return tree().currentPath() == "/b/db"; }));
+    EXPECT_FALSE(notice().contains(u"does not exist"));
+    tree().step(-1);
+    EXPECT_EQ(tree().openPath(), "/a/db ");
+}
+
 TEST_F(NewZnode, CtrlEnterCreatesItFromTheValueField) {
     openDialog("/", "child");
     ASSERT_TRUE(wait([this] { return QApplication::activeWindow() == dialog.data(); }));
