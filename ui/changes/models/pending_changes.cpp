@@ -137,7 +137,7 @@ ReviewRequest PendingChanges::commitRequest() {
     request.isSimple = steps.size() == 1;
     if (steps.size() > 1)
         request.notes +=
-            tr("The selected changes are committed in one transaction. The others stay pending.");
+            tr("A commit writes the selected changes in one transaction, and leaves the others pending.");
     request.produce = [steps](zk::client::Client& client, const auto&, const plan::OnPlan& done) {
         done(plan::planTransaction(steps, client.status().session));
     };

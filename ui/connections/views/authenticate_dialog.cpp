@@ -20,8 +20,8 @@ AuthenticateDialog::AuthenticateDialog(Session& session, const QString& path, QW
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(420);
     auto* why =
-        new QLabel(tr("The ACL of %1 does not grant this connection access. Enter the name and password of a "
-                      "user listed in the ACL. The credentials are valid for this session.")
+        new QLabel(tr("If the ACL of %1 restricts access, enter the name and password of a user that it "
+                      "lists. The credentials are valid for this session.")
                        .arg(path),
                    this);
     why->setWordWrap(true);
