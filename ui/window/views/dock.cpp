@@ -183,6 +183,20 @@ void DockArea::updateTabs() {
                 group += other;
         dock->setGroup(group);
     }
+    updateBar();
+}
+
+// The bar has a button for each panel that is collapsed or closed.
+void DockArea::updateBar() {
+    if (!shown_) return;
+
+    bool any = false;
+    for (const auto& [dock, button] : std::as_const(buttons_)) {
+        const bool offered = dock->isHidden() && !suspended_.contains(dock->panel());
+        button->setVisible(offered);
+        any = any || offered;
+    }
+    bar_->setVisible(any);
 }
 
 void DockArea::bringToFront(QWidget* panel) {
@@ -288,13 +302,7 @@ void DockArea::arrange() {
         dock->hide();
     hidden_ += toHide;
     reveal(toShow);
-    bool any = false;
-    for (const auto& [dock, button] : std::as_const(buttons_)) {
-        const bool offered = hidden_.contains(dock) && !suspended_.contains(dock->panel());
-        button->setVisible(offered);
-        any = any || offered;
-    }
-    bar_->setVisible(any);
+    updateBar();
 }
 
 // Qt moves the docks of the other tabs outside the window.

@@ -91,13 +91,14 @@ class DockArea : public QMainWindow {
     void onOpening(Dock* dock);
     void arrange();
     void updateTabs();
+    void updateBar();
     void reveal(const QList<Dock*>& docks);
 
     QList<QWidget*> suspended_;
     QList<Dock*> hidden_;            // Open, but hidden because they are suspended or collapsed.
     Dock* front_ = nullptr;          // The hidden dock that was in front.
     QList<QPointer<Dock>> together_; // went at once
-    QWidget* bar_;                   // Replaces the collapsed panels.
+    QWidget* bar_;                   // Replaces the collapsed and closed panels.
     QHBoxLayout* barRow_;
     QList<std::pair<Dock*, QToolButton*>> buttons_;
     // What the user chose while all panels were available, and while some were suspended.

@@ -77,6 +77,25 @@ TEST(DockTest, CollapsedPanelsStayCollapsedAndKeepTheirHeight) {
     EXPECT_TRUE(QTest::qWaitFor([&] { return found.height() == 400; }, test::kPatienceMs)) << found.height();
 }
 
+TEST(DockTest, AClosedPanelLeavesAButtonThatReopensIt) {
+    const auto buttonOf = [](const Panels& panels) {
+        return panels.area.findChild<QToolButton*>(QStringLiteral("expand-log"));
+    };
+    Panels left;
+    left.show();
+    EXPECT_FALSE(buttonOf(left)->isVisible());
+    left.dock()->close();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return buttonOf(left)->isVisible(); }, test::kPatienceMs));
+
+    Panels found;
+    found.area.restore(left.area.save());
+    found.show();
+    ASSERT_TRUE(buttonOf(found)->isVisible());
+    buttonOf(found)->click();
+    EXPECT_TRUE(found.dock()->isVisible());
+    EXPECT_TRUE(QTest::qWaitFor([&] { return !buttonOf(found)->isVisible(); }, test::kPatienceMs));
+}
+
 TEST(DockTest, TheTitleBarHasTheTabsOfItsGroup) {
     Panels panels;
     auto* shell = new QLabel;
