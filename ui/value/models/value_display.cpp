@@ -87,7 +87,7 @@ QString valueLine(const ValueDocument& document, qsizetype length, SecretDisplay
     if (!readable)
         return QCoreApplication::translate("Value", "(%1, %2)")
             .arg(document.words(), sizeText(qint64(document.content().size())));
-    std::string text = document.storedText(*readable);
+    std::string text = document.storedLayout(*readable);
     if (secrets == SecretDisplay::Masked) text = maskedText(document, text);
     QString line = previewLine(fromUtf8(text), length, document.reading().syntax);
     for (const zk::codecs::Codec* codec :

@@ -170,6 +170,10 @@ void ValueDocument::layOut() {
         line_ = std::move(json->line);
         laidOut_ = std::move(json->indented);
     }
+    if (auto json = unescapeJson(text())) {
+        escapes_ = json->digits;
+        laidOut_ = std::move(json->text);
+    }
 }
 
 void ValueDocument::keepLayout(std::string text) {
@@ -197,6 +201,10 @@ zk::Buffer ValueDocument::ofContent(std::string_view content) const {
 }
 
 std::string ValueDocument::storedText(std::string_view text) const {
+    return escapes_ ? escapeJson(storedLayout(text), *escapes_) : storedLayout(text);
+}
+
+std::string ValueDocument::storedLayout(std::string_view text) const {
     return line_ ? line_->store(text) : std::string(text);
 }
 

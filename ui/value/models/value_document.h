@@ -10,6 +10,7 @@
 #include "codecs/chain.h"
 #include "formats/packing.h"
 #include "syntax/json_text.h"
+#include "ui/value/models/json_escapes.h"
 #include "ui/value/models/syntax_text.h"
 #include "ui/value/models/text_encoding.h"
 
@@ -54,7 +55,7 @@ class ValueDocument {
     // Returns why a codec was not used although a rule or a magic number called for it. It is usually empty.
     const QString& notice() const { return notice_; }
     // In UTF-8, without a byte order mark.
-    const std::string& text() const { return line_ ? laidOut_ : text_.text; }
+    const std::string& text() const { return line_ || escapes_ ? laidOut_ : text_.text; }
     bool isLaidOut() const { return line_.has_value(); }
     std::size_t longestLine() const { return longestLine_; } // of the text, in bytes
     // "JSON · gzip · GBK": what a summary says of it.
@@ -74,6 +75,8 @@ class ValueDocument {
     BytesOrWhy ofText(std::string_view text) const;
     zk::Buffer ofContent(std::string_view content) const;
     // Returns the text in the layout in which it would be stored: on one line if isLaidOut().
+    std::string storedLayout(std::string_view text) const;
+    // Returns the text as it would be stored: in its stored layout, and with the escapes that JSON had.
     std::string storedText(std::string_view text) const;
 
   private:
@@ -87,6 +90,7 @@ class ValueDocument {
     Decoded text_;
     std::string laidOut_;        // the text, where it stands in one line
     std::optional<zk::syntax::JsonLine> line_; // It describes that line.
+    std::optional<EscapeCase> escapes_;        // It is set if laidOut_ shows the characters of \u escapes.
     QString unpackProblem_, textProblem_, notice_;
     // Found once, by whoever makes it: of a large value it takes long.
     QString words_;

@@ -89,7 +89,7 @@ void ChildEditor::showText() {
 
     const ValueDocument& document = edit_->document();
     std::string text = *edit_->shown();
-    if (text.size() <= kLongestField && !edit_->isTyped()) text = document.storedText(text);
+    if (text.size() <= kLongestField && !edit_->isTyped()) text = document.storedLayout(text);
     if (!edit_->isText() || text.size() > kLongestField || text.find_first_of("\r\n") != std::string::npos)
         return continueInEditor();
 

@@ -31,6 +31,26 @@ std::string random(zk::Rng& rng, std::size_t most) {
     return bytes;
 }
 
+TEST(ValueDocument, ShowsTheEscapedCharactersOfJsonAndEscapesThemAgain) {
+    const auto open = [](const std::string& json) { return documentOf(json, "/a.json", {}); };
+    const ValueDocument lower =
+        open(R"({"a": "\u4eca\u5929 \ud83d\ude00 \\u4eca \u0041\u202e\u00a0\ud83d"})");
+    EXPECT_EQ(lower.text(), R"({"a": "今天 😀 \\u4eca \u0041\u202e\u00a0\ud83d"})");
+    EXPECT_EQ(lower.ofText(lower.text()).bytes, lower.raw());
+    EXPECT_EQ(lower.ofText(R"(["明天"])").bytes.value_or(""), R"(["\u660e\u5929"])");
+
+    const ValueDocument upper = open(R"(["\u4ECA"])");
+    EXPECT_EQ(valueLine(upper, 80).toStdString(), R"(["今"])");
+    EXPECT_EQ(upper.ofText(R"(["明"])").bytes.value_or(""), R"(["\u660E"])");
+
+    const std::string longLine = R"({"a":"\u4eca","b":")" + std::string(90, 'x') + "\"}";
+    EXPECT_TRUE(open(longLine).text().starts_with("{\n  \"a\": \"今\""));
+    EXPECT_EQ(open(longLine).storedText(open(longLine).text()), longLine);
+
+    for (const std::string mixed : {R"(["\u4eca天"])", R"(["\u4eca\u4ECA"])"})
+        EXPECT_EQ(open(mixed).text(), mixed) << "an edit would change other characters";
+}
+
 // The promise of the whole editor: what is opened and saved without an edit is the same, or cannot be edited
 // and says why; and what is edited there reads as what was typed.
 TEST(ValueDocument, GivesBackTheSameBytesOrIsLockedWithAReason) {
