@@ -31,13 +31,17 @@ AgeField::AgeField(QWidget* parent)
     row->addWidget(rule_);
     for (QWidget* each : std::initializer_list<QWidget*>{amount_, unit_}) {
         row->addWidget(each);
-        each->hide();
+        each->setEnabled(false);
         connect(rule_, &QComboBox::currentIndexChanged, each,
-                [each](int rule) { each->setVisible(rule != AnyAge); });
+                [each](int rule) { each->setEnabled(rule != AnyAge); });
     }
     setFocusPolicy(Qt::TabFocus);
     setFocusProxy(rule_);
     setAccessibleName(rule_->accessibleName());
+}
+
+bool AgeField::isSet() const {
+    return rule_->currentIndex() != AnyAge;
 }
 
 void AgeField::applyTo(zk::acts::Search::Query& query) const {

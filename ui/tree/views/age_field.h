@@ -19,6 +19,8 @@ class AgeField : public QWidget {
 
     // Sets the query's range of modification times, relative to this computer's clock.
     void applyTo(zk::acts::Search::Query& query) const;
+    // Returns true if the field restricts the search.
+    bool isSet() const;
 
   private:
     enum Rule { AnyAge, OlderThan, NewerThan };

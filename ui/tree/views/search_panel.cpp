@@ -18,17 +18,50 @@
 #include "ui/value/models/value_display.h"
 
 #include <QCheckBox>
+#include <QComboBox>
+#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
+#include <QMenu>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QVBoxLayout>
+#include <QWidgetAction>
 
 namespace viv {
+
+namespace {
+
+// A menu that shows a form. Unlike in other menus, Tab moves between the fields.
+class FormMenu : public QMenu {
+  public:
+    FormMenu(QWidget* form, QWidget* parent) : QMenu(parent) {
+        auto* entry = new QWidgetAction(this);
+        entry->setDefaultWidget(form);
+        addAction(entry);
+    }
+
+  protected:
+    bool focusNextPrevChild(bool next) override {
+        return QWidget::focusNextPrevChild(next); // NOLINT(bugprone-parent-virtual-call)
+    }
+    void showEvent(QShowEvent* event) override {
+        QMenu::showEvent(event);
+        focusNextPrevChild(true);
+    }
+    void keyPressEvent(QKeyEvent* event) override {
+        if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+            close();
+        else
+            QMenu::keyPressEvent(event);
+    }
+};
+
+} // namespace
 
 SearchPanel::SearchPanel(QWidget* parent)
     : QWidget(parent), moving_(new MovingBar(this)), state_(new QLabel(this)),
@@ -55,8 +88,9 @@ SearchPanel::SearchPanel(QWidget* parent)
     column->setSpacing(6);
     column->addWidget(makeQuestion());
     column->addWidget(list_, 1);
-    chainTabOrder({text_, root_, go_, names_, values_, expression_, capitals_, age_, authenticate_, further_,
-                   znodes_, megabytes_, list_});
+    column->addLayout(makeStatusRow());
+    chainTabOrder({text_, root_, names_, values_, expression_, capitals_, limits_, go_, list_, authenticate_,
+                   further_});
     text_->installEventFilter(this);
     root_->installEventFilter(this);
     setSession(nullptr);
@@ -69,7 +103,7 @@ SearchPanel::SearchPanel(QWidget* parent)
 
 void SearchPanel::enableActions(std::function<NodeTree&()> tree) {
     actions_ = new SearchActions(*list_, std::move(tree), this);
-    statusRow_->insertWidget(0, actions_);
+    statusRow_->addWidget(actions_);
     connect(actions_, &SearchActions::deleted, this,
             [this](Session* session) { start(*session, results_.at(session).rows->query()); });
 }
@@ -99,21 +133,9 @@ QWidget* SearchPanel::makeQuestion() {
     };
     names_ = choice("names", tr("&Names"), true);
     values_ = choice("values", tr("Val&ues"), false);
-    expression_ = choice("expression", tr("Regular e&xpression"), false);
+    expression_ = choice("expression", tr("Rege&x"), false);
+    expression_->setToolTip(tr("Use a regular expression"));
     capitals_ = choice("capitals", tr("Match &case"), false);
-    const auto number = [box](const QString& says, int most, int value, const QString& suffix) {
-        auto* made = new QSpinBox(box);
-        made->setRange(1, most);
-        made->setGroupSeparatorShown(true);
-        made->setValue(value);
-        made->setSuffix(suffix);
-        made->setButtonSymbols(QSpinBox::NoButtons);
-        made->setAccessibleName(says);
-        made->setToolTip(says);
-        return made;
-    };
-    znodes_ = number(tr("Maximum number of znodes to search"), 10'000'000, 100'000, tr(" znodes"));
-    megabytes_ = number(tr("Maximum total size of the values to read, in megabytes"), 100'000, 64, tr(" MB"));
     go_ = new QPushButton(tr("&Search"), box);
     go_->setObjectName(QStringLiteral("go"));
     go_->setIcon(icon(QStringLiteral("search")));
@@ -122,29 +144,52 @@ QWidget* SearchPanel::makeQuestion() {
         connect(each, &QLineEdit::returnPressed, this, [this] {
             if (!isSearching()) startOrStop();
         });
-    auto* first = new QHBoxLayout;
-    first->setSpacing(8);
-    first->addWidget(connection_);
-    first->addWidget(text_, 3);
-    first->addWidget(new QLabel(tr("Subtree:"), box));
-    first->addWidget(root_, 2);
-    first->addWidget(go_);
-    age_ = new AgeField(box);
-    auto* second = new QHBoxLayout;
-    second->setSpacing(12);
-    for (QWidget* each : std::initializer_list<QWidget*>{names_, values_, expression_, capitals_, age_})
-        second->addWidget(each);
-    second->addStretch(1);
-    auto* column = makeInnerColumn(box, 6);
-    column->addLayout(first);
-    column->addLayout(second);
-    column->addLayout(makeStatusRow());
+    makeLimits(box);
+
+    auto* row = makeInnerRow(box, 8);
+    row->addWidget(connection_);
+    row->addWidget(text_, 3);
+    row->addWidget(root_, 2);
+    for (QWidget* each :
+         std::initializer_list<QWidget*>{names_, values_, expression_, capitals_, limits_, go_})
+        row->addWidget(each);
     return box;
 }
 
+void SearchPanel::makeLimits(QWidget* parent) {
+    auto* form = new QWidget;
+    const auto number = [form](const QString& description, int most, int value, const QString& suffix) {
+        auto* made = new QSpinBox(form);
+        made->setRange(1, most);
+        made->setGroupSeparatorShown(true);
+        made->setValue(value);
+        made->setSuffix(suffix);
+        made->setButtonSymbols(QSpinBox::NoButtons);
+        made->setAccessibleName(description);
+        made->setToolTip(description);
+        return made;
+    };
+    age_ = new AgeField(form);
+    znodes_ = number(tr("Maximum number of znodes to search"), 10'000'000, 100'000, tr(" znodes"));
+    znodes_->setObjectName(QStringLiteral("mostZnodes"));
+    megabytes_ = number(tr("Maximum total size of the values to read, in megabytes"), 100'000, 64, tr(" MB"));
+
+    auto* rows = new QFormLayout(form);
+    rows->addRow(tr("Last modified"), age_);
+    rows->addRow(tr("Search at most"), znodes_);
+    rows->addRow(tr("Read at most"), megabytes_);
+
+    limits_ = new QPushButton(tr("Limits"), parent);
+    limits_->setObjectName(QStringLiteral("limits"));
+    limits_->setMenu(new FormMenu(form, limits_));
+    makeMenuButton(*limits_);
+
+    // The status line reports the other limits, but an age would hide results without any indication.
+    connect(age_->findChild<QComboBox*>(), &QComboBox::currentIndexChanged, this,
+            [this] { limits_->setText(age_->isSet() ? tr("Limited by age") : tr("Limits")); });
+}
+
 QLayout* SearchPanel::makeStatusRow() {
-    auto* atMost = new QLabel(tr("At most"));
-    makeQuiet(*atMost);
     statusRow_ = new QHBoxLayout;
     statusRow_->setSpacing(8);
     statusRow_->addWidget(state_, 1);
@@ -153,8 +198,7 @@ QLayout* SearchPanel::makeStatusRow() {
     further_->setToolTip(tr("Search again with a limit that is ten times as high"));
     connect(authenticate_, &QPushButton::clicked, this, &SearchPanel::authenticate);
     connect(further_, &QPushButton::clicked, this, &SearchPanel::searchFurther);
-    for (QWidget* each : std::initializer_list<QWidget*>{moving_, atMost, znodes_, megabytes_})
-        statusRow_->addWidget(each);
+    statusRow_->addWidget(moving_);
     return statusRow_;
 }
 

@@ -65,6 +65,7 @@ class SearchPanel : public QWidget {
     void searchFurther();
     void authenticate();
     QWidget* makeQuestion();
+    void makeLimits(QWidget* parent);
     QLayout* makeStatusRow();
     void startOrStop();
     void start(Session& session, const Search::Query& query);
@@ -77,7 +78,7 @@ class SearchPanel : public QWidget {
     QLineEdit *text_, *root_;
     QCheckBox *names_, *values_, *expression_, *capitals_;
     QSpinBox *znodes_, *megabytes_;
-    QPushButton* go_;
+    QPushButton *go_, *limits_;
     QPushButton *further_ = nullptr, *authenticate_ = nullptr; // They are visible if they would help.
     QProgressBar* moving_;
     QLabel *state_, *connection_;

@@ -8,6 +8,7 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QSpinBox>
 
@@ -77,7 +78,7 @@ TEST_F(SearchTabs, AReplacedSessionLeavesTheSearchIncomplete) {
 }
 
 TEST_F(SearchTabs, OffersToSearchBeyondItsLimit) {
-    panel->findChild<QSpinBox*>()->setValue(1);
+    child<QSpinBox>("mostZnodes", panel)->setValue(1);
     search();
     ASSERT_TRUE(wait([this] { return child<QPushButton>("searchFurther", panel)->isVisible(); }));
     EXPECT_EQ(label("state"),
@@ -88,6 +89,26 @@ TEST_F(SearchTabs, OffersToSearchBeyondItsLimit) {
     ASSERT_TRUE(completes());
     EXPECT_EQ(firstResult(), u"/shop/needle");
     EXPECT_FALSE(child<QPushButton>("searchFurther", panel)->isVisible());
+}
+
+TEST_F(SearchTabs, HasOneRowOfControlsAndItsLimitsInAMenu) {
+    auto* const limits = child<QPushButton>("limits", panel);
+    for (const QWidget* control : limits->parentWidget()->findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+        EXPECT_TRUE(wait([&] {
+            return std::abs(control->geometry().center().y() - limits->geometry().center().y()) <= 1;
+        }));
+
+    QMenu& menu = *limits->menu();
+    menu.popup(limits->mapToGlobal(QPoint()));
+    ASSERT_NE(menu.focusWidget(), nullptr);
+    QTest::keyClick(menu.focusWidget(), Qt::Key_Down);
+    EXPECT_EQ(limits->text(), u"Limited by age");
+
+    for (int step = 0; step < 3; ++step) // The age has an amount and a unit.
+        QTest::keyClick(menu.focusWidget(), Qt::Key_Tab);
+    EXPECT_EQ(menu.focusWidget()->accessibleName(), u"Maximum number of znodes to search");
+    QTest::keyClick(menu.focusWidget(), Qt::Key_Return);
+    EXPECT_FALSE(menu.isVisible());
 }
 
 TEST_F(SearchTabs, OffersToAuthenticateForAProtectedSubtree) {

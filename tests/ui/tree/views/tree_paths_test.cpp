@@ -145,7 +145,7 @@ TEST_F(TreePaths, SearchFindsNamesAndValuesWithinItsBudget) {
     EXPECT_TRUE(wait([this] { return tree().currentPath() == "/app/deep/needle-22"; }));
     look(QStringLiteral("("));
     EXPECT_TRUE(state->text().contains(QStringLiteral("regular expression"))) << state->text().toStdString();
-    panel->findChildren<QSpinBox*>()[0]->setValue(2);
+    child<QSpinBox>("mostZnodes", panel)->setValue(2);
     look(QStringLiteral("deep"));
     EXPECT_TRUE(state->text().contains(QStringLiteral("the limit on znodes"))) << state->text().toStdString();
 }
