@@ -1,5 +1,6 @@
 // export: writes a subtree to a file, a folder or standard output.
 #include "acts/protection.h"
+#include "acts/sequence_counter.h"
 #include "base/path.h"
 #include "formats/folder.h"
 #include "shell/subtrees.h"
@@ -158,20 +159,11 @@ Result<void> checkExportFile(const std::string& file, bool replaces) {
     return checkOutputFile(file, replaces);
 }
 
-// A stat provides only the counter and the type of an exported znode.
-void forgetCounters(acts::Images& znodes) {
-    for (acts::Image& znode : znodes) {
-        const auto type = znode.stat.ephemeralOwner;
-        znode.stat = {};
-        znode.stat.ephemeralOwner = type;
-    }
-}
-
 void readAndExport(const Task& task, const std::string& file) {
     readSubtree(task, task.path, true, [task, file](acts::SubtreeContents read) {
         if (const auto allowed = formats::checkFolderDeletion(read); !allowed && task.command.has("delete"))
             return task.fail("Refused", allowed.error().sentence());
-        if (task.command.has("no-counters")) forgetCounters(read.znodes);
+        if (task.command.has("no-counters")) acts::forgetCounters(read.znodes);
 
         const auto source = std::make_shared<acts::SubtreeContents>(std::move(read));
         const auto shared = std::make_shared<std::vector<acts::SharedFile>>();

@@ -68,6 +68,14 @@ std::optional<std::int64_t> recordedCounter(const Image& image) {
     return counterOf(image.stat);
 }
 
+void forgetCounters(Images& znodes) {
+    for (Image& znode : znodes) {
+        const auto type = znode.stat.ephemeralOwner;
+        znode.stat = {};
+        znode.stat.ephemeralOwner = type;
+    }
+}
+
 void recordCounter(Image& image, std::int32_t counter) {
     image.stat.cversion = image.stat.numChildren = counter;
 }

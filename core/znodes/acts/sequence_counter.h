@@ -20,6 +20,8 @@ std::int64_t counterOf(const jute::Stat& stat);
 std::optional<std::int64_t> recordedCounter(const Image& image);
 // Records a positive counter in the stat of an image that was read from a file.
 void recordCounter(Image& image, std::int32_t counter);
+// Clears the stats except for the znodes' types, so that an export of these znodes has no counters.
+void forgetCounters(Images& znodes);
 
 // Advances the counter of `parent` to `target`, and reads it back. Does nothing if the counter is high
 // enough, or would need more than kMaxCounterSteps steps. The temporary child is created and deleted within

@@ -43,8 +43,14 @@ class FileProgress {
     std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
 };
 
+// The export dialog offers this as a file type, because a native dialog cannot have a check box.
+QString versionControlKind() {
+    return NodeTree::tr("For version control: text without sequence counters (*.txt)");
+}
+
 QString fileKinds() {
-    return NodeTree::tr("Diff-friendly text (*.txt);;JSON (*.json)");
+    return NodeTree::tr("Diff-friendly text (*.txt);;JSON (*.json)") + QStringLiteral(";;") +
+           versionControlKind();
 }
 
 // Returns a warning if the export contains values with restricted read access, or ACLs with password digests.
@@ -58,26 +64,25 @@ QString exportWarning(const Images& znodes, const std::string& file) {
         .arg(countText(protection.unreadable), countText(protection.withDigests));
 }
 
-void exportSubtrees(NodeTree& tree, const std::vector<std::string>& roots, const QString& file) {
-    readSource(tree, {tree.session(), roots},
-               [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
-                   const QString warning = exportWarning(branch->znodes, file.toStdString());
-                   const QString report =
-                       NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
-                           .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));
+void exportSubtrees(NodeTree& tree, const SourceRequest& source, const QString& file) {
+    readSource(tree, source, [&tree, file](const std::shared_ptr<const SubtreeContents>& branch) {
+        const QString warning = exportWarning(branch->znodes, file.toStdString());
+        const QString report =
+            NodeTree::tr("Exported %Ln znodes to %1. %2", nullptr, int(branch->znodes.size()))
+                .arg(file, oneAfterTheOther({skippedZnodesText(*branch), warning}));
 
-                   const FileProgress progress(tree, NodeTree::tr("Writing %1…").arg(file));
-                   const auto saved = [&tree, progress, report,
-                                       warns = branch->leftOut > 0 || !branch->quotas.empty() ||
-                                               !warning.isEmpty()](const zk::Result<void>& written) {
-                       if (progress.end() && !written)
-                           return Q_EMIT tree.said(NodeTree::tr("The operation was stopped."));
-                       if (!written) return Q_EMIT tree.said(errorText(written));
-                       if (warns) return Q_EMIT tree.said(report);
-                       Q_EMIT tree.done(report.trimmed());
-                   };
-                   saveSubtree(file, branch, &tree, saved, progress.stopped());
-               });
+        const FileProgress progress(tree, NodeTree::tr("Writing %1…").arg(file));
+        const auto saved = [&tree, progress, report,
+                            warns = branch->leftOut > 0 || !branch->quotas.empty() ||
+                                    !warning.isEmpty()](const zk::Result<void>& written) {
+            if (progress.end() && !written)
+                return Q_EMIT tree.said(NodeTree::tr("The operation was stopped."));
+            if (!written) return Q_EMIT tree.said(errorText(written));
+            if (warns) return Q_EMIT tree.said(report);
+            Q_EMIT tree.done(report.trimmed());
+        };
+        saveSubtree(file, branch, &tree, saved, progress.stopped());
+    });
 }
 
 QFileDialog* openFolderDialog(NodeTree& tree, const QString& title, const QString& start = {}) {
@@ -112,13 +117,15 @@ void NodeTree::askToExportPaths(const std::vector<std::string>& roots) {
         const QFileInfo file(dialog->selectedFiles().value(0));
         dialog->selectFile(file.completeBaseName() + QLatin1Char('.') + end);
     });
-    connect(dialog, &QFileDialog::fileSelected, this,
-            [this, roots](const QString& file) { exportSubtrees(*this, roots, file); });
+    connect(dialog, &QFileDialog::fileSelected, this, [this, roots, dialog](const QString& file) {
+        const bool omits = dialog->selectedNameFilter() == versionControlKind();
+        exportSubtrees(*this, {.session = session_, .roots = roots, .omitsCounters = omits}, file);
+    });
     dialog->open();
 }
 
 void NodeTree::exportTo(const QString& file) {
-    if (!chosen().empty()) exportSubtrees(*this, chosen(), file);
+    if (!chosen().empty()) exportSubtrees(*this, {session_, chosen()}, file);
 }
 
 void NodeTree::askToDownload() {

@@ -1,5 +1,6 @@
 #include "ui/tree/views/source_reading.h"
 
+#include "acts/sequence_counter.h"
 #include "ui/bridge/error_text.h"
 #include "ui/bridge/text.h"
 #include "ui/tree/views/node_tree.h"
@@ -26,7 +27,9 @@ void askAboutOmissions(NodeTree& front, const SourceRequest& request,
                                       PathListDialog::rowsOf(branch->omissions), &front);
     if (offersValuesOnly(request, *branch))
         dialog->addChoice(NodeTree::tr("Use &values only"), "valuesOnly", false, [&front, request, then] {
-            readSource(front, {request.session, request.roots, SourceRequest::Acls::Ignored}, then);
+            readSource(front,
+                       {request.session, request.roots, SourceRequest::Acls::Ignored, request.omitsCounters},
+                       then);
         });
     if (!branch->znodes.empty())
         dialog->addChoice(NodeTree::tr("&Skip %Ln znodes", nullptr, int(branch->omissions.size())), "skip",
@@ -48,6 +51,7 @@ void readSource(NodeTree& front, const SourceRequest& request, const SourceRecei
     };
     const auto finished = [=, &front](SubtreeContents contents, const zk::Result<void>& result) {
         stop();
+        if (request.omitsCounters) zk::acts::forgetCounters(contents.znodes);
         const auto branch = std::make_shared<const SubtreeContents>(std::move(contents));
         if (!result && !offersValuesOnly(request, *branch)) return Q_EMIT front.said(errorText(result));
         if (branch->leftOut > 0) return askAboutOmissions(front, request, branch, then);

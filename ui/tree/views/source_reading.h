@@ -20,6 +20,7 @@ struct SourceRequest {
     QPointer<Session> session;
     std::vector<std::string> roots;
     Acls acls = Acls::Preferred;
+    bool omitsCounters = false; // If true, the result records no sequence counters.
 };
 using SourceReceiver = std::function<void(const std::shared_ptr<const SubtreeContents>& branch)>;
 

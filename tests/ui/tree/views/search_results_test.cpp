@@ -110,6 +110,24 @@ TEST_F(FoundZnodes, AreCopiedAndExportedTogether) {
     EXPECT_TRUE(text.contains("test-10") && text.contains("test-2") && !text.contains("latest"));
 }
 
+TEST_F(FoundZnodes, AnExportForVersionControlOmitsCounters) {
+    make("/t/job-", "", zk::jute::CreateMode::PersistentSequential);
+    for (const bool forVersionControl : {false, true}) {
+        tree().askToExportPaths({"/t"});
+        auto* const dialog = shown<QFileDialog>();
+        if (forVersionControl)
+            dialog->selectNameFilter(dialog->nameFilters().filter(u"version control").at(0));
+        QFile file(folder.filePath(QStringLiteral("export%1.txt").arg(int(forVersionControl))));
+        Q_EMIT dialog->fileSelected(file.fileName());
+        dialog->close();
+
+        ASSERT_TRUE(wait([&] { return file.exists(); }) && file.open(QIODevice::ReadOnly));
+        const QByteArray text = file.readAll();
+        EXPECT_TRUE(text.contains("job-"));
+        EXPECT_NE(text.contains("counter"), forVersionControl);
+    }
+}
+
 TEST_F(FoundZnodes, DeletingUnselectedDescendantsNeedsAChoice) {
     search("test-*");
     selectAll();
