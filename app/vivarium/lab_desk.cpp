@@ -15,6 +15,7 @@
 #include "ui/labs/views/lab_removal_dialog.h"
 #include "ui/labs/views/labs_dialog.h"
 #include "ui/operate/views/operate_workspace.h"
+#include "ui/window/views/welcome.h"
 #include "vivarium/console.h"
 
 #include <QCoreApplication>
@@ -47,7 +48,11 @@ LabDesk::LabDesk(Console& console, zk::ensemble::Stage& stage) : console_(consol
 // Other programs create, start and stop labs at any time. The list in the dialog is only replaced if that has
 // happened, because replacing it also removes the dialog's message.
 void LabDesk::followOtherPrograms() {
-    if (!list_ && !console_.window().ensemblePanel().isVisible()) return poll_.start();
+    ConsoleWindow& window = console_.window();
+    const bool showsLabs =
+        list_ || window.ensemblePanel().isVisible() || window.browse().welcome().isVisible();
+    if (!showsLabs) return poll_.start();
+
     stage_.listLabs(guarded(this, [this](const zk::Result<std::vector<SavedLab>>& labs) {
         poll_.start();
         if (!labs) return;
@@ -65,6 +70,7 @@ void LabDesk::listInSidebar() {
         std::ranges::copy_if(unsaved, std::back_inserter(all), [](const SavedLab& lab) {
             return lab.process != QCoreApplication::applicationPid();
         });
+        console_.window().browse().welcome().setKnownLabs(all);
         console_.window().ensemblePanel().list().setKnownLabs(std::move(all));
     }));
 }
@@ -73,6 +79,8 @@ void LabDesk::join(ConsoleWindow& window) {
     connect(&window.ensemblePanel().menu(), &LabMenu::newLabRequested, this, &LabDesk::showNew);
     connect(&window.ensemblePanel().menu(), &LabMenu::labsRequested, this, &LabDesk::showLabs);
     connect(&window.ensemblePanel().list(), &LabList::openRequested, this, &LabDesk::open);
+    connect(&window.browse().welcome(), &Welcome::runningLabRequested, this,
+            [this](const std::string& place) { open(OpenLab::existingAt(place)); });
     connect(&window, &MainWindow::searchOpening, this, [this](std::vector<Command>& all) {
         for (int row = 0; row < labs_.rowCount(); ++row)
             if (const SavedLab& lab = labs_.at(row); !labs_.isOpenHere(row))
@@ -324,6 +332,17 @@ void LabDesk::rename(const SavedLab& lab) {
 
 void LabDesk::remove(const SavedLab& lab, bool whole) {
     using Act = LabRemovalDialog::Act;
+    OpenLab* const shown = openHere(lab);
+    if (!whole && shown != nullptr && shown->runsElsewhere()) return wipeInOtherProcess(*shown, lab);
+    if (!whole && shown == nullptr && lab.process != 0) { // Only an open lab can send commands.
+        OpenLab* const opening = console_.openLabs().open(OpenLab::existingAt(lab.name));
+        if (opening != nullptr)
+            connect(
+                opening, &OpenLab::opened, this, [this, lab] { remove(lab, false); },
+                Qt::SingleShotConnection);
+        return;
+    }
+
     auto* dialog =
         new LabRemovalDialog(whole ? Act::Delete : Act::Wipe, lab, openHere(lab) != nullptr, front());
     connect(dialog, &LabRemovalDialog::confirmed, this, [this, dialog, lab, whole] {
@@ -333,6 +352,32 @@ void LabDesk::remove(const SavedLab& lab, bool whole) {
                    whole ? stage_.deleteLab(lab.name, then) : stage_.wipeLab(lab.name, then);
                });
     });
+    dialog->open();
+    readInto(dialog, lab);
+}
+
+// The tab is replaced, because its session has seen a higher zxid than the wiped servers have.
+void LabDesk::wipeInOtherProcess(OpenLab& open, const SavedLab& lab) {
+    auto* dialog = new LabRemovalDialog(LabRemovalDialog::Act::Wipe, lab, true, front());
+    connect(&open, &QObject::destroyed, dialog, &QDialog::reject);
+
+    const auto finish = [this, &open, dialog = QPointer(dialog)](const QString& problem) {
+        if (console_.isClosing()) return;
+        if (problem.isEmpty() && open.isSaved() && open.options().directory.empty())
+            console_.histories().moveLab(open.options().name, {});
+        console_.openLabs().browse(open);
+        refresh();
+
+        if (dialog)
+            problem.isEmpty() ? dialog->accept() : dialog->refuse(problem);
+        else if (!problem.isEmpty())
+            console_.window().say(problem);
+    };
+    connect(dialog, &LabRemovalDialog::confirmed, &open, [this, &open, finish] {
+        if (open.session() != nullptr) console_.closeSession(open.session());
+        open.ensemble()->reset(finish);
+    });
+
     dialog->open();
     readInto(dialog, lab);
 }
@@ -360,6 +405,13 @@ void LabDesk::wipe() {
     refresh([this] {
         for (const SavedLab& lab : labs_.labs())
             if (console_.lab() != nullptr && openHere(lab) == console_.lab()) return remove(lab, false);
+
+        if (OpenLab* const open = console_.lab(); open != nullptr && open->runsElsewhere()) {
+            SavedLab unsaved;
+            unsaved.name = open->name().toStdString();
+            unsaved.directory = open->ensemble()->view().directory;
+            return wipeInOtherProcess(*open, unsaved);
+        }
         console_.window().notices().say(tr("Only labs listed in Saved labs can be wiped. To remove this "
                                            "lab's data, delete its directory manually."),
                                         console_.session());

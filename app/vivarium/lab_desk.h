@@ -53,6 +53,7 @@ class LabDesk : public QObject {
     void clone(const SavedLab& lab);
     void rename(const SavedLab& lab);
     void remove(const SavedLab& lab, bool whole);
+    void wipeInOtherProcess(OpenLab& open, const SavedLab& lab);
     void readInto(LabRemovalDialog* dialog, const SavedLab& lab);
     template <class Dialog>
     void change(Dialog* dialog, const SavedLab& lab, const std::string& nameAfter, OpenLabs::Tab tab,

@@ -1,5 +1,6 @@
 #include "ui/bridge/live_ensemble.h"
 
+#include "ensemble/reset.h"
 #include "ensemble/write_filter.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/guarded.h"
@@ -151,6 +152,17 @@ void LiveEnsemble::configure(zk::ensemble::LabChange change, std::function<void(
                                  look();
                                  done(fromCore(problem));
                              }));
+}
+
+void LiveEnsemble::resetFrom(std::size_t step, const std::function<void(const QString&)>& done) {
+    const auto& steps = zk::ensemble::resetSteps();
+    if (step == steps.size()) return done({});
+    if (!ensemble_) return done(tr("The lab was closed before its data could be wiped."));
+
+    steps[step](*ensemble_, guarded(this, [this, step, done](const zk::Sentence& problem) {
+        if (problem) return done(fromCore(problem));
+        resetFrom(step + 1, done);
+    }));
 }
 
 void LiveEnsemble::actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to, Done done) {

@@ -44,6 +44,8 @@ class LiveEnsemble : public QObject {
     void actOnLink(zk::ensemble::LinkVerb verb, zk::Sid from, zk::Sid to, Done done = {});
     // Calls Ensemble::configure(). `done` receives the error message, which is empty on success.
     void configure(zk::ensemble::LabChange change, std::function<void(const QString& problem)> done);
+    // Deletes all data of a running lab, and restarts its servers. `done` is called as for configure().
+    void reset(const std::function<void(const QString& problem)>& done) { resetFrom(0, done); }
     // Returns null unless this is a lab with real servers that has not been shut down.
     zk::ensemble::FaultInjector* faultInjector() const {
         return ensemble_ ? ensemble_->faultInjector() : nullptr;
@@ -102,6 +104,7 @@ class LiveEnsemble : public QObject {
     class WriteRelay;
     void drain();
     void readView();
+    void resetFrom(std::size_t step, const std::function<void(const QString& problem)>& done);
     std::function<void(zk::Sentence)> reporter(Done done);
     std::function<void()> afterTelling(std::function<void()> done);
 

@@ -4,7 +4,7 @@
 #include "viv/ensemble/lab_log.h"
 
 #include "base/path.h"
-#include "ensemble/fault_injector.h"
+#include "ensemble/reset.h"
 #include "host/quit.h"
 #include "lab/layout.h"
 #include "lab/saved_labs.h"
@@ -94,15 +94,9 @@ int removeWholeLab(const EnsembleArguments& arguments) {
 
 // The lab's process keeps running, so this also works for a lab in the console or in memory.
 Result<void> resetRunningLab(ensemble::Ensemble& lab) {
-    const auto actOnAll = [&lab](ensemble::Verb verb) {
-        return local::askAndWait([&](const auto& done) { lab.actOnAll(verb, done); });
-    };
-    if (auto cleared = local::askAndWait([&](const auto& done) { lab.faultInjector()->clear(done); });
-        !cleared)
-        return cleared;
-
-    for (const ensemble::Verb verb : {ensemble::Verb::Stop, ensemble::Verb::Wipe, ensemble::Verb::Start})
-        if (auto done = actOnAll(verb); !done) return done;
+    for (const ensemble::ResetStep& step : ensemble::resetSteps())
+        if (auto result = local::askAndWait([&](const auto& done) { step(lab, done); }); !result)
+            return result;
     return awaitServing(lab, kServingTimeout);
 }
 

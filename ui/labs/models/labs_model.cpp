@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 
+#include <QCoreApplication>
 #include <QLocale>
 
 #include <algorithm>
@@ -28,10 +29,15 @@ int LabsModel::rowOf(const std::string& name) const {
     return at == labs_.end() ? -1 : int(at - labs_.begin());
 }
 
+bool LabsModel::runsElsewhere(int row) const {
+    const int process = at(row).process;
+    return process != 0 && (!isOpenHere(row) || process != QCoreApplication::applicationPid());
+}
+
 QString LabsModel::stateOf(int row) const {
     const SavedLab& lab = at(row);
+    if (runsElsewhere(row)) return tr("running in process %1").arg(lab.process);
     if (isOpenHere(row)) return tr("open in this window");
-    if (lab.process != 0) return tr("open in process %1").arg(lab.process);
     return lab.problem.empty() ? tr("closed") : fromCore(lab.problem);
 }
 

@@ -22,6 +22,8 @@ class LabsModel : public TableModel {
     const zk::ensemble::SavedLab& at(int row) const { return labs_[std::size_t(row)]; }
     const std::vector<zk::ensemble::SavedLab>& labs() const { return labs_; }
     bool isOpenHere(int row) const { return openHere_.contains(at(row).directory); }
+    // Returns true if another program hosts the lab, even if this window also shows it.
+    bool runsElsewhere(int row) const;
     // -1 where there is none of this name.
     int rowOf(const std::string& name) const;
 

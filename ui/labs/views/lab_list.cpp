@@ -78,7 +78,7 @@ std::vector<LabList::Entry> LabList::collect() const {
                 toolTip = fromCore(lab.problem);
             else if (runs)
                 toolTip = tr("Show this lab, which process %1 runs").arg(lab.process);
-            entries.push_back({name, runs ? tr("In another process") : tr("Stopped"), toolTip, nullptr,
+            entries.push_back({name, runs ? tr("Running") : tr("Stopped"), toolTip, nullptr,
                                lab.name.empty() ? lab.directory : lab.name});
         }
     return entries;

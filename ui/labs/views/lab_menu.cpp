@@ -51,40 +51,31 @@ LabMenu::LabMenu(QWidget* parent) : QMenu(parent) {
 
     set.group.clear();
     set.section = MenuSection::LabTools;
-    set.add(
-        "lab.wipe", tr("Wipe data…"), "trash", {}, [this] { Q_EMIT wipeRequested(); },
-        [this, hasFiles] { return hasFiles() && !lab_->runsElsewhere(); });
+    set.add("lab.wipe", tr("Wipe data…"), "trash", {}, [this] { Q_EMIT wipeRequested(); }, hasFiles);
     set.add("lab.settings", tr("Lab settings and ports…"), nullptr, {},
             [this] { Q_EMIT settingsRequested(); });
     set.add("lab.clientSettings", tr("Client settings…"), nullptr, {},
             [this] { Q_EMIT clientSettingsRequested(); });
 
     QMenu* const more = addMenu(submenuTitle(MenuSection::LabMore));
-    const qsizetype topLevelEntries = actions().size();
-    set.section = MenuSection::LabMore;
-    set.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseRequested(); });
-    set.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesRequested(); });
-    set.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {},
-            [this] { QGuiApplication::clipboard()->setText(lab_->connectString()); });
-    set.add(
+    const CommandSet rare{*more, MenuSection::LabMore, CommandContext::Window, {}, isOpen};
+    rare.add("lab.browse", tr("Browse znodes"), "connect", {}, [this] { Q_EMIT browseRequested(); });
+    rare.add("lab.samples", tr("Add sample znodes"), nullptr, {}, [this] { Q_EMIT samplesRequested(); });
+    rare.add("lab.copyConnectString", tr("Copy the connect string"), "copy", {},
+             [this] { QGuiApplication::clipboard()->setText(lab_->connectString()); });
+    rare.add(
         "lab.directory", tr("Open lab directory"), "folder", {},
         [this] { openFolder(lab_->ensemble()->view().directory); }, hasFiles);
-    set.add(
+    rare.add(
         "lab.history", tr("Show the lab's history"), "clock", {}, [this] { Q_EMIT historyRequested(); },
         hasFiles);
-    hostHere_ = set.add("lab.takeBack", tr("Run lab in this window"), nullptr, {},
-                        [this] { Q_EMIT hostHereRequested(); });
-    addSeparator();
+    hostHere_ = rare.add("lab.takeBack", tr("Run lab in this window"), nullptr, {},
+                         [this] { Q_EMIT hostHereRequested(); });
+    more->addSeparator();
 
-    const CommandSet open{*this, MenuSection::LabOpen};
+    const CommandSet open{*more, MenuSection::LabOpen};
     open.add("lab.new", tr("New lab…"), "add", "Ctrl+Shift+N", [this] { Q_EMIT newLabRequested(); });
     open.add("lab.saved", tr("Saved labs…"), "lab", "Ctrl+Shift+O", [this] { Q_EMIT labsRequested(); });
-
-    // Registering a command has added it to this menu.
-    for (QAction* entry : actions().sliced(topLevelEntries)) {
-        removeAction(entry);
-        more->addAction(entry);
-    }
     addSeparator();
 
     set.section = MenuSection::LabClose;

@@ -93,21 +93,20 @@ void LabsDialog::selectAgain() {
     refresh();
 }
 
-// What is open in another process is neither copied nor changed; it can be looked at.
 void LabsDialog::refresh() {
     const int row = list_->currentIndex().row();
     if (row >= 0) selected_ = model_.at(row).name;
-    const bool here = row >= 0 && model_.isOpenHere(row);
-    const bool elsewhere = row >= 0 && !here && model_.at(row).process != 0;
+    const bool elsewhere = row >= 0 && model_.runsElsewhere(row);
     const bool readable = row >= 0 && model_.at(row).problem.empty();
     open_->setEnabled(readable);
-    for (QPushButton* button : {clone_, rename_, wipe_})
+    wipe_->setEnabled(readable);
+    for (QPushButton* button : {clone_, rename_})
         button->setEnabled(readable && !elsewhere);
     delete_->setEnabled(row >= 0 && !elsewhere);
     say(row < 0     ? QString()
         : !readable ? fromCore(model_.at(row).problem)
-        : elsewhere ? tr("This lab is open in process %1. You can also open it here, but you cannot clone, "
-                         "rename, wipe or delete it until that process closes it.")
+        : elsewhere ? tr("This lab is running in process %1. You can open or wipe it, but you cannot clone, "
+                         "rename or delete it until that process closes it.")
                           .arg(model_.at(row).process)
                     : QString());
 }

@@ -1,5 +1,6 @@
 #include "ui/window/views/welcome.h"
 
+#include "ensemble/ensemble.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/buttons.h"
 #include "ui/common/views/command.h"
@@ -7,7 +8,9 @@
 #include "ui/common/views/sizing.h"
 #include "ui/common/views/style.h"
 #include "ui/connections/models/connections.h"
+#include "ui/labs/models/lab_name.h"
 
+#include <QCoreApplication>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -20,9 +23,18 @@ namespace viv {
 
 static constexpr int kWelcomeWidth = 840, kRecentColumns = 3, kRecentShown = 6;
 
+static void clearWelcomeGrid(QGridLayout& grid) {
+    while (const QLayoutItem* item = grid.takeAt(0)) {
+        item->widget()->hide();
+        item->widget()->deleteLater();
+        delete item;
+    }
+}
+
 Welcome::Welcome(QWidget* parent)
     : QWidget(parent), recentTitle_(new QLabel(tr("RECENT CONNECTIONS"), this)), recentGrid_(new QGridLayout),
-      labWords_(new QLabel(this)) {
+      labWords_(new QLabel(this)), runningTitle_(new QLabel(tr("RUNNING LABS"), this)),
+      runningGrid_(new QGridLayout) {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
     auto* title = new QLabel(tr("Vivarium"), this);
@@ -30,6 +42,8 @@ Welcome::Welcome(QWidget* parent)
     auto* words = new QLabel(tr("A ZooKeeper console with a built-in server."), this);
     makeQuiet(*words);
     makeCaption(*recentTitle_);
+    makeCaption(*runningTitle_);
+    runningTitle_->hide();
 
     auto* cards = new QHBoxLayout;
     cards->setSpacing(16);
@@ -51,9 +65,11 @@ Welcome::Welcome(QWidget* parent)
     CommandSet{*this, MenuSection::FileOpen, CommandContext::Page}.add(
         "lesson.first", tr("Take a lesson"), nullptr, "Alt+W", [this] { Q_EMIT classroomAsked(); });
     showLastLab({});
-    recentGrid_->setHorizontalSpacing(16);
-    for (int each = 0; each < kRecentColumns; ++each)
-        recentGrid_->setColumnStretch(each, 1);
+    for (QGridLayout* grid : {runningGrid_, recentGrid_}) {
+        grid->setHorizontalSpacing(16);
+        for (int each = 0; each < kRecentColumns; ++each)
+            grid->setColumnStretch(each, 1);
+    }
 
     auto* content = new QWidget(this);
     followZoom(*content, [content] { content->setMaximumWidth(zoomed(kWelcomeWidth)); });
@@ -70,6 +86,8 @@ Welcome::Welcome(QWidget* parent)
     column->addSpacing(12);
     column->addLayout(cards);
     column->addSpacing(12);
+    column->addWidget(runningTitle_);
+    column->addLayout(runningGrid_);
     column->addWidget(recentTitle_);
     column->addLayout(recentGrid_);
     column->addStretch(3);
@@ -129,11 +147,7 @@ void Welcome::setRecent(const QStringList& connectStrings) {
 }
 
 void Welcome::fill() {
-    while (const QLayoutItem* item = recentGrid_->takeAt(0)) {
-        item->widget()->hide();
-        item->widget()->deleteLater();
-        delete item;
-    }
+    clearWelcomeGrid(*recentGrid_);
     std::vector<Connection> all;
     for (int row = 0; saved_ != nullptr && row < saved_->rowCount(); ++row)
         all.push_back(saved_->at(row));
@@ -163,6 +177,30 @@ void Welcome::fill() {
         auto* label = new QLabel(tr("and %1 more (use “Search commands” to find them)").arg(more), this);
         makeQuiet(*label);
         recentGrid_->addWidget(label, kRecentShown / kRecentColumns, 0, 1, -1);
+    }
+}
+
+void Welcome::setKnownLabs(const std::vector<zk::ensemble::SavedLab>& labs) {
+    std::vector<std::string> places;
+    QStringList names;
+    for (const zk::ensemble::SavedLab& lab : labs) {
+        const bool runsElsewhere = lab.process != 0 && lab.process != QCoreApplication::applicationPid();
+        if (!runsElsewhere || !zk::ensemble::commandOfLab(lab.directory).empty()) continue;
+        places.push_back(lab.name.empty() ? lab.directory : lab.name);
+        names += lab.name.empty() ? unsavedLabName(lab.directory) : fromUtf8(lab.name);
+    }
+    if (std::exchange(runningPlaces_, places) == places) return; // New buttons would lose the focus.
+
+    clearWelcomeGrid(*runningGrid_);
+    runningTitle_->setVisible(!places.empty());
+    for (int index = 0; index < names.size(); ++index) {
+        const QString name = fontMetrics().elidedText(names[index], Qt::ElideMiddle, zoomed(150));
+        auto* button = new QPushButton(icon(QStringLiteral("lab")), withoutKeys(name), this);
+        button->setObjectName(QStringLiteral("openRunningLab"));
+        button->setToolTip(tr("Open the lab “%1”").arg(names[index]));
+        connect(button, &QPushButton::clicked, this,
+                [this, place = places[std::size_t(index)]] { Q_EMIT runningLabRequested(place); });
+        runningGrid_->addWidget(button, index / kRecentColumns, index % kRecentColumns);
     }
 }
 

@@ -1,12 +1,19 @@
 // Welcome is the page that appears while no lab or connection is open. It offers three starting points and
-// lists the recent connections.
+// lists the running labs and the recent connections.
 #pragma once
 
 #include <QWidget>
 
+#include <string>
+#include <vector>
+
 class QGridLayout;
 class QLabel;
 class QPushButton;
+
+namespace zk::ensemble {
+struct SavedLab;
+}
 
 namespace viv {
 
@@ -28,8 +35,12 @@ class Welcome : public QWidget {
     void setRecent(const QStringList& connectStrings);
     // Offers to reopen the tabs with these names. An empty list removes the offer.
     void offerTabs(const QStringList& names);
+    // Lists those of the labs that other programs run, except the temporary labs of `viv ensemble run`.
+    void setKnownLabs(const std::vector<zk::ensemble::SavedLab>& labs);
 
   Q_SIGNALS:
+    // Requests a lab that another program runs. See OpenLab::existingAt().
+    void runningLabRequested(const std::string& place);
     void previousTabsRequested();
     void openAsked(const viv::Connection& connection);
     // Requests the connection dialog for a connect string whose other settings were not saved.
@@ -60,6 +71,9 @@ class Welcome : public QWidget {
     QGridLayout* recentGrid_;
     QPushButton *lab_, *reopen_;
     QLabel* labWords_;
+    QLabel* runningTitle_;
+    QGridLayout* runningGrid_;
+    std::vector<std::string> runningPlaces_;
 };
 
 } // namespace viv

@@ -31,6 +31,7 @@
 #include <QProcess>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QScopeGuard>
 #include <QSpinBox>
 #include <QToolButton>
 
@@ -233,7 +234,7 @@ TEST_F(Labs, TheSidebarListsEveryLabAndTheConsoleFollowsOtherPrograms) {
     makeLab(QStringLiteral("a"));
     ASSERT_TRUE(isOpen("a"));
     ASSERT_EQ(viv(up), 0);
-    EXPECT_TRUE(listed("b", "In another process"));
+    EXPECT_TRUE(listed("b", "Running"));
     shownChild<QPushButton>(console->window(), "listedLab")->click();
     ASSERT_TRUE(isOpen("b"));
     EXPECT_TRUE(listed("a", "Standalone server"));
@@ -253,6 +254,45 @@ TEST_F(Labs, TheSidebarListsEveryLabAndTheConsoleFollowsOtherPrograms) {
     shownChild<QPushButton>(console->window(), "startAll")->click();
     EXPECT_TRUE(wait([&] { return b.isHostedHere() && b.leader() != nullptr; }));
     EXPECT_TRUE(isOpen("b"));
+}
+
+TEST_F(Labs, ABackgroundLabIsOpenedFromTheStartPageAndWiped) {
+    const auto viv = [this](const char* words) {
+        const QStringList directory{QStringLiteral("--dir"), QString::fromStdString(home + "/labs/b")};
+        return QProcess::execute(QStringLiteral(VIV_COMMAND),
+                                 QString::fromLatin1(words).split(u' ') + directory);
+    };
+    ASSERT_EQ(viv("ensemble up --detach --servers 1 --client-port 0"), 0);
+    const auto down = qScopeGuard([&] { viv("ensemble down"); });
+
+    const auto listed = [this] { return shownChild<QPushButton>(console->window(), "openRunningLab"); };
+    ASSERT_TRUE(wait([&] { return listed() != nullptr; }));
+    EXPECT_EQ(listed()->text(), u"b");
+    listed()->click();
+
+    for (const bool isOpenHere : {true, false}) {
+        ASSERT_TRUE(isOpen("b"));
+        make("/gone");
+        second.reset();
+        if (!isOpenHere) {
+            console->labs().close();
+            ASSERT_TRUE(wait([this] { return console->openLabs().all().empty(); }));
+        }
+
+        select("b");
+        EXPECT_FALSE(child<QPushButton>("deleteLab", &console->window())->isEnabled());
+        press("wipeLab");
+        const auto confirmation = [this] { return child<QPushButton>("removeLab", &console->window()); };
+        ASSERT_TRUE(wait([&] { return confirmation() != nullptr && confirmation()->isEnabled(); }));
+        confirmation()->click();
+        ASSERT_TRUE(wait([&] { return confirmation() == nullptr; })) << problem().toStdString();
+
+        ASSERT_TRUE(isOpen("b"));
+        EXPECT_TRUE(console->lab()->runsElsewhere());
+        EXPECT_FALSE(exists("/gone"));
+        console->window().findChild<LabsDialog*>()->reject();
+        ASSERT_TRUE(wait([this] { return console->window().findChild<LabsDialog*>() == nullptr; }));
+    }
 }
 
 TEST_F(Labs, TheLabOfACommandIsListedLastAndClosesWhenTheCommandEnds) {
@@ -539,7 +579,7 @@ TEST_F(Labs, WhatAnotherProcessHasOpenIsOnlyLookedAt) {
     const auto theirs = zk::local::openLab(with); // through another door of this process
     ASSERT_TRUE(theirs);
     select("theirs");
-    for (const char* name : {"cloneLab", "renameLab", "wipeLab", "deleteLab"})
+    for (const char* name : {"cloneLab", "renameLab", "deleteLab"})
         EXPECT_FALSE(child<QPushButton>(name, &console->window())->isEnabled()) << name;
     press("openLab");
     ASSERT_TRUE(wait([this] { return console->ensemble() != nullptr; }));
