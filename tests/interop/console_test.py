@@ -67,6 +67,7 @@ LEFT_OUT = {
     "ImportMemory.*": NO_SERVER,
     "LabOperations.*": "starts, copies and changes labs",
     "RandomFaults.*": "injects faults into labs and simulations",
+    "LabHealth.*": "crashes a server of a lab",
     "LabChart.*": "generates load in a lab, and crashes its leader",
     "Registry.*": "includes the commands of a lab",
     "ManyServers.*": NO_SERVER,

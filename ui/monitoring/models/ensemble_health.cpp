@@ -7,6 +7,7 @@
 #include "ui/connections/models/ssh_asker.h"
 #include "ui/labs/models/open_lab.h"
 #include "ui/monitoring/models/health_summary.h"
+#include "ui/monitoring/models/lab_findings.h"
 
 #include <algorithm>
 #include <utility>
@@ -147,6 +148,19 @@ void EnsembleHealth::followLab() {
     configure();
 }
 
+bool EnsembleHealth::repairInLab(const zk::health::Finding& finding) const {
+    const auto verb = labRemedyOf(finding);
+    if (!verb || lab() == nullptr) return false;
+
+    for (const zk::ensemble::ServerView& server : lab()->servers().servers()) {
+        const bool isAffected = finding.member == zk::client::Address{server.host, server.clientPort};
+        if (!isAffected || !zk::ensemble::findLabCommand(*verb)->appliesTo(server.state)) continue;
+        lab()->ensemble()->act(*verb, server.sid);
+        break;
+    }
+    return true;
+}
+
 const MonitorSettings& EnsembleHealth::settings() const {
     return shared_->settings;
 }
@@ -181,6 +195,12 @@ void EnsembleHealth::configure() {
 }
 
 void EnsembleHealth::receiveReport(std::shared_ptr<const zk::health::Report> report) {
+    if (lab() != nullptr) {
+        auto explained = std::make_shared<zk::health::Report>(*report);
+        explainHaltedServers(*explained, lab()->servers().servers());
+        report = std::move(explained);
+    }
+
     report_ = std::move(report);
     if (!settings().adminPort && zk::client::targetOf(options_.connection.connect.servers))
         options_.adminPort = report_->adminPort;

@@ -51,6 +51,8 @@ class EnsembleHealth : public QObject {
     // follow the lab's own list of servers.
     void setLab(OpenLab* lab);
     OpenLab* lab() const;
+    // Starts or resumes the lab's server that the finding is about. Returns false for any other finding.
+    bool repairInLab(const zk::health::Finding& finding) const;
 
     // Returns the path of the archive in an ensemble's directory, or an empty string if `directory` is "".
     static QString archiveFileIn(const QString& directory);

@@ -3,6 +3,7 @@
 #include "explain/explain.h"
 #include "ui/bridge/text.h"
 #include "ui/common/views/style.h"
+#include "ui/monitoring/models/lab_findings.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -17,8 +18,12 @@
 namespace viv {
 namespace {
 
-QString findingButtonText(zk::health::Finding::Page page) {
-    switch (page) {
+QString findingButtonText(const zk::health::Finding& finding) {
+    if (const auto verb = labRemedyOf(finding))
+        return verb == zk::ensemble::Verb::Start ? FindingCard::tr("Start server")
+                                                 : FindingCard::tr("Resume server");
+
+    switch (finding.page) {
     case zk::health::Finding::Page::Sessions: return FindingCard::tr("Show sessions");
     case zk::health::Finding::Page::Activity: return FindingCard::tr("Show activity");
     case zk::health::Finding::Page::Space: return FindingCard::tr("Show in Space");
@@ -111,7 +116,7 @@ void FindingCard::setFinding(const zk::health::Finding& finding) {
     since_->setVisible(finding.since.ms != 0);
     showRemedy_->setVisible(!finding.remedy.empty());
     showRemedy_->setAccessibleDescription(oneAfterTheOther({accessibleName(), remedy_->text()}));
-    showPage_->setText(findingButtonText(finding.page));
+    showPage_->setText(findingButtonText(finding));
     showPage_->setVisible(!showPage_->text().isEmpty());
     showPage_->setAccessibleDescription(title_->text());
 }

@@ -45,7 +45,9 @@ QWidget* HealthPage::makeContent() {
     auto* content = new QFrame(this);
     content->setObjectName(QStringLiteral("page"));
     findings_ = new FindingCards(content);
-    connect(findings_, &FindingCards::pageRequested, this, &HealthPage::pageRequested);
+    connect(findings_, &FindingCards::pageRequested, this, [this](const zk::health::Finding& finding) {
+        if (!health_.repairInLab(finding)) Q_EMIT pageRequested(finding);
+    });
     sources_ = new ElidedLabel(content);
     sources_->setObjectName(QStringLiteral("sources"));
     sources_->setFont(scaled(font(), 0.88));
