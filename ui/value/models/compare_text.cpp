@@ -128,6 +128,15 @@ PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const Per
 PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents) {
     const bool sameBytes = documents.left.raw().value_or("") == documents.right.raw().value_or("");
     auto left = readableText(documents.left), right = readableText(documents.right);
+
+    // Only long JSON is indented. If just one side were, every line would seem to differ.
+    const auto isOneLine = [](const std::string& text) { return linesOf(text).size() == 1; };
+    if (left && right && documents.left.isLaidOut() != documents.right.isLaidOut() &&
+        (isOneLine(*left) || isOneLine(*right))) {
+        PerSide<DisplayText> stored{searchableText(documents.left), searchableText(documents.right)};
+        if (stored.left.revealed != stored.right.revealed) return stored;
+    }
+
     if (left && right && (sameBytes || *left != *right))
         return {displayText(documents.left, std::move(*left)),
                 displayText(documents.right, std::move(*right))};

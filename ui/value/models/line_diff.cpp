@@ -146,4 +146,36 @@ std::vector<std::string_view> changedWords(std::string_view line, std::string_vi
     return parts;
 }
 
+// Returns the symbols for a text that has only white space, and otherwise an empty string.
+static std::string symbolsForSpace(std::string_view text) {
+    static constexpr std::pair<std::string_view, std::string_view> kSymbols[] = {
+        {" ", "␣"},      {"\t", "→"},     {"\r", "␍"},     {"\n", "↵\n"},
+        {"\u00a0", "⍽"}, {"\u3000", "□"}, {"\u200b", "¦"}, {"\ufeff", "¦"}};
+
+    std::string symbols;
+    while (!text.empty()) {
+        const auto* found =
+            std::ranges::find_if(kSymbols, [text](const auto& each) { return text.starts_with(each.first); });
+        if (found == std::end(kSymbols)) return {};
+
+        symbols += found->second;
+        text.remove_prefix(found->first.size());
+    }
+    return symbols;
+}
+
+std::string withVisibleSpace(std::string_view line, std::string_view other) {
+    std::string shown;
+    std::size_t copied = 0;
+    for (const std::string_view part : changedWords(line, other)) {
+        const std::string symbols = symbolsForSpace(part);
+        if (symbols.empty()) continue;
+
+        const auto start = std::size_t(part.data() - line.data());
+        shown.append(line.substr(copied, start - copied)).append(symbols);
+        copied = start + part.size();
+    }
+    return shown.append(line.substr(copied));
+}
+
 } // namespace viv

@@ -6,6 +6,7 @@
 
 #include "summary/secrets.h"
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -32,5 +33,8 @@ std::vector<Change> changesBetween(const std::vector<std::string_view>& a,
 
 // Returns the parts of `line` that differ from `other`, in whole words. They point into `line`.
 std::vector<std::string_view> changedWords(std::string_view line, std::string_view other);
+// Returns `line` with a visible symbol for each white-space character that alone distinguishes it from
+// `other`. Both lines may include their line ends, which the result keeps after the symbols.
+std::string withVisibleSpace(std::string_view line, std::string_view other);
 
 } // namespace viv

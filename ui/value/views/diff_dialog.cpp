@@ -16,19 +16,35 @@ namespace {
 constexpr std::size_t kLinesAround = 3; // of what is the same, beside a change
 constexpr int kLinesAtMost = 20'000;    // more than anybody reads
 
-// Lists the changes with these lines, and fills only the revealed text.
+constexpr std::size_t kMaxPairedLines = 1000; // Comparing the words of more lines would take too long.
+
+void appendListedLine(std::string& text, const char* sign, std::string_view line) {
+    text.append(sign).append(line);
+    if (!line.ends_with('\n')) text += '\n';
+}
+
+// Returns the line with this index, or nothing if the index is not below `end`.
+std::optional<std::string_view> lineBefore(const std::vector<std::string_view>& lines, std::size_t index,
+                                           std::size_t end) {
+    return index < end ? std::optional(lines[index]) : std::nullopt;
+}
+
+// Lists the changes with these lines, and fills only the revealed texts.
 Differences listedChanges(const std::vector<Change>& changes, const std::vector<std::string_view>& a,
                           const std::vector<std::string_view>& b) {
     Differences found;
     std::string& text = found.text.revealed;
     found.places = changes.size();
     int line = 0;
-    const auto put = [&](const char* sign, std::string_view each, std::size_t number) {
+    std::size_t paired = 0;
+    const auto put = [&](const char* sign, std::string_view each, std::size_t number,
+                         std::optional<std::string_view> other = {}) {
         if (line == kLinesAtMost) return;
         found.numbers.push_back(int(number));
-        text += sign;
-        text += each;
-        if (!each.ends_with('\n')) text += '\n'; // a last line: the next one must not stand behind it
+
+        const bool isPaired = other && ++paired <= kMaxPairedLines;
+        appendListedLine(text, sign, isPaired ? withVisibleSpace(each, *other) : each);
+        appendListedLine(found.counterpart.revealed, sign, isPaired ? withVisibleSpace(*other, each) : each);
         if (++line == kLinesAtMost) text += "\u2026";
     };
     const auto mark = [&](CodeEditor::Mark each) {
@@ -53,11 +69,11 @@ Differences listedChanges(const std::vector<Change>& changes, const std::vector<
         same(change.aFrom, !first, true);
         for (; at < change.aTo; ++at) {
             mark(CodeEditor::Mark::Removed);
-            put("- ", a[at], at + 1);
+            put("- ", a[at], at + 1, lineBefore(b, change.bFrom + at - change.aFrom, change.bTo));
         }
         for (std::size_t j = change.bFrom; j < change.bTo; ++j) {
             mark(CodeEditor::Mark::Added);
-            put("+ ", b[j], j + 1);
+            put("+ ", b[j], j + 1, lineBefore(a, change.aFrom + j - change.bFrom, change.aTo));
         }
         first = false;
         last = change;
@@ -72,14 +88,17 @@ Differences differencesOf(const DisplayText& before, const DisplayText& after) {
     const auto a = linesOf(before.revealed), b = linesOf(after.revealed);
     const auto changes = changesBetween(a, b);
     Differences found = listedChanges(changes, a, b);
-    found.text.masked = listedChanges(changes, maskedLinesOf(before), maskedLinesOf(after)).text.revealed;
+    Differences masked = listedChanges(changes, maskedLinesOf(before), maskedLinesOf(after));
+    found.text.masked = std::move(masked.text.revealed);
+    found.counterpart.masked = std::move(masked.counterpart.revealed);
 
     // Next to a visible change, two equal masks would suggest that the secret stays the same.
     const bool mayMislead = before.hasSecret() && after.hasSecret() && before.masked != after.masked;
     if (mayMislead &&
         maskedPartsOf(before.revealed, before.masked) != maskedPartsOf(after.revealed, after.masked)) {
         const std::string warning = "! " + DiffDialog::tr("Masked text differs too.").toStdString() + '\n';
-        found.text = {warning + found.text.revealed, warning + found.text.masked};
+        for (DisplayText* text : {&found.text, &found.counterpart})
+            *text = {warning + text->revealed, warning + text->masked};
         found.numbers.insert(found.numbers.begin(), 0);
         for (auto& mark : found.marks)
             ++mark.first;
@@ -90,7 +109,7 @@ Differences differencesOf(const DisplayText& before, const DisplayText& after) {
 
 void showDifferences(CodeEditor& editor, const Differences& found) {
     editor.setLineNumbers(found.numbers);
-    editor.showMasked(found.text, found.marks);
+    editor.showMasked(found.text, found.marks, found.counterpart);
 }
 
 DiffDialog::DiffDialog(const QString& title, const DisplayText& before, const DisplayText& after,

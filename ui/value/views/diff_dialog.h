@@ -22,6 +22,8 @@ struct Differences {
     std::vector<std::pair<int, CodeEditor::Mark>> marks;
     std::vector<int> numbers =
         {}; // The number of each line in the new text, or in the old one if it is removed.
+    // It has the lines of `text`, but each changed one is exchanged for its other version.
+    DisplayText counterpart = {};
 };
 // Compares two texts. It can take long, and may be called on any thread.
 Differences differencesOf(const DisplayText& before, const DisplayText& after);
