@@ -11,6 +11,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QTest>
 #include <QTreeView>
@@ -47,12 +48,13 @@ Widget& reviewPart(const char* name) {
     return *part;
 }
 
-// Returns the text of all visible labels.
+// Returns the text of all visible labels, and of the notes that are folded under Details.
 inline std::string reviewText() {
     QString text;
     if (const ReviewDialog* dialog = visibleReview())
         for (const QLabel* label : dialog->findChildren<QLabel*>())
-            if (label->isVisible()) text += label->text().remove(u'\u200b') + u'\n';
+            if (label->isVisible() || label->objectName() == u"foldedNotes")
+                text += label->text().remove(u'\u200b') + u'\n';
     return text.toStdString();
 }
 
@@ -109,6 +111,14 @@ inline void clickInReview(const char* name) {
         << name << '\n'
         << reviewText();
     button.click();
+}
+
+// Chooses the first duration in the menu of the review's Unlock button.
+inline void unlockInReview() {
+    const auto& button = reviewPart<QPushButton>("unlock");
+    ASSERT_TRUE(button.isVisible());
+    Q_EMIT button.menu()->aboutToShow();
+    button.menu()->actions().front()->trigger();
 }
 
 // Clicks the button, and waits until the review has closed.

@@ -44,11 +44,12 @@ QString Journal::whyNot(int row) const {
     if (row < 0 || row >= int(entries_.size())) return tr("There is no change to undo.");
     const Entry& entry = entries_[std::size_t(row)];
     if (entry.stage == Stage::Undone) return tr("This change has already been undone.");
-    if (session_.readOnly()) return tr("Changes cannot be undone on a read-only connection.");
     const bool wantsImages = entry.kind == Kind::Set || entry.kind == Kind::Acl ||
                              entry.kind == Kind::Delete || entry.kind == Kind::Write;
     if (wantsImages && !entry.before)
         return tr("No copy of the previous state of %1 was kept.").arg(rootsText(entry.roots));
+    if (session_.readOnly() && !needsUndoReview(entry)) // A review offers to unlock the connection.
+        return tr("Changes cannot be undone on a read-only connection.");
     if (std::any_of(entries_.begin(), entries_.end(),
                     [](const Entry& each) { return each.stage == Stage::InProgress; }))
         return tr("Another change is being undone. Try again in a moment.");

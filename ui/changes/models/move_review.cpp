@@ -11,8 +11,16 @@ namespace viv {
 
 MoveReview::MoveReview(Session& from, Session& to, const std::map<std::string, std::string>& targets)
     : CopyReview(from, to, targets, Kind::Move) {
-    // Until the deletion of the source begins, the history has an ordinary copy.
-    Operation copy{Operation::Kind::Move, request().roots, sourceRoots(), &from == &to};
+    connect(&from, &Session::lockChanged, this, &Review::changed);
+    connect(&from, &QObject::destroyed, this, [this] {
+        if (stage() != Stage::Applying) discardPlan();
+        report(Review::tr("The connection has been closed."), {});
+    });
+}
+
+// Until the deletion of the source begins, the history has an ordinary copy.
+void MoveReview::describeCopy() {
+    Operation copy{Operation::Kind::Move, request().roots, sourceRoots(), origin() == session()};
     copy.origin = {zk::undo::Origin::Kind::Copy, request().source.toStdString()};
     editRequest().operation = copy;
     editRequest().record = [copy, ids = copies_](Journal& journal, const RunResult& result, Images before) {
@@ -20,12 +28,20 @@ MoveReview::MoveReview(Session& from, Session& to, const std::map<std::string, s
         recorderOf(copy)(journal, result, std::move(before));
         if (journal.lastId() != previous) ids->push_back(journal.lastId());
     };
+}
 
-    connect(&from, &Session::lockChanged, this, &Review::changed);
-    connect(&from, &QObject::destroyed, this, [this] {
-        if (stage() != Stage::Applying) discardPlan();
-        report(Review::tr("The connection has been closed."), {});
-    });
+QString MoveReview::destinationProblem(const std::string& root) const {
+    const auto containsRoot = [&root](const std::string& source) {
+        return zk::tree::isAtOrBelow(root, source);
+    };
+    if (origin() == session() && std::ranges::any_of(sourceRoots(), containsRoot))
+        return Review::tr("A znode cannot be moved into its own subtree.");
+    return {};
+}
+
+Session* MoveReview::lockedSession() const {
+    if (Session* destination = CopyReview::lockedSession()) return destination;
+    return origin() != nullptr && origin()->readOnly() ? origin() : nullptr;
 }
 
 void MoveReview::limitTo(PathSet paths) {
@@ -38,6 +54,7 @@ void MoveReview::limitTo(PathSet paths) {
 }
 
 void MoveReview::prepare(plan::WriteRequest& write) {
+    describeCopy();
     write.choices.acls = plan::AclRule::Reproduce;
     if (origin() != session()) write.relation = plan::TreeRelation::MayBeOneTree;
 
@@ -59,8 +76,6 @@ void MoveReview::prepare(plan::WriteRequest& write) {
 
 QStringList MoveReview::notes() const {
     if (!deletion_) return {Review::tr("Checking whether the source can be deleted…")};
-    if (origin() != nullptr && origin()->readOnly())
-        return {Review::tr("The source's connection is read-only. Cancel, unlock it, and repeat the move.")};
 
     const bool isWhole = plan().summary.applied() == model().totals().listed[ReviewModel::All];
     QStringList lines{isWhole ? Review::tr("The source is deleted after it has been copied.")

@@ -18,6 +18,7 @@ class MoveReview : public CopyReview {
     bool hasOnlyDeleted() const { return hasOnlyDeleted_; }
 
     Session* secondSession() const override { return origin(); }
+    Session* lockedSession() const override;
     QStringList notes() const override;
     std::size_t count() const override { return Review::count() + plan().summary.identical; }
     bool canApply() const override;
@@ -25,11 +26,13 @@ class MoveReview : public CopyReview {
     Undoability undoability() const override;
 
   protected:
+    QString destinationProblem(const std::string& root) const override;
     void prepare(plan::WriteRequest& write) override;
     void confirm() override;
     void conclude(const RunResult& result) override;
 
   private:
+    void describeCopy();
     std::string recordCopiesAs(zk::undo::Origin::Kind kind);
     void listRemainder(const RunResult& copy, const RunResult& deletion);
     void reportRemainder(const RunResult& copy, const RunResult& deletion, const plan::Remainder& remainder);

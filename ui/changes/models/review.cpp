@@ -196,6 +196,10 @@ std::vector<Review::Option> Review::options() {
              hasPlan && mayOmitCopy && undoability() != Undoability::TooLarge, keepsCopy_, setKept}};
 }
 
+Session* Review::lockedSession() const {
+    return session_ && session_->readOnly() && request_.kind != Kind::Download ? session_.data() : nullptr;
+}
+
 bool Review::canApply() const {
     if (stage_ != Stage::Ready || !session_ || session_->readOnly() || plan().needsAclChoice()) return false;
 

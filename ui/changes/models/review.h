@@ -120,8 +120,8 @@ class Review : public QObject {
     // otherwise null. The function blocks, and may be called on any thread.
     using ValueReader = std::function<zk::Result<zk::Buffer>(const std::string& path)>;
     virtual ValueReader valueReader() const { return {}; }
-    // Returns true if the connection must be unlocked before the plan can be applied.
-    bool isLocked() const { return session_ && session_->readOnly() && request_.kind != Kind::Download; }
+    // Returns a connection that must be unlocked before the plan can be applied, or null.
+    virtual Session* lockedSession() const;
 
     virtual bool canApply() const;
     virtual bool canRetry() const { return stage_ == Stage::Ended && !run_ && !isComplete_; }

@@ -160,6 +160,7 @@ void ReviewModel::filterSlice() {
         if (entry >= plan_->rows.size()) return category_ == All || category_ == Skipped;
         const plan::Row& row = plan_->rows[entry];
         if (category_ == Warnings) return hasReviewWarning(*plan_, row);
+        if (category_ == OtherAcl) return row.keepsOtherAcl;
         return row.isListed() && (category_ == All || category_ == reviewCategoryOf(row));
     };
 
@@ -194,6 +195,7 @@ void ReviewModel::count() {
     totals_.listed[All] = totals_.listed[Skipped] = annotations_.size();
     for (std::size_t at = 0; at < rows.size(); ++at) {
         const plan::Row& row = rows[at];
+        totals_.listed[OtherAcl] += row.keepsOtherAcl;
         if (!row.isListed()) continue;
 
         const bool warns = hasReviewWarning(*plan_, row);
@@ -324,6 +326,7 @@ QVariant ReviewModel::rowData(std::size_t entry, int column, int role) const {
     if (column == ActionColumn) return actionText(row.action);
     if (column != ValueColumn) return {};
     if (row.skip != plan::Skip::None) return fromCore(describe(row.skip));
+    if (row.keepsOtherAcl) return tr("only the ACL differs");
     if (row.action == plan::Action::None) return tr("it is already up to date");
 
     const auto preview = previews_.find(entry);

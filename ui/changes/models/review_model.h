@@ -26,7 +26,8 @@ class ReviewModel : public TableModel {
 
   public:
     enum Column { CheckColumn, PathColumn, ActionColumn, ValueColumn, WarningColumn, ColumnCount };
-    enum Category { All, Changed, New, Deleted, Skipped, Warnings, CategoryCount };
+    // OtherAcl has the znodes that differ only in an ACL which they keep. All does not include them.
+    enum Category { All, Changed, New, Deleted, Skipped, Warnings, OtherAcl, CategoryCount };
 
     // Counts the rows, in addition to plan::Summary.
     struct Totals {

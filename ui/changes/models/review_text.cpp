@@ -1,5 +1,6 @@
 #include "ui/changes/models/review_text.h"
 
+#include "acts/sequence_counter.h"
 #include "plan/messages.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
@@ -81,14 +82,35 @@ QString reviewTotalsText(const ReviewModel& model) {
         Review::tr("Selected znodes: %1 of %2. Total size: %3.")
             .arg(countText(summary.applied()), countText(totals.selectable), sizeText(totals.bytes))};
     if (totals.selectable == 0) sentences = {Review::tr("There is nothing to change.")};
-    if (summary.identical > 0)
-        sentences += Review::tr("%Ln znodes are identical.", nullptr, int(summary.identical));
+    const std::size_t otherAcls = totals.listed[ReviewModel::OtherAcl];
+    if (summary.identical > otherAcls)
+        sentences += Review::tr("%Ln znodes are identical.", nullptr, int(summary.identical - otherAcls));
+    if (otherAcls > 0)
+        sentences += Review::tr("%Ln znodes differ only in their ACL, which will not be changed.", nullptr,
+                                int(otherAcls));
     if (const std::size_t skipped = totals.listed[ReviewModel::Skipped]; skipped > 0)
         sentences += Review::tr("Skipped: %1.").arg(countText(skipped));
     if (summary.applied() > totals.shownSelected && !model.isFiltering())
         sentences += Review::tr("The filter hides %Ln selected znodes.", nullptr,
                                 int(summary.applied() - totals.shownSelected));
     return oneAfterTheOther(sentences);
+}
+
+// An application can notice the additional writes only if it creates sequential znodes at the destination.
+bool countersMayAffectApplications(const plan::Plan& shown) {
+    const auto advancesExistingZnode = [&shown](const plan::CounterAdvance& advance) {
+        return shown.rows[advance.row].seen.presence != plan::Presence::Missing;
+    };
+    const auto isSequential = [](const plan::Row& row) {
+        return row.isApplied() && zk::acts::sequenceOf(row.path) >= 0;
+    };
+    return std::ranges::any_of(shown.summary.advances, advancesExistingZnode) ||
+           (shown.summary.counterSteps > 0 && std::ranges::any_of(shown.rows, isSequential));
+}
+
+bool isKnownToKeepAccess(const Review& review) {
+    const plan::Summary& summary = review.plan().summary;
+    return !review.plan().isForFolder && summary.creates + summary.changes > 0 && review.keepsAccess();
 }
 
 QString aclWithoutDigests(plan::Acl acl) {
@@ -189,63 +211,80 @@ QString applyButtonText(const Review& review) {
                       : operationButtonText(review);
 }
 
-QString reviewBannerText(const Review& review) {
+QStringList reviewWarnings(const Review& review) {
     const plan::Plan& shown = review.plan();
     const plan::Summary& summary = shown.summary;
-    QStringList sentences{review.stage() == Review::Stage::Ready ? review.status() : QString(),
-                          withheldRowsText(review.model()), blockedRowsText(review.model()), review.warning(),
-                          conflictsText(review)};
-    if (summary.invalidValues > 0)
-        sentences += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));
 
+    // Warnings about what the selected rows will do precede those about the rows that are not applied.
+    QStringList warnings{review.warning(), conflictsText(review)};
     if (summary.mayLockOut ||
         (review.request().kind == Review::Kind::SetAcl && review.model().totals().irreversible > 0))
-        sentences += Review::tr("The ACLs may lock this connection out, so that it cannot undo the change. "
-                                "Check their users, passwords and permissions.");
-    if (shown.needsAclChoice())
+        warnings += Review::tr("The ACLs may lock this connection out, so that it cannot undo the change. "
+                               "Check their users, passwords and permissions.");
+    if (summary.widening > 0 && !shown.needsAclChoice())
+        warnings += Review::tr("Somebody may gain access through %Ln selected znodes.", nullptr,
+                               int(summary.widening));
+    if (review.undoability() == Review::Undoability::TooLarge)
+        warnings +=
+            Review::tr("This operation is too large to undo, because the undo history is limited to %1. "
+                       "Before you continue, back up any data that you need.")
+                .arg(sizeText(qint64(Journal::of(*review.session()).budget())));
+    if (summary.invalidValues > 0)
+        warnings += Review::tr("%Ln selected values are invalid.", nullptr, int(summary.invalidValues));
+    if (summary.atRisk > 0)
+        warnings += Review::tr("%Ln znodes are expected to fail.", nullptr, int(summary.atRisk));
+    if (countersMayAffectApplications(shown))
+        warnings += Review::tr("Before the sequence counters are advanced, stop any application that creates "
+                               "sequential znodes there.");
+
+    warnings << withheldRowsText(review.model()) << blockedRowsText(review.model());
+    if (const auto omitted = std::ranges::count(shown.omissions, false, &Omission::expected); omitted > 0)
+        warnings += Review::tr("%Ln items of the source are skipped, for the reasons in the list.", nullptr,
+                               int(omitted));
+    for (const zk::Sentence& warning : summary.warnings)
+        warnings += fromCore(warning);
+
+    warnings.removeAll(QString());
+    return warnings;
+}
+
+QString reviewBannerText(const Review& review) {
+    QStringList sentences{review.stage() == Review::Stage::Ready ? review.status() : QString()};
+    if (review.plan().needsAclChoice())
         sentences += Review::tr(
             "The source and the destination have different ACLs. Choose the ACL for %Ln new znodes above.",
-            nullptr, int(summary.aclConflicts));
-    else if (summary.widening > 0)
-        sentences += Review::tr("Somebody may gain access through %Ln selected znodes.", nullptr,
-                                int(summary.widening));
-    if (summary.atRisk > 0)
-        sentences += Review::tr("%Ln znodes are expected to fail.", nullptr, int(summary.atRisk));
-
-    const auto omitted = std::ranges::count(shown.omissions, false, &Omission::expected);
-    if (omitted > 0)
-        sentences += Review::tr("%Ln items of the source are skipped, for the reasons in the list.", nullptr,
-                                int(omitted));
-    if (review.isLocked()) sentences += Review::tr("This connection is read-only. Unlock it to continue.");
-    return oneAfterTheOther(sentences);
+            nullptr, int(review.plan().summary.aclConflicts));
+    return oneAfterTheOther(sentences << reviewWarnings(review).value(0));
 }
 
 QString reviewNotesText(const Review& review) {
-    const plan::Summary& summary = review.plan().summary;
     // An empty replacement states what it has searched, instead of claiming that there is nothing to change.
     const bool isEmptyReplacement =
         review.request().kind == Review::Kind::Replace && review.model().totals().selectable == 0;
     QStringList lines{isEmptyReplacement ? QString() : reviewTotalsText(review.model())};
-
-    if (review.undoability() == Review::Undoability::TooLarge)
-        lines += Review::tr("This operation is too large to undo, because the undo history is limited to %1. "
-                            "Before you continue, back up any data that you need.")
-                     .arg(sizeText(qint64(Journal::of(*review.session()).budget())));
-    for (const zk::Sentence& warning : summary.warnings)
-        lines += fromCore(warning);
-    for (const zk::Sentence& detail : summary.details)
-        lines += fromCore(detail);
     lines += review.notes();
 
-    // A source without descendants is ordinary here, although it has no extra znodes either.
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
+QString reviewDetailsText(const Review& review) {
     const plan::Plan& shown = review.plan();
+    QStringList lines = reviewWarnings(review).mid(1);
+    for (const zk::Sentence& detail : shown.summary.details)
+        lines += fromCore(detail);
+
+    // A source without descendants is ordinary here, although it has no extra znodes either.
     if (shown.wanted && shown.wanted->size() > review.request().roots.size())
         lines += fromCore(shown.extrasProblem);
+    if (shown.summary.counterSteps > 0)
+        lines +=
+            Review::tr("Advancing the sequence counters takes %1 additional writes, which trigger watches.")
+                .arg(countText(std::size_t(2 * shown.summary.counterSteps)));
 
-    if (summary.counterSteps > 0)
-        lines += Review::tr("Advancing the sequence counters takes %1 additional writes, which trigger "
-                            "watches. First stop any application that creates sequential znodes there.")
-                     .arg(countText(std::size_t(2 * summary.counterSteps)));
+    // The assurance is red in this case, which does not suit good news.
+    if (review.undoability() != Review::Undoability::Complete && isKnownToKeepAccess(review))
+        lines += Review::tr("Nobody gains access.");
 
     lines.removeAll(QString());
     return lines.join(u'\n');
@@ -258,16 +297,14 @@ QString reviewAssuranceText(const Review& review) {
     if (review.plan().isForFolder)
         return summary.changes + summary.deletes > 0 ? Review::tr("This cannot be undone.") : QString();
 
-    QStringList sentences;
     switch (review.undoability()) {
-    case Review::Undoability::Complete: sentences += Review::tr("You can undo this."); break;
-    case Review::Undoability::Partial: sentences += Review::tr("An undo may be incomplete."); break;
-    default: sentences += Review::tr("This cannot be undone.");
+    case Review::Undoability::Complete:
+        return oneAfterTheOther({Review::tr("You can undo this."), isKnownToKeepAccess(review)
+                                                                       ? Review::tr("Nobody gains access.")
+                                                                       : QString()});
+    case Review::Undoability::Partial: return Review::tr("An undo may be incomplete.");
+    default: return Review::tr("This cannot be undone.");
     }
-
-    if (summary.creates + summary.changes > 0 && review.keepsAccess())
-        sentences += Review::tr("Nobody gains access.");
-    return oneAfterTheOther(sentences);
 }
 
 QString rowAclText(const plan::Row& row) {
@@ -283,7 +320,10 @@ QString rowAclText(const plan::Row& row) {
              changedPasswordsText(*row.seen.acl, *row.acl)});
     if (row.action == plan::Action::Create || row.setsAcl())
         return Review::tr("The ACL will be %1.").arg(acl);
-    return Review::tr("The ACL stays %1.").arg(acl);
+
+    const QString stays = Review::tr("The ACL stays %1.").arg(acl);
+    if (row.sourceAcl == nullptr || zk::acts::looksLikeAcl(*row.acl, *row.sourceAcl)) return stays;
+    return oneAfterTheOther({stays, Review::tr("The source has %1.").arg(aclWithoutDigests(*row.sourceAcl))});
 }
 
 QString runProgressText(const RunResult& result) {

@@ -9,11 +9,15 @@ namespace viv {
 QString applyButtonText(const Review& review);
 // Returns the text of that button for a plan with one kind of action. It always has a mnemonic.
 QString operationButtonText(const Review& review);
-// Returns what needs the user's attention, or an empty string.
+// Returns the warnings about the plan, with the most important one first.
+QStringList reviewWarnings(const Review& review);
+// Returns what prevents the plan from being applied, and the most important warning. It may be empty.
 QString reviewBannerText(const Review& review);
-// Returns the totals and the notes, on several lines.
+// Returns the totals and the review's own notes, on several lines. They are always visible.
 QString reviewNotesText(const Review& review);
-// States whether the plan can be undone, and that nobody gains access if that is known.
+// Returns the other warnings and the facts of minor importance, on several lines. It may be empty.
+QString reviewDetailsText(const Review& review);
+// States whether the plan can be undone, and if so, that nobody gains access if that is known.
 QString reviewAssuranceText(const Review& review);
 // Describes the ACL that a row's znode will have.
 QString rowAclText(const plan::Row& row);

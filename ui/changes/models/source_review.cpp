@@ -4,6 +4,7 @@
 #include "tree/path.h"
 #include "ui/bridge/background_task.h"
 #include "ui/bridge/error_text.h"
+#include "ui/bridge/text.h"
 #include "ui/common/models/name_display.h"
 
 namespace viv {
@@ -118,6 +119,35 @@ std::vector<Review::Option> CopyReview::options() {
                    acls_ != Acls::Visible && request().kind == Kind::Copy, acls_ == Acls::Ignored,
                    ignoreAcls});
     return all;
+}
+
+void CopyReview::offerDestinationField() {
+    proposedRoots_ = request().roots;
+    destination_ = commonParent(proposedRoots_);
+}
+
+std::vector<Review::Field> CopyReview::fields() {
+    if (!destination_) return {};
+
+    const auto setDestination = [this](const QString& path) {
+        destination_ = path.toStdString();
+        startAfterTyping();
+    };
+    return {{"destination", Review::tr("Destination &path"), fromUtf8(*destination_), setDestination}};
+}
+
+void CopyReview::produce() {
+    if (!destination_) return SourceReview::produce();
+    if (const zk::Sentence fault = zk::tree::pathFault(*destination_))
+        return setStage(Stage::Idle, fromCore(fault));
+
+    std::vector<std::string> roots = movedFrom(commonParent(proposedRoots_), proposedRoots_, *destination_);
+    for (const std::string& root : roots)
+        if (const QString problem = destinationProblem(root); !problem.isEmpty())
+            return setStage(Stage::Idle, problem);
+
+    editRequest().roots = std::move(roots);
+    SourceReview::produce();
 }
 
 QStringList CopyReview::notes() const {

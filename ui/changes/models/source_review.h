@@ -48,11 +48,19 @@ class CopyReview : public SourceReview {
     CopyReview(Session& from, Session& to, const std::map<std::string, std::string>& targets,
                Kind kind = Kind::Copy);
 
+    // Adds a field in which the user can change the destination. Call it before the review is displayed.
+    void offerDestinationField();
+
     std::vector<Option> options() override;
+    std::vector<Field> fields() override;
     QStringList notes() const override;
     const std::vector<std::string>& sourceRoots() const { return sourceRoots_; }
 
   protected:
+    // Returns why a root of the source cannot be written at this valid path, or an empty string.
+    virtual QString destinationProblem(const std::string& /*root*/) const { return {}; }
+
+    void produce() override;
     void readSource(const OnSubtreesRead& done) override;
     void prepare(plan::WriteRequest& write) override;
 
@@ -62,6 +70,8 @@ class CopyReview : public SourceReview {
   private:
     const QPointer<Session> origin_;
     std::vector<std::string> sourceRoots_;
+    std::optional<std::string> destination_; // The common parent of the roots, as the user has typed it.
+    std::vector<std::string> proposedRoots_;
     enum class Acls { Visible, PartlyHidden, Ignored };
     Acls acls_ = Acls::Visible;
 };

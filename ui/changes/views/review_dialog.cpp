@@ -20,6 +20,7 @@
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
@@ -43,11 +44,11 @@ static const char* applyButtonName(Review::Kind kind) {
 static QString aclRuleText(plan::AclRule rule) {
     using enum plan::AclRule;
     switch (rule) {
-    case Protect: return ReviewDialog::tr("Keep existing ACLs, and protect new znodes");
+    case Protect: return ReviewDialog::tr("Automatic");
     case PreferSource: return ReviewDialog::tr("Keep existing ACLs; new znodes prefer the source's");
     case PreferParent: return ReviewDialog::tr("Keep existing ACLs; new znodes prefer their parent's");
-    case Parent: return ReviewDialog::tr("Keep existing ACLs; new znodes take their parent's");
-    case Reproduce: return ReviewDialog::tr("Use the source's ACLs, also for existing znodes");
+    case Parent: return ReviewDialog::tr("The parent's, for new znodes");
+    case Reproduce: return ReviewDialog::tr("The source's, for all znodes");
     case ReproduceOrOpen: return ReviewDialog::tr("Use the source's ACLs, or else open ones");
     }
     return {};
@@ -84,11 +85,9 @@ ReviewDialog::ReviewDialog(std::unique_ptr<Review> review, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     auto* column = makeDialogColumn(*this);
     column->setSpacing(8);
-    if (const Session* production = productionOf(*review_)) {
-        auto* band = new ElidedLabel(tr("PRODUCTION · %1").arg(production->name()), this);
-        band->setObjectName(QStringLiteral("production")); // For the style sheet.
-        column->setMenuBar(band);
-    }
+    band_ = new ElidedLabel(this);
+    band_->setObjectName(QStringLiteral("production")); // For the style sheet.
+    column->setMenuBar(band_);
 
     addHeading(*column);
     addBanner(*column);
@@ -138,9 +137,11 @@ void ReviewDialog::addHeading(QBoxLayout& column) {
     acls_ = new QComboBox(rule);
     acls_->setObjectName(QStringLiteral("aclRule"));
     acls_->setAccessibleName(withoutItsKey(label->text()));
+    acls_->setToolTip(tr("With “Automatic”, existing znodes keep their ACLs. A new znode keeps the ACL of a "
+                         "protected source, and otherwise takes its parent's."));
     acls_->setMinimumWidth(zoomed(160));
-    for (const plan::AclRule offered : {plan::AclRule::Protect, plan::AclRule::PreferSource,
-                                        plan::AclRule::Parent, plan::AclRule::Reproduce})
+    for (const plan::AclRule offered :
+         {plan::AclRule::Protect, plan::AclRule::Reproduce, plan::AclRule::Parent})
         acls_->addItem(aclRuleText(offered), int(offered));
     label->setBuddy(acls_);
     makeInnerRow(rule, 8)->addWidget(label);
@@ -188,13 +189,6 @@ void ReviewDialog::addBanner(QBoxLayout& column) {
         list_->showCategory(ReviewModel::Warnings);
         list_->table().setFocus();
     });
-
-    // A connection that was unlocked for a limited time can lock itself during a long review.
-    lock_ = new QWidget(frame);
-    auto* unlock = new LockButton(lock_);
-    unlock->setSession(review_->session());
-    makeInnerRow(lock_, 0)->addWidget(unlock);
-    row->addWidget(lock_);
     column.addWidget(frame);
 }
 
@@ -203,11 +197,16 @@ void ReviewDialog::addNotes(QBoxLayout& column) {
     notesArea_->setAccessibleName(tr("Notes"));
     notesArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     makeSeamless(*notesArea_);
-    notes_ = new QLabel(notesArea_);
-    notes_->setObjectName(QStringLiteral("detail"));
-    notes_->setWordWrap(true);
-    notes_->setAlignment(Qt::AlignTop);
-    notesArea_->setWidget(notes_);
+    auto* content = new QWidget(notesArea_);
+    auto* lines = makeInnerColumn(content, 4);
+    for (const auto& [label, name] : {std::pair(&notes_, "detail"), {&details_, "foldedNotes"}}) {
+        *label = new QLabel(content);
+        (*label)->setObjectName(QLatin1String(name));
+        (*label)->setWordWrap(true);
+        (*label)->setAlignment(Qt::AlignTop);
+        lines->addWidget(*label);
+    }
+    notesArea_->setWidget(content);
 
     progress_ = new MovingBar(this);
     progress_->setTextVisible(false);
@@ -219,6 +218,8 @@ void ReviewDialog::addNotes(QBoxLayout& column) {
 void ReviewDialog::addButtons(QBoxLayout& column) {
     auto* row = new QHBoxLayout;
     column.addLayout(row);
+    showDetails_ = appendButton(*row, {}, "showDetails");
+    showDetails_->setCheckable(true);
     copy_ = appendButton(*row, {}, "script");
     assurance_ = new QLabel(this);
     assurance_->setObjectName(QStringLiteral("assurance"));
@@ -237,7 +238,13 @@ void ReviewDialog::addButtons(QBoxLayout& column) {
     retry_ = appendButton(*row, tr("&Retry"), "retry");
     retry_->setToolTip(tr("Read the znodes again, and review what remains to be done"));
     apply_ = appendButton(*row, {}, applyButtonName(review_->request().kind));
+    unlock_ = appendButton(*row, {}, "unlock");
+    unlock_->setMenu(new QMenu(unlock_));
+    makePrimary(*unlock_);
+    makeMenuButton(*unlock_);
 
+    connect(unlock_->menu(), &QMenu::aboutToShow, this, &ReviewDialog::fillUnlockMenu);
+    connect(showDetails_, &QPushButton::toggled, this, &ReviewDialog::showDetails);
     connect(typed_, &QLineEdit::textChanged, this, &ReviewDialog::showButtons);
     connect(copy_, &QPushButton::clicked, this, &ReviewDialog::copy);
     connect(cancel_, &QPushButton::clicked, this, &ReviewDialog::reject);
@@ -265,7 +272,14 @@ void ReviewDialog::refresh() {
     const ReviewRequest& request = review_->request();
     const ReviewModel::Totals& totals = review_->model().totals();
     const Session* session = review_->session();
-    if (list_->isCompact() && totals.listed[ReviewModel::All] > 1) setCompact(false);
+    if (list_->isCompact() && totals.listed[ReviewModel::All] + totals.listed[ReviewModel::OtherAcl] > 1)
+        setCompact(false);
+
+    const Session* const production = productionOf(*review_);
+    band_->setVisible(production != nullptr);
+    if (production != nullptr)
+        band_->setText((production->readOnly() ? tr("PRODUCTION · %1 · locked") : tr("PRODUCTION · %1"))
+                           .arg(production->name()));
 
     if (session != nullptr) {
         heading_->setText(
@@ -288,9 +302,8 @@ void ReviewDialog::refresh() {
     banner_->setText(breakableText(banner));
     showInStablePlace(*banner_->parentWidget(), !banner.isEmpty());
     showWarnings_->setVisible(totals.listed[ReviewModel::Warnings] > 0 && !list_->isCompact());
-    lock_->setVisible(review_->isLocked());
     notes_->setText(breakableText(notes));
-    fitNotes();
+    showDetails();
 
     const auto [done, total] = review_->progress();
     progress_->setVisible(!isReady && !hasEnded && shownStage_ != Review::Stage::Idle);
@@ -307,7 +320,7 @@ void ReviewDialog::enterStage() {
     if (shownStage_ == Review::Stage::Ended) list_->showCategory(ReviewModel::All);
 
     if (shownStage_ == Review::Stage::Ready && review_->needsTypedCount() &&
-        focusWidget() == &list_->table()) {
+        review_->lockedSession() == nullptr && focusWidget() == &list_->table()) {
         typed_->show();
         typed_->setFocus();
     }
@@ -361,8 +374,14 @@ void ReviewDialog::showButtons() {
     assurance_->setText(isReady ? reviewAssuranceText(*review_) : QString());
     markAsProblem(*assurance_, review_->undoability() != Review::Undoability::Complete);
 
+    // Unlocking only reveals the confirmation, and never applies the plan.
+    const bool isLocked = review_->lockedSession() != nullptr;
+    if (!isLocked && unlock_->hasFocus()) list_->table().setFocus();
+    unlock_->setText(tr("U&nlock, then apply %Ln changes", nullptr, int(review_->count())));
+    unlock_->setVisible(isLocked && shownStage_ < Review::Stage::Applying);
+
     const bool isBlocked = kind == Review::Kind::Commit && !review_->model().dropped().empty();
-    const bool asks = isReady && !isBlocked && review_->needsTypedCount();
+    const bool asks = isReady && !isBlocked && !isLocked && review_->needsTypedCount();
     const QString number = QString::number(review_->count());
     prompt_->setText(tr("Type %1 to confirm").arg(number));
     prompt_->setVisible(asks);
@@ -381,7 +400,7 @@ void ReviewDialog::showButtons() {
     apply_->setText(applyButtonText(*review_));
     apply_->setShortcut(QKeySequence::mnemonic(operationButtonText(*review_)));
     apply_->setEnabled(review_->canApply() && isConfirmed);
-    apply_->setVisible(shownStage_ < Review::Stage::Applying);
+    apply_->setVisible(!isLocked && shownStage_ < Review::Stage::Applying);
     apply_->setProperty("danger", kind == Review::Kind::Move || review_->plan().summary.deletes > 0);
     makePrimary(*apply_);
 
@@ -389,10 +408,38 @@ void ReviewDialog::showButtons() {
     apply_->setDefault(!asks && mayConfirmWithEnter(*review_));
 }
 
+void ReviewDialog::fillUnlockMenu() {
+    QMenu* const menu = unlock_->menu();
+    menu->clear();
+    Session* const locked = review_->lockedSession();
+    if (locked == nullptr) return;
+
+    // A move between connections may need two of them, so each entry names its connection.
+    const QString name = QString(locked->name()).replace(u'&', QStringLiteral("&&"));
+    for (const int minutes : kUnlockMinutes)
+        menu->addAction(tr("Unlock “%2” for &%1 minutes").arg(QString::number(minutes), name), locked,
+                        [locked, minutes] { locked->unlockFor(std::chrono::minutes(minutes)); });
+}
+
+void ReviewDialog::showDetails() {
+    const bool isReady = shownStage_ == Review::Stage::Ready && review_->session() != nullptr;
+    const QString text = isReady ? reviewDetailsText(*review_) : QString();
+    const int warnings = isReady ? int(reviewWarnings(*review_).size()) - 1 : 0;
+
+    details_->setText(breakableText(text));
+    details_->setVisible(showDetails_->isChecked() && !text.isEmpty());
+    showDetails_->setText(warnings > 0 ? tr("De&tails (%Ln more warnings)", nullptr, warnings)
+                                       : tr("De&tails"));
+    if (text.isEmpty() && showDetails_->hasFocus()) list_->table().setFocus();
+    showDetails_->setVisible(!text.isEmpty());
+    fitNotes();
+}
+
 // Long notes scroll, so that they never push the list or the buttons off the screen.
 void ReviewDialog::fitNotes() {
     const QMargins margins = layout()->contentsMargins();
-    const int needed = std::max(0, notes_->heightForWidth(width() - margins.left() - margins.right()));
+    const int needed =
+        std::max(0, notesArea_->widget()->heightForWidth(width() - margins.left() - margins.right()));
     notesArea_->setFixedHeight(std::min(needed, height() / 4));
     notesArea_->setFocusPolicy(needed > height() / 4 ? Qt::TabFocus : Qt::NoFocus);
 }

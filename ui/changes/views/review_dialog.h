@@ -50,13 +50,15 @@ class ReviewDialog : public QDialog {
     void showInputs();
     void showAclRule();
     void showButtons();
+    void showDetails();
+    void fillUnlockMenu();
     void fitNotes();
     void copy();
 
     Review* const review_;
     Review::Stage shownStage_ = Review::Stage::Idle;
     QLabel *heading_ = nullptr, *source_ = nullptr, *banner_ = nullptr, *notes_ = nullptr;
-    QLabel *assurance_ = nullptr, *prompt_ = nullptr;
+    QLabel *assurance_ = nullptr, *prompt_ = nullptr, *details_ = nullptr, *band_ = nullptr;
     QComboBox* acls_ = nullptr;
     std::vector<QLineEdit*> fields_;
     std::map<std::size_t, QCheckBox*> options_; // The key is the index in Review::options().
@@ -64,7 +66,7 @@ class ReviewDialog : public QDialog {
     QScrollArea* notesArea_ = nullptr;
     QProgressBar* progress_ = nullptr;
     QLineEdit* typed_ = nullptr;
-    QWidget* lock_ = nullptr;
+    QPushButton *showDetails_ = nullptr, *unlock_ = nullptr;
     QPushButton *showWarnings_ = nullptr, *copy_ = nullptr, *cancel_ = nullptr, *retry_ = nullptr,
                 *apply_ = nullptr;
 };

@@ -100,13 +100,11 @@ void ReviewList::makeTable() {
     table_ = new CheckTable(tr("Affected znodes"), {ReviewModel::PathColumn}, model_, splitter_);
     table_->setObjectName(QStringLiteral("first"));
     table_->setItemDelegateForColumn(ReviewModel::WarningColumn, new WarningIconDelegate(this));
-    table_->setTextElideMode(Qt::ElideRight);
     table_->viewport()->installEventFilter(this);
     connect(table_->verticalScrollBar(), &QScrollBar::valueChanged, this, &ReviewList::watchVisibleRows);
 
     QHeaderView* header = table_->header();
     header->setSectionResizeMode(ReviewModel::PathColumn, QHeaderView::Stretch);
-    header->setSectionResizeMode(ReviewModel::ValueColumn, QHeaderView::Stretch);
     header->resizeSection(ReviewModel::ActionColumn, zoomed(110));
     header->resizeSection(ReviewModel::WarningColumn, zoomed(kRowHeight));
 
@@ -153,7 +151,7 @@ void ReviewList::setCompact(bool compact) {
     table_->setMinimumHeight(zoomed(kRowHeight));
     table_->setMaximumHeight(compact ? zoomed(kRowHeight) : QWIDGETSIZE_MAX);
     splitter_->setOrientation(compact ? Qt::Vertical : Qt::Horizontal);
-    splitter_->setSizes({1150, 1000});
+    splitter_->setSizes({1300, 1000});
 }
 
 void ReviewList::showCategory(ReviewModel::Category category) {
@@ -169,11 +167,23 @@ void ReviewList::applyFilter() {
 void ReviewList::showTotals() {
     const ReviewModel::Totals& totals = model_.totals();
     const QString deleted = model_.plan().summary.extras > 0 ? tr("Only here %1") : tr("To delete %1");
-    const QStringList labels{tr("All %1"), tr("Changed %1"), tr("New %1"),
-                             deleted,      tr("Skipped %1"), tr("Warnings %1")};
+
+    // Once the user has chosen to copy the ACLs, these znodes are among the ordinary changes.
+    const bool hasLeftCategory = categories_->checkedId() == ReviewModel::OtherAcl && !model_.isFiltering() &&
+                                 totals.listed[ReviewModel::OtherAcl] == 0;
+    if (hasLeftCategory) return showCategory(ReviewModel::All);
+
+    const QStringList labels{tr("All %1"),
+                             tr("Changed %1"),
+                             tr("New %1"),
+                             deleted,
+                             tr("Skipped %1"),
+                             tr("Warnings %1"),
+                             tr("Only the ACL differs %1")};
     for (int category = 0; category < ReviewModel::CategoryCount; ++category) {
         const std::size_t count = totals.listed[std::size_t(category)];
-        const bool narrows = count > 0 && count < totals.listed[ReviewModel::All];
+        const bool narrows =
+            count > 0 && (count < totals.listed[ReviewModel::All] || category == ReviewModel::OtherAcl);
         QAbstractButton* button = categories_->button(category);
         button->setText(labels[category].arg(countText(count)));
         button->setVisible(category == ReviewModel::All || narrows || button->isChecked());
@@ -189,7 +199,11 @@ void ReviewList::showTotals() {
 }
 
 bool ReviewList::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) watchVisibleRows();
+    if (event->type() == QEvent::Resize) {
+        // The path gets the larger share. The whole value appears next to the table.
+        table_->header()->resizeSection(ReviewModel::ValueColumn, table_->viewport()->width() * 3 / 10);
+        watchVisibleRows();
+    }
     return QWidget::eventFilter(watched, event);
 }
 

@@ -48,7 +48,7 @@ void LockButton::forEachCommand(const std::function<void(const CommandDefinition
          .section = MenuSection::FileThisConnection,
          .enabled = [this] { return session_ && session_->unlockedUntil(); },
          .run = [this] { session_->setReadOnly(true); }});
-    for (const int minutes : {5, 15, 60})
+    for (const int minutes : kUnlockMinutes)
         use({.id = QStringLiteral("connection.unlock%1").arg(minutes),
              .text = tr("Unlock for &%1 minutes").arg(minutes),
              .section = MenuSection::FileThisConnection,

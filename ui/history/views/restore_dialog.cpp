@@ -183,10 +183,7 @@ void RestoreDialog::showConnection() {
 void RestoreDialog::validate() {
     const Session* const session = chosenBrowser() != nullptr ? chosenBrowser()->session() : nullptr;
     QString obstacle;
-    if (session == nullptr)
-        obstacle = tr("Choose or open the connection to restore to.");
-    else if (session->readOnly())
-        obstacle = tr("This connection is read-only. Unlock it to restore the subtree.");
+    if (session == nullptr) obstacle = tr("Choose or open the connection to restore to.");
     setNote(*connectionNote_, obstacle);
 
     const std::string target = target_->text().toStdString();
@@ -215,7 +212,7 @@ void RestoreDialog::submit() {
 
 void RestoreDialog::showPlanFor(SubtreeContents branch) {
     Browser* const browser = chosenBrowser();
-    if (browser == nullptr || browser->session()->readOnly()) return validate();
+    if (browser == nullptr) return validate();
     const std::string target = target_->text().toStdString();
     plan::WriteRequest write = plan::requestToWrite(std::move(branch), {target});
     write.choices.acls = plan::AclRule::Reproduce;

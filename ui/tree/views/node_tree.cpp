@@ -238,7 +238,7 @@ void NodeTree::enable() {
     const bool writable = current && !session_->readOnly();
     view_->setCurrentIsOpen(!currentPath().empty());
     create_->setEnabled(writable && !currentPath().empty());
-    remove_->setEnabled(writable && (model_->marked() > 0 || mayGo(currentPath())));
+    remove_->setEnabled(current && (model_->marked() > 0 || mayGo(currentPath())));
     refresh_->setEnabled(current);
 }
 

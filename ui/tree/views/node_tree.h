@@ -55,6 +55,8 @@ class NodeTree : public QWidget {
     void setCareful(bool careful) { careful_ = careful; }
     bool isCareful() const { return careful_; }
     bool mayWrite() const; // here and now
+    // Returns true if a change can be previewed. Unlike mayWrite(), it is also true on a locked connection.
+    bool mayReview() const;
     // Returns true if the znode may be deleted or moved: it is neither the root nor reserved for ZooKeeper.
     bool mayGo(const std::string& path) const;
     // Puts these subtrees on the clipboard for paste(). Text fields and other programs receive `text`.
@@ -155,7 +157,7 @@ class NodeTree : public QWidget {
     NodeTree* treeOf(const ZnodeMimeData& znodes) const;
     void bring(const ZnodeMimeData& znodes, const std::string& parent);
     void bringTo(NodeTree& from, const std::vector<std::string>& roots,
-                 const std::vector<std::string>& targets, bool moves);
+                 const std::vector<std::string>& targets, bool moves, bool isPaste = false);
 
     QPointer<Session> session_;
     QString key_; // by which other trees know what is of this session

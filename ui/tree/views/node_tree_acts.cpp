@@ -28,6 +28,10 @@ bool NodeTree::mayWrite() const {
     return session_ && !session_->readOnly() && view_->currentIndex().isValid();
 }
 
+bool NodeTree::mayReview() const {
+    return session_ && view_->currentIndex().isValid();
+}
+
 bool NodeTree::mayGo(const std::string& path) const {
     return session_ && path.size() > 1 && !isReserved(session_->options().connect.chroot, path);
 }
@@ -139,7 +143,7 @@ void NodeTree::confirmUndo(int id) {
 }
 
 void NodeTree::replaceText() {
-    if (mayWrite() && !chosen().empty())
+    if (mayReview() && !chosen().empty())
         openReview(*this, std::make_unique<ReplaceReview>(*session_, chosen()));
 }
 
@@ -164,7 +168,7 @@ void NodeTree::remove() {
 }
 
 void NodeTree::removeMarked() {
-    if (!session_ || session_->readOnly()) return;
+    if (!session_) return;
     if (model_->marked() == 0)
         return Q_EMIT missing(tr("No znodes are marked. Mark some first with Ctrl+click or Znode > More."));
     if (const auto paths = chosenToGo(); !paths.empty()) confirmDelete(paths);
@@ -276,8 +280,8 @@ void NodeTree::setLook(const QVariantMap& look) {
 void NodeTree::addCommands() {
     CommandSet set{*view_, MenuSection::ZnodeClipboard, CommandContext::Focus};
     set.enabled = [this] { return view_->currentIndex().isValid(); };
-    const auto writable = [this] { return mayWrite(); };
-    const auto movable = [this] { return mayWrite() && mayGo(currentPath()); };
+    const auto writable = [this] { return mayReview(); };
+    const auto movable = [this] { return mayReview() && mayGo(currentPath()); };
     const auto hasTarget = [this] { return model_->marked() > 0 || !currentPath().empty(); };
     const auto removable = [this] { return remove_->isEnabled(); };
     set.add(
@@ -288,7 +292,7 @@ void NodeTree::addCommands() {
         ->shortenInMenus(tr("Copy"));
     set.add(
            "znode.paste", tr("Paste znodes as children…"), nullptr, "Ctrl+V", [this] { paste(); },
-           [this] { return create_->isEnabled(); })
+           [this] { return mayReview() && !currentPath().empty(); })
         ->shortenInMenus(tr("Paste"));
 
     set.section = MenuSection::ZnodeEdit;
@@ -320,7 +324,7 @@ void NodeTree::addCommands() {
     set.add("znode.upload", tr("Upload a folder…"), nullptr, {}, [this] { askToUpload(); }, writable);
     set.add(
         "znode.uploadAgain", tr("Upload the same folder again…"), nullptr, {}, [this] { uploadAgain(); },
-        [this] { return mayWrite() && KnownFolders::of(*session_).containing(currentPath()); });
+        [this] { return mayReview() && KnownFolders::of(*session_).containing(currentPath()); });
 
     set.section = MenuSection::ZnodeMore;
     set.add("marks.toggle", tr("Mark or unmark the znode"), "marked", "Space", [this] { toggleMark(); });

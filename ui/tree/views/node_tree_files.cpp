@@ -146,7 +146,7 @@ void NodeTree::downloadTo(const QString& folder, const std::string& path) {
 }
 
 void NodeTree::askToImport() {
-    if (!mayWrite()) return;
+    if (!mayReview()) return;
     auto* dialog = new QFileDialog(this, tr("Import a subtree"), {},
                                    tr("Exported subtrees (*.txt *.json *.gz);;All files (*)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -156,17 +156,17 @@ void NodeTree::askToImport() {
 }
 
 void NodeTree::askToUpload() {
-    if (!mayWrite()) return;
+    if (!mayReview()) return;
     connect(openFolderDialog(*this, tr("Upload a folder")), &QFileDialog::fileSelected, this,
             [this, path = openPath()](const QString& folder) { importFrom(folder, path); });
 }
 
 void NodeTree::importFrom(const QString& file, const std::string& parent) {
-    if (mayWrite()) openWritingReview(*this, std::make_unique<ImportReview>(*session_, file, parent));
+    if (mayReview()) openWritingReview(*this, std::make_unique<ImportReview>(*session_, file, parent));
 }
 
 void NodeTree::uploadAgain() {
-    if (!mayWrite()) return;
+    if (!mayReview()) return;
     if (const auto link = KnownFolders::of(*session_).containing(currentPath()))
         importFrom(fromUtf8(link->folder), link->znode);
 }

@@ -35,7 +35,7 @@ QString draggedFolder(const QDropEvent& event) {
 
 void NodeTree::connectMoves() {
     view_->setTaking([this](const QDropEvent& event) {
-        return mayWrite() && (znodesOf(event.mimeData()) || !draggedFolder(event).isEmpty());
+        return mayReview() && (znodesOf(event.mimeData()) || !draggedFolder(event).isEmpty());
     });
 
     connect(view_, &TreeView::dragAsked, this, [this] {
@@ -73,11 +73,11 @@ void NodeTree::copy() {
 }
 
 void NodeTree::cut() {
-    if (mayWrite() && !chosenToGo().empty()) QGuiApplication::clipboard()->setMimeData(carried(true));
+    if (mayReview() && !chosenToGo().empty()) QGuiApplication::clipboard()->setMimeData(carried(true));
 }
 
 void NodeTree::paste() {
-    if (!mayWrite() || currentPath().empty()) return;
+    if (!mayReview() || currentPath().empty()) return;
     const auto znodes = znodesOf(QGuiApplication::clipboard()->mimeData());
     if (!znodes) return Q_EMIT missing(tr("There are no znodes on the clipboard. Copy a znode first."));
     bring(*znodes, currentPath());
@@ -96,7 +96,7 @@ void NodeTree::bring(const ZnodeMimeData& znodes, const std::string& parent) {
             "These znodes were copied from a connection that is now closed. Reconnect and copy them again."));
 
     std::vector<std::string> roots = znodes.paths;
-    const bool moves = znodes.moves && !from->session_->readOnly();
+    const bool moves = znodes.moves;
     if (moves) {
         std::erase_if(roots, [&](const std::string& root) { return !from->mayGo(root); });
         if (from == this) // Skips the znodes that are already children of the destination.
@@ -104,15 +104,24 @@ void NodeTree::bring(const ZnodeMimeData& znodes, const std::string& parent) {
     }
     if (roots.empty()) return;
 
+    // Copies from several parents, such as search results, keep their paths below their common ancestor.
+    roots = withoutDescendants(std::move(roots));
+    const std::string ancestor = commonParent(roots);
+    const auto isNested = [&ancestor](const std::string& root) {
+        return zk::tree::parentOf(root) != ancestor;
+    };
+    if (!moves && roots.size() > 1 && std::ranges::any_of(roots, isNested))
+        return bringTo(*from, roots, movedFrom(ancestor, roots, parent), false, true);
+
     bringTo(*from, roots,
             targetsBelow(parent, roots, from == this,
                          [this](const std::string& path) { return model_->indexOf(path).isValid(); }),
-            moves);
+            moves, true);
 }
 
 void NodeTree::duplicate() {
     const std::string path = currentPath();
-    if (!mayWrite() || !mayGo(path)) return;
+    if (!mayReview() || !mayGo(path)) return;
 
     const std::string parent(zk::tree::parentOf(path));
     const auto exists = [this](const std::string& other) { return model_->indexOf(other).isValid(); };
@@ -132,7 +141,7 @@ void NodeTree::duplicate() {
 
 void NodeTree::rename() {
     const std::string path = currentPath();
-    if (!mayWrite() || !mayGo(path)) return;
+    if (!mayReview() || !mayGo(path)) return;
 
     const auto check = [path](const std::string& to) -> zk::Result<void> {
         if (to == path)
@@ -153,7 +162,7 @@ void NodeTree::rename() {
 // Reading the source and running the operation.
 
 void NodeTree::bringTo(NodeTree& from, const std::vector<std::string>& roots,
-                       const std::vector<std::string>& targets, bool moves) {
+                       const std::vector<std::string>& targets, bool moves, bool isPaste) {
     for (std::size_t at = 0; moves && &from == this && at < roots.size(); ++at)
         if (zk::tree::isAtOrBelow(targets[at], roots[at]))
             return Q_EMIT said(
@@ -162,7 +171,7 @@ void NodeTree::bringTo(NodeTree& from, const std::vector<std::string>& roots,
     std::map<std::string, std::string> places; // The branch sorts its roots and removes duplicates.
     for (std::size_t at = 0; at < roots.size(); ++at)
         places[roots[at]] = targets[at];
-    if (mayWrite() && from.session_) reviewTransfer(from, *this, places, moves);
+    if (mayReview() && from.session_) reviewTransfer(from, *this, places, moves, isPaste);
 }
 
 } // namespace viv

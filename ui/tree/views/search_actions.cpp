@@ -24,7 +24,6 @@ static std::vector<std::string> subtreesOfHits(const std::vector<Search::Hit>& h
 SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QWidget* parent)
     : QWidget(parent), results_(results), tree_(std::move(tree)) {
     const auto hasSelection = [this] { return results_.selectionModel()->hasSelection(); };
-    const auto isWritable = [this] { return tree_().session() != nullptr && !tree_().session()->readOnly(); };
     CommandSet set{results, MenuSection::None, CommandContext::Focus, {}, hasSelection};
     set.add("search.copy", tr("Copy the selected results"), "copy", "Ctrl+C",
             [this] { tree_().copyPaths(subtreesOfHits(selectedHits()), results_.selectedText()); });
@@ -33,7 +32,7 @@ SearchActions::SearchActions(Table& results, std::function<NodeTree&()> tree, QW
     set.section = MenuSection::ZnodeDelete;
     set.add(
         "search.delete", tr("Delete the selected results…"), "trash", standardKeys(Shortcut::Delete),
-        [this] { remove(); }, [=] { return hasSelection() && isWritable(); });
+        [this] { remove(); }, [=, this] { return hasSelection() && tree_().session() != nullptr; });
 
     auto* row = makeInnerRow(this, 0);
     for (QAction* command : results.actions()) {

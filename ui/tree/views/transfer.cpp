@@ -73,15 +73,17 @@ ReviewDialog* openWritingReview(NodeTree& tree, std::unique_ptr<Review> review) 
 }
 
 void reviewTransfer(NodeTree& from, NodeTree& to, const std::map<std::string, std::string>& targets,
-                    bool moves) {
+                    bool moves, bool isPaste) {
     const bool isLeaf = targets.size() == 1 && from.isKnownLeaf(targets.begin()->first);
     if (moves) {
         auto move = std::make_unique<MoveReview>(*from.session(), *to.session(), targets);
         move->editRequest().isSimple = isLeaf;
+        if (isPaste) move->offerDestinationField();
         openMoveReview(from, to, std::move(move));
     } else {
         auto copy = std::make_unique<CopyReview>(*from.session(), *to.session(), targets);
         copy->editRequest().isSimple = isLeaf;
+        if (isPaste) copy->offerDestinationField();
         openWritingReview(to, std::move(copy));
     }
 }

@@ -62,7 +62,7 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
         };
         return set.add(id, text, icon, keys, run, condition);
     };
-    const auto writable = [tree] { return tree().mayWrite(); };
+    const auto writable = [tree] { return tree().mayReview(); };
     const auto selected = [tree] { return tree().view().currentIndex().isValid(); };
     set.section = MenuSection::ViewNavigation;
     add("tree.back", QObject::tr("Back"), "back", "Alt+Left", [](NodeTree& in) { in.step(-1); });
@@ -81,7 +81,7 @@ void addTreeCommands(QWidget& owner, AddressBar& address, const std::function<No
 
     set.section = MenuSection::ZnodeSubtree;
     add("znode.replace", QObject::tr("Replace in the subtree…"), nullptr, "", &NodeTree::replaceText, [tree] {
-        return tree().mayWrite() && !tree().currentPath().empty();
+        return tree().mayReview() && !tree().currentPath().empty();
     })->shortenInMenus(QObject::tr("Replace…"));
     set.section = MenuSection::ZnodeCreate;
     add("znode.create", QObject::tr("Create a znode…"), "add", "Ctrl+N", &NodeTree::create, [tree] {

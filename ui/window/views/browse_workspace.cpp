@@ -458,17 +458,13 @@ void BrowseWorkspace::keyPressEvent(QKeyEvent* event) {
     const QWidget* const focus = window()->focusWidget();
     if (focus == nullptr || session() == nullptr || !session()->readOnly()) return event->ignore();
 
-    for (const char* id : {"znode.create", "znode.delete", "znode.cut", "znode.paste", "znode.rename",
-                           "marks.delete", "children.delete", "search.delete"}) {
-        const CommandAction* const command = findCommand(*focus, id);
-        if (command == nullptr || !command->shortcuts().contains(QKeySequence(event->keyCombination())))
-            continue;
+    // The other commands that change znodes open a review, which offers to unlock the connection.
+    const CommandAction* const create = findCommand(*focus, "znode.create");
+    if (create == nullptr || !create->shortcuts().contains(QKeySequence(event->keyCombination())))
+        return event->ignore();
 
-        connections_->current().say(tr("This connection is read-only. To change znodes, click “read-only” in "
-                                       "the status bar and unlock it."));
-        return;
-    }
-    event->ignore();
+    connections_->current().say(tr("This connection is read-only. To change znodes, click “read-only” in "
+                                   "the status bar and unlock it."));
 }
 
 void BrowseWorkspace::addConnectionCommands() {

@@ -144,7 +144,7 @@ TEST_F(Reviews, AFailureDoesNotStopTheOtherRows) {
 TEST_F(Reviews, AnUnreadableZnodeIsAnnouncedAndRemains) {
     inZooKeeper([](FakeZooKeeper& keeper) { keeper.forbidden.insert("/app/a"); });
     begin(deletionRequest({"/app"}));
-    EXPECT_TRUE(reviewNotesText(*review).contains(u"1 znode cannot be read"));
+    EXPECT_TRUE(reviewWarnings(*review).join(u' ').contains(u"1 znode cannot be read"));
     EXPECT_EQ(apply(), "Failed /app/a, Skipped /app");
     EXPECT_TRUE(tree().contains("/a/x"));
 }

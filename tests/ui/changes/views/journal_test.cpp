@@ -191,7 +191,8 @@ TEST_F(JournalWindow, WhatExistsAgainStaysAndTheRestComesBackLater) {
     create("/app/a", "theirs", zk::jute::openAcl(), CreateMode::Ephemeral); // which can have no children
     console->window().undoChange();
     auto* preview = dialog<ReviewDialog>();
-    ASSERT_TRUE(reviewShows("/app is not selected: it has changed in the meantime. a is skipped"));
+    ASSERT_TRUE(reviewShows("/app is not selected: it has changed in the meantime."));
+    ASSERT_TRUE(reviewShows("a is skipped"));
     EXPECT_EQ(preview->findChild<QPushButton*>(QStringLiteral("undo"))->text(),
               QStringLiteral("Re&store 1 znode"));
     ASSERT_TRUE(pressIn(preview, "undo"));

@@ -7,6 +7,7 @@
 #include "tree/path.h"
 #include "ui/changes/models/known_folders.h"
 #include "ui/changes/models/replace_review.h"
+#include "ui/changes/views/review_list.h"
 #include "ui/common/views/command.h"
 #include "ui/shell/views/shell_panel.h"
 #include "ui/tree/views/transfer.h"
@@ -140,6 +141,46 @@ TEST_F(ReviewJobs, ValuesAreShownWithoutSecretsAndWideningIsAnnounced) {
     reviewPart<QLineEdit>("reviewFilter").setText(QStringLiteral("LEG"));
     EXPECT_EQ(reviewRows(), "(Delete /prod/orders/legacy)");
     EXPECT_TRUE(reviewShows("The filter hides 5 selected znodes."));
+}
+
+TEST_F(ReviewJobs, TheBannerHasOneWarningAndDetailsHasTheOthers) {
+    makeEnvironments();
+    make("/staging/orders/json", R"({"max":1)");
+    makeProtected("/prod/orders/json", R"({"max":1})");
+    promote();
+    chooseAclRule(plan::AclRule::Reproduce);
+    EXPECT_EQ(reviewPart<QComboBox>("aclRule").count(), 3);
+    EXPECT_TRUE(reviewPart<QLabel>("banner").text().startsWith(u"Somebody may gain access"));
+    EXPECT_FALSE(reviewPart<QLabel>("banner").text().contains(u"JSON"));
+    EXPECT_FALSE(reviewPart<QLabel>("foldedNotes").isVisible());
+    EXPECT_EQ(reviewPart<QPushButton>("showDetails").text(), u"De&tails (1 more warning)");
+
+    clickInReview("showDetails");
+    EXPECT_TRUE(reviewPart<QLabel>("foldedNotes").isVisible());
+    EXPECT_TRUE(reviewPart<QLabel>("foldedNotes").text().contains(u"JSON"));
+}
+
+TEST_F(ReviewJobs, ZnodesThatDifferOnlyInTheirAclAreFolded) {
+    makeEnvironments();
+    promote();
+    EXPECT_TRUE(reviewShows("1 znode differs only in its ACL"));
+    EXPECT_EQ(reviewRows().find("/prod/orders,"), std::string::npos);
+
+    settledReview().findChild<ReviewList*>()->showCategory(ReviewModel::OtherAcl);
+    EXPECT_EQ(reviewRows(), "Skip /prod/orders");
+    EXPECT_TRUE(reviewShows("The source has world:anyone cdrwa."));
+
+    chooseAclRule(plan::AclRule::Reproduce);
+    EXPECT_TRUE(reviewRows().starts_with("Change /prod/orders,")) << reviewRows();
+}
+
+TEST_F(ReviewJobs, ApplicationsNeedNotStopForTheCounterOfANewZnode) {
+    make("/app");
+    make("/app/old");
+    ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/app/old", -1, done); }));
+    reviewTransfer(tree(), tree(), {{"/app", "/copy"}}, false);
+    ASSERT_TRUE(reviewShows("additional writes"));
+    EXPECT_EQ(reviewText().find("stop any application"), std::string::npos);
 }
 
 TEST_F(ReviewJobs, AChangedRowIsDeselectedAndMentionedInTheResult) {
@@ -479,6 +520,31 @@ TEST(ReviewedLines, WarnExactlyIfARandomSecretDiffers) {
         const std::string shown = differencesOf(textOf("8", before), textOf("32", after)).text.masked;
         EXPECT_EQ(shown.starts_with("! Masked text differs"), before != after) << before << ", " << after;
     }
+}
+
+TEST(ReviewedLines, ShowWhiteSpaceThatDiffers) {
+    const auto listed = [](const std::string& before, const std::string& after) {
+        return differencesOf(before, after).text.masked;
+    };
+    EXPECT_EQ(listed("a b", "a b "), "- a b\n+ a b␣\n");
+    EXPECT_EQ(listed("on", "on\n"), "- on\n+ on↵\n");
+    EXPECT_EQ(listed("on\r\n", "on\n"), "- on␍\n+ on\n");
+    EXPECT_EQ(listed("  a: 1", "\u00a0\u00a0a: 1"), "- ␣␣a: 1\n+ ⍽⍽a: 1\n");
+}
+
+TEST(ReviewedLines, ArePairedSoThatTheChangedWordsCanBeMarked) {
+    const Differences found = differencesOf(std::string("a\nsize: 10\n"), std::string("a\nsize: 25\nb\n"));
+    EXPECT_EQ(found.text.masked, "  a\n- size: 10\n+ size: 25\n+ b\n");
+    EXPECT_EQ(found.counterpart.masked, "  a\n- size: 25\n+ size: 10\n+ b\n");
+}
+
+TEST(ReviewedLines, AreIndentedAlikeOnBothSides) {
+    const ValueDecoder decode = decoderFor(nullptr);
+    const ValueDocument longer = decode(R"({"a":1,"host":")" + std::string(300, 'x') + R"("})", "/db");
+    ASSERT_TRUE(longer.isLaidOut());
+
+    const auto texts = textsForComparison({decode(R"({"a":1,"host":"x"})", "/db"), longer});
+    EXPECT_EQ(differencesOf(texts.left, texts.right).marks.size(), 2U);
 }
 
 TEST(ReviewedLines, KeepTheirNumbersIfOthersAreOmitted) {

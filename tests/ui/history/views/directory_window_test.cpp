@@ -160,11 +160,11 @@ TEST_F(DirectoryWindow, ARestoreObeysTheLockTheChrootAndProductionAndWarnsOfGaps
     ASSERT_TRUE(connected());
     EXPECT_NE(window().shownDirectory(), nullptr);
     EXPECT_EQ(field<QLineEdit>("restoreTarget").text(), QStringLiteral("/prices"));
-    EXPECT_FALSE(field<QPushButton>("submitForm").isEnabled());
-    console->session()->unlockFor(std::chrono::minutes(5));
     press("submitForm");
 
     ASSERT_TRUE(shows("detail", "This past state is not exact."));
+    EXPECT_FALSE(settledReview().review().canApply());
+    unlockInReview();
     EXPECT_FALSE(field<QPushButton>("write").isEnabled());
     field<QLineEdit>("name").setText(QStringLiteral("2"));
     press("write");

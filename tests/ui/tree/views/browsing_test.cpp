@@ -1,5 +1,6 @@
 // Tests the keys, the input and the layout of everyday work in the Browse workspace.
 #include "tests/ui/support/keyboard_window.h"
+#include "tests/ui/support/reviews.h"
 
 #include "ui/common/views/command.h"
 #include "ui/connections/views/connect_dialog.h"
@@ -124,11 +125,12 @@ TEST_F(Browsing, WritingKeysExplainALockedConnection) {
     makeQueue(0);
     ASSERT_TRUE(go("/q"));
     console->session()->setReadOnly(true);
-    for (const char* keys : {"Ctrl+V", "Ctrl+N", "Del", "Ctrl+X", "F2"}) {
-        console->window().notices().dismiss(console->session());
-        send(keys);
-        EXPECT_TRUE(notice().contains(u"unlock")) << keys;
-    }
+    send("Ctrl+N");
+    EXPECT_TRUE(notice().contains(u"unlock"));
+
+    send("Del");
+    EXPECT_TRUE(reviewPart<QPushButton>("unlock").isVisible());
+    EXPECT_FALSE(settledReview().review().canApply());
 }
 
 TEST_F(Browsing, CollapseAllLeavesTheTopLevelAndTheOpenZnode) {

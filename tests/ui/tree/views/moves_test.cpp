@@ -207,15 +207,64 @@ TEST_F(Moves, ASubtreeIsNeverMovedOntoItself) {
     expectCopyAt("/app");
 }
 
-TEST_F(Moves, AReadOnlyConnectionIsCopiedFromAndNotTo) {
+TEST_F(Moves, ALockedConnectionShowsTheReviewAndWritesOnlyAfterUnlockingAndConfirming) {
+    connectToProduction();
+    console->session()->setReadOnly(true);
+    ASSERT_TRUE(go("/app"));
+    key(QKeySequence::Cut);
+    ASSERT_TRUE(go("/other"));
+    key(QKeySequence::Paste);
+    ASSERT_TRUE(reviewShows("The source is deleted after"));
+    EXPECT_TRUE(reviewShows("PRODUCTION · payments · locked"));
+    EXPECT_FALSE(reviewPart<QPushButton>("write").isVisible());
+    EXPECT_FALSE(settledReview().review().canApply());
+
+    unlockInReview();
+    EXPECT_EQ(settledReview().review().stage(), Review::Stage::Ready);
+    EXPECT_FALSE(reviewPart<QPushButton>("write").isEnabled());
+    EXPECT_FALSE(exists("/other/app"));
+
+    reviewPart<QLineEdit>("name").setText(QString::number(settledReview().review().count()));
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_TRUE(exists("/other/app"));
+}
+
+TEST_F(Moves, TheDestinationOfAPasteCanBeEdited) {
+    ASSERT_TRUE(go("/app"));
+    key(QKeySequence::Cut);
+    ASSERT_TRUE(go("/other"));
+    key(QKeySequence::Paste);
+    EXPECT_EQ(reviewPart<QLineEdit>("destination").text(), u"/other/app");
+
+    reviewPart<QLineEdit>("destination").setText(QStringLiteral("/app/inner"));
+    EXPECT_TRUE(reviewShows("cannot be moved into its own subtree"));
+    EXPECT_FALSE(settledReview().review().canApply());
+
+    reviewPart<QLineEdit>("destination").setText(QStringLiteral("/renamed"));
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_TRUE(exists("/renamed/config"));
+    EXPECT_FALSE(exists("/app") || exists("/other/app"));
+
+    console->window().undoChange();
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_TRUE(exists("/app/config"));
+    EXPECT_FALSE(exists("/renamed"));
+}
+
+TEST_F(Moves, CopiesFromSeveralParentsKeepTheirStructure) {
+    for (const char* path : {"/s", "/s/a", "/s/a/test", "/s/b", "/s/b/test"})
+        make(path);
+    tree().copyPaths({"/s/a/test", "/s/b/test"}, {});
+    ASSERT_TRUE(go("/other"));
+    tree().paste();
+    ASSERT_TRUE(applyReview("write"));
+    EXPECT_TRUE(exists("/other/a/test") && exists("/other/b/test"));
+}
+
+TEST_F(Moves, ZnodesOfAClosedConnectionCannotBePasted) {
     connectAgain(true);
     ASSERT_TRUE(go("/app"));
     key(QKeySequence::Copy);
-    for (const auto act :
-         {&NodeTree::cut, &NodeTree::paste, &NodeTree::rename, &NodeTree::duplicate, &NodeTree::askToImport})
-        (tree().*act)();
-    tree().importFrom(QStringLiteral("none"));
-    EXPECT_TRUE(tree().findChildren<QDialog*>().isEmpty());
     console->closeSession(console->session());
     EXPECT_EQ(QApplication::clipboard()->text(), QStringLiteral("/app"));
     ASSERT_TRUE(go("/other"));

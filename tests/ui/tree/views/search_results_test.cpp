@@ -160,8 +160,8 @@ TEST_F(FoundZnodes, CannotBeDeletedOnALockedConnection) {
     selectAll();
     console->session()->setReadOnly(true);
     send("Del");
-    EXPECT_TRUE(notice().contains(u"read-only"));
-    EXPECT_EQ(QApplication::activeModalWidget(), nullptr);
+    EXPECT_TRUE(reviewPart<QPushButton>("unlock").isVisible());
+    EXPECT_FALSE(settledReview().review().canApply());
 }
 
 } // namespace

@@ -191,8 +191,9 @@ TEST_F(Znodes, AReadOnlyConnectionOffersNoChange) {
     ASSERT_TRUE(wait([this] { return page().editor().text() == QStringLiteral("x"); }));
     EXPECT_TRUE(page().editor().edit().isReadOnly());
     tree().create();
-    tree().remove();
     EXPECT_EQ(tree().findChild<QDialog*>(), nullptr);
+    tree().remove();
+    EXPECT_FALSE(settledReview().review().canApply());
 }
 
 TEST_F(Znodes, InProductionADeleteNeedsATypedNumber) {
