@@ -13,7 +13,7 @@ set(zk_optimised_modules
 
 # The sources of zk_models that loop over large trees, tables, values or recordings. They become the target zk_large_models.
 set(zk_large_models
-  canvas.* causes event_axis label_space recording tree_.* past_tree_model write_timeline .*_tables? compare_model space_model
+  canvas.* causes event_axis label_space recording tree_.* past_tree_model write_timeline .*_tables? space_model
   treemap_layout compare_text text_encoding hex_.* java_stream line_diff line_merge
   review review_model review_text diagram_timeline_rows)
 

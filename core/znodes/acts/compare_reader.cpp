@@ -134,8 +134,4 @@ ZnodeReplies queryFile(const SubtreeContents& file, const ZnodeQueries& queries)
     return replies;
 }
 
-bool fileContains(const SubtreeContents& file, const std::string& path) {
-    return !subtreeInFile(file, path).empty();
-}
-
 } // namespace zk::acts

@@ -48,7 +48,4 @@ void queryServer(client::Client& client, ZnodeQueries queries, client::Callback<
 // Answers the queries from an export file, whose znodes must be in tree order. May be called on any thread.
 ZnodeReplies queryFile(const SubtreeContents& file, const ZnodeQueries& queries);
 
-// Returns true if the export file contains the znode or one of its descendants.
-bool fileContains(const SubtreeContents& file, const std::string& path);
-
 } // namespace zk::acts

@@ -68,7 +68,7 @@ LaggingCounters findLaggingCounters(const Plan& plan) {
 
     for (std::size_t index = 0; index < rows.size(); ++index) {
         const Row& row = rows[index];
-        if (!willExistAsCopy(row)) continue;
+        if (!willExistAsCopy(row) || (plan.isComparison && !row.isApplied())) continue;
         if (row.parent != Row::kNoParent) require(row.parent, generatedNumber(plan, row) + 1, true);
 
         // If the children with ordinary names explain the counter, the source has never generated a number.

@@ -7,7 +7,10 @@ std::set<std::size_t> Decisions::applyTo(Plan& fresh) {
     for (Row& row : fresh.rows) {
         initialSelection_.push_back(row.selected);
         const auto decided = selection_.find(row.path);
-        if (decided != selection_.end() && row.caution == Caution::None) row.selected = decided->second;
+        const bool needsNewConsent =
+            fresh.isComparison && (row.hasInvalidValue || row.widening != Widening::None);
+        if (decided != selection_.end() && row.caution == Caution::None && !needsNewConsent)
+            row.selected = decided->second;
     }
     if (!choices_) return {};
 
@@ -40,7 +43,8 @@ void Decisions::rememberSelection(const Plan& shown, const std::set<std::size_t>
         selection_.erase(row.path);
         if (row.selected == initialSelection_[index]) continue;
 
-        const bool isKept = row.selected ? row.goal == Goal::DeleteExtra : !dropped.contains(index);
+        const bool isOptional = shown.isComparison || row.goal == Goal::DeleteExtra;
+        const bool isKept = row.selected ? isOptional : !dropped.contains(index);
         if (isKept) selection_[row.path] = row.selected;
     }
 }

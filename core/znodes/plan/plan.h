@@ -82,6 +82,7 @@ struct Plan {
     Sentence extrasProblem;                        // If set, it explains why no extra znodes are listed.
     std::map<std::string, Sentence> valueProblems; // The results of the ValueCheck, by path.
     bool isUndo = false;
+    bool isComparison = false;           // See comparison.h.
     bool isForFolder = false;            // If true, the rows describe files, and no Executor can apply them.
     bool prefersTransaction = false;     // If true, the selected rows are committed atomically if possible.
     std::vector<client::Op> transaction; // If not empty, the selected rows are committed atomically.

@@ -21,9 +21,14 @@ SourceStates statesOf(const acts::Images& source) {
 std::vector<std::string> changedSources(const Plan& shown, const SourceStates& read,
                                         const acts::Images& now) {
     std::vector<bool> isDeselected(read.size());
-    for (const Row& row : shown.rows)
-        if (row.goal == Goal::Write && row.action != Action::None && !row.selected)
-            isDeselected[row.wanted->sourceIndex] = true;
+    for (const Row& row : shown.rows) {
+        const bool isDeclined =
+            shown.isComparison ? !row.isApplied() : row.action != Action::None && !row.selected;
+        if (row.goal == Goal::Write && isDeclined) isDeselected[row.wanted->sourceIndex] = true;
+    }
+
+    // A comparison would not copy a new znode, but it must not delete one that the source has now.
+    const bool needsAdditions = !shown.isComparison || shown.summary.deletes > 0;
 
     std::vector<std::string> paths;
     std::size_t next = 0;
@@ -36,11 +41,11 @@ std::vector<std::string> changedSources(const Plan& shown, const SourceStates& r
         while (next < read.size() && tree::inTreeOrder(read[next].path, image.path))
             advance(true);
 
-        if (next == read.size() || read[next].path != image.path)
-            paths.push_back(image.path);
-        else
+        if (next < read.size() && read[next].path == image.path)
             advance(read[next].revision != acts::revisionOf(image.stat) ||
                     !hasContentsOf((*shown.wanted)[next], image));
+        else if (needsAdditions)
+            paths.push_back(image.path);
     }
 
     while (next < read.size())

@@ -17,8 +17,8 @@ using SourceStates = std::vector<SourceState>; // They are in tree order.
 SourceStates statesOf(const acts::Images& source);
 
 // Returns the source's paths that were added, removed, or given another value or ACL, in tree order. It omits
-// those whose rows the user has deselected. `read` describes the source of `shown`, and `now` is in tree
-// order.
+// those whose rows the user has deselected, or has not selected in a comparison. `read` describes the source
+// of `shown`, and `now` is in tree order.
 std::vector<std::string> changedSources(const Plan& shown, const SourceStates& read, const acts::Images& now);
 
 } // namespace zk::plan

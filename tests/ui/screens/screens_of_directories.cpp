@@ -56,8 +56,11 @@ void directoryScreens(Tour& tour) {
     pages.directory().goTo(intact);
     ASSERT_TRUE(tour.wait([&] { return pages.directory().tree() != nullptr; }));
     tour.look("directory-space", tour.window());
-    pages.showPage(DirectoryPages::Page::Compare);
-    tour.look("directory-compare", tour.window());
+    tour.press("comparePastTree", &pages);
+    auto* comparison = tour.dialog<ReviewDialog>();
+    ASSERT_TRUE(tour.wait([&] { return comparison->review().stage() == Review::Stage::Ready; }));
+    tour.look("directory-compare", *comparison);
+    tour.closeDialogs();
 
     tour.press("startLabFromPoint", &pages);
     tour.look("directory-lab", *tour.dialog<LabFromDialog>());

@@ -5,6 +5,7 @@
 #include "tests/ui/support/archive_writes.h"
 #include "tests/ui/support/foreign_ensemble.h"
 #include "tests/ui/support/shown_child.h"
+#include "ui/browser/views/compare_dialog.h"
 #include "ui/monitoring/models/ensemble_health.h"
 #include "ui/monitoring/views/monitor_settings_dialog.h"
 #include "ui/operate/views/activity_page.h"
@@ -212,15 +213,24 @@ void treeScreens(Tour& tour) {
     selectFirstRow(tour, "spaceTable");
     tour.look("operate-space", tour.window());
 
-    QWidget& compare = openPage(tour, OperatePage::Compare);
-    tour.look("operate-compare-empty", tour.window());
-    tour.child<QLineEdit>("leftPath", &compare)->setText(tour.text("/app"));
-    auto* source = tour.child<QComboBox>("rightSource", &compare);
+    CompareDialog::showFor(tour.window().connections(),
+                           {.session = &tour.session(), .path = tour.word("/app")});
+    auto* compare = tour.dialog<CompareDialog>();
+    auto* source = tour.child<QComboBox>("compareFrom", compare);
+    auto* destination = tour.child<QComboBox>("compareTo", compare);
+    destination->setCurrentIndex(source->currentIndex());
+    tour.look("compare-empty", *compare);
+
     source->setCurrentIndex(source->findText(tour.text("staging")));
-    tour.press("runComparison", &compare);
-    selectFirstRow(tour, "differences", 3);
-    ASSERT_TRUE(tour.wait([&] { return !tour.child<CodeEditor>("leftValue", &compare)->text().empty(); }));
-    tour.look("operate-compare", tour.window());
+    ASSERT_TRUE(tour.wait([&] { return compare->review().stage() == Review::Stage::Ready; }));
+    compare->review().model().selectShown(true);
+    ASSERT_TRUE(tour.wait([&] { return compare->findChild<CodeEditor*>()->toPlainText().contains(u'+'); }));
+    tour.look("compare", *compare);
+
+    tour.session().setReadOnly(true);
+    tour.look("compare-locked", *compare);
+    tour.session().setReadOnly(false);
+    tour.closeDialogs();
 }
 
 void memberScreens(Tour& tour) {

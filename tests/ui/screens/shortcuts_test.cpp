@@ -4,6 +4,7 @@
 
 #include "tests/core/tools/inspect/directory_builder.h"
 #include "tests/ui/support/reviews.h"
+#include "ui/browser/views/compare_dialog.h"
 #include "ui/changes/models/pending_changes.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/lesson_gallery.h"
@@ -179,7 +180,10 @@ void operateShortcuts(Typist& user) {
 
     user.expect("Ctrl+3", [&] { return window.isInOperate(); });
     user.expect("Alt+6", shows(OperatePage::Commands));
-    user.expect("Alt+5", shows(OperatePage::Compare));
+    user.expect("Alt+5", [&] { return window.findChild<CompareDialog*>() != nullptr; });
+    delete window.findChild<CompareDialog*>();
+    window.activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&window));
     user.expect("Alt+4", shows(OperatePage::Space));
     user.expect("Alt+3", shows(OperatePage::Activity));
     user.expect("Alt+2", shows(OperatePage::Sessions));

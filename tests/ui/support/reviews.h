@@ -20,8 +20,9 @@
 
 namespace viv::test {
 
-// Returns the visible review, or null. It does not wait.
+// Returns the visible review, or null. A modal one has priority over a comparison. It does not wait.
 inline ReviewDialog* visibleReview() {
+    if (auto* modal = qobject_cast<ReviewDialog*>(QApplication::activeModalWidget())) return modal;
     for (QWidget* window : QApplication::topLevelWidgets())
         if (auto* dialog = qobject_cast<ReviewDialog*>(window); dialog != nullptr && dialog->isVisible())
             return dialog;
@@ -111,6 +112,13 @@ inline void clickInReview(const char* name) {
         << name << '\n'
         << reviewText();
     button.click();
+}
+
+// Enters the two paths of the open comparison, and starts it.
+inline void comparePaths(const char* from, const char* to) {
+    reviewPart<QLineEdit>("fromPath").setText(QLatin1String(from));
+    reviewPart<QLineEdit>("toPath").setText(QLatin1String(to));
+    QTest::keyClick(&reviewPart<QLineEdit>("toPath"), Qt::Key_Return);
 }
 
 // Chooses the first duration in the menu of the review's Unlock button.

@@ -43,6 +43,7 @@ class ConnectionTabs : public QWidget {
     Browser& current() const;
     int count() const;
     std::vector<Browser*> browsers() const; // in the order of the tabs
+    bool hasTab(const Session* session) const { return tabOf(session) >= 0; }
     QString titleOf(const Session* session) const;
     QStringList titles() const; // in the order of the tabs
     std::vector<Session*> sessionsOf(const Connection& saved) const;

@@ -53,8 +53,13 @@ void ImportReview::readSource(const OnSubtreesRead& done) {
     });
 }
 
+void ImportReview::setPlacement(std::string place, std::string destination) {
+    place_ = std::move(place);
+    destination_ = std::move(destination);
+}
+
 void ImportReview::planFor(SubtreeContents contents, const QString& status) {
-    const std::string place = commonParent(contents.roots);
+    const std::string place = place_.value_or(commonParent(contents.roots));
     if (!destination_)
         destination_ = parent_.empty() ? place : zk::tree::join(parent_, zk::tree::nameOf(place));
     if (const zk::Sentence fault = zk::tree::pathFault(*destination_))

@@ -21,12 +21,16 @@ class ImportReview : public SourceReview {
     void prepare(plan::WriteRequest& write) override { write.findsExtras = true; }
     void confirm() override;
 
+    // Writes the path `place` of the file at `destination`. The roots of the file must be at or below
+    // `place`.
+    void setPlacement(std::string place, std::string destination);
+
   private:
     void planUpload(SubtreeContents contents, const QString& status);
 
     const QString file_;
     const std::string parent_;
-    std::optional<std::string> destination_;
+    std::optional<std::string> place_, destination_;
     QByteArray digest_; // The hash of the file from which the plan was made. It is empty for a folder.
     QString warning_;
     bool isUnknownFolder_ = false;

@@ -1,5 +1,6 @@
 #include "ui/changes/models/review.h"
 
+#include "plan/comparison.h"
 #include "plan/move.h"
 #include "ui/bridge/progress.h"
 #include "ui/bridge/shell_script.h"
@@ -115,12 +116,13 @@ void Review::planWith(const PlanProducer& producer, const QString& status) {
         if (!produced) return report(readingFailureText(produced.error()), {});
         showPlan(std::move(*produced), status);
     });
-    session_->use([producer, planning, deliver, adjust = request_.adjust,
+    session_->use([producer, planning, deliver, adjust = request_.adjust, compares = request_.isComparison,
                    identities = session_->options().identities](zk::client::Client& client) {
-        producer(client, planning, [deliver, adjust, identities](OrFailure<plan::Plan> produced) {
+        producer(client, planning, [deliver, adjust, compares, identities](OrFailure<plan::Plan> produced) {
             if (produced) addOwnDigests(*produced, identities);
             if (produced && adjust) adjust(*produced);
             if (produced) deselectInvalidValues(*produced);
+            if (produced && compares) makeComparison(*produced);
             deliver(std::move(produced));
         });
     });

@@ -53,6 +53,8 @@ struct ReviewRequest {
     QString completionLabel = {}; // If set, a plan without actions is applied by a button with this text.
     bool checksValues = false;    // If true, the syntax of the written values is checked.
     bool isSimple = false;        // True if the plan will probably have one row.
+    bool isComparison = false;    // See plan/comparison.h.
+    QStringList unexamined = {};  // States what a comparison omits, in addition to what its plan shows.
 };
 
 class Review : public QObject {

@@ -335,7 +335,17 @@ QVariant ReviewModel::rowData(std::size_t entry, int column, int role) const {
 
 bool ReviewModel::setData(const QModelIndex& cell, const QVariant& value, int role) {
     if (role != Qt::CheckStateRole || !editable_ || !data(cell, role).isValid()) return false;
-    select({shown_[std::size_t(cell.row())]}, value.toInt() == Qt::Checked);
+
+    const bool selected = value.toInt() == Qt::Checked;
+    std::vector<std::size_t> indices{shown_[std::size_t(cell.row())]};
+    const plan::Row& row = plan_->rows[indices.front()];
+
+    // A comparison starts without a selection, so a new subtree would otherwise need a click for each znode.
+    if (selected && plan_->isComparison && row.action == plan::Action::Create)
+        for (const std::size_t entry : shown_)
+            if (entry < plan_->rows.size() && zk::tree::isAtOrBelow(plan_->rows[entry].path, row.path))
+                indices.push_back(entry);
+    select(indices, selected);
     return true;
 }
 

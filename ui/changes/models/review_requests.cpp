@@ -17,24 +17,6 @@ ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan:
     return request;
 }
 
-ReviewRequest exactDeletionRequest(const Revisions& znodes) {
-    std::vector<std::string> paths;
-    const auto deletions = std::make_shared<plan::WantedZnodes>();
-    for (const auto& [path, seen] : znodes) {
-        paths.push_back(path);
-        deletions->push_back(
-            {.path = path, .goal = plan::Goal::Delete, .expected = plan::Versions{seen.czxid, seen.version}});
-    }
-
-    ReviewRequest request{Review::Kind::Delete, Review::tr("Delete %1"),
-                          withoutDescendants(std::move(paths))};
-    request.isSimple = znodes.size() == 1;
-    request.produce = [deletions](auto& client, auto options, auto done) {
-        plan::planExactDeletion(client, deletions, std::move(options), std::move(done));
-    };
-    return request;
-}
-
 // The identities show whether the connection could still undo the plan.
 static void addIdentities(zk::client::Client& client, const std::shared_ptr<plan::Plan>& made,
                           const plan::OnPlan& done) {

@@ -7,8 +7,6 @@ namespace viv {
 
 // Deletes the znodes with their descendants. `expected` has the states in which the user chose some of them.
 ReviewRequest deletionRequest(const std::vector<std::string>& paths, const plan::Expectations& expected = {});
-// Deletes exactly these znodes, which are expected to have the values of these revisions.
-ReviewRequest exactDeletionRequest(const Revisions& znodes);
 // Gives a znode and its descendants this ACL.
 ReviewRequest recursiveAclRequest(const std::string& path, const plan::Acl& acl);
 // Undoes the change that has this id in the journal. For a move, use undoReviewOf() in undo_review.h.

@@ -1,6 +1,7 @@
 #include "ui/changes/models/review_text.h"
 
 #include "acts/sequence_counter.h"
+#include "plan/comparison.h"
 #include "plan/messages.h"
 #include "tree/acl.h"
 #include "ui/bridge/text.h"
@@ -81,7 +82,8 @@ QString reviewTotalsText(const ReviewModel& model) {
     QStringList sentences{
         Review::tr("Selected znodes: %1 of %2. Total size: %3.")
             .arg(countText(summary.applied()), countText(totals.selectable), sizeText(totals.bytes))};
-    if (totals.selectable == 0) sentences = {Review::tr("There is nothing to change.")};
+    if (totals.selectable == 0) // A comparison has its verdict instead.
+        sentences = {model.plan().isComparison ? QString() : Review::tr("There is nothing to change.")};
     const std::size_t otherAcls = totals.listed[ReviewModel::OtherAcl];
     if (summary.identical > otherAcls)
         sentences += Review::tr("%Ln znodes are identical.", nullptr, int(summary.identical - otherAcls));
@@ -94,6 +96,19 @@ QString reviewTotalsText(const ReviewModel& model) {
         sentences += Review::tr("The filter hides %Ln selected znodes.", nullptr,
                                 int(summary.applied() - totals.shownSelected));
     return oneAfterTheOther(sentences);
+}
+
+// States what a comparison has not examined. If it has found no difference, the text starts with that result.
+QString comparisonVerdictText(const Review& review) {
+    zk::Verdict verdict = verdictOf(review.plan());
+    for (const QString& reason : review.request().unexamined)
+        if (!reason.isEmpty()) verdict.omit({"source", zk::Sentence::data(reason.toStdString())});
+
+    QStringList sentences;
+    if (verdict.outcome() != zk::Verdict::Outcome::Found) sentences += fromCore(verdict.headline());
+    for (const zk::Verdict::Omission& omission : verdict.omissions())
+        sentences += fromCore(omission.reason);
+    return oneAfterTheOther(sentences << fromCore(verdict.remedy()));
 }
 
 // An application can notice the additional writes only if it creates sequential znodes at the destination.
@@ -156,6 +171,8 @@ zk::Sentence reasonWithoutPath(const zk::Error& error, const std::string& path) 
 QString operationButtonText(const Review& review) {
     const int count = int(review.count());
     const plan::Plan& shown = review.plan();
+    if (review.request().isComparison) return Review::tr("A&pply %Ln changes", nullptr, count);
+
     switch (review.request().kind) {
     case Review::Kind::Copy: return Review::tr("C&opy %Ln znodes", nullptr, count);
     case Review::Kind::Move: return Review::tr("M&ove %Ln znodes", nullptr, count);
@@ -187,6 +204,7 @@ QString applyButtonText(const Review& review) {
         return Review::tr("M&ove %1, overwrite %2")
             .arg(countText(review.count()), countText(summary.changes));
     if (kind == Review::Kind::Move || kind == Review::Kind::UndoMove) return operationButtonText(review);
+    if (review.request().isComparison && summary.deletes == 0) return operationButtonText(review);
 
     const QString changes = countText(summary.changes), creates = countText(summary.creates),
                   deletes = countText(summary.deletes);
@@ -262,6 +280,7 @@ QString reviewNotesText(const Review& review) {
     const bool isEmptyReplacement =
         review.request().kind == Review::Kind::Replace && review.model().totals().selectable == 0;
     QStringList lines{isEmptyReplacement ? QString() : reviewTotalsText(review.model())};
+    if (review.plan().isComparison) lines += comparisonVerdictText(review);
     lines += review.notes();
 
     lines.removeAll(QString());

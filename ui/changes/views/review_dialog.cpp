@@ -66,6 +66,7 @@ static bool mayConfirmWithEnter(const Review& review) {
     const plan::Summary& summary = review.plan().summary;
     const Review::Kind kind = review.request().kind;
     if (kind == Review::Kind::Download) return summary.deletes == 0;
+    if (review.request().isComparison) return false;
 
     const bool isProduction = review.session() == nullptr || productionOf(review) != nullptr;
     const bool movesOverZnodes = kind == Review::Kind::Move && summary.changes > 0;
@@ -80,39 +81,69 @@ static void showInStablePlace(QWidget& widget, bool visible) {
     widget.setVisible(visible);
 }
 
-ReviewDialog::ReviewDialog(std::unique_ptr<Review> review, QWidget* parent)
-    : QDialog(parent), review_(review.release()) {
+ReviewDialog::ReviewDialog(QWidget* parent) : QDialog(parent), band_(new ElidedLabel(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     auto* column = makeDialogColumn(*this);
     column->setSpacing(8);
-    band_ = new ElidedLabel(this);
     band_->setObjectName(QStringLiteral("production")); // For the style sheet.
     column->setMenuBar(band_);
+}
 
+ReviewDialog::ReviewDialog(std::unique_ptr<Review> review, QWidget* parent) : ReviewDialog(parent) {
+    connect(review.get(), &Review::succeeded, this, &QDialog::accept);
+    setReview(std::move(review));
+
+    focusList();
+    if (review_->stage() == Review::Stage::Idle && !fields_.empty()) fields_.front()->setFocus();
+}
+
+void ReviewDialog::setReview(std::unique_ptr<Review> review) {
+    const bool hadFocus = review_ != nullptr && body_->isAncestorOf(focusWidget());
+    if (review_ != nullptr) {
+        review_->disconnect(this);
+        review_->stop();
+        list_->table().removeEventFilter(this);
+        delete body_;
+    }
+    review_ = review.release();
+    shownStage_ = Review::Stage::Idle;
+    fields_.clear();
+    options_.clear();
+
+    body_ = new QWidget(this);
+    auto* column = makeInnerColumn(body_, 8);
     addHeading(*column);
     addBanner(*column);
-    list_ = new ReviewList(*review_, this);
+    list_ = new ReviewList(*review_, body_);
     column->addWidget(list_, 1);
     addNotes(*column);
     addOptions(*column, false);
     addButtons(*column);
-    setCompact(review_->request().isSimple);
+    static_cast<QBoxLayout*>(layout())->addWidget(body_, 1);
+
+    if (isVisible())
+        list_->setCompact(false);
+    else
+        setCompact(review_->request().isSimple);
     list_->table().installEventFilter(this);
 
-    review_->setParent(this); // As the last child, it outlives the widgets that display it.
+    review_->setParent(body_); // As the last child, it outlives the widgets that display it.
+    connect(list_, &ReviewList::znodeRequested, this, &ReviewDialog::znodeRequested);
     connect(review_, &Review::changed, this, &ReviewDialog::refresh);
-    connect(review_, &Review::succeeded, this, &QDialog::accept);
     review_->start();
+    body_->show();
+    if (hadFocus) focusList();
+}
 
+void ReviewDialog::focusList() {
     list_->table().setFocus();
-    if (review_->stage() == Review::Stage::Idle && !fields_.empty()) fields_.front()->setFocus();
 }
 
 void ReviewDialog::addHeading(QBoxLayout& column) {
-    heading_ = new ElidedLabel(this);
+    heading_ = new ElidedLabel(body_);
     heading_->setObjectName(QStringLiteral("heading"));
     heading_->setFont(inBold(scaled(font(), 1.25)));
-    source_ = new ElidedLabel(this);
+    source_ = new ElidedLabel(body_);
     source_->setObjectName(QStringLiteral("source"));
     makeQuiet(*source_);
     column.addWidget(heading_);
@@ -121,8 +152,8 @@ void ReviewDialog::addHeading(QBoxLayout& column) {
     auto* row = new QHBoxLayout;
     column.addLayout(row);
     for (const Review::Field& field : review_->fields()) {
-        auto* label = new QLabel(field.label, this);
-        auto* line = fields_.emplace_back(new QLineEdit(field.text, this));
+        auto* label = new QLabel(field.label, body_);
+        auto* line = fields_.emplace_back(new QLineEdit(field.text, body_));
         line->setObjectName(QLatin1String(field.name));
         line->setAccessibleName(withoutItsKey(field.label));
         line->setFont(fixedFont());
@@ -132,7 +163,7 @@ void ReviewDialog::addHeading(QBoxLayout& column) {
         connect(line, &QLineEdit::textChanged, review_, field.set);
     }
 
-    auto* rule = new QWidget(this);
+    auto* rule = new QWidget(body_);
     auto* label = new QLabel(tr("&ACLs"), rule);
     acls_ = new QComboBox(rule);
     acls_->setObjectName(QStringLiteral("aclRule"));
@@ -162,7 +193,7 @@ void ReviewDialog::addOptions(QBoxLayout& place, bool aboveList) {
     for (std::size_t index = 0; index < options.size(); ++index) {
         if (options[index].isAboveList != aboveList) continue;
 
-        auto* box = options_[index] = new QCheckBox(this);
+        auto* box = options_[index] = new QCheckBox(body_);
         box->setObjectName(QLatin1String(options[index].name));
         place.addWidget(box, 0, Qt::AlignLeft);
         connect(box, &QCheckBox::toggled, this,
@@ -171,7 +202,7 @@ void ReviewDialog::addOptions(QBoxLayout& place, bool aboveList) {
 }
 
 void ReviewDialog::addBanner(QBoxLayout& column) {
-    auto* frame = new QFrame(this);
+    auto* frame = new QFrame(body_);
     frame->setObjectName(QStringLiteral("notice")); // For the style sheet.
     auto* symbol = new QLabel(frame);
     symbol->setPixmap(icon(QStringLiteral("warning")).pixmap(zoomed(18)));
@@ -193,7 +224,7 @@ void ReviewDialog::addBanner(QBoxLayout& column) {
 }
 
 void ReviewDialog::addNotes(QBoxLayout& column) {
-    notesArea_ = new QScrollArea(this);
+    notesArea_ = new QScrollArea(body_);
     notesArea_->setAccessibleName(tr("Notes"));
     notesArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     makeSeamless(*notesArea_);
@@ -208,7 +239,7 @@ void ReviewDialog::addNotes(QBoxLayout& column) {
     }
     notesArea_->setWidget(content);
 
-    progress_ = new MovingBar(this);
+    progress_ = new MovingBar(body_);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));
     column.addWidget(notesArea_);
@@ -221,14 +252,14 @@ void ReviewDialog::addButtons(QBoxLayout& column) {
     showDetails_ = appendButton(*row, {}, "showDetails");
     showDetails_->setCheckable(true);
     copy_ = appendButton(*row, {}, "script");
-    assurance_ = new QLabel(this);
+    assurance_ = new QLabel(body_);
     assurance_->setObjectName(QStringLiteral("assurance"));
     assurance_->setWordWrap(true);
     makeQuiet(*assurance_);
     row->addWidget(assurance_, 1);
 
-    prompt_ = new QLabel(this);
-    typed_ = new QLineEdit(this);
+    prompt_ = new QLabel(body_);
+    typed_ = new QLineEdit(body_);
     typed_->setObjectName(QStringLiteral("name"));
     typed_->setFixedWidth(zoomed(80));
     row->addWidget(prompt_);
@@ -281,14 +312,15 @@ void ReviewDialog::refresh() {
         band_->setText((production->readOnly() ? tr("PRODUCTION · %1 · locked") : tr("PRODUCTION · %1"))
                            .arg(production->name()));
 
-    if (session != nullptr) {
+    heading_->setVisible(!request.isComparison); // Its editable ends appear instead.
+    if (session != nullptr && !request.isComparison) {
         heading_->setText(
             request.title.arg(session->describe(displayedName(rootsText(request.roots).toStdString()))));
         setWindowTitle(heading_->text());
     }
     source_->setText(
         (request.kind == Review::Kind::Download ? tr("To %1") : tr("From %1")).arg(request.source));
-    source_->setVisible(!request.source.isEmpty());
+    source_->setVisible(!request.source.isEmpty() && !request.isComparison);
 
     // The outcome of an operation belongs in the banner, so that it cannot be overlooked.
     const bool isReady = shownStage_ == Review::Stage::Ready && session != nullptr;
@@ -390,7 +422,7 @@ void ReviewDialog::showButtons() {
     typed_->setVisible(asks);
 
     if (shownStage_ < Review::Stage::Applying)
-        cancel_->setText(tr("Cancel"));
+        cancel_->setText(review_->request().isComparison ? tr("Close") : tr("Cancel"));
     else
         cancel_->setText(hasEnded || kind == Review::Kind::Commit ? tr("Close") : tr("Stop"));
     retry_->setVisible(review_->canRetry());
@@ -416,9 +448,13 @@ void ReviewDialog::fillUnlockMenu() {
 
     // A move between connections may need two of them, so each entry names its connection.
     const QString name = QString(locked->name()).replace(u'&', QStringLiteral("&&"));
-    for (const int minutes : kUnlockMinutes)
-        menu->addAction(tr("Unlock “%2” for &%1 minutes").arg(QString::number(minutes), name), locked,
+    for (const int minutes : kUnlockMinutes) {
+        const QString text = name.isEmpty()
+                                 ? LockButton::tr("Unlock for &%1 minutes").arg(minutes)
+                                 : tr("Unlock “%2” for &%1 minutes").arg(QString::number(minutes), name);
+        menu->addAction(text, locked,
                         [locked, minutes] { locked->unlockFor(std::chrono::minutes(minutes)); });
+    }
 }
 
 void ReviewDialog::showDetails() {
@@ -458,7 +494,7 @@ bool ReviewDialog::eventFilter(QObject* watched, QEvent* event) {
 
 void ReviewDialog::resizeEvent(QResizeEvent* event) {
     QDialog::resizeEvent(event);
-    fitNotes();
+    if (review_ != nullptr) fitNotes();
 }
 
 // Users press Enter to finish typing in a field, before they have seen the rows that result from it.

@@ -32,7 +32,19 @@ class ReviewDialog : public QDialog {
     // While the plan is being applied, this only stops it, so that the user sees the result.
     void reject() override;
 
+  Q_SIGNALS:
+    // See ReviewList::znodeRequested().
+    void znodeRequested(const std::string& path);
+
   protected:
+    // A subclass must call setReview() before the dialog is shown.
+    explicit ReviewDialog(QWidget* parent);
+
+    // Deletes the previous review, and starts this one. It must not be called from a signal of the previous
+    // review or its widgets, or while a plan is being applied.
+    void setReview(std::unique_ptr<Review> review);
+    void focusList();
+
     bool eventFilter(QObject* watched, QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -55,10 +67,12 @@ class ReviewDialog : public QDialog {
     void fitNotes();
     void copy();
 
-    Review* const review_;
+    QLabel* const band_;
+    Review* review_ = nullptr;
+    QWidget* body_ = nullptr; // It owns the review and the widgets that display it.
     Review::Stage shownStage_ = Review::Stage::Idle;
     QLabel *heading_ = nullptr, *source_ = nullptr, *banner_ = nullptr, *notes_ = nullptr;
-    QLabel *assurance_ = nullptr, *prompt_ = nullptr, *details_ = nullptr, *band_ = nullptr;
+    QLabel *assurance_ = nullptr, *prompt_ = nullptr, *details_ = nullptr;
     QComboBox* acls_ = nullptr;
     std::vector<QLineEdit*> fields_;
     std::map<std::size_t, QCheckBox*> options_; // The key is the index in Review::options().

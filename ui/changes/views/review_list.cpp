@@ -5,6 +5,7 @@
 #include "ui/changes/models/review_text.h"
 #include "ui/changes/views/undo_confirmation.h"
 #include "ui/common/models/name_display.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/check_table.h"
 #include "ui/common/views/icons.h"
 #include "ui/common/views/plain_text.h"
@@ -18,6 +19,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QStyledItemDelegate>
@@ -138,7 +140,17 @@ void ReviewList::makeDetails() {
 
     auto* column = makeInnerColumn(pane, 6);
     column->setContentsMargins(8, 4, 0, 0);
-    column->addWidget(path_);
+    auto* title = new QHBoxLayout;
+    column->addLayout(title);
+    title->addWidget(path_, 1);
+    open_ = appendButton(*title, tr("Open"), "openZnode");
+    makeLink(*open_);
+    setTabOrder(table_, open_);
+    connect(open_, &QPushButton::clicked, this, [this] {
+        if (const auto index = model_.planIndex(table_->currentIndex().row()))
+            Q_EMIT znodeRequested(model_.plan().rows[*index].path);
+    });
+
     column->addWidget(lines_, 1);
     column->addWidget(note_);
     column->addStretch();
@@ -201,7 +213,11 @@ void ReviewList::showTotals() {
 bool ReviewList::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) {
         // The path gets the larger share. The whole value appears next to the table.
-        table_->header()->resizeSection(ReviewModel::ValueColumn, table_->viewport()->width() * 3 / 10);
+        int shared = table_->viewport()->width();
+        for (const int fixed :
+             {ReviewModel::CheckColumn, ReviewModel::ActionColumn, ReviewModel::WarningColumn})
+            shared -= table_->columnWidth(fixed);
+        table_->header()->resizeSection(ReviewModel::ValueColumn, std::max(0, shared) * 2 / 5);
         watchVisibleRows();
     }
     return QWidget::eventFilter(watched, event);
@@ -228,6 +244,8 @@ void ReviewList::showCurrentRow() {
     lines.removeAll(QString());
 
     path_->setText(breakableText(displayedName(text(ReviewModel::PathColumn, kCopyRole).toStdString())));
+    open_->setVisible(index && model_.plan().isComparison &&
+                      model_.plan().rows[*index].seen.presence != plan::Presence::Missing);
     note_->setText(breakableText(lines.join(u'\n')));
     note_->setVisible(!lines.isEmpty());
     if (lines_->isHidden() == hasAction) showValues();

@@ -9,6 +9,7 @@ class QButtonGroup;
 class QCheckBox;
 class QLabel;
 class QLineEdit;
+class QPushButton;
 class QSplitter;
 
 namespace viv {
@@ -28,6 +29,10 @@ class ReviewList : public QWidget {
     bool isCompact() const { return filters_->isHidden(); }
     // Lists all rows of a category.
     void showCategory(ReviewModel::Category category);
+
+  Q_SIGNALS:
+    // Emitted when the user wants to browse a znode of the destination. Only a comparison offers this.
+    void znodeRequested(const std::string& path);
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -52,6 +57,7 @@ class ReviewList : public QWidget {
     Table* table_ = nullptr;
     QCheckBox* all_ = nullptr;
     QLabel *path_ = nullptr, *note_ = nullptr;
+    QPushButton* open_ = nullptr;
     CodeEditor* lines_ = nullptr;
     std::unique_ptr<QObject> comparison_; // It receives the differences of the current row.
 };

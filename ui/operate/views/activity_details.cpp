@@ -5,17 +5,43 @@
 #include "ui/common/models/name_display.h"
 #include "ui/common/views/elided_label.h"
 #include "ui/common/views/style.h"
-#include "ui/operate/views/compare_details.h"
 #include "ui/value/views/code_editor.h"
 
+#include <QAbstractScrollArea>
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTextCursor>
 
 namespace viv {
+
+// Makes each of the two editors follow the other's vertical scrolling.
+static void scrollEditorsTogether(const CodeEditor& left, const CodeEditor& right) {
+    QScrollBar* const first = left.findChild<QAbstractScrollArea*>()->verticalScrollBar();
+    QScrollBar* const second = right.findChild<QAbstractScrollArea*>()->verticalScrollBar();
+    // If long lines wrap on one side only, the ranges differ. The shorter side must not hold back the other.
+    const auto link = [](QScrollBar* leader, QScrollBar* follower) {
+        QObject::connect(leader, &QScrollBar::valueChanged, follower, [leader, follower](int value) {
+            if (value < leader->maximum() || follower->value() < value) follower->setValue(value);
+        });
+    };
+    link(first, second);
+    link(second, first);
+}
+
+// Shows one side of a comparison, with its secrets masked and its differences from `other` marked.
+static void showAlignedText(CodeEditor& editor, const AlignedText& aligned, const AlignedText& other,
+                            WhichSide side) {
+    std::vector<std::pair<int, CodeEditor::Mark>> marks;
+    for (const int row : aligned.changedRows)
+        marks.emplace_back(row,
+                           side == WhichSide::Left ? CodeEditor::Mark::Removed : CodeEditor::Mark::Added);
+    editor.setLineNumbers(aligned.numbers);
+    editor.showMasked({aligned.text, aligned.masked}, marks, {other.text, other.masked});
+}
 
 ActivityDetails::ActivityDetails(const ViewChoices* choices, QWidget* parent)
     : QWidget(parent), choices_(choices), title_(new ElidedLabel(this)), oldCaption_(new ElidedLabel(this)),

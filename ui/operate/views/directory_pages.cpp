@@ -11,7 +11,6 @@
 #include "ui/history/views/check_page.h"
 #include "ui/history/views/directory_progress.h"
 #include "ui/history/views/history_page.h"
-#include "ui/operate/views/compare_page.h"
 #include "ui/operate/views/space_page.h"
 
 #include <QDir>
@@ -66,12 +65,20 @@ QLayout* DirectoryPages::makeHeader() {
         if (directory_.tree()) Q_EMIT labRequested();
     });
 
+    compare_ = new QPushButton(tr("Compare…"), this);
+    compare_->setObjectName(QStringLiteral("comparePastTree"));
+    compare_->setToolTip(tr("Compare the tree at the chosen moment with a connection"));
+    connect(compare_, &QPushButton::clicked, this, [this] {
+        if (directory_.session() != nullptr) Q_EMIT compareRequested();
+    });
+
     auto* row = new QHBoxLayout;
     row->setContentsMargins(20, 10, 12, 2);
     row->setSpacing(8);
     row->addWidget(name_);
     row->addSpacing(4);
     row->addWidget(summary_, 1);
+    row->addWidget(compare_);
     row->addWidget(startLab_);
 
     const auto addButton = [this, row](const QString& picture, const QString& tip) {
@@ -96,7 +103,7 @@ QLayout* DirectoryPages::makeTabs() {
     tabs_->setExpanding(false);
 
     const CommandSet set{*this, MenuSection::ViewPages, CommandContext::Visible, tr("Data directory")};
-    for (const QString& title : {tr("History"), tr("Check"), tr("Space"), tr("Compare")}) {
+    for (const QString& title : {tr("History"), tr("Check"), tr("Space")}) {
         const int tab = tabs_->addTab(title);
         const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_1 + tab));
         tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString(QKeySequence::NativeText)));
@@ -106,6 +113,7 @@ QLayout* DirectoryPages::makeTabs() {
                     tabs_->setFocus(Qt::ShortcutFocusReason);
                 });
     }
+    set.add("directory.page4", tr("Compare"), nullptr, "Alt+4", [this] { compare_->click(); });
 
     moment_ = new ElidedLabel(this);
     moment_->setObjectName(QStringLiteral("directoryMoment"));
@@ -172,28 +180,14 @@ QWidget* DirectoryPages::makePage(Page page) {
 
     Session* const past = directory_.session();
     if (past == nullptr) return nullptr;
-    if (page == Page::Space) {
-        auto* made = new SpacePage(*past, this);
-        connect(made, &SpacePage::znodeRequested, this,
-                [this](const std::string& path) { showHistory().showZnode(path); });
-        return made;
-    }
-
-    auto* made = new ComparePage(*past, connections_, this);
-    made->setLeftIsPast(inexactTreeWarning(*directory_.tree()));
-    connect(made, &ComparePage::znodeRequested, this,
-            [this, past](Session* session, const std::string& path) {
-                if (session == past)
-                    showHistory().showZnode(path);
-                else
-                    Q_EMIT znodeRequested(session, path);
-            });
+    auto* made = new SpacePage(*past, this);
+    connect(made, &SpacePage::znodeRequested, this,
+            [this](const std::string& path) { showHistory().showZnode(path); });
     return made;
 }
 
 void DirectoryPages::dropTreePages() {
-    for (const Page each : {Page::Space, Page::Compare})
-        delete std::exchange(pages_[std::size_t(each)], {}).area;
+    delete std::exchange(pages_[std::size_t(Page::Space)], {}).area;
 }
 
 DirectoryPages::Page DirectoryPages::page() const {
@@ -236,6 +230,7 @@ void DirectoryPages::refresh() {
     name_->setToolTip(QDir::toNativeSeparators(fromUtf8(
         read && !read->files().singleFile ? read->files().snapshotDirectory : directory_.location().path)));
     startLab_->setEnabled(directory_.tree() != nullptr);
+    compare_->setEnabled(directory_.tree() != nullptr);
     progress_->setProgress(directory_.progress());
     progress_->setProblem(directory_.problem());
     cancelOrRetry_->setText(directory_.progress() ? tr("Cancel") : tr("&Retry"));

@@ -24,9 +24,9 @@ class DirectoryPages : public QFrame {
     Q_OBJECT
 
   public:
-    enum class Page { History, Check, Space, Compare };
+    enum class Page { History, Check, Space };
 
-    // `connections` has the connections that the Compare page offers.
+    // `connections` provides the settings for displaying values.
     DirectoryPages(OpenDirectory& directory, ConnectionTabs& connections, QWidget* parent = nullptr);
 
     OpenDirectory& directory() const { return directory_; }
@@ -38,13 +38,12 @@ class DirectoryPages : public QFrame {
     HistoryPage& showHistory();
 
   Q_SIGNALS:
-    // restoreRequested() and labRequested() are emitted only while the directory has a tree.
+    // The first three signals are emitted only while the directory has a tree.
     void restoreRequested(const std::string& path);
     void labRequested();
+    void compareRequested();
     void openRequested(const zk::inspect::Location& location);
     void closeRequested();
-    // Emitted when the user wants to open a znode of a connection in Browse.
-    void znodeRequested(viv::Session* session, const std::string& path);
 
   protected:
     void showEvent(QShowEvent* event) override;
@@ -60,14 +59,14 @@ class DirectoryPages : public QFrame {
     OpenDirectory& directory_;
     ConnectionTabs& connections_;
     QLabel *name_ = nullptr, *summary_ = nullptr, *moment_ = nullptr;
-    QPushButton *startLab_ = nullptr, *cancelOrRetry_ = nullptr;
+    QPushButton *startLab_ = nullptr, *compare_ = nullptr, *cancelOrRetry_ = nullptr;
     QTabBar* tabs_ = nullptr;
     QStackedWidget* stack_ = nullptr; // The waiting page is first.
     DirectoryProgress* progress_ = nullptr;
     struct Made {
         QWidget *page = nullptr, *area = nullptr; // `area` wraps `page`, and is the widget in stack_.
     };
-    std::array<Made, 4> pages_{};
+    std::array<Made, 3> pages_{};
 };
 
 } // namespace viv

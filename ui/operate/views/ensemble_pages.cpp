@@ -12,7 +12,6 @@
 #include "ui/monitoring/views/monitor_settings_dialog.h"
 #include "ui/operate/views/activity_page.h"
 #include "ui/operate/views/commands_page.h"
-#include "ui/operate/views/compare_page.h"
 #include "ui/operate/views/health_page.h"
 #include "ui/operate/views/history_charts.h"
 #include "ui/operate/views/sessions_page.h"
@@ -41,7 +40,7 @@ void EnsemblePages::focusPage() {
 }
 
 EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections, QWidget* parent)
-    : QFrame(parent), health_(health), connections_(connections) {
+    : QFrame(parent), health_(health) {
     setObjectName(QStringLiteral("page"));
     auto* column = makeInnerColumn(this, 0);
     column->addWidget(connections.makeBanner(&health.session(), this));
@@ -52,10 +51,9 @@ EnsemblePages::EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections
     tabs_->setAccessibleName(tr("Pages of the Operate workspace"));
     tabs_->setDrawBase(false);
     tabs_->setExpanding(false);
-    for (const QString& title :
-         {tr("Health"), tr("Sessions"), tr("Activity"), tr("Space"), tr("Compare"), tr("Commands")}) {
+    for (const QString& title : {tr("Health"), tr("Sessions"), tr("Activity"), tr("Space"), tr("Commands")}) {
         const int tab = tabs_->addTab(title);
-        const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_1 + tab));
+        const QKeySequence keys(Qt::ALT | Qt::Key(Qt::Key_0 + shortcutDigitOf(OperatePage(tab))));
         tabs_->setTabToolTip(tab, tr("%1 (%2)").arg(title, keys.toString(QKeySequence::NativeText)));
     }
 
@@ -170,12 +168,6 @@ QWidget* EnsemblePages::makePage(OperatePage page) {
     if (page == OperatePage::Space) {
         auto* made = new SpacePage(health_, this);
         connect(made, &SpacePage::znodeRequested, this, browse);
-        return made;
-    }
-
-    if (page == OperatePage::Compare) {
-        auto* made = new ComparePage(health_.session(), connections_, this);
-        connect(made, &ComparePage::znodeRequested, this, &EnsemblePages::znodeRequested);
         return made;
     }
 

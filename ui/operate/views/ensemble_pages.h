@@ -21,7 +21,7 @@ class EnsemblePages : public QFrame {
     Q_OBJECT
 
   public:
-    // `connections` has the connections that the Compare page offers.
+    // `connections` provides the banner that shows connection problems.
     EnsemblePages(EnsembleHealth& health, ConnectionTabs& connections, QWidget* parent = nullptr);
 
     QWidget& showPage(OperatePage page);
@@ -55,7 +55,6 @@ class EnsemblePages : public QFrame {
     void investigate(const zk::health::Finding& finding);
 
     EnsembleHealth& health_;
-    ConnectionTabs& connections_;
     QLabel *name_ = nullptr, *production_ = nullptr, *summary_ = nullptr;
     QComboBox* range_ = nullptr;
     QTabBar* tabs_ = nullptr;

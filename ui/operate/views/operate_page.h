@@ -3,7 +3,12 @@
 
 namespace viv {
 
-enum class OperatePage { Health, Sessions, Activity, Space, Compare, Commands };
-inline constexpr int kOperatePages = 6;
+enum class OperatePage { Health, Sessions, Activity, Space, Commands };
+inline constexpr int kOperatePages = 5;
+
+// Returns the digit that shows the page together with Alt. Alt+5 opens a comparison, which is not a page.
+constexpr int shortcutDigitOf(OperatePage page) {
+    return page == OperatePage::Commands ? 6 : int(page) + 1;
+}
 
 } // namespace viv

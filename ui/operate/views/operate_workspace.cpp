@@ -1,6 +1,7 @@
 #include "ui/operate/views/operate_workspace.h"
 
 #include "ui/browser/views/browser.h"
+#include "ui/browser/views/compare_dialog.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/common/views/command.h"
 #include "ui/common/views/icons.h"
@@ -9,6 +10,7 @@
 #include "ui/common/views/style.h"
 #include "ui/common/views/success_message.h"
 #include "ui/connections/views/connector.h"
+#include "ui/history/models/directory_text.h"
 #include "ui/history/models/open_directories.h"
 #include "ui/history/views/download_dialog.h"
 #include "ui/history/views/history_page.h"
@@ -19,7 +21,6 @@
 #include "ui/labs/views/ensemble_panel.h"
 #include "ui/labs/views/lab_menu.h"
 #include "ui/operate/models/monitored_ensembles.h"
-#include "ui/operate/views/compare_form.h"
 #include "ui/operate/views/directory_pages.h"
 #include "ui/operate/views/ensemble_pages.h"
 #include "ui/operate/views/logs_page.h"
@@ -351,7 +352,8 @@ DirectoryPages& OperateWorkspace::showDirectory(OpenDirectory& directory) {
         connect(pages, &DirectoryPages::openRequested, this,
                 [this](const zk::inspect::Location& location) { openDirectory(location); });
         connect(pages, &DirectoryPages::closeRequested, this, &OperateWorkspace::closeDirectory);
-        connect(pages, &DirectoryPages::znodeRequested, this, &OperateWorkspace::znodeRequested);
+        connect(pages, &DirectoryPages::compareRequested, this,
+                [this, &directory] { comparePastTree(directory); });
     }
 
     directory_ = pages;
@@ -432,10 +434,6 @@ void OperateWorkspace::joinWindow() {
     connect(&browse_, &BrowseWorkspace::sessionRequested, this, [this](zk::SessionId id) {
         if (EnsemblePages* pages = showPage(OperatePage::Sessions)) pages->showSession(id);
     });
-    connect(&browse_, &BrowseWorkspace::compareRequested, this, [this](const std::string& path) {
-        if (EnsemblePages* pages = showPage(OperatePage::Compare))
-            pages->currentPage().findChild<CompareForm*>()->startFrom(path);
-    });
 
     const auto report = [this](const Session* about, const QString& message) {
         window_.notices().say(message, about);
@@ -466,7 +464,7 @@ void OperateWorkspace::addCommands() {
     // directory uses the same shortcuts for its own pages.
     CommandSet set{*stack_->widget(0), MenuSection::ViewPages, CommandContext::Page, tr("Operate")};
     const auto addPage = [&](const char* id, const QString& title, OperatePage page) {
-        set.add(id, title, nullptr, QStringLiteral("Alt+%1").arg(int(page) + 1), [this, page] {
+        set.add(id, title, nullptr, QStringLiteral("Alt+%1").arg(shortcutDigitOf(page)), [this, page] {
             if (EnsemblePages* pages = showPage(page)) pages->focusPage();
         });
     };
@@ -475,7 +473,8 @@ void OperateWorkspace::addCommands() {
     addPage("operate.sessions", tr("Show the sessions"), OperatePage::Sessions);
     addPage("operate.activity", tr("Show live activity"), OperatePage::Activity);
     addPage("operate.space", tr("Show space usage"), OperatePage::Space);
-    addPage("operate.compare", tr("Compare two subtrees"), OperatePage::Compare);
+    set.add("operate.compare", tr("Compare two subtrees"), nullptr, "Alt+5",
+            [this] { CompareDialog::showFor(tabs_); });
     addPage("operate.commands", tr("Send a command to the servers"), OperatePage::Commands);
 
     set.enabled = [this] { return monitored_.of(browse_.session()) != nullptr; };
@@ -531,6 +530,18 @@ DirectoryPages& OperateWorkspace::revealDirectory(const zk::inspect::Location& l
     DirectoryPages& pages = openDirectory(location);
     window_.showWorkspace(this);
     return pages;
+}
+
+void OperateWorkspace::comparePastTree(OpenDirectory& directory) {
+    if (browse_.session() != nullptr)
+        return CompareDialog::showFor(
+            tabs_,
+            {.session = directory.session(), .path = "/", .warning = inexactTreeWarning(*directory.tree())});
+
+    window_.notices()
+        .offer(tr("To compare this tree, first connect to an ensemble."), tr("Connect…"),
+               [this] { browse_.askToConnect(); })
+        ->until(&tabs_, &ConnectionTabs::currentChanged);
 }
 
 void OperateWorkspace::askForDirectory() {

@@ -1,7 +1,6 @@
 #include "ui/value/models/compare_text.h"
 
 #include "ui/bridge/text.h"
-#include "ui/value/models/acl_model.h"
 #include "ui/value/models/hex_text.h"
 #include "ui/value/models/line_diff.h"
 
@@ -97,32 +96,6 @@ class LineAligner {
     int rows_ = 0;
 };
 
-QString summaryForComparison(const ZnodeReply& reply, const ValueDocument& document) {
-    switch (reply.status) {
-    case ZnodeReply::Status::Missing: return CompareText::tr("The znode does not exist.");
-    case ZnodeReply::Status::Implied: return CompareText::tr("The file contains only its descendants.");
-    case ZnodeReply::Status::Denied: return CompareText::tr("The ACL denies reading.");
-    case ZnodeReply::Status::TooLarge: return CompareText::tr("The value is too large to read.");
-    case ZnodeReply::Status::Present: break;
-    }
-    QStringList parts{reply.value ? document.words() : CompareText::tr("null")};
-    if (reply.value && !reply.value->empty()) parts += sizeText(qint64(reply.value->size()));
-    if (isEphemeral(reply.stat)) parts += CompareText::tr("ephemeral");
-    return parts.join(QStringLiteral(" \u00b7 "));
-}
-
-// Marks nothing if one side cannot be read, because it is then unknown which lines differ.
-PerSide<AlignedText> alignReadable(const PerSide<ZnodeReply>& replies, const PerSide<DisplayText>& texts) {
-    PerSide<AlignedText> aligned = alignLines(texts.left, texts.right);
-    for (const WhichSide side : kBothSides) {
-        const ZnodeReply::Status status = replies[side].status;
-        if (status == ZnodeReply::Status::Present) continue;
-        aligned[side] = {};
-        if (status != ZnodeReply::Status::Missing) aligned[otherSide(side)].changedRows.clear();
-    }
-    return aligned;
-}
-
 } // namespace
 
 PerSide<DisplayText> textsForComparison(const PerSide<ValueDocument>& documents) {
@@ -164,29 +137,6 @@ PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& righ
     for (const WhichSide side : kBothSides)
         aligned[side].masked = std::move(masked[side].text);
     return aligned;
-}
-
-PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
-                                         const PerSide<std::string>& paths, const ValueDecoder& decode) {
-    PerSide<ValueDocument> documents;
-    PerSide<DisplayText> entries;
-    for (const WhichSide side : kBothSides) {
-        documents[side] = decode(values[side].value, paths[side]);
-        entries[side] = aclLines(normalisedAcl(acls[side].acl));
-    }
-
-    PerSide<AlignedText> valueRows = alignReadable(values, textsForComparison(documents));
-    PerSide<AlignedText> aclRows = alignReadable(acls, entries);
-    for (const WhichSide side : kBothSides) // A zkui file has no ACLs to compare.
-        if (acls[side].status == ZnodeReply::Status::Present && acls[side].acl.empty())
-            aclRows[otherSide(side)].changedRows.clear();
-
-    PerSide<ComparedZnode> znodes;
-    for (const WhichSide side : kBothSides)
-        znodes[side] = {values[side].status != ZnodeReply::Status::Missing,
-                        summaryForComparison(values[side], documents[side]), std::move(valueRows[side]),
-                        std::move(aclRows[side])};
-    return znodes;
 }
 
 } // namespace viv

@@ -1,4 +1,4 @@
-// Prepares the values and ACLs of two znodes for display side by side. Values are decoded as in the editor.
+// Prepares two values for a view of their differences. Values are decoded as in the editor.
 // The functions can take long for large values, and may be called on any thread.
 #pragma once
 
@@ -25,18 +25,5 @@ inline constexpr int kMaxAlignedRows = 5000;
 // Aligns two texts line by line. If they differ, long runs of identical lines are replaced by one row that
 // counts them. After kMaxAlignedRows rows, a last row reports that the rest is not shown.
 PerSide<AlignedText> alignLines(const DisplayText& left, const DisplayText& right);
-
-// Holds the texts that are displayed for one znode.
-struct ComparedZnode {
-    bool exists = false;
-    QString summary; // The format and size of the value, or the reason why there is no value.
-    AlignedText value, acl;
-};
-
-// Builds the texts for both znodes from the replies to their Value and Acl queries. If the decoded values
-// would look the same although their bytes differ, both are shown as hex dumps.
-PerSide<ComparedZnode> compareForDisplay(const PerSide<ZnodeReply>& values, const PerSide<ZnodeReply>& acls,
-                                         const PerSide<std::string>& paths,
-                                         const ValueDecoder& decode = decoderFor(nullptr));
 
 } // namespace viv

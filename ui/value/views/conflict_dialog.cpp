@@ -29,6 +29,12 @@ struct ComparedSides {
     struct Side {
         QString text;
         std::vector<int> changed; // lines that stand otherwise than in what both began with
+
+        // A changed word. Its position and its length within the line count UTF-16 code units.
+        struct Word {
+            int line, start, length;
+        };
+        std::vector<Word> words;
     };
     Side base, mine, theirs;
     std::optional<ValueMerge> merge; // of texts with as many conflicts as somebody would go through
@@ -58,6 +64,18 @@ void fill(QPlainTextEdit& box, const ComparedSides::Side& side) {
         mark.format.setBackground(mixed(theme.ground, theme.looking, 0.25));
         marks += mark;
     }
+
+    for (const auto& [line, start, length] : side.words) {
+        const QTextBlock block = box.document()->findBlockByNumber(line);
+        if (!block.isValid() || start + length >= block.length()) continue;
+
+        QTextEdit::ExtraSelection mark;
+        mark.cursor = QTextCursor(block);
+        mark.cursor.setPosition(block.position() + start);
+        mark.cursor.setPosition(block.position() + start + length, QTextCursor::KeepAnchor);
+        mark.format.setBackground(mixed(themeOf(box).ground, themeOf(box).looking, 0.55));
+        marks += mark;
+    }
     box.setExtraSelections(marks);
     if (marks.isEmpty()) return;
     box.setTextCursor(QTextCursor(marks.constFirst().cursor.block()));
@@ -66,11 +84,25 @@ void fill(QPlainTextEdit& box, const ComparedSides::Side& side) {
 
 using Lines = std::vector<std::string_view>;
 
+// Appends the words in which a line differs from its original. `row` is its position in the displayed text.
+void addChangedWords(std::vector<ComparedSides::Side::Word>& words, int row, std::string_view line,
+                     std::string_view original) {
+    constexpr std::size_t kMaxWords = 500;
+    if (words.size() >= kMaxWords) return;
+
+    for (const std::string_view word : changedWords(line, original)) {
+        if (words.size() == kMaxWords) break;
+        const QString before = fromUtf8(std::string_view(line.data(), word.data()));
+        words.push_back({row, int(before.size()), int(fromUtf8(word).remove(u'\n').remove(u'\r').size())});
+    }
+}
+
 // These stretches of the lines, which stand otherwise where `changes` say so.
-ComparedSides::Side excerpt(const Lines& lines, const std::vector<Change>& changes,
+ComparedSides::Side excerpt(const Lines& lines, const Lines& base, const std::vector<Change>& changes,
                             const std::vector<MergePlace::Lines>& stretches) {
     std::string text;
     std::vector<int> changed;
+    std::vector<ComparedSides::Side::Word> words;
     int line = 0;
     std::size_t at = 0;
     auto change = changes.begin();
@@ -79,13 +111,18 @@ ComparedSides::Side excerpt(const Lines& lines, const std::vector<Change>& chang
         for (at = from; at < to && text.size() <= kShownWhole; ++at, ++line) {
             while (change != changes.end() && std::max(change->bTo, change->bFrom + 1) <= at)
                 ++change;
-            if (change != changes.end() && at >= change->bFrom) changed.push_back(line);
+            if (change != changes.end() && at >= change->bFrom) {
+                changed.push_back(line);
+                const std::size_t original = change->aFrom + at - change->bFrom;
+                if (at < change->bTo && original < change->aTo)
+                    addChangedWords(words, line, lines[at], base[original]);
+            }
             text += lines[at];
         }
     }
     if (at < lines.size()) text += "\u2026";
     if (change != changes.end() && change->bFrom == lines.size()) changed.push_back(line);
-    return {fromUtf8(text), std::move(changed)};
+    return {fromUtf8(text), std::move(changed), std::move(words)};
 }
 
 // On any thread.
@@ -116,8 +153,8 @@ ComparedSides compared(ConflictDialog::Sides sides) {
         }
     }
     std::string merged = merge ? merge->displayed(merge->text()) : std::string();
-    return {excerpt(base, {}, shown[0]), excerpt(mine, ours, shown[1]), excerpt(theirs, others, shown[2]),
-            std::move(merge), std::move(merged)};
+    return {excerpt(base, base, {}, shown[0]), excerpt(mine, base, ours, shown[1]),
+            excerpt(theirs, base, others, shown[2]), std::move(merge), std::move(merged)};
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/browser/views/browser.h"
+#include "ui/browser/views/compare_dialog.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/browser/views/empty_lab_bar.h"
 #include "ui/changes/views/mask_warning.h"
@@ -531,7 +532,7 @@ void BrowseWorkspace::addViewCommands() {
         ->shortenInMenus(tr("Search…"));
     addTreeCommands(*this, *addressBar_, [this]() -> NodeTree& { return tree(); });
     subtree.add("znode.compare", tr("Compare this subtree…"), "compare", {},
-                [this] { Q_EMIT compareRequested(tree().openPath()); });
+                [this] { CompareDialog::showFor(*connections_); });
     CommandSet{*this, MenuSection::EditFind, CommandContext::Visible}.add(
         "value.replace", tr("Replace in the value…"), nullptr, standardKeys(Shortcut::Replace),
         [this] { page().replace(); }, [this] { return !page().shownPath().empty(); });

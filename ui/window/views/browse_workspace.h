@@ -84,7 +84,6 @@ class BrowseWorkspace : public QStackedWidget, public Workspace {
     // These signals request details that another workspace shows.
     void healthRequested();
     void sessionRequested(zk::SessionId id);
-    void compareRequested(const std::string& path);
 
   protected:
     void keyPressEvent(QKeyEvent* event) override;

@@ -350,7 +350,7 @@ std::span<const HelpTopic> HelpWindow::topics() {
         {"viv::SummaryView", "browse.md#summaries"},
         {"viv::AclPage", "browse.md#acls"},
         {"viv::QuotaPage", "browse.md#quotas"},
-        {"viv::ComparePage", "browse.md#comparing-subtrees"},
+        {"viv::CompareDialog", "browse.md#comparing-subtrees"},
         {"viv::ChangesPanel", "browse.md#undo"},
         {"viv::ShellPanel", "shell.md#the-shell-in-the-console"},
         {"viv::ConnectionsPanel", "connect.md#saved-connections"},

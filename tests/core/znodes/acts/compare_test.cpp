@@ -1,5 +1,5 @@
 // The comparison of two subtrees, and the selection of what to apply.
-#include "acts/compare_apply.h"
+#include "acts/compare.h"
 
 #include "tests/core/znodes/undo/flaky_client.h"
 #include "tests/seeds.h"
@@ -217,12 +217,6 @@ TEST_F(CompareSubtrees, ComparesWithAFileThatOmitsAncestors) {
     EXPECT_EQ(
         run(CompareSide{"/a", &server}, CompareSide{"/f", nullptr, std::make_shared<SubtreeContents>(file)}),
         "/gap/x:right /one:value /one/y:right /two:left");
-
-    EXPECT_EQ(pickFromFile(file, "/f", {"/f/gap/x", "/f/one/y"}).roots,
-              (std::vector<std::string>{"/f/gap/x", "/f/one"}));
-    const SubtreeContents picked = pickFromFile(file, "/f/one/y", {"/f/one/y"});
-    EXPECT_EQ(picked.roots, std::vector<std::string>{"/f/one/y"});
-    EXPECT_EQ(picked.znodes.size(), 1U);
 }
 
 TEST_F(CompareSubtrees, SurvivesALostConnectionAtEveryRequest) {
@@ -308,39 +302,6 @@ TEST(CompareLimits, BoundEachBatchAndTheListOfDifferences) {
     EXPECT_LT(left.mostBytes, kCompareBatchBytes + GeneratedTree::kClaimedBytes);
     EXPECT_LT(left.mostNames, kCompareBatchNames + 3000);
     EXPECT_LT(left.batches, result.compared / 30);
-}
-
-TEST(CompareSelection, CopiesMissingParentsButNothingThatIsProtected) {
-    using enum Difference::Kind;
-    const std::vector<Difference> differences{{"/changed", Value},          {"/changed/new", OnlyLeft},
-                                              {"/changed/new/a", OnlyLeft}, {"/changed/new/b", OnlyLeft},
-                                              {"/extra", OnlyRight},        {"/secret", Unreadable},
-                                              {"/zookeeper", OnlyLeft}};
-    const CompareScope scope{{"/backup", "/"}};
-    const CopySelection copy =
-        selectForCopy(scope, differences, {false, false, false, true, true, true, true}, WhichSide::Right);
-    EXPECT_EQ(copy.paths, (std::vector<std::string>{"/backup/changed/new", "/backup/changed/new/b"}));
-    EXPECT_EQ(copy.parents, 1U);
-    EXPECT_EQ(copy.refused, 1U);
-    EXPECT_FALSE(copy.overwrites);
-    EXPECT_TRUE(selectForCopy(scope, differences, std::vector<bool>(7, true), WhichSide::Left).overwrites);
-
-    const CompareScope nested{{"/a", "/a/b"}, true};
-    EXPECT_TRUE(selectForCopy(nested, {{"/b", OnlyRight}}, {true}, WhichSide::Left).paths.empty());
-}
-
-TEST(CompareSelection, DeletesOnlyWhatIsSelectedWithAllItsDescendants) {
-    using enum Difference::Kind;
-    const std::vector<Difference> differences{
-        {"/kept", OnlyLeft},   {"/kept/a", OnlyLeft}, {"/kept/b", OnlyLeft},     {"/kept-not", OnlyLeft},
-        {"/other", OnlyRight}, {"/secret", OnlyLeft}, {"/secret/x", Unreadable}, {"/source", OnlyLeft}};
-    const DeletionSelection deletion =
-        selectForDeletion(CompareScope{{"/l", "/l/source/r"}, true}, differences,
-                          {true, true, false, true, true, true, true, true}, WhichSide::Left);
-    ASSERT_EQ(deletion.znodes.size(), 2U);
-    EXPECT_TRUE(deletion.znodes.contains("/l/kept/a"));
-    EXPECT_TRUE(deletion.znodes.contains("/l/kept-not"));
-    EXPECT_EQ(deletion.refused, 3U);
 }
 
 } // namespace

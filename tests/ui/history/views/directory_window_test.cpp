@@ -278,15 +278,17 @@ TEST_F(DirectoryWindow, SpaceAndCompareWorkOnThePastTree) {
     EXPECT_TRUE(shows("spaceStatus", "4 B"));
 
     make("/app", "present");
-    window().shownDirectory()->showPage(DirectoryPages::Page::Compare);
-    press("runComparison");
-    ASSERT_TRUE(shows("comparisonStatus", "Differences: 1."));
-    ASSERT_TRUE(shows("comparisonStatus", "Compared"));
-    EXPECT_EQ(shownChild<QPushButton>(window(), "copyToLeft"), nullptr);
-    field<QCheckBox>("selectAllDifferences").click();
-    press("copyToRight");
-    press("write");
+    press("comparePastTree");
+    comparePaths("/app", "/app");
+    ASSERT_EQ(reviewRows(), "(Change /app)");
+    EXPECT_FALSE(reviewPart<QAbstractButton>("swapEnds").isEnabled());
+    clickInReview("selectAll");
+    clickInReview("write");
     EXPECT_TRUE(wait([this] { return bytesOf("/app") == "past"; }));
+
+    ASSERT_TRUE(reviewShows("The two subtrees have the same"));
+    directory().reload();
+    EXPECT_TRUE(reviewShows("The source has been closed."));
 }
 
 TEST_F(DirectoryWindow, ClientAddressesComeFromOpenAndSavedConnections) {

@@ -156,8 +156,8 @@ TEST_F(Browsing, CompareStartsFromTheSelectedPath) {
     for (const char* path : {"/q", "/q/job-0"}) {
         ASSERT_TRUE(go(path));
         press("compareTool");
-        EXPECT_TRUE(child<QLineEdit>("leftPath")->isVisible());
-        EXPECT_EQ(child<QLineEdit>("leftPath")->text().toStdString(), path);
+        EXPECT_TRUE(reviewPart<QLineEdit>("fromPath").isVisible());
+        EXPECT_EQ(reviewPart<QLineEdit>("fromPath").text().toStdString(), path);
     }
 }
 

@@ -1,5 +1,6 @@
 // A codec rule applies wherever a value is displayed. Detection would not read these bytes as numbers.
 #include "tests/ui/support/lab_window.h"
+#include "tests/ui/support/reviews.h"
 
 #include "formats/packing.h"
 #include "ui/bridge/error_text.h"
@@ -64,11 +65,10 @@ TEST_F(ValuesEverywhere, InChildrenVersionsAndCompare) {
     ASSERT_TRUE(go("/n/a"));
     page().tabs().setCurrentWidget(page().findChild<LabHistoryTab*>());
     EXPECT_TRUE(hasText("versionLines", "16909060"));
-    showOperatePage(OperatePage::Compare);
-    child<QLineEdit>("leftPath")->setText(QStringLiteral("/n/a"));
-    child<QLineEdit>("rightPath")->setText(QStringLiteral("/n/b"));
-    press("runComparison");
-    EXPECT_TRUE(hasText("leftValue", "16909060") && hasText("rightValue", "16909061"));
+    press("compareTool");
+    comparePaths("/n/a", "/n/b");
+    const auto* lines = settledReview().findChild<CodeEditor*>();
+    EXPECT_TRUE(wait([lines] { return lines->text() == "- 16909061\n+ 16909060\n"; })) << lines->text();
 }
 
 TEST_F(ValuesEverywhere, InSearchWithMaskedSecrets) {

@@ -35,7 +35,8 @@ TEST_F(MergeAndSave, SavesShortJsonThatKeepsChanging) {
     auto* dialog = provokeConflict(config(10, 0), config(25, 0), config(10, 1));
     ASSERT_NE(dialog, nullptr);
     const auto marks = child<QPlainTextEdit>("theirs", dialog)->extraSelections();
-    ASSERT_EQ(marks.size(), 1);
+    ASSERT_EQ(marks.size(), 2) << "The line and its changed word are marked.";
+    EXPECT_EQ(marks.last().cursor.selectedText(), QStringLiteral("1"));
     EXPECT_EQ(marks.first().cursor.block().text(), QStringLiteral("  \"heartbeat\": 1"));
     EXPECT_EQ(dialog->findChild<QComboBox*>(), nullptr);
     QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);

@@ -1,0 +1,71 @@
+#include "plan/comparison.h"
+
+namespace zk::plan {
+namespace {
+
+// Counts the rows and the omissions of a comparison by how much of them it has examined.
+struct Coverage {
+    std::size_t differing = 0, incomplete = 0, excluded = 0;
+    std::size_t withoutValue = 0, withoutAcl = 0, withHiddenAcl = 0;
+
+    void add(const Row& row) {
+        if (row.skip == Skip::Reserved || row.skip == Skip::Ephemeral || row.skip == Skip::Omitted)
+            ++excluded;
+        else if (row.skip != Skip::None)
+            ++incomplete;
+        else if (row.action != Action::None || row.keepsOtherAcl)
+            ++differing;
+
+        if (row.goal != Goal::Write || row.skip != Skip::None || row.seen.presence != Presence::Present)
+            return;
+        withoutValue += !row.wanted->value && row.seen.bytes > 0;
+        if (row.sourceAcl == nullptr)
+            ++withoutAcl;
+        else if (row.seen.acl == nullptr || acts::hidesDigests(*row.seen.acl))
+            ++withHiddenAcl;
+    }
+};
+
+} // namespace
+
+void makeComparison(Plan& plan) {
+    plan.isComparison = true;
+    selectIf(plan, [](const Row&) { return true; }, false);
+}
+
+Verdict verdictOf(const Plan& comparison) {
+    Coverage counts;
+    for (const Row& row : comparison.rows)
+        counts.add(row);
+    for (const acts::Omission& omission : comparison.omissions)
+        ++(omission.expected ? counts.excluded : counts.incomplete);
+
+    Verdict verdict;
+    if (counts.differing > 0)
+        verdict.setFound(Core::tr("%1 {znode differs|znodes differ}.", counts.differing));
+    verdict.setExamined(Core::tr("The two subtrees have the same znodes, values and ACLs."),
+                        Core::tr("No differences were found in what was compared."));
+
+    if (counts.incomplete > 0)
+        verdict.omit({"unreadable",
+                      Core::tr("%1 {znode|znodes} could not be fully compared.", counts.incomplete),
+                      Core::tr("If an ACL denies access, authenticate and compare again.")});
+    if (comparison.extrasProblem) verdict.omit({"extras", comparison.extrasProblem});
+
+    const auto narrow = [&verdict](const char* id, std::size_t count, Sentence reason) {
+        if (count > 0) verdict.omit({id, std::move(reason), {}, Verdict::Omission::Effect::NarrowsScope});
+    };
+    narrow("excluded", counts.excluded,
+           Core::tr("%1 skipped {item was|items were} not compared.", counts.excluded));
+    narrow("no-values", counts.withoutValue,
+           Core::tr("%1 {value was|values were} not compared, because the source has none.",
+                    counts.withoutValue));
+    narrow("no-acls", counts.withoutAcl,
+           Core::tr("%1 {ACL was|ACLs were} not compared, because the source has none.", counts.withoutAcl));
+    narrow("hidden-acls", counts.withHiddenAcl,
+           Core::tr("The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.",
+                    counts.withHiddenAcl));
+    return verdict;
+}
+
+} // namespace zk::plan

@@ -1,0 +1,312 @@
+// Comparisons in the real window. The lab's session and the second connection use different threads.
+#include "tests/ui/support/reviews.h"
+#include "tests/ui/support/shop_window.h"
+#include "tests/ui/support/tree_window.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/compare_dialog.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/command.h"
+#include "ui/common/views/file_field.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QFile>
+
+namespace viv::test {
+namespace {
+
+constexpr const char* kAllDifferences = "(Change /b/config), (Create /b/new), (Create /b/new/leaf), "
+                                        "(Delete /b/old), (Delete /b/old/one), (Delete /b/old/two)";
+
+class CompareWindow : public TreeWindow {
+  protected:
+    void SetUp() override {
+        TreeWindow::SetUp();
+        for (const char* path : {"/a", "/b", "/b/old", "/b/old/one", "/b/old/two"})
+            make(path);
+        make("/a/config", "host=db1\nport=5432\n");
+        make("/b/config", "host=db2\nport=5432\n");
+        make("/a/new", "parent", zk::jute::CreateMode::Persistent, restricted);
+        make("/a/new/leaf", "leaf", zk::jute::CreateMode::Persistent, restricted);
+    }
+
+    ConnectionTabs& tabs() { return console->window().connections(); }
+    void open(const char* from = "/a", const char* to = "/b") {
+        CompareDialog::showFor(tabs(), {.session = console->session(), .path = from});
+        comparePaths(from, to);
+    }
+    static testing::AssertionResult lists(const std::string& rows) {
+        return testing::AssertionResult(wait([&] { return reviewRows() == rows; })) << reviewRows() << '\n'
+                                                                                    << reviewText();
+    }
+    static void chooseSource(const char* kind, const char* field, const QString& path) {
+        auto& sources = reviewPart<QComboBox>("compareFrom");
+        sources.setCurrentIndex(sources.findText(QLatin1String(kind)));
+        reviewPart<FileField>(field).setPath(path);
+    }
+    static void writeFile(const QString& path, const char* bytes) {
+        QFile file(path);
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly) && file.write(bytes) > 0);
+    }
+
+    const std::vector<zk::jute::Acl> restricted{{zk::jute::kPermAll, {"ip", "127.0.0.1"}},
+                                                {1, {"ip", "10.0.0.1"}}};
+};
+
+TEST_F(CompareWindow, PromotesThreeSettingsToLockedProductionInSixActions) {
+    for (const std::string root : {"/staging", "/prod"}) {
+        make(root);
+        make(root + "/app");
+        for (const char* name : {"/app/a", "/app/b", "/app/c", "/app/password"})
+            make(root + name, root);
+    }
+    for (const std::string name : {"prod", "staging"}) {
+        zk::client::Options below = options();
+        below.connect.chroot = "/" + name;
+        below.readOnly = name == "prod";
+        Connection connection;
+        connection.name = fromUtf8(name);
+        if (name == "prod") connection.kind = Connection::Kind::Production;
+        console->connectTo(below, connection);
+        ASSERT_TRUE(connected());
+    }
+    tabs().moveToEnd(tabs().browsers().front()->session()); // The lab only provides the server.
+
+    ASSERT_TRUE(go("/app")); // Action 1 is the right click, which also opens the context menu.
+    CommandAction* const command = findCommand(tree().view(), "znode.compare");
+    command->refresh();
+    command->trigger(); // Action 2.
+    ASSERT_NE(visibleReview(), nullptr);
+    for (const char* path : {"/app/a", "/app/b", "/app/c"})
+        toggleReviewRow(path); // Actions 3 to 5.
+    EXPECT_EQ(QApplication::activeModalWidget(), nullptr);
+    EXPECT_TRUE(reviewShows("PRODUCTION · prod · locked"));
+    EXPECT_FALSE(settledReview().review().canApply());
+
+    unlockInReview();
+    EXPECT_FALSE(reviewPart<QPushButton>("write").isEnabled());
+    EXPECT_EQ(bytesOf("/prod/app/a"), "/prod");
+    QTest::keyClicks(&reviewPart<QTreeView>("first"), QStringLiteral("3"));
+    clickInReview("write"); // Action 6.
+
+    ASSERT_TRUE(lists("(Change /app/password)"));
+    EXPECT_EQ(console->window().findChildren<QDialog*>().size(), 1);
+    for (const std::string name : {"a", "b", "c", "password"})
+        EXPECT_EQ(bytesOf("/prod/app/" + name), name == "password" ? "/prod" : "/staging");
+}
+
+TEST_F(CompareWindow, AppliesTheSelectionToAnotherConnectionAndUndoesIt) {
+    Session* const lab = console->session();
+    connectAgain(false);
+    open();
+    ASSERT_TRUE(lists(kAllDifferences));
+
+    for (const char* path : {"/b/old/one", "/b/new/leaf", "/b/config"})
+        toggleReviewRow(path);
+    clickInReview("write");
+    ASSERT_TRUE(lists("(Delete /b/old), (Delete /b/old/two)"));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db1\nport=5432\n");
+    EXPECT_EQ(bytesOf("/b/new/leaf"), "leaf");
+    EXPECT_TRUE(aclOf("/b/new").acl == restricted) << "A missing parent gets the ACL of its source.";
+    EXPECT_EQ(Journal::of(*lab).rowCount(), 1);
+    EXPECT_TRUE(reviewShows("Applied 4 changes."));
+
+    clickInReview("undoApplied");
+    ASSERT_TRUE(applyReview("undo"));
+    ASSERT_TRUE(lists(kAllDifferences));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
+}
+
+TEST_F(CompareWindow, TheUndoCommandRevertsAPromotionBeforeAnOlderChangeOfTheSource) {
+    connectAgain(false);
+    Journal::of(*console->session()).created("/a/config", {});
+    open();
+    toggleReviewRow("/b/config");
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("Applied 1 change."));
+    clickInReview("cancel");
+
+    tabs().current().undo();
+    EXPECT_EQ(reviewRows(), "Change /b/config");
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
+}
+
+TEST_F(CompareWindow, WritesOnlyWhatWasReviewed) {
+    open();
+    toggleReviewRow("/b/config");
+    toggleReviewRow("/b/new");
+    setByOther("/a/new/leaf", "unreviewed");
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("The source has changed, so nothing was written"));
+    EXPECT_TRUE(reviewRows().starts_with("Change /b/config, ")) << reviewRows();
+    EXPECT_FALSE(exists("/b/new"));
+
+    open();
+    toggleReviewRow("/b/config");
+    toggleReviewRow("/b/new/leaf");
+    setByOther("/b/config", "hotfix");
+    ASSERT_TRUE(wait([] { return reviewRows().starts_with("(Change /b/config)"); }));
+    make("/a/unrelated"); // A znode that is not selected does not block the others.
+    clickInReview("write");
+    ASSERT_TRUE(lists("Skipped /b/config"));
+    EXPECT_EQ(bytesOf("/b/config"), "hotfix");
+    EXPECT_EQ(bytesOf("/b/new/leaf"), "unreviewed");
+    EXPECT_FALSE(exists("/b/unrelated"));
+}
+
+TEST_F(CompareWindow, KeepsTheAclOfTheDestinationUnlessTheUserReplacesIt) {
+    make("/b/new", "production");
+    open("/b/new", "/a/new");
+    ASSERT_TRUE(lists("(Change /a/new), (Delete /a/new/leaf)"));
+    toggleReviewRow("/a/new");
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("1 znode differs only in its ACL"));
+    EXPECT_EQ(bytesOf("/a/new"), "production");
+    EXPECT_TRUE(aclOf("/a/new").acl == restricted);
+
+    chooseAclRule(plan::AclRule::Reproduce);
+    toggleReviewRow("/a/new");
+    ASSERT_TRUE(reviewShows("The ACL changes from"));
+    clickInReview("write");
+    EXPECT_TRUE(wait([this] { return aclOf("/a/new").acl == zk::jute::openAcl(); }));
+}
+
+TEST_F(CompareWindow, DeletesNothingThatWasNotListed) {
+    open();
+    toggleReviewRow("/b/old");
+    make("/b/old/late");
+    setByOther("/b/old/two", "changed");
+    clickInReview("write");
+    ASSERT_TRUE(wait([] { return settledReview().review().stage() == Review::Stage::Ended; }));
+    EXPECT_FALSE(exists("/b/old/one"));
+    EXPECT_TRUE(exists("/b/old/late") && exists("/b/old/two"));
+}
+
+TEST_F(CompareWindow, ChangingAnEndDiscardsTheSelection) {
+    open();
+    toggleReviewRow("/b/config");
+    QTest::keyClicks(&reviewPart<QLineEdit>("toPath"), QStringLiteral("/"));
+    EXPECT_TRUE(reviewShows("Press Enter to compare."));
+    EXPECT_FALSE(reviewPart<QPushButton>("write").isEnabled());
+
+    clickInReview("swapEnds");
+    EXPECT_TRUE(lists("(Change /a/config), (Create /a/old), (Create /a/old/one), (Create /a/old/two), "
+                      "(Delete /a/new), (Delete /a/new/leaf)"));
+    clickInReview("openZnode");
+    EXPECT_TRUE(wait([this] { return tree().openPath() == "/a/config"; }));
+}
+
+TEST_F(CompareWindow, AnUnselectedZnodeDoesNotAffectSequenceCounters) {
+    make("/a/gone");
+    ASSERT_TRUE(ask<void>([](auto& client, auto done) { client.remove("/a/gone", -1, done); }));
+    open();
+    toggleReviewRow("/b/config");
+    EXPECT_EQ(reviewText().find("counter"), std::string::npos) << reviewText();
+}
+
+TEST_F(CompareWindow, RestoresFromAnExportFileOrAFolder) {
+    const QString file = folder.filePath(QStringLiteral("export.txt"));
+    open("/a", "/a");
+    chooseSource("Export file", "compareFile", file);
+    EXPECT_TRUE(reviewShows("export.txt"));
+
+    writeFile(file, "vivarium-branch 1\n/a\n  |\n/a/config\n  | restored\n/a/lost\n");
+    clickInReview("runComparison");
+    ASSERT_TRUE(lists("(Change /a/config), (Create /a/lost), (Delete /a/new), (Delete /a/new/leaf)"));
+    EXPECT_FALSE(reviewPart<QAbstractButton>("swapEnds").isEnabled());
+    clickInReview("selectAll");
+    clickInReview("write");
+    ASSERT_TRUE(lists("(Delete /a/new), (Delete /a/new/leaf)"));
+    EXPECT_EQ(bytesOf("/a/config"), "restored");
+
+    comparePaths("/a/config", "/b/config");
+    EXPECT_TRUE(lists("(Change /b/config)"));
+    comparePaths("/none", "/b");
+    EXPECT_TRUE(reviewShows("The file does not contain /none."));
+    comparePaths("", "/");
+    EXPECT_TRUE(reviewShows("Only the subtrees that the file contains were compared: /a."));
+
+    ASSERT_TRUE(QDir(folder.path()).mkdir(QStringLiteral("files")));
+    writeFile(folder.filePath(QStringLiteral("files/one")), "1");
+    comparePaths("", "/b/old");
+    chooseSource("Folder", "compareFolder", folder.filePath(QStringLiteral("files")));
+    EXPECT_TRUE(lists("(Change /b/old/one), (Delete /b/old/two)"));
+    EXPECT_TRUE(reviewShows("ACLs were not compared"));
+}
+
+TEST_F(CompareWindow, StatesWhatItDidNotExamine) {
+    for (const char* path : {"/c", "/c/one", "/c/two"})
+        make(path);
+    open("/b/old", "/c");
+    EXPECT_TRUE(reviewShows("The two subtrees have the same znodes, values and ACLs."));
+
+    giveToJoe("/c/one");
+    for (const char* button : {"runComparison", "swapEnds"}) {
+        clickInReview(button);
+        EXPECT_TRUE(reviewPart<QLabel>("detail").text().contains(
+            u"No differences were found in what was compared. 1 znode could not be fully compared."))
+            << reviewText();
+    }
+
+    comparePaths("/b", "/b/old");
+    EXPECT_TRUE(reviewRowShows("/b/old", "it overlaps the other end"));
+    EXPECT_EQ(reviewRows().find("/b/old/old"), std::string::npos);
+    comparePaths("/b/old", "/b");
+    EXPECT_EQ(reviewRows().find("Delete /b/old"), std::string::npos);
+}
+
+TEST_F(CompareWindow, ReportsBadInputAndClosedConnections) {
+    connectAgain(false);
+    Session* const source = console->session();
+    open("a", "/b");
+    EXPECT_TRUE(reviewShows("“a” is not a valid path"));
+    comparePaths("/none", "/b");
+    EXPECT_EQ(settledReview().review().stage(), Review::Stage::Ended);
+
+    comparePaths("/a", "/b");
+    toggleReviewRow("/b/config");
+    console->closeSession(source);
+    EXPECT_TRUE(reviewShows("The source has been closed."));
+    EXPECT_EQ(reviewRows(), "");
+
+    connectAgain(false);
+    Session* const destination = console->session();
+    open();
+    clickInReview("swapEnds");
+    console->closeSession(destination);
+    EXPECT_TRUE(reviewShows("The connection has been closed."));
+    clickInReview("runComparison");
+    EXPECT_FALSE(settledReview().review().canApply());
+}
+
+using CompareRecovery = ShopWindow;
+
+TEST_F(CompareRecovery, FinishingADeletionKeepsToTheSelectedZnodes) {
+    Images selected;
+    dialer.inZooKeeper([&](FakeZooKeeper& keeper) {
+        for (const std::string path : {"/app/a", "/app/a/x"})
+            selected.push_back({path, {}, {}, keeper.find(path)->stat});
+    });
+
+    {
+        const auto log = zk::undo::OperationLog::begin(
+            zk::undo::ChangeHistory(console->histories().folder().path(), "127.0.0.1:2181"),
+            {.kind = Operation::Kind::Delete,
+             .roots = {"/app/a"},
+             .atMs = QDateTime::currentMSecsSinceEpoch()});
+        ASSERT_TRUE(log);
+        ASSERT_TRUE(logImages(**log, selected));
+    }
+
+    make("/app/a/later");
+    connectTo(shop);
+    click("finishOperation");
+    click("delete");
+    ASSERT_TRUE(wait([this] { return !journal().interruption(); }));
+    EXPECT_FALSE(exists("/app/a/x"));
+    EXPECT_TRUE(exists("/app/a/later"));
+}
+
+} // namespace
+} // namespace viv::test

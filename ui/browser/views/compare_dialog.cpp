@@ -1,0 +1,156 @@
+#include "ui/browser/views/compare_dialog.h"
+
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/compare_ends.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/buttons.h"
+#include "ui/common/views/style.h"
+#include "ui/tree/views/node_tree.h"
+#include "ui/tree/views/transfer.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+namespace viv {
+
+CompareDialog::CompareDialog(ConnectionTabs& tabs)
+    : ReviewDialog(tabs.window()), tabs_(tabs), ends_(new CompareEnds(tabs, this)),
+      resultRow_(new QWidget(this)), result_(new QLabel(resultRow_)) {
+    setWindowTitle(tr("Compare"));
+    layout()->addWidget(ends_);
+    layout()->addWidget(resultRow_);
+
+    auto* row = makeInnerRow(resultRow_, 8);
+    row->addWidget(result_);
+    QPushButton* const undo = appendButton(*row, tr("&Undo…"), "undoApplied");
+    makeLink(*undo);
+    row->addStretch();
+    resultRow_->hide();
+    connect(undo, &QPushButton::clicked, this, [this] {
+        if (!applied_.session) return;
+        Journal& journal = Journal::of(*applied_.session);
+        journal.undo(journal.rowOf(applied_.id));
+    });
+
+    update_.setSingleShot(true);
+    connect(&update_, &QTimer::timeout, this, &CompareDialog::updateRows);
+    connect(this, &ReviewDialog::znodeRequested, this, &CompareDialog::browse);
+    connect(ends_, &CompareEnds::compareRequested, this, &CompareDialog::compare);
+    connect(ends_, &CompareEnds::edited, this, [this] { suspend(tr("Press Enter to compare.")); });
+    connect(ends_, &CompareEnds::sourceClosed, this, [this] {
+        if (!isBusy()) compare();
+    });
+}
+
+void CompareDialog::showFor(ConnectionTabs& tabs) {
+    Browser& front = tabs.current();
+    const std::string& path = front.tree().openPath();
+    if (front.session() != nullptr)
+        showFor(tabs, {.session = front.session(), .path = path.empty() ? "/" : path});
+}
+
+void CompareDialog::showFor(ConnectionTabs& tabs, const ComparisonSource& source) {
+    CompareDialog* dialog = nullptr;
+    for (CompareDialog* each : tabs.window()->findChildren<CompareDialog*>())
+        if (each->isVisible()) dialog = each;
+
+    if (dialog == nullptr || !dialog->isBusy()) {
+        if (dialog == nullptr) dialog = new CompareDialog(tabs);
+        dialog->ends_->startFrom(source);
+        dialog->compare();
+
+        if (dialog->review().stage() == Review::Stage::Idle)
+            dialog->ends_->focusDestination();
+        else
+            dialog->focusList();
+    }
+
+    dialog->show();
+    dialog->raise();
+    dialog->activateWindow();
+}
+
+bool CompareDialog::isBusy() const {
+    return review().stage() == Review::Stage::Checking || review().stage() == Review::Stage::Applying;
+}
+
+void CompareDialog::compare() {
+    Session* const destination = ends_->destination();
+    if (destination == nullptr) return; // The current review reports that it has been closed.
+
+    const std::optional<ComparisonSource> source = ends_->source();
+    if (!source) return suspend(tr("The source has been closed. Choose another one."));
+    display(comparisonOf(*source, *destination, ends_->destinationPath()));
+
+    // The user can change either end in the window while the comparison is open.
+    for (Session* end : {source->session, destination}) {
+        if (end == nullptr || !tabs_.hasTab(end)) continue;
+        connect(&Journal::of(*end), &Journal::entered, &review(), [this] { scheduleUpdate(); });
+        connect(&Journal::of(*end), &Journal::undone, &review(), [this] {
+            resultRow_->hide();
+            scheduleUpdate();
+        });
+    }
+}
+
+// Rows that no longer belong to the displayed ends must not remain available.
+void CompareDialog::suspend(const QString& status) {
+    if (status == suspension_ || ends_->destination() == nullptr) return;
+
+    display(idleComparison(*ends_->destination(), status));
+    suspension_ = status;
+}
+
+void CompareDialog::display(std::unique_ptr<Review> comparison) {
+    update_.stop();
+    suspension_.clear();
+    if (applied_.session != comparison->session()) resultRow_->hide();
+
+    connect(comparison.get(), &Review::changed, ends_, [this] { ends_->setEnabled(!isBusy()); });
+    connect(comparison.get(), &Review::worked, ends_, [this] { recordResult(); });
+    connect(
+        comparison.get(), &Review::succeeded, ends_,
+        [this] {
+            compare();
+            focusList();
+        },
+        Qt::QueuedConnection);
+    setReview(std::move(comparison));
+}
+
+void CompareDialog::recordResult() {
+    Session* const destination = review().session();
+    if (destination == nullptr || review().performed() == 0) return;
+
+    for (Browser* browser : tabs_.browsers())
+        if (browser->session() == destination) refreshParents(browser->tree(), review().request().roots);
+    tabs_.current().adoptLatestChangeOf(*destination); // The user may press Ctrl+Z in the source's tab.
+
+    applied_ = {destination, Journal::of(*destination).lastId()};
+    result_->setText(tr("Applied %Ln changes.", nullptr, int(review().performed())));
+    resultRow_->show();
+}
+
+void CompareDialog::scheduleUpdate() {
+    if (!isBusy()) update_.start();
+}
+
+// Restarting keeps the selection, and marks the rows that have changed. The result of a run stays visible.
+void CompareDialog::updateRows() {
+    const Review::Stage stage = review().stage();
+    if (stage == Review::Stage::Reading || (stage == Review::Stage::Ready && review().count() > 0))
+        review().start();
+    else if (stage == Review::Stage::Ready)
+        compare();
+}
+
+void CompareDialog::browse(const std::string& path) {
+    if (review().session() == nullptr) return;
+
+    tabs_.bringToFront(review().session());
+    tabs_.current().tree().goExactly(path);
+    tabs_.window()->activateWindow();
+}
+
+} // namespace viv

@@ -1,0 +1,45 @@
+// CompareDialog is a review whose source and destination the user can change. Unlike other reviews, it does
+// not block its window, and it compares the two ends again after applying the selected rows. GUI thread only.
+#pragma once
+
+#include "ui/changes/models/compare_review.h"
+#include "ui/changes/models/journal.h"
+#include "ui/changes/views/review_dialog.h"
+
+namespace viv {
+
+class CompareEnds;
+class ConnectionTabs;
+
+class CompareDialog : public ReviewDialog {
+    Q_OBJECT
+
+  public:
+    // Shows the only comparison of the tabs' window, and starts it from this source, which must have a
+    // session. If the comparison is applying changes, it is only raised. At least one tab must be open.
+    static void showFor(ConnectionTabs& tabs, const ComparisonSource& source);
+    // Like the overload above, for the open znode of the current tab. It does nothing if there is no tab.
+    static void showFor(ConnectionTabs& tabs);
+
+  private:
+    explicit CompareDialog(ConnectionTabs& tabs);
+
+    bool isBusy() const;
+    void compare();
+    void suspend(const QString& status);
+    void display(std::unique_ptr<Review> comparison);
+    void recordResult();
+    void scheduleUpdate();
+    void updateRows();
+    void browse(const std::string& path);
+
+    ConnectionTabs& tabs_;
+    CompareEnds* const ends_;
+    QWidget* const resultRow_;
+    QLabel* const result_;
+    RecordedChange applied_; // The change that the Undo button reverts.
+    QTimer update_;
+    QString suspension_; // The status of the current review if suspend() has created it.
+};
+
+} // namespace viv

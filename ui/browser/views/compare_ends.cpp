@@ -1,0 +1,209 @@
+#include "ui/browser/views/compare_ends.h"
+
+#include "client/typed_input.h"
+#include "ui/bridge/text.h"
+#include "ui/browser/views/browser.h"
+#include "ui/browser/views/connection_tabs.h"
+#include "ui/common/views/buttons.h"
+#include "ui/common/views/file_field.h"
+#include "ui/common/views/keyboard.h"
+#include "ui/common/views/style.h"
+
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QToolButton>
+
+namespace viv {
+
+// The data of the entries in the list of sources.
+enum CompareSourceKind { kSessionSource, kFileSource, kFolderSource };
+
+CompareEnds::CompareEnds(ConnectionTabs& tabs, QWidget* parent)
+    : QWidget(parent), tabs_(tabs), from_(new QComboBox(this)), to_(new QComboBox(this)),
+      file_(new FileField(tr("Export file"), tr("Export file"), tr("Exported subtrees (*.txt *.json *.gz)"),
+                          this)),
+      folder_(new FileField(tr("Folder"), tr("Folder"), {}, this)), fromPath_(new QLineEdit(this)),
+      toPath_(new QLineEdit(this)),
+      swap_(makeIconButton(QStringLiteral("compare"), tr("Swap the source and the destination"), this)),
+      compare_(makeIconButton(QStringLiteral("refresh"), tr("Compare again"), this)) {
+    const std::pair<QWidget*, const char*> names[] = {
+        {from_, "compareFrom"},  {to_, "compareTo"},  {file_, "compareFile"}, {folder_, "compareFolder"},
+        {fromPath_, "fromPath"}, {toPath_, "toPath"}, {swap_, "swapEnds"},    {compare_, "runComparison"}};
+    for (const auto& [widget, name] : names)
+        widget->setObjectName(QLatin1String(name));
+
+    from_->setAccessibleName(tr("Source"));
+    to_->setAccessibleName(tr("Destination"));
+    fromPath_->setAccessibleName(tr("Source path"));
+    toPath_->setAccessibleName(tr("Destination path"));
+    makeLayout();
+    connectFields();
+}
+
+void CompareEnds::makeLayout() {
+    auto* row = makeInnerRow(this, 6);
+    const auto addEnd = [this, row](const QString& text, QComboBox* box) {
+        auto* label = new QLabel(text, this);
+        label->setBuddy(box);
+        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+        box->setMinimumContentsLength(12);
+        row->addWidget(label);
+        row->addWidget(box, 2);
+    };
+
+    addEnd(tr("&From"), from_);
+    for (QWidget* field : std::initializer_list<QWidget*>{file_, folder_, fromPath_})
+        row->addWidget(field, 3);
+    row->addWidget(swap_);
+    addEnd(tr("T&o"), to_);
+    row->addWidget(toPath_, 3);
+    row->addWidget(compare_);
+
+    fromPath_->setFont(fixedFont());
+    toPath_->setFont(fixedFont());
+    chainTabOrder({from_, file_, folder_, fromPath_, swap_, to_, toPath_, compare_});
+}
+
+// Typing does not start a comparison, because the beginning of a path may name a huge subtree.
+void CompareEnds::connectFields() {
+    for (QLineEdit* line : findChildren<QLineEdit*>()) {
+        connect(line, &QLineEdit::textEdited, this, &CompareEnds::edited);
+        connect(line, &QLineEdit::returnPressed, this, &CompareEnds::compareRequested);
+    }
+    for (FileField* field : {file_, folder_})
+        connect(field, &FileField::changed, this, [this, line = field->findChild<QLineEdit*>()] {
+            const bool wasTyped = line->isModified();
+            if (!wasTyped) Q_EMIT compareRequested();
+        });
+
+    connect(from_, &QComboBox::currentIndexChanged, this, [this] {
+        if (sessionIn(*from_) == nullptr)
+            fromPath_->clear();
+        else if (fromPath_->text().isEmpty())
+            fromPath_->setText(toPath_->text());
+        showSourceKind();
+        Q_EMIT compareRequested();
+    });
+    connect(to_, &QComboBox::currentIndexChanged, this, &CompareEnds::compareRequested);
+    connect(compare_, &QToolButton::clicked, this, &CompareEnds::compareRequested);
+    connect(swap_, &QToolButton::clicked, this, &CompareEnds::swapEnds);
+    connect(&tabs_, &ConnectionTabs::currentChanged, this, &CompareEnds::updateSessions,
+            Qt::QueuedConnection);
+}
+
+void CompareEnds::startFrom(const ComparisonSource& source) {
+    const bool isPast = !tabs_.hasTab(source.session);
+    if (isPast) {
+        past_ = source.session;
+        pastWarning_ = source.warning;
+    }
+
+    const Session* to = tabs_.current().session();
+    for (const Browser* browser : tabs_.browsers())
+        if (to == source.session) to = browser->session();
+
+    listSessions(source.session, to);
+    fromPath_->setText(fromUtf8(source.path));
+    toPath_->setText(fromUtf8(source.path));
+    showSourceKind();
+}
+
+void CompareEnds::focusDestination() {
+    toPath_->setFocus();
+    toPath_->selectAll();
+}
+
+// If one of the two sessions is not listed, its list has no current entry.
+void CompareEnds::listSessions(const Session* from, const Session* to) {
+    const QSignalBlocker fromBlocker(from_), toBlocker(to_);
+    from_->clear();
+    to_->clear();
+    sessions_.clear();
+
+    for (const Browser* browser : tabs_.browsers()) {
+        sessions_.emplace_back(browser->session());
+        for (QComboBox* box : {from_, to_})
+            box->addItem(tabs_.titleOf(browser->session()), kSessionSource);
+    }
+    if (past_) {
+        sessions_.push_back(past_);
+        from_->addItem(past_->name(), kSessionSource);
+    }
+    from_->addItem(tr("Export file"), kFileSource);
+    from_->addItem(tr("Folder"), kFolderSource);
+
+    from_->setCurrentIndex(-1);
+    to_->setCurrentIndex(-1);
+    for (int index = 0; const QPointer<Session>& session : sessions_) {
+        if (session == from) from_->setCurrentIndex(index);
+        if (session == to) to_->setCurrentIndex(index);
+        ++index;
+
+        // The same slot is connected only once, however often the sessions are listed.
+        connect(session, &QObject::destroyed, this, &CompareEnds::updateSessions,
+                Qt::ConnectionType(Qt::QueuedConnection | Qt::UniqueConnection));
+    }
+}
+
+void CompareEnds::updateSessions() {
+    const bool hadSource = from_->currentIndex() >= 0;
+    const int kind = from_->currentData().toInt();
+    listSessions(sessionIn(*from_), sessionIn(*to_));
+
+    if (kind != kSessionSource) {
+        const QSignalBlocker blocker(from_);
+        from_->setCurrentIndex(from_->findData(kind));
+    }
+    showSourceKind();
+    if (hadSource && from_->currentIndex() < 0) Q_EMIT sourceClosed();
+}
+
+void CompareEnds::showSourceKind() {
+    const int kind = from_->currentData().toInt();
+    file_->setVisible(kind == kFileSource);
+    folder_->setVisible(kind == kFolderSource);
+    fromPath_->setVisible(kind != kFolderSource);
+    fromPath_->setPlaceholderText(kind == kFileSource ? tr("Path in the file (optional)") : QString());
+
+    // Only a connection can be changed.
+    swap_->setEnabled(sessionIn(*from_) != nullptr && sessionIn(*from_) != past_);
+}
+
+void CompareEnds::swapEnds() {
+    if (destination() == nullptr) return;
+    listSessions(sessionIn(*to_), sessionIn(*from_));
+
+    const QString path = fromPath_->text();
+    fromPath_->setText(toPath_->text());
+    toPath_->setText(path);
+    Q_EMIT compareRequested();
+}
+
+Session* CompareEnds::sessionIn(const QComboBox& box) const {
+    const auto index = std::size_t(box.currentIndex());
+    return index < sessions_.size() ? sessions_[index].data() : nullptr;
+}
+
+std::optional<ComparisonSource> CompareEnds::source() const {
+    const std::string path = zk::client::withoutTrailingSlash(fromPath_->text().toStdString());
+    const int kind = from_->currentData().toInt();
+    if (kind == kFileSource) return ComparisonSource{.file = file_->path(), .path = path};
+    if (kind == kFolderSource) return ComparisonSource{.file = folder_->path()};
+
+    Session* const session = sessionIn(*from_);
+    if (session == nullptr) return {};
+    return ComparisonSource{
+        .session = session, .path = path, .warning = session == past_ ? pastWarning_ : QString()};
+}
+
+Session* CompareEnds::destination() const {
+    return sessionIn(*to_);
+}
+
+std::string CompareEnds::destinationPath() const {
+    return zk::client::withoutTrailingSlash(toPath_->text().toStdString());
+}
+
+} // namespace viv

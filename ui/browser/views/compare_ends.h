@@ -1,0 +1,63 @@
+// CompareEnds is the row in which the user chooses the two ends of a comparison. The source is a connection,
+// a past tree, an export file or a folder. The destination is a connection. GUI thread only.
+#pragma once
+
+#include "ui/changes/models/compare_review.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLineEdit;
+class QToolButton;
+
+namespace viv {
+
+class ConnectionTabs;
+class FileField;
+
+class CompareEnds : public QWidget {
+    Q_OBJECT
+
+  public:
+    CompareEnds(ConnectionTabs& tabs, QWidget* parent);
+
+    // Chooses a source, which must have a session, and the same path on another connection if there is one.
+    // A session without a tab is a past tree.
+    void startFrom(const ComparisonSource& source);
+    // Moves the focus to the path of the destination.
+    void focusDestination();
+
+    // Returns the source, or nothing if its connection has been closed.
+    std::optional<ComparisonSource> source() const;
+    // Returns the destination's session, or null if it has been closed.
+    Session* destination() const;
+    std::string destinationPath() const;
+
+  Q_SIGNALS:
+    // Emitted when the user has chosen other ends, or wants to compare the same ones again.
+    void compareRequested();
+    // Emitted for each change that the user types. Enter then emits compareRequested().
+    void edited();
+    // Emitted when the connection or the past tree of the source no longer exists.
+    void sourceClosed();
+
+  private:
+    void makeLayout();
+    void connectFields();
+    void listSessions(const Session* from, const Session* to);
+    void updateSessions();
+    void showSourceKind();
+    void swapEnds();
+    Session* sessionIn(const QComboBox& box) const;
+
+    ConnectionTabs& tabs_;
+    QPointer<Session> past_;
+    QString pastWarning_;
+    std::vector<QPointer<Session>> sessions_; // Both lists start with these, but `to_` lacks the past tree.
+    QComboBox *from_, *to_;
+    FileField *file_, *folder_;
+    QLineEdit *fromPath_, *toPath_;
+    QToolButton *swap_, *compare_;
+};
+
+} // namespace viv
