@@ -239,26 +239,12 @@
     </message>
 </context>
 <context>
-    <name>viv::ComparePage</name>
+    <name>viv::CompareDialog</name>
     <message numerus="yes">
-        <source>%Ln parent znodes are copied too, because they are missing at the destination.</source>
+        <source>Applied %Ln changes.</source>
         <translation>
-            <numerusform>%Ln parent znode is copied too, because it is missing at the destination.</numerusform>
-            <numerusform>%Ln parent znodes are copied too, because they are missing at the destination.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln selected znodes are skipped, because they belong to /zookeeper or would overwrite the source.</source>
-        <translation>
-            <numerusform>%Ln selected znode is skipped, because it belongs to /zookeeper or would overwrite the source.</numerusform>
-            <numerusform>%Ln selected znodes are skipped, because they belong to /zookeeper or would overwrite the source.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln selected znodes cannot be deleted, because they have descendants that are not selected, or are reserved.</source>
-        <translation>
-            <numerusform>%Ln selected znode cannot be deleted, because it has descendants that are not selected, or is reserved.</numerusform>
-            <numerusform>%Ln selected znodes cannot be deleted, because they have descendants that are not selected, or are reserved.</numerusform>
+            <numerusform>Applied %Ln change.</numerusform>
+            <numerusform>Applied %Ln changes.</numerusform>
         </translation>
     </message>
 </context>
@@ -602,6 +588,20 @@
 <context>
     <name>viv::Review</name>
     <message numerus="yes">
+        <source>%Ln znodes differ only in their ACL, which will not be changed.</source>
+        <translation>
+            <numerusform>%Ln znode differs only in its ACL, which will not be changed.</numerusform>
+            <numerusform>%Ln znodes differ only in their ACL, which will not be changed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A&amp;pply %Ln changes</source>
+        <translation>
+            <numerusform>A&amp;pply %Ln change</numerusform>
+            <numerusform>A&amp;pply %Ln changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%Ln copied znodes are expected to remain at the source. For example, %1 cannot be deleted: %2.</source>
         <translation>
             <numerusform>%Ln copied znode is expected to remain at the source. %1 cannot be deleted: %2.</numerusform>
@@ -893,6 +893,23 @@
         <translation>
             <numerusform>The source has been restored, but %Ln znode remains at %1. To review it, undo the rest in the Changes panel of that connection.</numerusform>
             <numerusform>The source has been restored, but %Ln znodes remain at %1. To review them, undo the rest in the Changes panel of that connection.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>viv::ReviewDialog</name>
+    <message numerus="yes">
+        <source>U&amp;nlock, then apply %Ln changes</source>
+        <translation>
+            <numerusform>U&amp;nlock, then apply %Ln change</numerusform>
+            <numerusform>U&amp;nlock, then apply %Ln changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>De&amp;tails (%Ln more warnings)</source>
+        <translation>
+            <numerusform>De&amp;tails (%Ln more warning)</numerusform>
+            <numerusform>De&amp;tails (%Ln more warnings)</numerusform>
         </translation>
     </message>
 </context>
