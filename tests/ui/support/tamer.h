@@ -107,8 +107,11 @@ class Tamer : public QObject {
         const QPointer<QDialog> alive = dialog;
         // A few rounds: its buttons may become enabled once it has asked the server.
         if (times > 12) return dialog->close(), void();
+        QList<QPointer<QLineEdit>> lines; // Filling one field of a comparison replaces those of its review.
         for (QLineEdit* line : dialog->findChildren<QLineEdit*>())
-            if (line->isEnabled() && !line->isReadOnly() && line->text().isEmpty())
+            lines += line;
+        for (const auto& line : lines)
+            if (line && line->isEnabled() && !line->isReadOnly() && line->text().isEmpty())
                 line->setText(QStringLiteral("config"));
         QList<QPointer<QAbstractButton>> buttons;
         for (QAbstractButton* button : dialog->findChildren<QAbstractButton*>())

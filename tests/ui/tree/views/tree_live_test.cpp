@@ -159,8 +159,7 @@ TEST_F(TreeLive, MarkedZnodesGoThroughThePreview) {
     auto* dialog = tree().findChild<ReviewDialog*>();
     ASSERT_NE(dialog, nullptr);
     auto* detail = child<QLabel>("detail", dialog);
-    ASSERT_TRUE(wait([&] { return detail->text().contains(QStringLiteral("1 ephemeral znode")); }))
-        << detail->text().toStdString();
+    ASSERT_TRUE(reviewShows("1 ephemeral znode"));
     EXPECT_TRUE(detail->text().contains(QStringLiteral("5 B")));
     EXPECT_EQ(dialog->review().script(), QStringLiteral("deleteall /a/x\ndeleteall /a/y\n"));
     EXPECT_EQ(child<QTreeView>("first", dialog)->model()->rowCount(), 3);

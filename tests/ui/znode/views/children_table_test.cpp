@@ -43,10 +43,9 @@ TEST_F(ChildrenList, FiltersDeletesAndRestoresTheSelectedRows) {
     hit(Qt::Key_A, Qt::ControlModifier);
     console->session()->setReadOnly(true);
     hit(Qt::Key_Delete);
-    EXPECT_EQ(console->window().findChild<ReviewDialog*>(), nullptr);
+    EXPECT_FALSE(settledReview().review().canApply());
 
     console->session()->setReadOnly(false);
-    hit(Qt::Key_Delete);
     make("/c/n2-later");
     EXPECT_EQ(settledReview().review().count(), 11U);
     ASSERT_TRUE(press(child<QPushButton>("delete", shown<ReviewDialog>())));
