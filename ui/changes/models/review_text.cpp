@@ -283,6 +283,12 @@ QString reviewNotesText(const Review& review) {
     if (review.plan().isComparison) lines += comparisonVerdictText(review);
     lines += review.notes();
 
+    // These writes have no rows, so this note is not folded.
+    if (const std::int64_t steps = review.plan().summary.counterSteps; steps > 0)
+        lines +=
+            Review::tr("Advancing the sequence counters takes %1 additional writes, which trigger watches.")
+                .arg(countText(std::size_t(2 * steps)));
+
     lines.removeAll(QString());
     return lines.join(u'\n');
 }
@@ -296,10 +302,6 @@ QString reviewDetailsText(const Review& review) {
     // A source without descendants is ordinary here, although it has no extra znodes either.
     if (shown.wanted && shown.wanted->size() > review.request().roots.size())
         lines += fromCore(shown.extrasProblem);
-    if (shown.summary.counterSteps > 0)
-        lines +=
-            Review::tr("Advancing the sequence counters takes %1 additional writes, which trigger watches.")
-                .arg(countText(std::size_t(2 * shown.summary.counterSteps)));
 
     // The assurance is red in this case, which does not suit good news.
     if (review.undoability() != Review::Undoability::Complete && isKnownToKeepAccess(review))

@@ -145,7 +145,7 @@ void ReviewList::makeDetails() {
     title->addWidget(path_, 1);
     open_ = appendButton(*title, tr("Open"), "openZnode");
     makeLink(*open_);
-    setTabOrder(table_, open_);
+    setTabOrder(all_, open_);
     connect(open_, &QPushButton::clicked, this, [this] {
         if (const auto index = model_.planIndex(table_->currentIndex().row()))
             Q_EMIT znodeRequested(model_.plan().rows[*index].path);
