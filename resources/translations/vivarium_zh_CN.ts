@@ -333,30 +333,6 @@
             <numerusform>… %Ln 行相同内容</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The znode does not exist.</source>
-        <translation>该节点不存在。</translation>
-    </message>
-    <message>
-        <source>The file contains only its descendants.</source>
-        <translation>文件中只有它的后代节点。</translation>
-    </message>
-    <message>
-        <source>The ACL denies reading.</source>
-        <translation>ACL 不允许读取。</translation>
-    </message>
-    <message>
-        <source>The value is too large to read.</source>
-        <translation>值过大，无法读取。</translation>
-    </message>
-    <message>
-        <source>null</source>
-        <translation>null</translation>
-    </message>
-    <message>
-        <source>ephemeral</source>
-        <translation>临时</translation>
-    </message>
 </context>
 <context>
     <name>Core</name>
@@ -12392,6 +12368,50 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>The own server.N line of %1 has another address than the other servers use. Unless that address is forwarded, the next election may fail.</source>
         <translation>%1 自己的 server.N 行中的地址与其他服务器使用的不同。除非该地址经过转发，否则下一次选举可能失败。</translation>
     </message>
+    <message>
+        <source>%1 skipped {item was|items were} not compared.</source>
+        <translation>有 %1 项被跳过，未参与比较。</translation>
+    </message>
+    <message>
+        <source>%1 {value was|values were} not compared, because the source has none.</source>
+        <translation>有 %1 个值未比较，因为源中没有对应的值。</translation>
+    </message>
+    <message>
+        <source>%1 {ACL was|ACLs were} not compared, because the source has none.</source>
+        <translation>有 %1 个 ACL 未比较，因为源中没有 ACL。</translation>
+    </message>
+    <message>
+        <source>The passwords in %1 {ACL|ACLs} were not compared, because the server hides them.</source>
+        <translation>有 %1 个 ACL 中的密码未比较，因为服务器隐藏了这些密码。</translation>
+    </message>
+    <message>
+        <source>it overlaps the other end of the comparison</source>
+        <translation>它与比较的另一端重叠</translation>
+    </message>
+    <message>
+        <source>You paused server %1</source>
+        <translation>您暂停了服务器 %1</translation>
+    </message>
+    <message>
+        <source>It does not respond until you resume it.</source>
+        <translation>恢复之前，它不会响应。</translation>
+    </message>
+    <message>
+        <source>You crashed server %1</source>
+        <translation>您使服务器 %1 崩溃了</translation>
+    </message>
+    <message>
+        <source>Server %1 is stopped</source>
+        <translation>服务器 %1 已停止</translation>
+    </message>
+    <message>
+        <source>It accepts no connections until you start it.</source>
+        <translation>启动之前，它不接受任何连接。</translation>
+    </message>
+    <message>
+        <source>All servers of this lab are stopped, crashed or paused.</source>
+        <translation>此实验集群的所有服务器都已停止、崩溃或暂停。</translation>
+    </message>
 </context>
 <context>
     <name>DiagramStatusText</name>
@@ -13763,6 +13783,14 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Replace in the subtree…</source>
         <translation>在子树中替换…</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>替换…</translation>
+    </message>
+    <message>
+        <source>Create…</source>
+        <translation>创建…</translation>
     </message>
 </context>
 <context>
@@ -15919,8 +15947,8 @@ The rest of the value cannot be shown. %1</source>
         <translation>路径</translation>
     </message>
     <message>
-        <source>No bookmarks yet. Add one from the Znode menu.</source>
-        <translation>还没有书签。可以从“节点”菜单添加。</translation>
+        <source>No bookmarks yet. To add one, choose Znode &gt; More &gt; Bookmark the znode.</source>
+        <translation>还没有书签。可以从“节点 &gt; 更多”菜单添加。</translation>
     </message>
 </context>
 <context>
@@ -15989,8 +16017,8 @@ The rest of the value cannot be shown. %1</source>
         <translation>服务器拒绝了此凭据：%1</translation>
     </message>
     <message>
-        <source>The ACL of %1 does not grant this connection access. Enter the name and password of a user listed in the ACL. The credentials are valid for this session.</source>
-        <translation>此连接无权访问 %1。请输入其 ACL 中某个用户的用户名和密码。凭据在本次会话中有效。</translation>
+        <source>If the ACL of %1 restricts access, enter the name and password of a user that it lists. The credentials are valid for this session.</source>
+        <translation>如果 %1 的 ACL 限制了访问，请输入其中某个用户的用户名和密码。凭据在本次会话中有效。</translation>
     </message>
 </context>
 <context>
@@ -16170,6 +16198,14 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Replace in the value…</source>
         <translation>在值中替换…</translation>
+    </message>
+    <message>
+        <source>Search…</source>
+        <translation>搜索…</translation>
+    </message>
+    <message>
+        <source>Compare…</source>
+        <translation>比较…</translation>
     </message>
 </context>
 <context>
@@ -17285,6 +17321,42 @@ The rest of the value cannot be shown. %1</source>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>This connection</source>
+        <translation>当前连接</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>待提交的更改</translation>
+    </message>
+    <message>
+        <source>Navigate</source>
+        <translation>导航</translation>
+    </message>
+    <message>
+        <source>Zoom</source>
+        <translation>缩放</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>导入</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
 </context>
 <context>
     <name>viv::CommandPalette</name>
@@ -17326,6 +17398,10 @@ The rest of the value cannot be shown. %1</source>
     <message>
         <source>Your settings assign %1 to “%2”, so it does not run “%3”. Change one of the two shortcuts in Settings.</source>
         <translation>您的设置把 %1 分配给了“%2”，因此它不会执行“%3”。请在“设置”中更改其中一个快捷键。</translation>
+    </message>
+    <message>
+        <source>No commands in this view</source>
+        <translation>当前视图没有可用的命令</translation>
     </message>
 </context>
 <context>
@@ -17419,300 +17495,79 @@ The rest of the value cannot be shown. %1</source>
     </message>
 </context>
 <context>
-    <name>viv::CompareDetails</name>
+    <name>viv::CompareDialog</name>
     <message>
-        <source>Open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>Value on the left</source>
-        <translation>左侧的值</translation>
-    </message>
-    <message>
-        <source>Value on the right</source>
-        <translation>右侧的值</translation>
-    </message>
-    <message>
-        <source>ACL</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>ACL on the left</source>
-        <translation>左侧的 ACL</translation>
-    </message>
-    <message>
-        <source>ACL on the right</source>
-        <translation>右侧的 ACL</translation>
-    </message>
-    <message>
-        <source>Reading…</source>
-        <translation>正在读取…</translation>
-    </message>
-    <message>
-        <source>Open the left znode</source>
-        <translation>打开左侧节点</translation>
-    </message>
-    <message>
-        <source>Open the right znode</source>
-        <translation>打开右侧节点</translation>
-    </message>
-</context>
-<context>
-    <name>viv::CompareForm</name>
-    <message>
-        <source>Export file</source>
-        <translation>导出文件</translation>
-    </message>
-    <message>
-        <source>Path on the left</source>
-        <translation>左侧路径</translation>
-    </message>
-    <message>
-        <source>Path, such as /app</source>
-        <translation>路径，例如 /app</translation>
-    </message>
-    <message>
-        <source>Path on the right</source>
-        <translation>右侧路径</translation>
-    </message>
-    <message>
-        <source>Connection or file on the right</source>
-        <translation>右侧的连接或文件</translation>
-    </message>
-    <message>
-        <source>&amp;Left:</source>
-        <translation>左侧(&amp;L)：</translation>
-    </message>
-    <message>
-        <source>&amp;Right:</source>
-        <translation>右侧(&amp;R)：</translation>
-    </message>
-    <message>
-        <source>This connection</source>
-        <translation>当前连接</translation>
-    </message>
-    <message>
-        <source>Path in the file (optional)</source>
-        <translation>文件中的路径（可选）</translation>
-    </message>
-    <message>
-        <source>Another path</source>
-        <translation>另一个路径</translation>
-    </message>
-    <message>
-        <source>Same path</source>
-        <translation>相同路径</translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Compare</source>
-        <translation>比较(&amp;C)</translation>
-    </message>
-    <message>
-        <source>“%1” is not a valid path: %2</source>
-        <translation>“%1”不是有效的路径：%2</translation>
-    </message>
-    <message>
-        <source>Choose the export file to compare with.</source>
-        <translation>请选择要比较的导出文件。</translation>
-    </message>
-    <message>
-        <source>Exported subtrees (*.txt *.json *.gz)</source>
-        <translation>导出的子树 (*.txt *.json *.gz)</translation>
-    </message>
-</context>
-<context>
-    <name>viv::CompareList</name>
-    <message>
-        <source>&amp;All</source>
-        <translation>全部(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Differences</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>Select all differences in the list</source>
-        <translation>选中列表中的所有差异</translation>
-    </message>
-    <message>
-        <source>Filter by path</source>
-        <translation>按路径筛选</translation>
-    </message>
-    <message>
-        <source>Kind of difference</source>
-        <translation>差异类型</translation>
-    </message>
-    <message>
-        <source>No difference matches the filter.</source>
-        <translation>没有符合筛选条件的差异。</translation>
-    </message>
-    <message>
-        <source>All kinds (%1)</source>
-        <translation>所有类型（%1）</translation>
-    </message>
-    <message>
-        <source>Only left (%1)</source>
-        <translation>仅在左侧（%1）</translation>
-    </message>
-    <message>
-        <source>Only right (%1)</source>
-        <translation>仅在右侧（%1）</translation>
-    </message>
-    <message>
-        <source>Value (%1)</source>
-        <translation>值（%1）</translation>
-    </message>
-    <message>
-        <source>ACL (%1)</source>
-        <translation>ACL（%1）</translation>
-    </message>
-    <message>
-        <source>Unreadable (%1)</source>
-        <translation>无法读取（%1）</translation>
-    </message>
-</context>
-<context>
-    <name>viv::ComparePage</name>
-    <message>
-        <source>Progress</source>
-        <translation>进度</translation>
-    </message>
-    <message>
-        <source>Choose two subtrees and click Compare. The znodes whose values or ACLs differ appear here.</source>
-        <translation>请选择两棵子树并单击“比较”。值或 ACL 不同的节点会显示在这里。</translation>
+        <source>Compare</source>
+        <translation>比较</translation>
     </message>
     <message>
         <source>&amp;Undo…</source>
         <translation>撤销(&amp;U)…</translation>
     </message>
     <message>
-        <source>Dismiss the message</source>
-        <translation>关闭消息</translation>
+        <source>Press Enter to compare.</source>
+        <translation>按 Enter 键开始比较。</translation>
     </message>
     <message>
-        <source>Comparing…</source>
-        <translation>正在比较…</translation>
-    </message>
-    <message>
-        <source>There is no result.</source>
-        <translation>没有结果。</translation>
-    </message>
-    <message>
-        <source>The comparison was cancelled.</source>
-        <translation>比较已取消。</translation>
-    </message>
-    <message>
-        <source>Znodes compared so far: %1. Differences: %2.</source>
-        <translation>已比较的节点：%1。差异：%2。</translation>
-    </message>
-    <message>
-        <source>Waiting for the connection “%1”.</source>
-        <translation>正在等待连接“%1”。</translation>
-    </message>
-    <message>
-        <source>Compared %1 with %2. Znodes: %3. Differences: %4.</source>
-        <translation>已比较 %1 与 %2。节点：%3。差异：%4。</translation>
-    </message>
-    <message>
-        <source>Only the first %1 are listed.</source>
-        <translation>仅列出前 %1 项。</translation>
-    </message>
-    <message>
-        <source>%1 does not exist.</source>
-        <translation>%1 不存在。</translation>
-    </message>
-    <message>
-        <source>%1 is not compared as a part of %2.</source>
-        <translation>%1 不作为 %2 的一部分参与比较。</translation>
-    </message>
-    <message>
-        <source>You have changed znodes since then, so the result may be out of date.</source>
-        <translation>此后您更改过节点，因此结果可能已过时。</translation>
-    </message>
-    <message>
-        <source>An export file cannot be changed.</source>
-        <translation>导出文件不能更改。</translation>
-    </message>
-    <message>
-        <source>The connection “%1” is read-only. Unlock it to make changes.</source>
-        <translation>连接“%1”是只读的。请先解锁再更改。</translation>
-    </message>
-    <message>
-        <source>Copy to l&amp;eft (%1)…</source>
-        <translation>复制 %1 项到左侧(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>Copy to r&amp;ight (%1)…</source>
-        <translation>复制 %1 项到右侧(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>Create or overwrite the selected znodes on that side. Nothing is deleted.</source>
-        <translation>在该侧创建或覆盖选中的节点。不会删除任何节点。</translation>
-    </message>
-    <message>
-        <source>Delete on left (%1)…</source>
-        <translation>在左侧删除 %1 项…</translation>
-    </message>
-    <message>
-        <source>Delete on right (%1)…</source>
-        <translation>在右侧删除 %1 项…</translation>
-    </message>
-    <message>
-        <source>Delete the selected znodes that exist only on that side.</source>
-        <translation>删除仅存在于该侧的选中节点。</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. Znodes cannot be copied to or from /zookeeper, or into the subtree that is being copied.</source>
-        <translation>未复制任何节点。不能向 /zookeeper 复制或从中复制节点，也不能复制到源子树内部。</translation>
-    </message>
-    <message>
-        <source>Nothing was copied, because the connection is read-only.</source>
-        <translation>连接是只读的，因此未复制任何节点。</translation>
+        <source>The source has been closed. Choose another one.</source>
+        <translation>源已关闭，请另选一个。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln parent znodes are copied too, because they are missing at the destination.</source>
+        <source>Applied %Ln changes.</source>
         <translation>
-            <numerusform>目标位置缺少 %Ln 个父节点，将一并复制。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln selected znodes are skipped, because they belong to /zookeeper or would overwrite the source.</source>
-        <translation>
-            <numerusform>%Ln 个选中的节点属于 /zookeeper 或会覆盖源，将被跳过。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln selected znodes cannot be deleted, because they have descendants that are not selected, or are reserved.</source>
-        <translation>
-            <numerusform>%Ln 个选中的节点有未选中的后代节点或属于保留节点，无法删除。</numerusform>
+            <numerusform>已应用 %Ln 项更改。</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>viv::ComparisonJob</name>
+    <name>viv::CompareEnds</name>
     <message>
-        <source>The connection “%1” was closed. Choose another connection and compare again.</source>
-        <translation>连接“%1”已关闭。请选择其他连接后重新比较。</translation>
+        <source>Export file</source>
+        <translation>导出文件</translation>
     </message>
     <message>
-        <source>The session expired during the comparison. Compare again.</source>
-        <translation>比较期间会话已过期。请重新比较。</translation>
+        <source>Exported subtrees (*.txt *.json *.gz)</source>
+        <translation>导出的子树 (*.txt *.json *.gz)</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>Folder</source>
+        <translation>文件夹</translation>
     </message>
     <message>
-        <source>Both sides are the same subtree. Choose another connection or another path.</source>
-        <translation>两侧是同一棵子树。请选择其他连接或路径。</translation>
+        <source>Swap the source and the destination</source>
+        <translation>交换源和目标</translation>
     </message>
     <message>
-        <source>The comparison did not finish. Check both connections and compare again. Cause: %1</source>
-        <translation>比较未能完成。请检查两个连接后重新比较。原因：%1</translation>
+        <source>Compare again</source>
+        <translation>重新比较</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>源</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Source path</source>
+        <translation>源路径</translation>
+    </message>
+    <message>
+        <source>Destination path</source>
+        <translation>目标路径</translation>
+    </message>
+    <message>
+        <source>&amp;From</source>
+        <translation>从(&amp;F)</translation>
+    </message>
+    <message>
+        <source>T&amp;o</source>
+        <translation>到(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Path in the file (optional)</source>
+        <translation>文件中的路径（可选）</translation>
     </message>
 </context>
 <context>
@@ -18582,6 +18437,10 @@ Missing parents are created as persistent znodes with this ACL.</source>
         <source>Use the invalid value</source>
         <translation>使用无效的值</translation>
     </message>
+    <message>
+        <source>The name begins or ends with a space, which is shown as ␣. Applications will find the znode only if they include the space.</source>
+        <translation>名称的开头或结尾有空格（显示为 ␣）。应用程序必须带上该空格才能找到此节点。</translation>
+    </message>
 </context>
 <context>
     <name>viv::DeletedDialog</name>
@@ -18904,49 +18763,6 @@ What to do: %2</source>
     </message>
 </context>
 <context>
-    <name>viv::DifferenceModel</name>
-    <message>
-        <source>Only on the left</source>
-        <translation>仅在左侧</translation>
-    </message>
-    <message>
-        <source>Only on the right</source>
-        <translation>仅在右侧</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>ACL</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>Value and ACL</source>
-        <translation>值和 ACL</translation>
-    </message>
-    <message>
-        <source>Unreadable</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>(root)</source>
-        <translation>（根节点）</translation>
-    </message>
-    <message>
-        <source>Selected</source>
-        <translation>已选中</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>路径</translation>
-    </message>
-    <message>
-        <source>Difference</source>
-        <translation>差异</translation>
-    </message>
-</context>
-<context>
     <name>viv::DirectoryPages</name>
     <message>
         <source>Start a lab from this point…</source>
@@ -19003,6 +18819,14 @@ What to do: %2</source>
     <message>
         <source>Data directory</source>
         <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>Compare…</source>
+        <translation>比较…</translation>
+    </message>
+    <message>
+        <source>Compare the tree at the chosen moment with a connection</source>
+        <translation>将所选时刻的节点树与某个连接比较</translation>
     </message>
 </context>
 <context>
@@ -19281,6 +19105,10 @@ What to do: %2</source>
         <source>Create a &amp;znode</source>
         <translation>创建节点(&amp;Z)</translation>
     </message>
+    <message>
+        <source>Ensemble</source>
+        <translation>集群</translation>
+    </message>
 </context>
 <context>
     <name>viv::EnsembleList</name>
@@ -19314,10 +19142,6 @@ What to do: %2</source>
     <message>
         <source>Space</source>
         <translation>空间</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比较</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -19773,6 +19597,14 @@ This lab runs in another process.</source>
     <message>
         <source>Related: %1</source>
         <translation>相关：%1</translation>
+    </message>
+    <message>
+        <source>Start server</source>
+        <translation>启动服务器</translation>
+    </message>
+    <message>
+        <source>Resume server</source>
+        <translation>恢复服务器</translation>
     </message>
 </context>
 <context>
@@ -20859,16 +20691,16 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>启动此实验集群</translation>
     </message>
     <message>
-        <source>In another process</source>
-        <translation>在其他进程中运行</translation>
-    </message>
-    <message>
         <source>Stopped</source>
         <translation>已停止</translation>
     </message>
     <message>
         <source>Labs of running commands</source>
         <translation>运行中命令的实验集群</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
     </message>
 </context>
 <context>
@@ -21175,16 +21007,12 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
         <translation>命名保存的实验集群会显示在这里，其数据在关闭后仍会保留。</translation>
     </message>
     <message>
-        <source>This lab is open in process %1. You can also open it here, but you cannot clone, rename, wipe or delete it until that process closes it.</source>
-        <translation>此实验集群已在进程 %1 中打开。您也可以在这里打开它，但在该进程关闭它之前，无法克隆、重命名、清除或删除。</translation>
+        <source>This lab is running in process %1. You can open or wipe it, but you cannot clone, rename or delete it until that process closes it.</source>
+        <translation>此实验集群正在进程 %1 中运行。您可以打开它或清除其数据，但在该进程关闭它之前，无法克隆、重命名或删除。</translation>
     </message>
 </context>
 <context>
     <name>viv::LabsModel</name>
-    <message>
-        <source>open in process %1</source>
-        <translation>已由进程 %1 打开</translation>
-    </message>
     <message>
         <source>closed</source>
         <translation>已关闭</translation>
@@ -21264,6 +21092,10 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>SASL</source>
         <translation>SASL</translation>
+    </message>
+    <message>
+        <source>running in process %1</source>
+        <translation>正在进程 %1 中运行</translation>
     </message>
 </context>
 <context>
@@ -21703,6 +21535,13 @@ or a zxid, such as 0x700000012 or 7.18. Then press Enter.</source>
     <message>
         <source>Only programs on this machine can connect.</source>
         <translation>只有本机的程序能连接。</translation>
+    </message>
+</context>
+<context>
+    <name>viv::LiveEnsemble</name>
+    <message>
+        <source>The lab was closed before its data could be wiped.</source>
+        <translation>数据尚未清除，实验集群就已关闭。</translation>
     </message>
 </context>
 <context>
@@ -23134,10 +22973,6 @@ Uses Qt %1.</source>
         <translation>标记或取消标记节点</translation>
     </message>
     <message>
-        <source>No znodes are marked. Mark some first with Ctrl+click or the Znode menu.</source>
-        <translation>没有已标记的节点。请先用 Ctrl+单击或“节点”菜单标记节点。</translation>
-    </message>
-    <message>
         <source>There are no znodes on the clipboard. Copy a znode first.</source>
         <translation>剪贴板中没有节点。请先复制一个节点。</translation>
     </message>
@@ -23182,10 +23017,6 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>Nothing was deleted, because the marked znodes are not on screen. In the Znode menu, choose “Delete the marked znodes” or “Unmark all”.</source>
-        <translation>已标记的节点不在屏幕上，因此没有删除任何内容。请在“节点”菜单中选择“删除已标记的节点”或“全部取消标记”。</translation>
-    </message>
-    <message>
         <source>Collapse all</source>
         <translation>全部折叠</translation>
     </message>
@@ -23200,6 +23031,42 @@ Uses Qt %1.</source>
     <message>
         <source>Some ACLs are visible only with the admin permission. You can use the values without any ACLs, but the file then does not record how they were protected.</source>
         <translation>部分 ACL 需要管理权限才能查看。您可以只使用值而不带 ACL，但文件将不会记录这些值原有的保护方式。</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted, because the marked znodes are not on screen. Scroll to one of them and try again, or choose Znode &gt; More &gt; Unmark all.</source>
+        <translation>已标记的节点不在屏幕上，因此没有删除任何内容。请滚动到其中一个节点后重试，或选择“节点 &gt; 更多 &gt; 全部取消标记”。</translation>
+    </message>
+    <message>
+        <source>No znodes are marked. Mark some first with Ctrl+click or Znode &gt; More.</source>
+        <translation>没有已标记的节点。请先用 Ctrl+单击或“节点 &gt; 更多”菜单标记节点。</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>剪切</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>粘贴</translation>
+    </message>
+    <message>
+        <source>Rename or move…</source>
+        <translation>重命名或移动…</translation>
+    </message>
+    <message>
+        <source>Duplicate…</source>
+        <translation>创建副本…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>For version control: text without sequence counters (*.txt)</source>
+        <translation>用于版本控制：不含顺序计数器的文本 (*.txt)</translation>
     </message>
 </context>
 <context>
@@ -23542,6 +23409,10 @@ Uses Qt %1.</source>
     <message>
         <source>LOGS</source>
         <translation>日志</translation>
+    </message>
+    <message>
+        <source>To compare this tree, first connect to an ensemble.</source>
+        <translation>要比较这棵节点树，请先连接到集群。</translation>
     </message>
 </context>
 <context>
@@ -23940,12 +23811,12 @@ You see a preview before anything is written.</source>
         <translation>提交对 %1 的更改</translation>
     </message>
     <message>
-        <source>The selected changes are committed in one transaction. The others stay pending.</source>
-        <translation>所选更改将在一个事务中提交，其余更改仍保持待提交。</translation>
-    </message>
-    <message>
         <source>Another client has changed %1. To merge both changes, open it and click “Edit pending value”.</source>
         <translation>其他客户端修改了 %1。要合并双方的更改，请打开该节点并单击“编辑待提交的值”。</translation>
+    </message>
+    <message>
+        <source>A commit writes the selected changes in one transaction, and leaves the others pending.</source>
+        <translation>提交时，所选更改会在一个事务中写入，其余更改仍保持待提交。</translation>
     </message>
 </context>
 <context>
@@ -24604,10 +24475,6 @@ You see a preview before anything is written.</source>
         <translation>请选择或打开要恢复到的连接。</translation>
     </message>
     <message>
-        <source>This connection is read-only. Unlock it to restore the subtree.</source>
-        <translation>此连接是只读的。请先解锁，再恢复子树。</translation>
-    </message>
-    <message>
         <source>This path is reserved for ZooKeeper.</source>
         <translation>此路径是 ZooKeeper 的保留路径。</translation>
     </message>
@@ -24653,10 +24520,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>Checking whether the source can be deleted…</source>
         <translation>正在检查能否删除源…</translation>
-    </message>
-    <message>
-        <source>The source&apos;s connection is read-only. Cancel, unlock it, and repeat the move.</source>
-        <translation>源连接是只读的。请取消，解锁该连接后重新移动。</translation>
     </message>
     <message>
         <source>The source is deleted after it has been copied.</source>
@@ -25007,16 +24870,8 @@ You see a preview before anything is written.</source>
         </translation>
     </message>
     <message>
-        <source>This connection is read-only. Unlock it to continue.</source>
-        <translation>此连接是只读的。请解锁后继续。</translation>
-    </message>
-    <message>
         <source>This operation is too large to undo, because the undo history is limited to %1. Before you continue, back up any data that you need.</source>
         <translation>撤销历史的上限为 %1，此操作过大，无法撤销。继续之前，请备份需要的数据。</translation>
-    </message>
-    <message>
-        <source>Advancing the sequence counters takes %1 additional writes, which trigger watches. First stop any application that creates sequential znodes there.</source>
-        <translation>推进顺序计数器需要额外写入 %1 次，并会触发监听。请先停止在该处创建顺序节点的应用。</translation>
     </message>
     <message>
         <source>You can undo this.</source>
@@ -25147,10 +25002,6 @@ You see a preview before anything is written.</source>
     <message>
         <source>The source&apos;s ACLs are not copied, so only the destination&apos;s ACLs protect the values.</source>
         <translation>不会复制源的 ACL，因此这些值只受目标 ACL 的保护。</translation>
-    </message>
-    <message>
-        <source>The source has changed since the comparison.</source>
-        <translation>源在比较之后发生了变化。</translation>
     </message>
     <message>
         <source>Identical znodes are deleted at the source too.</source>
@@ -25370,6 +25221,58 @@ You see a preview before anything is written.</source>
             <numerusform>选中的值中有 %Ln 个无效。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The file does not contain %1.</source>
+        <translation>文件中没有 %1。</translation>
+    </message>
+    <message>
+        <source>The path in the file is %1.</source>
+        <translation>文件中的路径为 %1。</translation>
+    </message>
+    <message>
+        <source>Only the subtrees that the file contains were compared: %1.</source>
+        <translation>只比较了文件中包含的子树：%1。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid path: %2</source>
+        <translation>“%1”不是有效的路径：%2</translation>
+    </message>
+    <message>
+        <source>Choose the export file or the folder to compare.</source>
+        <translation>请选择要比较的导出文件或文件夹。</translation>
+    </message>
+    <message>
+        <source>Both ends are the same subtree. Choose another connection or another path.</source>
+        <translation>两端是同一棵子树。请选择其他连接或其他路径。</translation>
+    </message>
+    <message>
+        <source>A znode cannot be moved into its own subtree.</source>
+        <translation>不能把节点移动到它自己的子树中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln znodes differ only in their ACL, which will not be changed.</source>
+        <translation>
+            <numerusform>%Ln 个节点仅 ACL 不同，其 ACL 不会被修改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A&amp;pply %Ln changes</source>
+        <translation>
+            <numerusform>应用 %Ln 项更改(&amp;P)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Before the sequence counters are advanced, stop any application that creates sequential znodes there.</source>
+        <translation>推进顺序计数器之前，请先停止在该处创建顺序节点的应用。</translation>
+    </message>
+    <message>
+        <source>Advancing the sequence counters takes %1 additional writes, which trigger watches.</source>
+        <translation>推进顺序计数器需要额外写入 %1 次，这些写入会触发监听。</translation>
+    </message>
+    <message>
+        <source>The source has %1.</source>
+        <translation>源节点的 ACL 为 %1。</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewDialog</name>
@@ -25382,20 +25285,12 @@ You see a preview before anything is written.</source>
         <translation>访问控制(&amp;A)</translation>
     </message>
     <message>
-        <source>Keep existing ACLs, and protect new znodes</source>
-        <translation>保留现有 ACL，并保护新节点</translation>
-    </message>
-    <message>
         <source>Keep existing ACLs; new znodes prefer the source&apos;s</source>
         <translation>保留现有 ACL；新节点优先使用源的 ACL</translation>
     </message>
     <message>
         <source>Keep existing ACLs; new znodes prefer their parent&apos;s</source>
         <translation>保留现有 ACL；新节点优先使用父节点的 ACL</translation>
-    </message>
-    <message>
-        <source>Use the source&apos;s ACLs, also for existing znodes</source>
-        <translation>使用源的 ACL，包括现有节点</translation>
     </message>
     <message>
         <source>Show</source>
@@ -25454,12 +25349,48 @@ You see a preview before anything is written.</source>
         <translation>复制的脚本以明文包含所有敏感信息。</translation>
     </message>
     <message>
-        <source>Keep existing ACLs; new znodes take their parent&apos;s</source>
-        <translation>保留现有 ACL；新节点使用父节点的 ACL</translation>
-    </message>
-    <message>
         <source>To %1</source>
         <translation>目标：%1</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>The parent&apos;s, for new znodes</source>
+        <translation>新节点使用父节点的 ACL</translation>
+    </message>
+    <message>
+        <source>The source&apos;s, for all znodes</source>
+        <translation>所有节点使用源节点的 ACL</translation>
+    </message>
+    <message>
+        <source>With “Automatic”, existing znodes keep their ACLs. A new znode keeps the ACL of a protected source, and otherwise takes its parent&apos;s.</source>
+        <translation>选择“自动”时，已有节点保留各自的 ACL。如果源节点受保护，新节点沿用其 ACL，否则使用父节点的 ACL。</translation>
+    </message>
+    <message>
+        <source>PRODUCTION · %1 · locked</source>
+        <translation>生产环境 · %1 · 已锁定</translation>
+    </message>
+    <message numerus="yes">
+        <source>U&amp;nlock, then apply %Ln changes</source>
+        <translation>
+            <numerusform>解锁后应用 %Ln 项更改(&amp;N)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unlock “%2” for &amp;%1 minutes</source>
+        <translation>将“%2”解锁 &amp;%1 分钟</translation>
+    </message>
+    <message numerus="yes">
+        <source>De&amp;tails (%Ln more warnings)</source>
+        <translation>
+            <numerusform>详情，另有 %Ln 条警告(&amp;T)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>De&amp;tails</source>
+        <translation>详情(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -25520,6 +25451,14 @@ You see a preview before anything is written.</source>
         <source>Reading…</source>
         <translation>正在读取…</translation>
     </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Only the ACL differs %1</source>
+        <translation>仅 ACL 不同 %1</translation>
+    </message>
 </context>
 <context>
     <name>viv::ReviewModel</name>
@@ -25578,6 +25517,10 @@ You see a preview before anything is written.</source>
     <message>
         <source>This may fail: %1.</source>
         <translation>可能失败：%1。</translation>
+    </message>
+    <message>
+        <source>only the ACL differs</source>
+        <translation>仅 ACL 不同</translation>
     </message>
 </context>
 <context>
@@ -25825,10 +25768,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <translation>值(&amp;U)</translation>
     </message>
     <message>
-        <source>Regular e&amp;xpression</source>
-        <translation>正则表达式(&amp;X)</translation>
-    </message>
-    <message>
         <source>Match &amp;case</source>
         <translation>区分大小写(&amp;C)</translation>
     </message>
@@ -25843,10 +25782,6 @@ A text that contains / or @ is the principal of all servers.</source>
     <message>
         <source>&amp;Search</source>
         <translation>搜索(&amp;S)</translation>
-    </message>
-    <message>
-        <source>At most</source>
-        <translation>最多</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
@@ -25901,10 +25836,6 @@ A text that contains / or @ is the principal of all servers.</source>
         <translation>文本，或含通配符 * 的名称</translation>
     </message>
     <message>
-        <source>Subtree:</source>
-        <translation>子树：</translation>
-    </message>
-    <message>
         <source>No matches in %1.</source>
         <translation>%1 中没有匹配项。</translation>
     </message>
@@ -25927,6 +25858,34 @@ A text that contains / or @ is the principal of all servers.</source>
     <message>
         <source>Matches so far: %1. Znodes: %2. Data: %3…</source>
         <translation>目前的匹配项：%1。节点：%2。数据：%3…</translation>
+    </message>
+    <message>
+        <source>Rege&amp;x</source>
+        <translation>正则(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Use a regular expression</source>
+        <translation>使用正则表达式</translation>
+    </message>
+    <message>
+        <source>Last modified</source>
+        <translation>最后修改</translation>
+    </message>
+    <message>
+        <source>Search at most</source>
+        <translation>最多搜索</translation>
+    </message>
+    <message>
+        <source>Read at most</source>
+        <translation>最多读取</translation>
+    </message>
+    <message>
+        <source>Limits</source>
+        <translation>限制</translation>
+    </message>
+    <message>
+        <source>Limited by age</source>
+        <translation>已按时间限制</translation>
     </message>
 </context>
 <context>
@@ -28885,6 +28844,14 @@ An address appears if Operate has recorded the session.</source>
         <translation>
             <numerusform>重新打开上次的 %Ln 个标签页</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>RUNNING LABS</source>
+        <translation>运行中的实验集群</translation>
+    </message>
+    <message>
+        <source>Open the lab “%1”</source>
+        <translation>打开实验集群“%1”</translation>
     </message>
 </context>
 <context>
