@@ -3,8 +3,8 @@
 title: {en: How a write is committed, zh: 一次写入如何提交}
 group: {en: Writes and reads, zh: 写入与读取}
 about:
-  en: "The path of a write: the proposal, the acknowledgements and the commit."
-  zh: 一次写入的全过程：提议、确认和提交。
+  en: "The path of a write in the Zab protocol: the proposal, the acknowledgements and the commit."
+  zh: Zab 协议中一次写入的全过程：提议、确认和提交。
 servers: 3
 steps:
   - title: {en: The transaction log, zh: 事务日志}

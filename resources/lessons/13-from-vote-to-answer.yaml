@@ -3,8 +3,8 @@
 title: {en: A follower catches up, zh: Follower 追赶进度}
 group: {en: Recovery, zh: 故障恢复}
 about:
-  en: The messages that synchronise a follower with its leader, from FOLLOWERINFO through DIFF to UPTODATE.
-  zh: Follower 同步的全过程：从 FOLLOWERINFO、DIFF 到 UPTODATE。
+  en: How Zab synchronises a follower with its leader, from FOLLOWERINFO through DIFF to UPTODATE.
+  zh: Zab 协议中 Follower 同步的全过程：从 FOLLOWERINFO、DIFF 到 UPTODATE。
 servers: 3
 steps:
   - title: {en: Three equal logs, zh: 三份相同的日志}

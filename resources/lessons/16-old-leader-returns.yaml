@@ -3,8 +3,8 @@
 title: {en: An old leader returns, zh: 旧 Leader 归来}
 group: {en: Recovery, zh: 故障恢复}
 about:
-  en: What happens to a write that only the old leader logged, after the others have moved on.
-  zh: 一次写入只记在旧 Leader 的日志里，而其他服务器已选出新 Leader，它会怎样。
+  en: Why a partition causes no split brain, and what happens to a write that only the old leader logged.
+  zh: 网络分区为什么不会造成脑裂，只记在旧 Leader 日志里的写入又会怎样。
 servers: 3
 steps:
   - title: {en: Three equal logs, zh: 三份相同的日志}
