@@ -128,6 +128,8 @@ void ElectionScene::applyEvent(const Event& event) {
         trackSessions(event);
     }
 
+    // A polled server reports its zxid only while it serves.
+    if (server.inferred && (!server.isUp() || server.phase == Phase::Election)) server.zxid.reset();
     if (event.is<VoteSent, VoteReceived>()) updateFinalizeWait(event.server, event.at);
     if (event.is<StateChanged, Serving>()) updateTimeouts(event.at);
 }
@@ -164,7 +166,7 @@ void ElectionScene::changeState(SceneServer& server, const StateChanged& changed
 void ElectionScene::startPolling(Sid sid) {
     SceneServer& server = servers.at(sid);
     server.polls = true;
-    if (!server.vote) server.vote = Vote{sid, server.zxid, 0, server.epoch};
+    if (!server.vote) server.vote = Vote{sid, server.zxid.value_or(Zxid()), 0, server.epoch};
 }
 
 // A new vote is resent after 200 ms, and the delay then doubles each time. A vote sent between those moments
@@ -204,7 +206,8 @@ void ElectionScene::receiveVote(Sid sid, Instant at, const VoteReceived& receive
                           quorum_.isVoter(vote.leader);
     if (!compares) return;
     // In a newer round, the server starts again from a vote for itself.
-    if (vote.round > server.vote->round) recordVote(server, at, {sid, server.zxid, vote.round, server.epoch});
+    if (vote.round > server.vote->round)
+        recordVote(server, at, {sid, server.zxid.value_or(Zxid()), vote.round, server.epoch});
     if (election::beats(vote, *server.vote, quorum_)) recordVote(server, at, vote);
 }
 
@@ -387,7 +390,7 @@ Prediction ElectionScene::predict() const {
     for (const Sid sid : quorum_.voters()) {
         const SceneServer& server = servers.at(sid);
         if (server.isUp())
-            candidates.push_back({sid, server.zxid, 0, server.epoch});
+            candidates.push_back({sid, server.zxid.value_or(Zxid()), 0, server.epoch});
         else
             made.out.insert(sid);
     }

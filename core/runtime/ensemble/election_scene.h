@@ -17,6 +17,9 @@
 
 namespace zk::ensemble {
 
+// An event or a server's initial state has this zxid if its source, such as a text log, does not report one.
+inline constexpr Zxid kUnknownZxid{-1};
+
 // The protocol phase of a server, from its start until it serves clients.
 enum class Phase { Down, Election, Discovery, Synchronisation, Broadcast };
 
@@ -38,15 +41,15 @@ struct SceneServer : Seat {
     State state = State::Stopped;
     Phase phase = Phase::Down;
     std::int64_t epoch = 0;
-    Zxid zxid;                        // The server's log ends with this zxid.
-    std::optional<Vote> vote, before; // These are the server's current and previous votes.
-    std::optional<Vote> sent;         // The vote that the server last sent while LOOKING.
-    std::optional<Vote> decision;     // The vote with which the server last ended an election.
-    bool joined = false;              // True if the server joined an elected leader, even with a better vote.
-    std::map<Sid, Vote> heard;        // The latest vote received from each other server.
-    TimerInterval finalizeWait;       // The server awaits a better vote after a quorum agrees.
-    TimerInterval resendWait;         // The server resends its vote when this timer ends.
-    TimerInterval silenceTimeout;     // The timeout for a silent leader or silent followers.
+    std::optional<Zxid> zxid = Zxid(); // The server's log ends with this zxid. It is empty if unknown.
+    std::optional<Vote> vote, before;  // These are the server's current and previous votes.
+    std::optional<Vote> sent;          // The vote that the server last sent while LOOKING.
+    std::optional<Vote> decision;      // The vote with which the server last ended an election.
+    bool joined = false;          // True if the server joined an elected leader, even with a better vote.
+    std::map<Sid, Vote> heard;    // The latest vote received from each other server.
+    TimerInterval finalizeWait;   // The server awaits a better vote after a quorum agrees.
+    TimerInterval resendWait;     // The server resends its vote when this timer ends.
+    TimerInterval silenceTimeout; // The timeout for a silent leader or silent followers.
     bool polls = false; // True for the older election, which has neither `resendWait` nor `finalizeWait`.
     bool isOutsider = false; // True if it acts as a voter, but is not a member. `observer` is then true.
     bool hasNoLog = false;   // True if nothing is known about the server. `inferred` is then true.
@@ -161,6 +164,7 @@ class ElectionScene {
     void adoptDecision(Sid sid);
     void settle(SceneServer& server, const trace::Event& event);
     void trackLog(SceneServer& server, const trace::Event& event); // Defined in scene_log.cpp.
+    void shareCommitsWithLeader(const SceneServer& learner);       // Defined in scene_log.cpp.
     void trackSessions(const trace::Event& event);
     void abandon(Sid server, Instant at);
     void updateTimeouts(Instant at);

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -68,12 +69,18 @@ class LogTracker {
             log_.hasEarlier = zxid.epoch() > 1;
         }
         extendTo(zxid);
-        server_.zxid = zxid;
+        if (zxid != kUnknownZxid) server_.zxid = zxid;
     }
 
-    // Ensures that the log reaches at least this zxid.
+    // Ensures that the log reaches at least this zxid. kUnknownZxid makes the whole log unknown.
     void extendTo(Zxid zxid) {
-        server_.zxid = std::max(server_.zxid, zxid);
+        if (zxid == kUnknownZxid) {
+            server_.zxid.reset();
+            log_ = {};
+            return;
+        }
+
+        server_.zxid = std::max(server_.zxid.value_or(zxid), zxid);
         const Zxid last = lastEntryOf(log_);
         if (!isTransactionZxid(zxid) || zxid <= last) return;
         if (const SceneLog* const other = logContaining(zxid))
@@ -94,7 +101,7 @@ class LogTracker {
         const Zxid last = lastEntryOf(log_);
         if (zxid <= last) return; // A commit can arrive before the server's disk has finished.
         log_.entries.push_back(entryWithoutDetails(zxid));
-        server_.zxid = std::max(server_.zxid, zxid);
+        server_.zxid = std::max(server_.zxid.value_or(zxid), zxid);
         entriesAdded(last);
     }
 
@@ -139,7 +146,7 @@ class LogTracker {
         sync.method = method;
         sync.leader = leader;
         sync.zxid = zxid;
-        sync.before = server_.zxid;
+        sync.before = server_.zxid.value_or(Zxid());
         sync.started = at;
         std::ranges::copy_if(log_.entries, std::back_inserter(sync.removed),
                              [&](const LogEntry& entry) { return isDiscarded(entry, sync); });
@@ -269,8 +276,9 @@ bool isSyncMethod(jute::PacketType type) {
 void ElectionScene::startLog(Sid sid) {
     SceneServer& server = servers.at(sid);
     LogTracker tracker(servers, server);
-    tracker.endAt(server.zxid);
-    if (server.phase == Phase::Broadcast) tracker.commitUpTo(server.zxid);
+    const bool isKnown = !server.inferred || server.phase > Phase::Election;
+    tracker.endAt(isKnown ? server.zxid.value_or(kUnknownZxid) : kUnknownZxid);
+    if (server.phase == Phase::Broadcast && server.zxid) tracker.commitUpTo(*server.zxid);
 }
 
 // This runs before the event changes the server's state and phase.
@@ -314,12 +322,24 @@ void ElectionScene::trackLog(SceneServer& server, const trace::Event& event) {
         tracker.serving(serving->epoch);
     }
 
-    // A busy leader's zxid is only sampled, but it has whatever it has sent to a learner.
-    if (!server.log.sync || !event.is<trace::SyncFinished, trace::SnapshotTaken, trace::Serving>()) return;
-    const auto leader = servers.find(server.log.sync->leader);
-    if (leader != servers.end() && leader->second.state == ServerState::Leading &&
-        leader->second.epoch == server.zxid.epoch() && isTransactionZxid(server.zxid))
-        LogTracker(servers, leader->second).extendTo(server.zxid);
+    if (event.is<trace::Committed, trace::SyncFinished, trace::SnapshotTaken, trace::Serving>())
+        shareCommitsWithLeader(server);
+}
+
+// A busy leader's zxid is only sampled. However, it has whatever it has sent to a learner, and it has
+// committed whatever a learner has committed in its epoch.
+void ElectionScene::shareCommitsWithLeader(const SceneServer& learner) {
+    if (learner.inferred || !learner.vote || !learner.zxid || !isTransactionZxid(*learner.zxid)) return;
+    const auto found = servers.find(learner.vote->leader);
+    if (found == servers.end() || &found->second == &learner) return;
+    SceneServer& leader = found->second;
+    if (leader.state != ServerState::Leading || leader.epoch != learner.zxid->epoch()) return;
+
+    LogTracker tracker(servers, leader);
+    tracker.extendTo(*learner.zxid);
+    const LogEntries& entries = learner.log.entries;
+    const auto last = std::find_if(entries.rbegin(), entries.rend(), std::mem_fn(&LogEntry::committed));
+    if (last != entries.rend() && last->zxid.epoch() == leader.epoch) tracker.commitUpTo(last->zxid);
 }
 
 } // namespace zk::ensemble

@@ -141,7 +141,7 @@ constexpr std::array kConditions{
     ConditionRow{{"SERVERS have/has the same log", "all have the same log",
                   "The logs of these servers end with the same zxid."},
                  [](const Placeholders& given, const Situation& now) {
-                     const Zxid first = now.scene.servers.at(given.servers[0][0]).zxid;
+                     const auto first = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[0], now.scene,
                                         [&](const SceneServer& one) { return one.zxid == first; });
                  },
@@ -149,7 +149,7 @@ constexpr std::array kConditions{
     ConditionRow{{"SERVER is ahead of SERVERS", "5 is ahead of 1 and 2",
                   "The first server has a higher last zxid than each of the other listed servers."},
                  [](const Placeholders& given, const Situation& now) {
-                     const Zxid ahead = now.scene.servers.at(given.servers[0][0]).zxid;
+                     const auto ahead = now.scene.servers.at(given.servers[0][0]).zxid;
                      return isTrueOfAll(given.servers[1], now.scene,
                                         [&](const SceneServer& one) { return one.zxid < ahead; });
                  },

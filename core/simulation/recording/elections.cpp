@@ -1,6 +1,7 @@
 #include "recording/elections.h"
 
 #include "ensemble/recent_elections.h"
+#include "recording/stages.h"
 #include "recording/writes.h"
 
 #include <algorithm>
@@ -28,8 +29,6 @@ constexpr Duration kElectionSilence = std::chrono::seconds(1), kHandshakeSilence
 constexpr Duration kCauseWindow = std::chrono::seconds(5);
 // The events of a lab can arrive this late without making the index start again.
 constexpr Duration kLateEvents = std::chrono::seconds(2);
-// The gap between steps leaves room for the step with the first votes, which is inserted later.
-constexpr Duration kStepGap{2};
 constexpr std::size_t kMaxRememberedFaults = 16;
 
 ReplayStep stepOf(StepKind kind, Instant at, Sid server, const ReplayStep::Part& part = {}) {
@@ -37,7 +36,7 @@ ReplayStep stepOf(StepKind kind, Instant at, Sid server, const ReplayStep::Part&
 }
 
 ReplayStep::Message messageOf(const Event& event) {
-    return {trace::messageNumber(event).value_or(0), event.at};
+    return {trace::messageNumber(event).value_or(0), event.at, event.server};
 }
 
 Sid candidateOf(const SceneServer& server) {
@@ -77,18 +76,12 @@ bool reachesQuorum(const ElectionScene& scene, Sid sid, bool asLeader) {
     return scene.isMajority(reached);
 }
 
-// Returns true if `next` continues the step `last`. A server's second change of vote is a step of its own.
+// Returns true if `next` continues the step `last`. inStages() merges the steps of voting.
 bool continuesStep(const ReplayStep& last, const ReplayStep& next) {
     if (last.kind != next.kind || last.leader != next.leader || last.epoch != next.epoch) return false;
     if (next.isFault()) return next.from - last.until < kElectionSilence;
-    const auto& [sid, part] = *next.servers.begin();
-    if (next.kind == StepKind::Looking) {
-        const ServerState other = last.servers.begin()->second.was;
-        return ensemble::isRunning(part.was) == ensemble::isRunning(other) &&
-               (part.was == ServerState::Leading) == (other == ServerState::Leading);
-    }
     if (next.kind == StepKind::Decided) return last.established == next.established;
-    return next.kind != StepKind::VoteChange || next.from <= last.until || !last.servers.contains(sid);
+    return !next.isVoting();
 }
 
 // A server can adopt several votes in one turn, of which the audience sees only the last. This makes its
@@ -103,35 +96,9 @@ void extendStep(ReplayStep& step, const ReplayStep& next) {
     const Instant until = std::max(step.until, next.until);
     step.length += until - step.until;
     step.until = until;
-    for (const auto& [sid, part] : next.servers) {
-        const ReplayStep::Part earlier = std::exchange(step.servers[sid], part);
-        if (step.kind == StepKind::VoteChange) startChangeFrom(step.servers[sid], sid, earlier.before);
-    }
+    for (const auto& [sid, part] : next.servers)
+        step.servers[sid] = part;
     step.messages.insert(step.messages.end(), next.messages.begin(), next.messages.end());
-}
-
-// Gives two things a step of their own, although they happen during another step: the first votes of the
-// election, and the removal of uncommitted entries.
-Replay withSeparatedSteps(Replay election) {
-    bool hasFirstVotes = false;
-    for (auto step = election.steps.begin(); step != election.steps.end(); ++step) {
-        ReplayStep next{.servers = step->servers, .leader = step->leader};
-        next.from = next.until = step->until + Duration(1);
-
-        if (step->kind == StepKind::Looking && !hasFirstVotes) {
-            next.kind = StepKind::FirstVotes;
-            std::erase_if(next.servers, [](const auto& each) { return !each.second.vote; });
-            hasFirstVotes = !next.servers.empty();
-            for (auto& [sid, part] : step->servers)
-                part.vote.reset();
-        } else {
-            next.kind = StepKind::Truncated;
-            std::erase_if(next.servers, [](const auto& each) { return each.second.removed.empty(); });
-        }
-
-        if (!next.servers.empty()) step = election.steps.insert(std::next(step), std::move(next));
-    }
-    return election;
 }
 
 } // namespace
@@ -192,14 +159,7 @@ void ElectionNarrator::narrate(const Event& event, ElectionScene& scene) {
         startChangeFrom(step.servers[event.server], event.server, before.sent);
         changes_[event.server] = step;
         if (server.polls) confirmChange(event.server, *server.vote);
-    } else {
-        if (sent == nullptr || sent->vote.leader != event.server || !current_) return;
-        // The first votes belong to the step in which the server became LOOKING. Repeated votes are omitted.
-        ReplayStep& last = current_->steps.back();
-        if (last.kind != StepKind::Looking || !last.servers.contains(event.server) ||
-            last.servers[event.server].vote)
-            return;
-        last.servers[event.server].vote = sent->vote;
+    } else if (sent == nullptr || !noteFirstVote(event, before, scene)) {
         return;
     }
     updateOutlook(event.at, scene);
@@ -290,6 +250,35 @@ void ElectionNarrator::changeState(const Event& event, const SceneServer& before
         append(wait);
     }
     add(looking);
+}
+
+// Adds a server's first vote to the step in which it became LOOKING. Returns false for any later vote.
+bool ElectionNarrator::noteFirstVote(const Event& event, const SceneServer& before,
+                                     const ElectionScene& scene) {
+    if (!current_) return false;
+    const Sid sid = event.server;
+    const auto looking =
+        std::find_if(current_->steps.rbegin(), current_->steps.rend(), [sid](const ReplayStep& step) {
+            return !step.isVoting() || step.servers.contains(sid);
+        });
+    if (looking == current_->steps.rend() || !looking->isVoting() || looking->servers.at(sid).vote)
+        return false;
+
+    const trace::Vote& sent = event.as<trace::VoteSent>()->vote;
+    std::optional<trace::Vote>& first = looking->servers.at(sid).vote;
+    if (sent.leader == sid) {
+        first = sent;
+        return true;
+    }
+
+    // Every voter starts from a vote for itself, but it can adopt a better one before it has sent that.
+    if (before.vote || !before.zxid || scene.servers.at(sid).sent != sent) return false;
+    first = trace::Vote{sid, *before.zxid, sent.round, before.epoch};
+    ReplayStep change = stepOf(StepKind::VoteChange, event.at, sid, {.vote = sent, .before = first});
+    for (const auto& [link, heard] : votes_)
+        if (link.first == sid && heard.first == sent.leader) change.messages = {heard.second};
+    add(change);
+    return true;
 }
 
 // The scene infers a change of vote from the vote that caused it. It becomes a step when the server reports
@@ -443,7 +432,9 @@ void ElectionNarrator::add(const ReplayStep& step) {
                           step.kind < last.kind && (step.leader == 0 || step.leader == last.leader);
     if (isSlower && step.from - active_ < kElectionSilence) return;
 
-    if (current_->steps.size() >= kMostSteps) {
+    // Many servers can change their votes many times, and inStages() merges those steps.
+    if (std::size_t(std::ranges::count(current_->steps, false, &ReplayStep::isVoting)) >= kMostSteps ||
+        current_->steps.size() >= kMostSteps * Recorded::kMaxServers) {
         end();
         begin(step);
     }
@@ -484,14 +475,14 @@ void ElectionNarrator::endIfIdle(Instant now) {
 
 void ElectionNarrator::end() {
     if (auto step = std::exchange(reconfiguration_, std::nullopt)) append(std::move(*step));
-    ended_.push_back(withSeparatedSteps(*std::exchange(current_, std::nullopt)));
+    ended_.push_back(inStages(*std::exchange(current_, std::nullopt)));
     decided_.clear();
     votes_.clear();
 }
 
 std::optional<Replay> ElectionNarrator::current() const {
     if (!current_) return {};
-    Replay election = withSeparatedSteps(*current_);
+    Replay election = inStages(*current_);
     election.inProgress = true;
     return election;
 }

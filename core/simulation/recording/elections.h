@@ -1,8 +1,9 @@
 // Finds the elections in a recording, and divides each into the steps in which the classroom replays it.
 //
 // The steps depend on the order of the events, not on the speed of the machine. A step ends at a real moment
-// of the recording, and lists only what its servers reported until then. Servers that do the same thing one
-// after another share a step. Pings and client sessions have no steps, and writes.h narrates writes.
+// of the recording, and lists only what its servers reported. Servers that do the same thing one after
+// another share a step, and stages.h merges the votes. Pings and client sessions have no steps, and writes.h
+// narrates writes.
 //
 // The types are plain values. Use each ElectionIndex on one thread.
 #pragma once
@@ -31,7 +32,7 @@ enum class Handshake { Brief, Detailed };
 // Turns events into elections. It must receive them in chronological order.
 class ElectionNarrator {
   public:
-    // An election with more steps continues as another one.
+    // An election with more steps, not counting those of voting, continues as another one.
     static constexpr std::size_t kMostSteps = 64;
 
     explicit ElectionNarrator(Handshake handshake) : handshake_(handshake) {}
@@ -51,6 +52,8 @@ class ElectionNarrator {
     void changeState(const trace::Event& event, const ensemble::SceneServer& before,
                      const ensemble::ElectionScene& scene);
     void serve(const trace::Event& event, const ensemble::ElectionScene& scene);
+    bool noteFirstVote(const trace::Event& event, const ensemble::SceneServer& before,
+                       const ensemble::ElectionScene& scene);
     void confirmChange(Sid sid, const trace::Vote& reported);
     void decide(const trace::Event& event, const ensemble::SceneServer& before,
                 const ensemble::ElectionScene& scene);

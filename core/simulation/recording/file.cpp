@@ -1,6 +1,7 @@
 #include "recording/file.h"
 
 #include "base/text_file.h"
+#include "ensemble/election_scene.h"
 #include "recording/event_json.h"
 #include "storage/compression.h"
 #include "storage/disk.h"
@@ -64,6 +65,12 @@ struct Server {
     Zxid zxid;
     ZK_FIELDS(Server, sid, observer, state, serving, epoch, zxid);
 };
+// A server in the first line also has these fields if its ID is unknown.
+struct Unidentified {
+    std::string host;
+    std::int32_t port = 0;
+    ZK_FIELDS(Unidentified, host, port);
+};
 
 constexpr std::string_view kSignature = "vivarium", kRecording = "recording", kGzip = "\x1f\x8b";
 constexpr std::size_t kPiece = 4 * 1024; // Compressed bytes to decompress at a time.
@@ -113,7 +120,17 @@ json::object lineOf(const ServerView& view) {
     return withSeat(std::move(line), view);
 }
 
+bool hasUnknownZxid(const trace::Event& event) {
+    const auto* const changed = event.as<trace::StateChanged>();
+    const auto* const finished = event.as<trace::SyncFinished>();
+    return (changed != nullptr && changed->zxid == ensemble::kUnknownZxid) ||
+           (finished != nullptr && finished->zxid == ensemble::kUnknownZxid);
+}
+
 int lowestVersionFor(const Recorded& recorded) {
+    if (!recorded.unidentified.empty() || std::ranges::any_of(recorded.events, hasUnknownZxid) ||
+        std::ranges::count(recorded.servers, ensemble::kUnknownZxid, &ServerView::zxid) > 0)
+        return 5;
     if (!recorded.writes.empty()) return 4;
     if (!recorded.members.empty()) return 3;
     return std::ranges::any_of(recorded.events, &trace::Event::is<trace::Logged>) ? 2 : 1;
@@ -121,8 +138,12 @@ int lowestVersionFor(const Recorded& recorded) {
 
 json::object headerOf(const Recorded& recorded) {
     json::array servers;
-    for (const ServerView& each : recorded.servers)
-        servers.push_back(lineOf(each));
+    for (const ServerView& each : recorded.servers) {
+        json::object line = lineOf(each);
+        if (const auto address = recorded.unidentified.find(each.sid); address != recorded.unidentified.end())
+            addFields(line, Unidentified{address->second.host, address->second.port});
+        servers.push_back(std::move(line));
+    }
     return {
         {kSignature, kRecording}, {"version", lowestVersionFor(recorded)}, {"servers", std::move(servers)}};
 }
@@ -232,7 +253,8 @@ class Parser {
         if (servers == nullptr || !servers->is_array()) return lacks("servers");
         for (const json::value& each : servers->get_array()) {
             ServerView view;
-            if (!each.is_object() || !takeServer(each.get_object(), view))
+            if (!each.is_object() || !takeServer(each.get_object(), view) ||
+                !takeAddress(each.get_object(), view.sid))
                 return damaged(Core::tr("an entry in “servers” is incomplete or invalid"));
             if (!admit(view.sid)) return;
             made_.servers.push_back(std::move(view));
@@ -283,6 +305,13 @@ class Parser {
         view.serving = server.serving;
         view.epoch = server.epoch;
         view.zxid = server.zxid;
+        return true;
+    }
+    bool takeAddress(const json::object& line, Sid sid) {
+        if (!line.contains("host")) return true;
+        Unidentified address;
+        if (!takeFields(line, address).empty() || !std::in_range<std::uint16_t>(address.port)) return false;
+        made_.unidentified[sid] = {std::move(address.host), std::uint16_t(address.port)};
         return true;
     }
     void takeMembers(Instant moment, const json::object& line) {

@@ -60,6 +60,9 @@ struct Recorded {
     std::vector<Note> notes;
     bool hasNewNotes = false; // Some notes have not been saved.
     std::vector<Write> writes{};
+    // The addresses of the polled servers whose IDs are unknown. Their `sid` only connects them with their
+    // events, and must not be shown.
+    std::map<Sid, client::Address> unidentified{};
 };
 
 // Adds `by` to every timestamp.

@@ -3,15 +3,16 @@
 namespace zk::recording {
 
 ensemble::ElectionScene sceneOfStep(ensemble::ElectionScene scene, const ReplayStep& step) {
-    if (step.kind < ReplayStep::Kind::Looking || step.kind > ReplayStep::Kind::VoteChange) return scene;
+    if (!step.isVoting()) return scene;
 
     for (auto& [sid, server] : scene.servers) {
         const auto part = step.servers.find(sid);
-        if (part == step.servers.end()) continue;
+        const auto vote = step.votes.find(sid);
+        if (part == step.servers.end() && vote == step.votes.end()) continue;
         server.state = trace::ServerState::Looking;
         server.phase = ensemble::Phase::Election;
-        server.vote = part->second.vote;
-        server.before = part->second.before;
+        server.vote = vote != step.votes.end() ? vote->second : part->second.vote;
+        server.before = part != step.servers.end() ? part->second.before : std::nullopt;
         server.joined = false;
     }
     return scene;

@@ -63,6 +63,7 @@ struct ReplayStep {
     struct Message {
         std::uint64_t number = 0;
         Instant at{};
+        Sid reporter = 0; // In an election, this server has received the message.
     };
 
     // How far a write has progressed at the end of the step.
@@ -84,8 +85,12 @@ struct ReplayStep {
     bool established = false; // True if the leader was already serving.
     Instant write = kNever;   // The Write::at of the step's write, or kNever in an election.
     Progress progress{};
+    // While the servers vote, a step shows these votes instead of those at its end. A server without a vote
+    // here has not voted yet.
+    std::map<Sid, std::optional<trace::Vote>> votes{};
 
     bool isFault() const { return kind < Kind::Timeout; }
+    bool isVoting() const { return kind >= Kind::Looking && kind <= Kind::VoteChange; }
     bool isWait() const { return kind == Kind::Timeout || kind == Kind::FinalWait; }
 };
 

@@ -1,5 +1,6 @@
 // Converts the entries to the values that the chart and the classroom display. Every message in a replay is
 // in some log: a vote counts as sent to a server only if the sender or that server has logged it.
+#include "ensemble/election_scene.h"
 #include "explain/servers.h"
 
 #include <algorithm>
@@ -7,6 +8,8 @@
 namespace zk::explain {
 
 namespace {
+
+using ensemble::kUnknownZxid;
 
 constexpr std::size_t kMostElections = 20, kMostReplayedMembers = 15;
 
@@ -38,10 +41,11 @@ std::vector<Period> electionPeriods(const std::vector<Server>& servers) {
 class EventWriter {
   public:
     EventWriter(const Server& server, const std::vector<Server>& all, const Period& period,
-                Election& election)
-        : server_(server), all_(all), period_(period), election_(election) {}
+                Election& election, std::map<Sid, std::int64_t>& formerLeaders)
+        : server_(server), all_(all), period_(period), election_(election), formerLeaders_(formerLeaders) {}
 
     void run() {
+        election_.members[*server_.id].zxid = kUnknownZxid;
         bool hasBegun = false;
         constexpr std::ptrdiff_t kLookback =
             500; // These earlier entries provide the server's epoch and zxid.
@@ -68,7 +72,8 @@ class EventWriter {
     }
 
   private:
-    // Apache logs a server's zxid and epoch only in its first vote, shortly after it becomes LOOKING.
+    // Apache logs a server's zxid and epoch only in its first vote, shortly after it becomes LOOKING. That
+    // zxid is valid until the server joins a quorum, because writes are not logged.
     void noteHistory(std::size_t index) {
         constexpr std::size_t kLookahead = 30;
         const Entry& entry = server_.entries[index];
@@ -86,9 +91,11 @@ class EventWriter {
             inferEpoch(*after.leader);
         }
 
+        if (after.hasJoined == true) zxid_ = kUnknownZxid;
         if (after.state != trace::ServerState::Looking || server_.statuses[index].state == after.state)
             return;
 
+        zxid_ = kUnknownZxid;
         for (const Entry& next : std::span(server_.entries)
                                      .subspan(index, std::min(kLookahead, server_.entries.size() - index))) {
             if (!server_.isOwnVote(next) || next.vote.leader != server_.id) continue;
@@ -103,7 +110,10 @@ class EventWriter {
         view.state = status.state.value_or(view.state);
         view.serving = status.hasJoined == true;
         view.epoch = epoch_;
+        if (view.state != trace::ServerState::Looking) zxid_ = kUnknownZxid;
         view.zxid = zxid_;
+        if (view.state == trace::ServerState::Following && view.serving && status.leader)
+            formerLeaders_[*status.leader] = epoch_;
     }
 
     // Before 3.9, a follower does not log the epoch that it joins, but other lines may show it.
@@ -133,8 +143,9 @@ class EventWriter {
                 write(time, trace::ElectionDecided{*after.state, votes_.at(*after.leader)->vote});
             write(time, trace::StateChanged{*after.state, zxid_, epoch_, {}});
         }
-        if (after.hasJoined == true && before.hasJoined != true && knowsEpoch_)
-            write(time, trace::Serving{epoch_});
+        if (after.hasJoined != true || before.hasJoined == true) return;
+        write(time, trace::SyncFinished{*server_.id, kUnknownZxid});
+        if (knowsEpoch_) write(time, trace::Serving{epoch_});
     }
 
     void write(LogTime time, trace::What what) {
@@ -146,9 +157,10 @@ class EventWriter {
     const std::vector<Server>& all_;
     const Period& period_;
     Election& election_;
-    std::map<Sid, const Entry*> votes_;  // The latest vote for each candidate.
+    std::map<Sid, std::int64_t>& formerLeaders_; // The leaders before the election, with their epochs.
+    std::map<Sid, const Entry*> votes_;          // The latest vote for each candidate.
     std::optional<LogTime> firstVoteAt_; // A server votes when it becomes LOOKING, but logs that later.
-    Zxid zxid_;
+    Zxid zxid_ = kUnknownZxid;
     std::int64_t epoch_ = 0;
     bool knowsEpoch_ = false; // True if `epoch_` is that of the current leader.
 };
@@ -221,9 +233,10 @@ std::vector<trace::Event> withSendings(const std::vector<trace::Event>& events) 
 
 Election electionIn(const Period& period, const std::vector<Server>& servers) {
     Election election{Core::tr("Election at %1", timeText(period.from)), {}, {}};
+    std::map<Sid, std::int64_t> formerLeaders;
     for (const Server& server : servers) {
         if (server.clock != period.clock) continue;
-        EventWriter(server, servers, period, election).run();
+        EventWriter(server, servers, period, election, formerLeaders).run();
         election.members[*server.id].sid = *server.id;
         election.members[*server.id].observer =
             std::ranges::count(server.entries, trace::ServerState::Observing, &Entry::state) > 0;
@@ -236,6 +249,15 @@ Election electionIn(const Period& period, const std::vector<Server>& servers) {
         if (const auto* const received = event.as<trace::VoteReceived>();
             received != nullptr && received->vote.leader >= 0)
             election.members[received->vote.leader].sid = received->vote.leader;
+
+    // A leader that was killed logs nothing more, so only its followers show that it was the leader.
+    for (const auto& [sid, epoch] : formerLeaders) {
+        if (!election.members.contains(sid) ||
+            std::ranges::count(election.events, sid, &trace::Event::server) > 0)
+            continue;
+        election.members[sid].state = trace::ServerState::Leading;
+        election.members[sid].epoch = epoch;
+    }
 
     std::ranges::stable_sort(election.events, {}, &trace::Event::at);
     orderWithinMilliseconds(election.events);

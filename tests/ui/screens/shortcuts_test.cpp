@@ -385,7 +385,7 @@ void stageShortcuts(Typist& user) {
         user.expect(keys, effect);
     };
 
-    const zk::Zxid before = server(3).zxid;
+    const auto before = server(3).zxid;
     // Server 1 must store the write before it crashes. Otherwise it could not get the newest zxid later.
     const zk::Instant stored = ensemble.playback().moment() + std::chrono::seconds(1);
     act("Alt+Z", [&] {

@@ -182,6 +182,9 @@ void ZxidChart::display(MetricHistory history) {
 
     auto keys = zk::health::chartKeys(history, health_ ? health_->report()->members
                                                        : std::vector<zk::health::Member>());
+    for (std::size_t member = 0; member < keys.size(); ++member)
+        if (const auto& each = history.members[member]; !each.id && each.address.port == 0)
+            keys[member].name = keys[member].shortName = each.address.host;
     plot_->setPausedAt(range_.pausedAt());
     plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys),
                    zk::health::Metric(metrics_->checkedId()));

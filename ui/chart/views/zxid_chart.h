@@ -32,6 +32,7 @@ class ZxidChart : public QWidget {
     // ensemble ends a pause.
     void follow(OpenLab* lab, EnsembleHealth* health);
     // Shows the history that `source` returns for the selected range. Call invalidate() when that changes.
+    // A member without an ID and a port is named by its host.
     void setSource(std::function<zk::health::MetricHistory(std::chrono::seconds)> source);
     // Reloads the chart soon. Frequent calls are combined.
     void invalidate();

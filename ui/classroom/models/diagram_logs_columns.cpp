@@ -53,7 +53,7 @@ void markSynchronisation(LogRow& row, const zk::ensemble::LogSync& sync) {
 }
 
 LogRow logRowOf(Sid sid, const SceneServer& server, Instant since, const LoggedOnServer& fresh) {
-    LogRow row{sid, server.state, server.epoch, server.inferred, server.log.hasEarlier};
+    LogRow row{sid, server.state, server.epoch, server.inferred || !server.zxid, server.log.hasEarlier};
     if (row.polled) return row;
     for (const zk::ensemble::LogEntry& entry : server.log.entries)
         row.cells.push_back({entry, LogCell::Mark::None, fresh.contains({sid, entry.zxid})});

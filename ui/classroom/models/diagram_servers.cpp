@@ -117,11 +117,13 @@ bool isCatchingUp(const SceneServer& server) {
 // Returns the server's status, followed by an explanation of it. The text does not contain the remaining time
 // of a timer, because it would then differ in every frame of an exported page.
 QString explainServer(Sid sid, const SceneServer& server, const DiagramInput& input) {
-    if (server.hasNoLog) return ServerText::tr("Server %1 has no log, so its state is unknown.").arg(sid);
+    if (server.hasNoLog)
+        return ServerText::tr("Server %1 reported nothing, so its state is unknown.").arg(sid);
 
     QStringList lines = {
-        ServerText::tr("Server %1, %2").arg(sid).arg(ProtocolText::of(server.state, server.inferred)),
-        ServerText::tr("Epoch %1, last zxid %2").arg(server.epoch).arg(zxidText(server.zxid))};
+        ServerText::tr("Server %1, %2")
+            .arg(ProtocolText::nameOf(input.recording, sid), ProtocolText::stateOf(server)),
+        ServerText::tr("Epoch %1, last zxid %2").arg(ProtocolText::epochOf(server), zxidText(server.zxid))};
     if (server.inferred) lines += ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred);
     // A remote server that does not respond may still be running, so its state is not explained.
     if (server.inferred && !zk::ensemble::isRunning(server.state)) return lines.join(QLatin1Char('\n'));
@@ -175,12 +177,13 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
         drawCountdown(canvas, *countdown, input.moment, disc.adjusted(-6, -6, 6, 6));
     item.bounds = ring.bounds(sid); // The corners of a timer's square are empty.
 
-    const QString id = ProtocolText::idOf(input.recording, sid), state = ProtocolText::stateOf(server);
+    const QString id = ProtocolText::nameOf(input.recording, sid), state = ProtocolText::stateOf(server);
     const TextStyle idStyle{
         .size = int(radius * 0.66), .tint = {server.isUp() ? Hue::Text : Hue::Quiet}, .bold = true};
     const TextStyle stateStyle{
         .size = std::min(kSmallestText, int(radius * 0.31)), .tint = {hue}, .bold = true};
-    canvas.text(id, shrunkToFit(id, idStyle, 1.4 * radius), disc.center() - QPointF(0, radius * 0.38),
+    const QString name = elideText(id, {.size = 12, .bold = true}, 1.5 * radius, Qt::ElideMiddle);
+    canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
                 Qt::AlignCenter);
     canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),
                 disc.center() + QPointF(0, radius * 0.22), Qt::AlignCenter);
@@ -189,7 +192,7 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
     canvas.describe(server.hasNoLog
                         ? explanation
                         : ServerText::tr("Server %1 is %2, with epoch %3 and zxid %4.")
-                              .arg(id, state, QString::number(server.epoch), zxidText(server.zxid)));
+                              .arg(id, state, ProtocolText::epochOf(server), zxidText(server.zxid)));
 }
 
 // Reserves room next to a server, preferably on the outside of the ring, where no links pass.

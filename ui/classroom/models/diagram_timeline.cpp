@@ -148,7 +148,7 @@ void TimelinePanel::drawLifelines(double bottom) {
             Role::Link, QStringLiteral("timeline:lifeline:%1").arg(sid),
             tr("This line shows server %1 over time. Its colour is the server's state, and it is dotted "
                "while the server is down.")
-                .arg(sid));
+                .arg(ProtocolText::nameOf(input_.recording, sid)));
 
         for (const TimelineRow& row : timeline_.rows) {
             if (row.servers.contains(sid)) {
@@ -165,7 +165,8 @@ void TimelinePanel::drawServers() {
     for (const auto& [sid, server] : input_.recording.sceneAt(input_.moment).servers) {
         if (!lanes_.contains(sid)) continue;
         const double x = lanes_.at(sid), y = top_ - 16;
-        const QString id = QString::number(sid);
+        const QString id = elideText(ProtocolText::nameOf(input_.recording, sid), {.size = 22, .bold = true},
+                                     kStateWidth - 30, Qt::ElideMiddle);
         const Tint tint{input_.selected == sid ? Hue::Accent : Hue::Text};
         canvas_
             .begin(Role::Label, QStringLiteral("timeline:server:%1").arg(sid),
@@ -356,7 +357,7 @@ QString TimelinePanel::summaryOf(const TimelineRow& row) const {
     if (row.kind == TimelineRow::Kind::Idle) return tr("The timeline skips %1.").arg(timeText(row.idle));
     if (row.kind == TimelineRow::Kind::State)
         return (row.servers.size() == 1 ? tr("Server %1 is now %2.") : tr("Servers %1 are now %2."))
-            .arg(ProtocolText::list(row.servers), ProtocolText::of(row.state, polled_));
+            .arg(ProtocolText::list(input_.recording, row.servers), ProtocolText::of(row.state, polled_));
 
     std::set<Sid> senders, receivers;
     for (const std::size_t index : row.messages) {

@@ -23,7 +23,7 @@ class VoteText {
 constexpr double kVoteHeaderHeight = 26, kVoteLineHeight = 22;
 constexpr double kLargestVoteRow = 72, kTwoLineVoteRow = 47, kVoteIndent = 6;
 constexpr double kPredictionTitleHeight = 40, kPredictionPadding = 14;
-constexpr double kTallyRowHeight = 36;
+constexpr double kTallyRowHeight = 36, kWidestServerName = 130;
 
 // The heights of the panel's parts, which depend only on the area and the number of servers. A part that does
 // not fit has a height of 0.
@@ -93,24 +93,24 @@ QString voteWarning(const ElectionScene& scene, Sid sid, const SceneServer& serv
     return reachable ? QString() : VoteText::tr("lost its leader");
 }
 
-QString describeVote(Sid sid, const SceneServer& server) {
+QString describeVote(const Recording& recording, Sid sid, const SceneServer& server) {
+    const QString name = ProtocolText::nameOf(recording, sid);
     if (server.isOutsider)
-        return VoteText::tr("Server %1 is not a member, so its vote does not count.").arg(sid);
-    if (server.observer) return VoteText::tr("Server %1 is an observer and does not vote.").arg(sid);
+        return VoteText::tr("Server %1 is not a member, so its vote does not count.").arg(name);
+    if (server.observer) return VoteText::tr("Server %1 is an observer and does not vote.").arg(name);
     if (!server.vote || !server.isUp() || server.state == ServerState::Standalone) return {};
-    if (server.state == ServerState::Leading) return VoteText::tr("Server %1 won the election.").arg(sid);
+    if (server.state == ServerState::Leading) return VoteText::tr("Server %1 won the election.").arg(name);
     return (isElecting(server) ? VoteText::tr("Server %1 votes for server %2.")
                                : VoteText::tr("Server %1 follows server %2."))
-        .arg(sid)
-        .arg(server.vote->leader);
+        .arg(name, ProtocolText::nameOf(recording, server.vote->leader));
 }
 
 // Returns the tooltip of a row. Only this shows the numbers in the vote, which belong to the candidate.
-QString explainVote(const ElectionScene& scene, Sid sid) {
+QString explainVote(const Recording& recording, const ElectionScene& scene, Sid sid) {
     const SceneServer& server = scene.servers.at(sid);
     if (server.hasNoLog) return ProtocolText::missingLogs(scene);
 
-    QStringList lines = {describeVote(sid, server), ProtocolText::reasonOf(scene, sid).sentence};
+    QStringList lines = {describeVote(recording, sid, server), ProtocolText::reasonOf(scene, sid).sentence};
     if (isElecting(server) && server.vote) lines += ProtocolText::of(*server.vote);
     if (!server.isUp())
         lines += server.inferred ? ClassroomTooltips::of(ClassroomTooltips::InDiagram::Inferred)
@@ -220,15 +220,16 @@ QString VoteTable::title(Column column) const {
 
 QString VoteTable::cell(Column column, Sid sid) const {
     const SceneServer& server = scene_.servers.at(sid);
-    const bool known = !server.inferred || (server.isUp() && server.phase != Phase::Election);
     const QString none = QStringLiteral("\u2013");
 
     switch (column) {
     case Server:
-        if (!scene_.votesInGroups() || server.observer) return ProtocolText::idOf(input_.recording, sid);
+        if (!scene_.votesInGroups() || server.observer)
+            return elideText(ProtocolText::nameOf(input_.recording, sid), style(Server), kWidestServerName,
+                             Qt::ElideMiddle);
         return QStringLiteral("%1 \u00d7%2").arg(sid).arg(server.weight);
-    case Epoch: return known ? QString::number(server.epoch) : none;
-    case Zxid: return known ? zxidText(server.zxid) : none;
+    case Epoch: return ProtocolText::epochOf(server);
+    case Zxid: return zxidText(server.zxid);
     case Round:
         if (!showsRound_) return {};
         return server.vote && server.vote->round > 0 && !server.observer ? QString::number(server.vote->round)
@@ -280,9 +281,9 @@ QString VoteTable::whyNoVote(Sid sid) const {
     const SceneServer& server = scene_.servers.at(sid);
     const auto& addresses = input_.recording.coverage().unidentified;
     if (addresses.contains(sid))
-        return elideText(fromUtf8(addresses.at(sid)), kQuietText, area_.right() - 4 - left_[Reason],
-                         Qt::ElideMiddle);
-    if (server.hasNoLog) return VoteText::tr("no log");
+        return elideText(fromUtf8(zk::client::toString(addresses.at(sid))), kQuietText,
+                         area_.right() - 4 - left_[Reason], Qt::ElideMiddle);
+    if (server.hasNoLog) return VoteText::tr("reported nothing");
     if (server.isOutsider) return VoteText::tr("not a member");
     return server.observer ? VoteText::tr("does not vote") : QString();
 }
@@ -319,8 +320,8 @@ void VoteTable::drawRow(Sid sid, double top, bool selected) const {
     const SceneServer& server = scene_.servers.at(sid);
     const double margin = rowHeight_ >= 25 ? 1.5 : 0.1, middle = top + rowHeight_ / 2;
     const QRectF row(area_.left(), top + margin, area_.width(), rowHeight_ - 2 * margin);
-    FrameItem& item =
-        canvas_.begin(FrameItem::Role::Label, QStringLiteral("vote:%1").arg(sid), explainVote(scene_, sid));
+    FrameItem& item = canvas_.begin(FrameItem::Role::Label, QStringLiteral("vote:%1").arg(sid),
+                                    explainVote(input_.recording, scene_, sid));
     item.server = sid;
     item.bounds = row;
 
@@ -341,7 +342,7 @@ void VoteTable::drawRow(Sid sid, double top, bool selected) const {
     }
 
     drawReason(sid, middle);
-    canvas_.describe(describeVote(sid, server));
+    canvas_.describe(describeVote(input_.recording, sid, server));
     canvas_.describe(shownReason(sid).sentence);
 }
 

@@ -39,7 +39,7 @@ void drawWriteRow(Canvas& canvas, Sid sid, const ElectionScene& scene, const Rep
     canvas.begin(FrameItem::Role::Entry, QStringLiteral("write:%1").arg(sid)).server = sid;
     canvas.text(QString::number(sid), {.bold = true}, {row.left() + 4, row.center().y()});
 
-    const zk::Zxid zxid = progress.zxid.value_or(server.zxid);
+    const zk::Zxid zxid = progress.zxid.value_or(server.zxid.value_or(zk::Zxid()));
     const double ownWidth = widthOfText(writeEntryText(zxid, false), {}) + 2 * kWriteCellPadding;
     const QRectF own(row.right() - ownWidth, row.top(), ownWidth, row.height());
     const double room = own.left() - row.left() - kWriteIdWidth;

@@ -61,7 +61,7 @@ void PolledServers::followMembers(const std::vector<zk::health::Member>& members
     for (const zk::health::Member* const member : others) {
         while (!numbered.emplace(number, member).second)
             ++number;
-        coverage.unidentified[number] = zk::client::toString(member->address);
+        coverage.unidentified[number] = member->address;
     }
     recording_.setCoverage(std::move(coverage));
 
@@ -91,20 +91,6 @@ void PolledServers::setPolling(bool polling) {
     for (const ServerView& server : servers_)
         if (unpolled_.insert(server.sid).second)
             recording_.recordEvents({{LiveEnsemble::now(), {}, server.sid, zk::trace::Log{}}});
-}
-
-void PolledServers::markGaps(const Recording& recording, zk::health::ZxidRecorder& recorder) {
-    for (const auto& [sid, server] : recording.sceneAt(recording.start()).servers)
-        if (server.hasNoLog) recorder.addGap(sid, recording.start(), zk::kNever);
-
-    const auto& events = recording.events();
-    for (auto event = events.begin(); event != events.end(); ++event) {
-        const auto* const log = event->as<zk::trace::Log>();
-        if (log == nullptr || !log->text.empty()) continue;
-        const auto next =
-            std::ranges::find(event + 1, events.end(), event->server, &zk::trace::Event::server);
-        recorder.addGap(event->server, event->at, next == events.end() ? zk::kNever : next->at);
-    }
 }
 
 void PolledServers::receiveReport(const zk::health::Report& report) {

@@ -1,10 +1,9 @@
 // PolledServers records the states of a connection's servers for the classroom. Its monitor discovers the
-// members, and sends srvr to each once a second. A server whose ID is unknown gets a free number instead. A
-// server that does not respond may be down or only unreachable. GUI thread only.
+// members, and sends srvr to each once a second. A server whose ID is unknown is listed in the recording's
+// coverage. A server that does not respond may be down or only unreachable. GUI thread only.
 #pragma once
 
 #include "health/monitor.h"
-#include "health/zxid_recorder.h"
 #include "ui/classroom/models/recording.h"
 
 namespace viv {
@@ -18,9 +17,6 @@ class PolledServers : public QObject {
     // Pauses or resumes polling. A pause is recorded as a Log event without text for each server, and lasts
     // until that server's next event.
     void setPolling(bool polling);
-    // Marks those pauses, and the servers without a log, as gaps in a recorder that has taken the events of
-    // the recording.
-    static void markGaps(const Recording& recording, zk::health::ZxidRecorder& recorder);
 
   private:
     void followMembers(const std::vector<zk::health::Member>& members, std::size_t voters);

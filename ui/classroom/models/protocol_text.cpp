@@ -4,6 +4,7 @@
 #include "ui/common/models/state_look.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <tuple>
 #include <utility>
@@ -26,13 +27,28 @@ QString ProtocolText::of(Phase phase) {
     return {};
 }
 
+QString zxidText(const std::optional<zk::Zxid>& zxid) {
+    return zxid ? zxidText(*zxid) : QStringLiteral("\u2013");
+}
+
+static QString listedWithAnd(QStringList all) {
+    if (all.size() < 2) return listed(all);
+    const QString last = all.takeLast();
+    return ProtocolText::tr("%1 and %2").arg(listed(all), last);
+}
+
 QString ProtocolText::list(const std::set<Sid>& servers) {
     QStringList all;
     for (const Sid sid : servers)
         all += QString::number(sid);
-    if (all.size() < 2) return listed(all);
-    const QString last = all.takeLast();
-    return tr("%1 and %2").arg(listed(all), last);
+    return listedWithAnd(all);
+}
+
+QString ProtocolText::list(const Recording& recording, const std::set<Sid>& servers) {
+    QStringList all;
+    for (const Sid sid : servers)
+        all += nameOf(recording, sid);
+    return listedWithAnd(all);
 }
 
 QString ProtocolText::of(const zk::trace::Vote& vote) {
@@ -110,7 +126,8 @@ ProtocolText::Reason ProtocolText::reasonOf(const SceneServer& server) {
 
 bool ProtocolText::isOutdated(const zk::trace::Vote& vote, const ElectionScene& scene) {
     const auto candidate = scene.servers.find(vote.leader);
-    if (candidate == scene.servers.end() || candidate->second.inferred || candidate->second.polls)
+    if (candidate == scene.servers.end() || candidate->second.inferred || candidate->second.polls ||
+        !candidate->second.zxid)
         return false;
     return candidate->second.epoch != vote.peerEpoch || candidate->second.zxid != vote.zxid;
 }
@@ -205,9 +222,10 @@ ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
         if (server.state != ServerState::Leading || server.epoch <= epoch) continue;
         epoch = server.epoch;
         const auto address = coverage.unidentified.find(sid);
-        caption.title = address == coverage.unidentified.end()
-                            ? ProtocolText::tr("Leader: server %1").arg(sid)
-                            : ProtocolText::tr("Leader: %1").arg(fromUtf8(address->second));
+        caption.title =
+            address == coverage.unidentified.end()
+                ? ProtocolText::tr("Leader: server %1").arg(sid)
+                : ProtocolText::tr("Leader: %1").arg(fromUtf8(zk::client::toString(address->second)));
     }
 
     QStringList details{ProtocolText::missingLogs(scene)};
@@ -217,8 +235,6 @@ ProtocolText::Caption describeVisibleServers(const ElectionScene& scene,
                        .arg(scene.servers.size() + coverage.missing);
     if (!ProtocolText::unresponsive(scene).empty())
         details += ProtocolText::tr("A server without a response may be down or only unreachable.");
-    if (!coverage.unidentified.empty())
-        details += ProtocolText::tr("A question mark means that the ID is unknown.");
     caption.reason = oneAfterTheOther(details);
     if (caption.reason.isEmpty())
         caption.reason = ProtocolText::tr("Polled servers do not report their votes.");
@@ -254,12 +270,33 @@ QString ProtocolText::of(zk::trace::ServerState state, bool polled) {
 }
 
 QString ProtocolText::stateOf(const SceneServer& server) {
-    return server.hasNoLog ? tr("NO LOG") : of(server.state, server.inferred);
+    return server.hasNoLog ? tr("UNKNOWN") : of(server.state, server.inferred);
 }
 
-QString ProtocolText::idOf(const Recording& recording, Sid sid) {
-    return QString::number(sid) +
-           (recording.coverage().unidentified.contains(sid) ? QStringLiteral("?") : QString());
+QString ProtocolText::nameOf(const Recording& recording, Sid sid) {
+    const auto& addresses = recording.coverage().unidentified;
+    const auto own = addresses.find(sid);
+    if (own == addresses.end()) return QString::number(sid);
+
+    const auto countEqual = [&](const auto& partOf) {
+        return std::ranges::count_if(
+            addresses, [&](const auto& each) { return partOf(each.second) == partOf(own->second); });
+    };
+    // A part of an IP address could be mistaken for an ID.
+    const auto firstLabel = [](const zk::client::Address& address) {
+        const QString host = fromUtf8(address.host);
+        return host.isEmpty() || host.front().isLetter() ? host.section(u'.', 0, 0) : host;
+    };
+    if (countEqual(firstLabel) == 1) return firstLabel(own->second);
+    if (countEqual(std::mem_fn(&zk::client::Address::host)) == 1) return fromUtf8(own->second.host);
+    if (countEqual(std::mem_fn(&zk::client::Address::port)) == 1)
+        return QStringLiteral(":%1").arg(own->second.port);
+    return fromUtf8(zk::client::toString(own->second));
+}
+
+QString ProtocolText::epochOf(const SceneServer& server) {
+    const bool isKnown = server.zxid || (!server.inferred && server.epoch > 0);
+    return isKnown ? QString::number(server.epoch) : QStringLiteral("\u2013");
 }
 
 bool ProtocolText::isPolled(const ElectionScene& scene) {
@@ -272,8 +309,8 @@ QString ProtocolText::missingLogs(const ElectionScene& scene) {
     for (const auto& [sid, server] : scene.servers)
         if (server.hasNoLog) unknown.insert(sid);
     if (unknown.empty()) return {};
-    return (unknown.size() == 1 ? tr("Server %1 has no log, so its state and vote are unknown.")
-                                : tr("Servers %1 have no log, so their states and votes are unknown."))
+    return (unknown.size() == 1 ? tr("Server %1 reported nothing, so its state and vote are unknown.")
+                                : tr("Servers %1 reported nothing, so their states and votes are unknown."))
         .arg(list(unknown));
 }
 

@@ -9,6 +9,9 @@
 
 namespace viv {
 
+// Returns the zxid, or a dash if it is unknown.
+QString zxidText(const std::optional<zk::Zxid>& zxid);
+
 class ProtocolText {
     Q_DECLARE_TR_FUNCTIONS(ProtocolText)
 
@@ -17,13 +20,16 @@ class ProtocolText {
     static QString of(Phase phase);
     // Returns the name of a state. A polled server that does not respond gets the name NO RESPONSE.
     static QString of(zk::trace::ServerState state, bool polled);
-    // Returns the name of the server's state, or NO LOG if that is unknown.
+    // Returns the name of the server's state, or UNKNOWN.
     static QString stateOf(const SceneServer& server);
-    // Returns the server's ID. A number that only replaces an unknown ID has a question mark.
-    static QString idOf(const Recording& recording, Sid sid);
+    // Returns the server's ID. If that is unknown, returns the part of its address that distinguishes it,
+    // such as "zk-a" or ":2182".
+    static QString nameOf(const Recording& recording, Sid sid);
+    // Returns the server's epoch, or a dash if that is unknown.
+    static QString epochOf(const SceneServer& server);
     // Returns true if the servers are only polled, so that their votes are unknown.
     static bool isPolled(const ElectionScene& scene);
-    // Names the servers that have no log, or returns an empty string if there are none.
+    // Names the servers of which nothing is recorded, or returns an empty string if there are none.
     static QString missingLogs(const ElectionScene& scene);
     // Returns the polled servers that do not respond.
     static std::set<Sid> unresponsive(const ElectionScene& scene);
@@ -71,6 +77,8 @@ class ProtocolText {
     static bool lacksQuorum(const ElectionScene& scene, Sid sid);
     // Formats server IDs as a list, such as "1, 2 and 3".
     static QString list(const std::set<Sid>& servers);
+    // Works like list(), but with nameOf(). Use it for servers that may be polled.
+    static QString list(const Recording& recording, const std::set<Sid>& servers);
     // Formats a duration, such as "742.0 ms" or "12.345 s".
     static QString time(Duration since);
     // Formats a speed: "1:100" for slow motion, or "10:1" for faster than real time.

@@ -89,7 +89,7 @@ std::vector<ServerView> serversOf(const ElectionScene& scene) {
         view.state = server.state;
         view.serving = server.phase == Phase::Broadcast;
         view.epoch = server.epoch;
-        view.zxid = server.zxid;
+        view.zxid = server.zxid.value_or(server.inferred ? zk::Zxid() : zk::ensemble::kUnknownZxid);
     }
     return servers;
 }
@@ -149,6 +149,7 @@ void Recording::begin(const std::vector<ServerView>& servers, Instant at) {
 void Recording::begin(const Recorded& recorded) {
     begin(recorded.servers, recorded.start);
     markMissingLogs(recorded);
+    coverage_ = {.unidentified = recorded.unidentified};
     writes_ = recorded.writes;
     for (const Link& link : recorded.links)
         setLink(link);
@@ -172,6 +173,7 @@ void Recording::markMissingLogs(const Recorded& recorded) {
         server.hasNoLog = server.inferred = true;
         server.state = zk::trace::ServerState::Stopped;
         server.phase = Phase::Down;
+        server.zxid.reset();
     }
     discardFrom(Instant::min());
 }
@@ -190,6 +192,7 @@ Recorded Recording::toRecorded(Instant until) const {
     std::ranges::copy_if(members_, std::back_inserter(made.members), isIn);
     std::ranges::copy_if(notes_, std::back_inserter(made.notes), isIn);
 
+    made.unidentified = coverage_.unidentified;
     made.writes = writes_;
     cutWritesAfter(made.writes, made.end, Write::Outcome::Waiting);
     made.hasNewNotes = hasNewNotes();
@@ -209,6 +212,7 @@ void Recording::restore(Contents contents) {
     members_ = std::move(contents.recorded.members);
     notes_ = std::move(contents.recorded.notes);
     writes_ = std::move(contents.recorded.writes);
+    coverage_.unidentified = std::move(contents.recorded.unidentified);
     cutWritesAfter(writes_, end_, Write::Outcome::ConnectionLost);
     written_ = std::move(contents.savedNotes);
     checkpoints_.assign(1, {std::move(contents.first)});

@@ -63,11 +63,10 @@ class Recording : public QObject {
     using Write = zk::recording::Write;
     using Handshake = zk::recording::Handshake;
 
-    // What a monitor knows about an ensemble beyond the states of the polled servers. It is not saved.
+    // What a monitor knows about an ensemble beyond the states of the polled servers.
     struct Coverage {
-        std::size_t missing = 0; // The number of voters that are not polled.
-        // The addresses of the servers whose IDs are unknown, by the numbers that replace those IDs.
-        std::map<Sid, std::string> unidentified{};
+        std::size_t missing = 0; // The number of voters that are not polled. It is not saved.
+        std::map<Sid, zk::client::Address> unidentified{}; // See Recorded::unidentified.
     };
 
     // A copy of a recording from which it can be continued.

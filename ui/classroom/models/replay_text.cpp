@@ -124,7 +124,7 @@ QString timeoutTitle(ReplayStep step, const ElectionScene& scene) {
         .arg(length);
 }
 
-ProtocolText::Caption lookingCaption(const ReplayStep& step) {
+ProtocolText::Caption lookingCaption(const ReplayStep& step, const ElectionScene& scene) {
     const ReplayStep::Part& part = firstPartOf(step);
     if (part.was == ServerState::Leading)
         return {aboutServers(step, ReplayText::tr("Server %1 stops leading"),
@@ -134,9 +134,12 @@ ProtocolText::Caption lookingCaption(const ReplayStep& step) {
                           "A leader resigns when it loses its quorum, because it can no longer commit.")
                     : ReplayText::tr("It becomes LOOKING, and joins the next election.")};
 
-    const QString detail = part.vote
-                               ? ReplayText::tr("Every server that joins an election first votes for itself.")
-                               : ReplayText::tr("A LOOKING server serves neither reads nor writes.");
+    QString detail = ReplayText::tr("A LOOKING server serves neither reads nor writes.");
+    // No earlier step shows the failure of a leader that has reported nothing.
+    if (const auto leader = scene.servers.find(part.formerLeader);
+        part.formerLeader != 0 && leader != scene.servers.end() && leader->second.hasNoLog)
+        detail =
+            oneAfterTheOther({ReplayText::tr("Server %1 was the leader.").arg(part.formerLeader), detail});
     if (isStartOfServers(step))
         return {aboutServers(step, ReplayText::tr("Server %1 starts and looks for a leader"),
                              ReplayText::tr("Servers %1 start and look for a leader")),
@@ -214,9 +217,9 @@ QString whyElected(const zk::trace::Vote& winner, const ElectionScene& scene) {
     if (ProtocolText::isOutdated(winner, scene)) return why;
     for (const Sid sid : scene.running()) {
         const SceneServer& rival = scene.servers.at(sid);
-        if (sid == winner.leader || !scene.joined(sid, winner.leader)) continue;
+        if (sid == winner.leader || !scene.joined(sid, winner.leader) || !rival.zxid) continue;
         const QString lost =
-            ProtocolText::compare(winner, {sid, rival.zxid, 0, rival.epoch}, rival.polls).caption;
+            ProtocolText::compare(winner, {sid, *rival.zxid, 0, rival.epoch}, rival.polls).caption;
         if (lost.isEmpty())
             return ReplayText::tr(
                        "Server %1 is a better candidate, but the quorum agreed before it was considered.")
@@ -398,11 +401,13 @@ ProtocolText::Caption ReplayText::captionOf(const Recording& recording, const Re
     case StepKind::Timeout:
         return {timeoutTitle(step, scene),
                 tr("Silence counts as a failure only after a timeout. The replay shortens this wait.")};
-    case StepKind::Looking: return lookingCaption(step);
+    case StepKind::Looking: return lookingCaption(step, scene);
     case StepKind::FirstVotes: return firstVotesCaption(step, scene);
     case StepKind::VoteChange: return voteChangeCaption(step, scene);
-    case StepKind::FinalWait:
-        return {tr("Before deciding, a server waits %1 for a better vote").arg(stepDurationText(step.length)),
+    case StepKind::FinalWait: // The step can be longer, because Apache ZooKeeper restarts the wait at each
+                              // vote.
+        return {tr("Before deciding, a server waits %1 for a better vote")
+                    .arg(stepDurationText(ElectionScene::kFinalizeWait)),
                 tr("A quorum agrees, but a better candidate could still appear.")};
     case StepKind::Decided: return decisionCaption(step, scene);
     case StepKind::NoLeader:

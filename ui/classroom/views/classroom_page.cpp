@@ -3,7 +3,7 @@
 #include "ui/bridge/text.h"
 #include "ui/browser/views/connection_tabs.h"
 #include "ui/chart/views/zxid_chart.h"
-#include "ui/classroom/models/polled_servers.h"
+#include "ui/classroom/models/recorded_zxids.h"
 #include "ui/classroom/views/course_export.h"
 #include "ui/classroom/views/diagram_view.h"
 #include "ui/classroom/views/ensemble_actions.h"
@@ -88,28 +88,6 @@ constexpr int kWindowHeightForLowerPart = 860;
 // The height of the window's and the page's bars, with room for one banner.
 constexpr int kHeightAroundDiagram = 262;
 } // namespace
-
-static zk::health::ZxidRecorder replayedZxids(const Recording& recording) {
-    zk::health::ZxidRecorder recorder;
-    recorder.sample(serversOf(recording.contents(recording.start()).first), recording.start());
-
-    const auto& events = recording.events();
-    auto next = events.begin();
-    zk::ensemble::Links cuts;
-    for (const Recording::Link& link : recording.links()) {
-        const auto later = std::ranges::lower_bound(events, link.at, {}, &zk::trace::Event::at);
-        recorder.recordEvents({std::exchange(next, later), later});
-        if (link.cut)
-            cuts.insert({link.from, link.to});
-        else
-            cuts.erase({link.from, link.to});
-        recorder.sampleLinks(cuts, link.at);
-    }
-    recorder.recordEvents({next, events.end()});
-
-    PolledServers::markGaps(recording, recorder);
-    return recorder;
-}
 
 // Returns the time just before the election's first decision, which the chart's band for it contains.
 static std::optional<Instant> votingTimeOf(const Replay* election) {
@@ -701,7 +679,7 @@ void ClassroomPage::showChartOf(ClassroomEnsemble* shown) {
     if (shown == nullptr) return;
     if (lab != nullptr) return showLabChart(*lab, *shown);
 
-    const auto replay = std::make_shared<std::optional<zk::health::ZxidRecorder>>();
+    const auto replay = std::make_shared<std::optional<RecordedZxids>>();
     connect(&shown->playback(), &Playback::moved, chartLink_.get(), [this] { chart_->invalidate(); });
     connect(&shown->recording(), &Recording::changed, chartLink_.get(), [this, replay] {
         replay->reset();
@@ -709,10 +687,8 @@ void ClassroomPage::showChartOf(ClassroomEnsemble* shown) {
     });
     chart_->setSource([replay, source = QPointer(shown)](std::chrono::seconds range) {
         if (!source) return zk::health::MetricHistory();
-        const Instant moment = source->playback().moment();
-        std::optional<zk::health::ZxidRecorder>& recorder = *replay;
-        if (!recorder) recorder = replayedZxids(source->recording());
-        return recorder->history(moment, range, {});
+        if (!*replay) replay->emplace(source->recording());
+        return (*replay)->history(source->playback().moment(), range);
     });
 }
 

@@ -294,7 +294,8 @@ void EnsembleActions::fill(QMenu& menu) {
     QMenu* const servers = menu.addMenu(tr("Select a se&rver"));
     for (const Sid sid : zk::ensemble::serverIds(ensemble_->servers())) {
         QAction* const item =
-            servers->addAction(tr("Server %1").arg(sid), this, [this, sid] { view_.choose(sid); });
+            servers->addAction(tr("Server %1").arg(ProtocolText::nameOf(ensemble_->recording(), sid)), this,
+                               [this, sid] { view_.choose(sid); });
         item->setCheckable(true);
         item->setChecked(sid == view_.chosen());
     }

@@ -138,7 +138,7 @@ void Scrubber::drawMarks(QPainter& painter) const {
         const bool crashed = mark.state == ServerState::Crashed;
         painter.setPen(QPen(crashed ? theme.crashed : theme.quiet, 1.5));
         painter.drawLine(QPointF(mark.x, groove().top() - 7), QPointF(mark.x, groove().top() - 2));
-        if (mark.x < free) continue;
+        if (mark.x < free || recording.coverage().unidentified.contains(mark.sid)) continue;
 
         painter.drawText(QRectF(mark.x - 15, 0, 30, groove().top() - 7), Qt::AlignHCenter | Qt::AlignBottom,
                          QString::number(mark.sid));

@@ -72,11 +72,12 @@ void TimelineView::listServers(QMenu& menu) {
         all.insert(sid);
 
     for (const Sid sid : all) {
-        QAction* const item = menu.addAction(tr("Server &%1").arg(sid), this, [this, sid] {
-            TimelineFilter next = filter_;
-            if (next.hiddenServers.erase(sid) == 0) next.hiddenServers.insert(sid);
-            setFilter(next);
-        });
+        QAction* const item = menu.addAction(
+            tr("Server &%1").arg(ProtocolText::nameOf(ensemble_->recording(), sid)), this, [this, sid] {
+                TimelineFilter next = filter_;
+                if (next.hiddenServers.erase(sid) == 0) next.hiddenServers.insert(sid);
+                setFilter(next);
+            });
         item->setCheckable(true);
         item->setChecked(!filter_.hiddenServers.contains(sid));
     }

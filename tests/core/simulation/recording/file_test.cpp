@@ -49,6 +49,20 @@ TEST(RecordingFile, HasVersionTwoOnlyIfItContainsLoggedEvents) {
     EXPECT_EQ(sentenceFor(write(recorded)), "it was read");
 }
 
+TEST(RecordingFile, HasVersionFiveOnlyIfAnIdOrAZxidIsUnknown) {
+    Recorded unnamed = sample(), unread = sample();
+    unnamed.unidentified[unnamed.servers.front().sid] = {"zk-a", 2182};
+    unread.servers.front().zxid = Zxid(-1);
+
+    for (const Recorded& recorded : {unnamed, unread}) {
+        EXPECT_TRUE(write(recorded).starts_with(R"({"vivarium":"recording","version":5,)"));
+        const auto made = read(write(recorded), "class.jsonl");
+        ASSERT_TRUE(made) << made.error().message();
+        expectSame(*made, recorded);
+        EXPECT_TRUE(made->unidentified == recorded.unidentified);
+    }
+}
+
 TEST(RecordingFile, IsCompressedIfItsNameEndsInGz) {
     const std::string plain = testing::TempDir() + "recording_test.jsonl";
     for (const std::string& file : {plain, plain + ".gz", plain + ".snappy"}) {
@@ -90,8 +104,8 @@ TEST(RecordingFile, SaysWhatIsWrongWithOneThatCannotBeRead) {
     EXPECT_EQ(sentenceFor("{\"znodes\": []}\n"), none);
 
     EXPECT_EQ(
-        sentenceFor("{\"vivarium\":\"recording\",\"version\":5}\n"),
-        "The recording class.jsonl has format version 5, but this program supports only versions 1 to 4. "
+        sentenceFor("{\"vivarium\":\"recording\",\"version\":6}\n"),
+        "The recording class.jsonl has format version 6, but this program supports only versions 1 to 5. "
         "Open it with a newer version of Vivarium.");
 
     const std::size_t last = whole.rfind("{\"ns\"");

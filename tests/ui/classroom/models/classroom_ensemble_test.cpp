@@ -8,13 +8,14 @@
 #include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 #include "ui/classroom/models/classroom_ensemble.h"
-#include "ui/classroom/models/polled_servers.h"
 #include "ui/classroom/models/protocol_text.h"
+#include "ui/classroom/models/recorded_zxids.h"
 #include "ui/classroom/models/slide.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>
 
+#include <QRegularExpression>
 #include <QTest>
 
 namespace viv::test {
@@ -121,12 +122,8 @@ TEST(ClassroomEnsemble, TheZxidChartHasAGapWhileNothingWasPolled) {
         saved->events[each].at = saved->end = Instant(seconds(10 * each));
     Recording recording;
     recording.begin(*saved);
-    zk::health::ZxidRecorder recorder;
-    recorder.sample(saved->servers, saved->start);
-    recorder.recordEvents(saved->events);
-    PolledServers::markGaps(recording, recorder);
 
-    const auto history = recorder.history(Instant(seconds(30)), seconds(40), {});
+    const auto history = RecordedZxids(recording).history(Instant(seconds(30)), seconds(40));
     EXPECT_EQ(zk::health::chartOf(history, zk::health::Metric::Zxid).runs.size(), 2U);
     for (const auto& point : history.members.at(0).points)
         EXPECT_EQ(point.zxid.has_value(), point.time.ms < 10'000 || point.time.ms >= 20'000) << point.time.ms;
@@ -151,6 +148,31 @@ TEST(ClassroomEnsemble, ARemoteServerWithoutAResponseIsNotCalledDown) {
     EXPECT_EQ(told.reason.toStdString(), "A server without a response may be down or only unreachable.");
     EXPECT_EQ(ProtocolText::of(scene.servers.at(1).state, true).toStdString(), "NO RESPONSE");
     EXPECT_EQ(ProtocolText::of(ServerState::Stopped, false).toStdString(), "STOPPED");
+}
+
+// Checks that no view of a recording, and no text of its chart, gives a server a number.
+void expectNoServerIds(const Recording& recording) {
+    QStringList texts;
+    for (const View view : {View::Votes, View::Logs, View::Timeline}) {
+        const Frame frame = layOutDiagram(
+            {.recording = recording, .moment = recording.end(), .view = view, .captioned = true},
+            {1300, 520});
+        texts += frame.description;
+        for (const FrameItem& item : frame.items) {
+            texts += item.explanation;
+            if (item.server && !item.key.isEmpty())
+                texts += QLatin1String("server ") + drawnTexts(frame, item.key).value(0);
+        }
+    }
+
+    const auto history = RecordedZxids(recording).history(recording.end(), std::chrono::minutes(1));
+    for (const zk::health::MemberHistory& member : history.members)
+        EXPECT_FALSE(member.id);
+    for (const zk::health::HistoryNote& note : zk::health::chartNotes(history))
+        texts += QString::fromStdString(note.text.english());
+
+    static const QRegularExpression kId(QStringLiteral(R"([Ss]ervers? \d+(?!\d|\.\d))"));
+    EXPECT_EQ(texts.filter(kId).join(u'\n').toStdString(), "");
 }
 
 // Each seed polls a random part of an ensemble, with or without its IDs, while the leader changes.
@@ -190,6 +212,12 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
             for (const char* const unknown : {"already the leader", "beats", "quorum", "follows server"})
                 EXPECT_FALSE(frame.description.contains(QLatin1String(unknown))) << unknown;
         }
+
+        if (hasIds) continue;
+        expectNoServerIds(ensemble.recording());
+        const auto saved = zk::recording::read(zk::recording::write(ensemble.toRecorded()), "polled.jsonl");
+        ASSERT_TRUE(saved) << saved.error().message();
+        expectNoServerIds(ClassroomEnsemble(*saved).recording());
     }
 }
 

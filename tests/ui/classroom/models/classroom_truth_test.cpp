@@ -4,6 +4,7 @@
 // the seeds.
 #include "control/attached.h"
 #include "control/control.h"
+#include "explain/explain.h"
 #include "local/lab.h"
 #include "net/dialer.h"
 #include "sim/sim_ensemble.h"
@@ -16,6 +17,7 @@
 #include "ui/classroom/models/diagram_logs_columns.h"
 #include "ui/classroom/models/replay_text.h"
 #include "ui/classroom/models/write_client.h"
+#include "ui/operate/models/log_analysis.h"
 
 #include <gtest/gtest.h>
 
@@ -124,6 +126,53 @@ struct ServerHistory {
     bool isVoting_ = false;
 };
 
+// While the servers vote, each slide must show either the previous slide's vote or a change from it. A server
+// that has just become LOOKING must first vote for itself.
+void expectVotesToContinue(const Recording& recording, const Replay& election) {
+    std::map<Sid, QString> shown;
+    for (const ReplayStep& step : election.steps) {
+        if (!step.isVoting()) {
+            shown.clear();
+            continue;
+        }
+
+        const DiagramInput input{.recording = recording,
+                                 .moment = step.until,
+                                 .captioned = true,
+                                 .replay = &election,
+                                 .step = &step};
+        const Frame frame = layOutDiagram(input, {1300, 520});
+        for (const auto& [sid, server] : input.scene().servers) {
+            if (server.state != ServerState::Looking || server.observer) continue;
+            const QString cell = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(3);
+            const bool restarts = step.kind == ReplayStep::Kind::Looking && step.servers.contains(sid);
+            if (shown.contains(sid) && !restarts && cell != QStringLiteral("–")) {
+                const QString expected =
+                    shown[sid] == QStringLiteral("–") ? QString::number(sid) : shown[sid];
+                EXPECT_EQ(cell.section(u' ', 0, 0).toStdString(), expected.toStdString())
+                    << frame.description.toStdString();
+            }
+            shown[sid] = cell.section(u' ', -1);
+        }
+    }
+}
+
+void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
+    const LogGrid grid = logGridOf({.recording = recording, .moment = moment});
+    for (const LogRow& leader : grid.rows) {
+        if (leader.state != ServerState::Leading) continue;
+        zk::Zxid committed(leader.epoch, 0);
+        for (const LogCell& cell : leader.cells)
+            if (cell.entry.committed) committed = std::max(committed, cell.entry.zxid);
+
+        for (const LogRow& row : grid.rows)
+            for (const LogCell& cell : row.cells)
+                if (cell.entry.committed && cell.entry.zxid.epoch() == leader.epoch) {
+                    EXPECT_LE(cell.entry.zxid, committed) << "Server " << row.sid;
+                }
+    }
+}
+
 struct TruthCounts {
     int faults = 0, elections = 0, steps = 0, followers = 0, comparisons = 0, quorums = 0;
     int votes = 0, tallies = 0, predictions = 0, writes = 0;
@@ -164,6 +213,7 @@ class WatchedEnsemble {
         for (const Replay& election : ensemble_.recording().elections()) {
             ++counts_.elections;
             checkCause(election);
+            expectVotesToContinue(recording(), election);
             for (const ReplayStep& step : election.steps)
                 checkStep(election, step);
             checkOtherViews(election.until());
@@ -297,6 +347,7 @@ class WatchedEnsemble {
         if (step.kind == ReplayStep::Kind::VoteChange) checkChanges(step, caption.reason, frame);
         checkTally(frame, scene);
         checkPrediction(plain, step.until);
+        expectNoCommitBeforeTheLeader(recording(), step.until);
 
         for (const FrameItem& item : frame.items)
             if (step.kind <= ReplayStep::Kind::Decided && item.key.startsWith(QLatin1String("arrow:"))) {
@@ -304,7 +355,7 @@ class WatchedEnsemble {
                     << "This vote does not count.";
             }
         for (const auto& [sid, part] : step.servers)
-            checkPart(step, sid, part);
+            checkPart(election, step, sid, part);
 
         static const QRegularExpression kQuorum(QStringLiteral(R"(needs (\d+) of (\d+) votes)"));
         const QRegularExpressionMatch quorum = kQuorum.match(caption.reason);
@@ -525,11 +576,14 @@ class WatchedEnsemble {
     }
 
     // Checks that the server reported, during the step, what the step says about it.
-    void checkPart(const ReplayStep& step, Sid sid, const ReplayStep::Part& part) {
+    void checkPart(const Replay& election, const ReplayStep& step, Sid sid, const ReplayStep::Part& part) {
         using enum ReplayStep::Kind;
         using zk::jute::PacketType;
         // Simultaneous steps are a few nanoseconds apart.
-        const Instant earliest = step.from - std::chrono::microseconds(1);
+        Instant earliest = step.from - std::chrono::microseconds(1);
+        // These stages also have events from the time of the stages before them.
+        if (step.kind == VoteChange || (&step != election.steps.data() && (&step - 1)->kind == Truncated))
+            earliest = election.began - std::chrono::microseconds(1);
 
         const auto reported = [&]<class What>(Sid by, const std::function<bool(const What&)>& matches) {
             return std::ranges::any_of(recording().events(), [&](const Event& event) {
@@ -688,6 +742,62 @@ TEST(ClassroomTruth, SampledLogsShowNoCommitOnAMinorityAndDoNotGrowAcrossACut) {
         EXPECT_TRUE(isDrawnCommitted()) << seed;
         EXPECT_EQ(recording.sceneAt(cut).servers.at(fastest).zxid, logged) << seed;
         EXPECT_EQ(recording.sceneAt(cut).servers.at(5).zxid, logged) << seed;
+    }
+}
+
+// Server 1 rejoins a busy leader, and receives transactions that are newer than the leader's latest sample.
+TEST(ClassroomTruth, ARejoiningFollowerDoesNotCommitBeforeItsSampledLeader) {
+    std::vector<zk::ensemble::ServerView> servers(3);
+    for (Sid sid = 0; zk::ensemble::ServerView & server : servers) {
+        server.sid = ++sid;
+        server.state = sid == 3 ? ServerState::Leading : ServerState::Following;
+        server.serving = sid != 1;
+        server.epoch = 1;
+        server.zxid = zk::Zxid(1, 7);
+    }
+
+    const Instant at(std::chrono::seconds(1));
+    Recording recording;
+    recording.begin(servers, {});
+    recording.recordEvents(
+        {{at, {}, 1, zk::trace::SyncStarted{1, zk::jute::PacketType::Diff, zk::Zxid(1, 9)}},
+         {at, {}, 1, zk::trace::SyncFinished{1, zk::Zxid(1, 9)}},
+         {at, {}, 1, zk::trace::Serving{1}}});
+    EXPECT_TRUE(logGridOf({.recording = recording, .moment = at}).rows.at(0).cells.back().entry.committed);
+    expectNoCommitBeforeTheLeader(recording, at);
+}
+
+// A text log has a server's zxid only in its first vote, and nothing about a leader after it was killed.
+TEST(ClassroomTruth, HoldsInReplaysOfLogs) {
+    for (const std::string release : {"3.4.13", "3.9.3", "vivarium"}) {
+        SCOPED_TRACE(release);
+        const auto inputs =
+            zk::explain::inputsAt(VIV_TESTS_DIR "/vectors/logs/" + release + "/leader-killed.log.gz");
+        const ClassroomEnsemble opened(
+            recordingOf(zk::explain::explainLogs(inputs.value()).value().elections.back()));
+        const Recording& recording = opened.recording();
+
+        QString captions;
+        for (const Replay& election : recording.elections()) {
+            expectVotesToContinue(recording, election);
+            for (const ReplayStep& step : election.steps) {
+                const DiagramInput input{.recording = recording,
+                                         .moment = step.until,
+                                         .captioned = true,
+                                         .replay = &election,
+                                         .step = &step};
+                const Frame frame = layOutDiagram(input, {1300, 520});
+                captions += drawnTexts(frame, QStringLiteral("caption")).join(u' ') + u'\n';
+                for (const auto& [sid, server] : input.scene().servers) {
+                    const QString zxid = drawnTexts(frame, QStringLiteral("vote:%1").arg(sid)).value(2);
+                    if (server.phase == Phase::Broadcast || step.kind == ReplayStep::Kind::FirstVotes) {
+                        EXPECT_EQ(zxid == QStringLiteral("–"), server.phase != Phase::Election)
+                            << frame.description.toStdString();
+                    }
+                }
+            }
+        }
+        EXPECT_TRUE(captions.contains(QLatin1String("Server 3 was the leader."))) << captions.toStdString();
     }
 }
 

@@ -15,7 +15,7 @@ using zk::trace::ServerState;
 std::string sceneText(const ElectionScene& scene) {
     std::string text;
     for (const auto& [sid, server] : scene.servers) {
-        text += std::to_string(sid) + " " + std::string(name(server.state)) + " " + hex(server.zxid) +
+        text += std::to_string(sid) + " " + std::string(name(server.state)) + " " + hex(server.zxid.value()) +
                 " votes " + (server.vote ? std::to_string(server.vote->leader) : "-") + " heard";
         for (const auto& [from, vote] : server.heard)
             text += " " + std::to_string(from) + ":" + std::to_string(vote.leader);
@@ -170,7 +170,7 @@ TEST(Recording, DiscardsTheOlderHalfAndKeepsItsFinalState) {
     EXPECT_LE(recording.events().size(), Recording::kMostEvents);
     EXPECT_GT(recording.start(), Instant());
     EXPECT_EQ(recording.sceneAt(recording.start()).servers.at(1).state, ServerState::Standalone);
-    EXPECT_EQ(recording.sceneAt(recording.end()).servers.at(1).zxid.counter(), Recording::kMostEvents + 1);
+    EXPECT_EQ(recording.sceneAt(recording.end()).servers.at(1).zxid->counter(), Recording::kMostEvents + 1);
 }
 
 // Saving and loading a recording must not change any scene.

@@ -111,6 +111,7 @@ TEST(Replays, TheWriteOfAMinorityStallsAndIsTruncatedAlsoInASavedRecording) {
                                "A quorum elects server 3", "Write at server 3", "has succeeded",
                                "cannot open a session at server 4 A LOOKING", "does not have 1·2"}));
     EXPECT_TRUE(five.narrates({"Server 5 stops leading A leader resigns"}));
+    EXPECT_TRUE(five.narrates({"does not have 1·2", "Servers 4 and 5 are synchronised"}));
     EXPECT_FALSE(five.narrates({"survives"}));
 
     QString conclusion;
@@ -229,7 +230,7 @@ TEST(Replays, ADiscardedWriteIsNarratedAfterManyLaterWrites) {
     ASSERT_TRUE(scene.servers.at(2).log.hasEarlier);
     scene.servers.at(3).phase = Phase::Discovery;
     scene.applyEvent(
-        {{}, {}, 2, zk::trace::PacketSent{3, zk::jute::PacketType::Snap, scene.servers.at(2).zxid}});
+        {{}, {}, 2, zk::trace::PacketSent{3, zk::jute::PacketType::Snap, *scene.servers.at(2).zxid}});
     ASSERT_TRUE(scene.servers.at(3).log.sync);
     EXPECT_EQ(scene.servers.at(3).log.sync->removed, end.servers.at(3).log.sync.value().removed);
     EXPECT_TRUE(three.narrates({"does not have 1·2"}));
@@ -280,11 +281,11 @@ TEST(Replays, AMemberWithoutEventsIsUnknown) {
         for (const ReplayStep& step : replay.steps) {
             const Frame frame = frameOfStep(opened.recording(), replay, step);
             EXPECT_EQ(drawnTexts(frame, QStringLiteral("server:%1").arg(missing)).value(1).toStdString(),
-                      "NO LOG");
+                      "UNKNOWN");
             EXPECT_FALSE(
                 drawnTexts(frame, QStringLiteral("vote:2")).contains(QLatin1String("lost its leader")));
         }
-        EXPECT_NE(narrationOf(opened.recording()).find("has no log"), std::string::npos);
+        EXPECT_NE(narrationOf(opened.recording()).find("reported nothing"), std::string::npos);
         EXPECT_EQ(statusOf(diagramInputOf(opened, nullptr)).toStdString(), "Logs of 2 of 3 servers");
     }
 }
@@ -315,6 +316,53 @@ TEST(Replays, AChangeStartsFromTheVoteThatWasShown) {
                   .value(3)
                   .toStdString(),
               "1 → 3");
+}
+
+// Server 3 starts only after server 1 has changed its vote, and its own vote is reported last.
+TEST(Replays, TheVotesHaveFixedStagesWhicheverServerIsSlow) {
+    using enum ReplayStep::Kind;
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    const auto at = &SimulatedClassroom::at;
+    const auto vote = [](Sid sid) { return zk::trace::Vote{sid, {}, 1, 0}; };
+    Recording recording;
+    recording.begin(SimulatedClassroom(3).ensemble.servers(), {});
+    recording.recordEvents({{at(1), {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {at(2), {}, 2, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {at(3), {}, 2, zk::trace::VoteSent{1, kLooking, vote(2)}},
+                            {at(4), {}, 1, zk::trace::VoteSent{2, kLooking, vote(1)}},
+                            {at(5), {}, 1, zk::trace::VoteReceived{2, kLooking, vote(2)}},
+                            {at(5), {}, 1, zk::trace::VoteSent{2, kLooking, vote(2)}},
+                            {at(6), {}, 3, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {at(7), {}, 1, zk::trace::VoteReceived{3, kLooking, vote(3)}},
+                            {at(7), {}, 1, zk::trace::VoteSent{2, kLooking, vote(3)}},
+                            {at(8), {}, 3, zk::trace::VoteSent{2, kLooking, vote(3)}}});
+    recording.extendTo(at(5000));
+
+    std::vector<std::pair<ReplayStep::Kind, std::string>> slides;
+    const Replay& replay = recording.elections().at(0);
+    for (const ReplayStep& step : replay.steps) {
+        QStringList votes;
+        for (const Sid sid : {1, 2, 3})
+            votes +=
+                drawnTexts(frameOfStep(recording, replay, step), QStringLiteral("vote:%1").arg(sid)).value(3);
+        slides.emplace_back(step.kind, votes.join(u'|').toStdString());
+    }
+    const decltype(slides) expected{
+        {Looking, "–|–|–"}, {FirstVotes, "1|2|3"}, {VoteChange, "1 → 3|2|3"}, {NoLeader, "3|2|3"}};
+    EXPECT_EQ(slides, expected);
+}
+
+TEST(Replays, AServerThatSendsOnlyAnAdoptedVoteStillStartsFromItsOwn) {
+    constexpr auto kLooking = zk::trace::ServerState::Looking;
+    Recording recording;
+    recording.begin(SimulatedClassroom(3).ensemble.servers(), {});
+    recording.recordEvents({{{}, {}, 1, zk::trace::StateChanged{kLooking, {}, 0, {}}},
+                            {{}, {}, 1, zk::trace::VoteReceived{3, kLooking, {3, {}, 1, 0}}},
+                            {{}, {}, 1, zk::trace::VoteSent{2, kLooking, {3, {}, 1, 0}}}});
+    const std::string text = narrationOf(recording);
+    EXPECT_NE(text.find("changes its vote to server 3", text.find("Server 1 votes for itself")),
+              std::string::npos)
+        << text;
 }
 
 TEST(Replays, ASampleShowsNoCommitWithoutAQuorum) {

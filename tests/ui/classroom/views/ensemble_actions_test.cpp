@@ -88,7 +88,7 @@ TEST(EnsembleActions, AServerWithANewerZxidLeadsAndAWipedOneHasNone) {
         three.settle();
     };
 
-    const zk::Zxid before = zxid(1);
+    const auto before = zxid(1);
     down(ClassroomEnsemble::Verb::Advance, 1);
     EXPECT_GT(zxid(1), before) << "at the moment that is shown";
 
@@ -107,7 +107,7 @@ TEST(EnsembleActions, AZnodeIsProposedAcknowledgedAndCommitted) {
     three.start({1, 2, 3});
     three.go(2000);
 
-    const zk::Zxid before = three.ensemble.scene().servers.at(1).zxid;
+    const auto before = three.ensemble.scene().servers.at(1).zxid;
     three.ensemble.writeAt(1);
     EXPECT_TRUE(QTest::qWaitFor(
         [&] {

@@ -144,11 +144,12 @@ QStringList missingServerFacts(const Frame& frame, const ElectionScene& scene, V
         const QString row = layoutTextOf(
             frame, (view == View::Votes ? QStringLiteral("vote:%1") : QStringLiteral("log:%1")).arg(sid));
         const QString all =
-            row + u' ' + layoutTextOf(frame, QStringLiteral("entry:%1:%2").arg(sid).arg(server.zxid.value));
+            row + u' ' + layoutTextOf(frame, QStringLiteral("entry:%1:%2").arg(sid).arg(server.zxid->value));
 
-        const bool hasZxid = view == View::Votes || server.zxid.counter() > 0; // A log has only transactions.
+        const bool hasZxid =
+            view == View::Votes || server.zxid->counter() > 0; // A log has only transactions.
         if (hasZxid &&
-            !all.contains(QStringLiteral(u"%1·%2").arg(server.zxid.epoch()).arg(server.zxid.counter())))
+            !all.contains(QStringLiteral(u"%1·%2").arg(server.zxid->epoch()).arg(server.zxid->counter())))
             faults += QStringLiteral("no zxid of server %1").arg(sid);
 
         QStringList words = row.split(u' ');

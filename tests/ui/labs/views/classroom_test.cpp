@@ -96,7 +96,7 @@ TEST_F(Classroom, ShowsTheElectedLeaderOfALabAndTheReason) {
 TEST_F(Classroom, ReplaysAFailoverUnderLoadAndThenTheRejoiningServer) {
     using Kind = ReplayStep::Kind;
     console->lab()->load().setRunning(true);
-    ASSERT_TRUE(wait([this] { return classroom->ensemble()->scene().servers.at(1).zxid.counter() > 30; }));
+    ASSERT_TRUE(wait([this] { return classroom->ensemble()->scene().servers.at(1).zxid->counter() > 30; }));
     EXPECT_TRUE(playback().isFollowing());
     const std::size_t before = elections().size();
     const Sid crashed = leader();
@@ -213,7 +213,7 @@ TEST_F(Classroom, OnlyTheWriteOfTheMajoritySurvivesAPartitionUnderLoad) {
         });
     };
     console->lab()->load().setRunning(true);
-    ASSERT_TRUE(wait([this] { return classroom->ensemble()->scene().servers.at(1).zxid.counter() > 30; }));
+    ASSERT_TRUE(wait([this] { return classroom->ensemble()->scene().servers.at(1).zxid->counter() > 30; }));
     const QSizeF size = classroom->view().frame().size;
 
     click("classroom.partition");
