@@ -150,13 +150,13 @@ TEST_F(SmallScreens, TheClassroomsChartFitsAndFollowsThePlayback) {
     auto* classroom = tour.window().findChild<ClassroomPage*>();
     tour.window().showWorkspace(classroom);
     ASSERT_TRUE(tour.wait([&] { return classroom->ensemble() != nullptr; }));
+    classroom->ensemble()->playback().setSlowness(1); // A step of a replay has no chart.
     tour.press("showChart", classroom);
     const auto states = [&](const char* text) {
         return classroom->findChild<HistoryPlot*>()->accessibleDescription().contains(QLatin1String(text));
     };
     ClassroomEnsemble& ensemble = *classroom->ensemble();
     ensemble.actOnAll(zk::ensemble::Verb::Start);
-    ensemble.playback().setSlowness(1);
     ensemble.playback().play();
     ASSERT_TRUE(tour.wait([&] { return states("elected in"); }));
     expectFits("classroom-chart", kLaptopWindow);

@@ -55,6 +55,28 @@ QString historyValueText(const zk::health::HistoryPoint& point, zk::health::Metr
     return parts.isEmpty() ? QStringLiteral("\u2013") : listed(parts);
 }
 
+// Divides the shared runs wherever their leader changes, and gives each part to its leader. A part remains
+// shared only if it has no leader.
+std::vector<zk::health::ChartRun> runsByLeader(const HistoryPlotData& data) {
+    std::vector<zk::health::ChartRun> parts;
+    for (zk::health::ChartRun& run : zk::health::sharedRuns(*data.history, data.lines.runs)) {
+        if (!run.shared || run.points.size() < 2) {
+            parts.push_back(std::move(run));
+            continue;
+        }
+
+        std::optional<std::size_t> previous;
+        for (std::size_t end = 1; end < run.points.size(); ++end) {
+            const auto leader = data.leaderOf(run.member, run.points[end].time);
+            if (end == 1 || leader != previous)
+                parts.push_back({leader.value_or(run.member), {run.points[end - 1]}, run.halted, !leader});
+            parts.back().points.push_back(run.points[end]);
+            previous = leader;
+        }
+    }
+    return parts;
+}
+
 } // namespace
 
 QPen historyPen(const zk::health::ChartKey& key, const Theme& theme) {
@@ -103,7 +125,7 @@ void HistoryPlot::display(std::shared_ptr<const zk::health::MetricHistory> histo
     if (shown == Metric::Zxid || shown == Metric::Lag || shown == Metric::Writes)
         for (const auto& member : data_.history->members)
             data_.lanes.push_back(zk::health::chartLane(*data_.history, member));
-    runs_ = data_.lanes.empty() ? data_.lines.runs : zk::health::sharedRuns(*data_.history, data_.lines.runs);
+    runs_ = data_.lanes.empty() ? data_.lines.runs : runsByLeader(data_);
     std::ranges::stable_sort(runs_, std::greater(), [](const auto& run) { return run.points.size(); });
     periods_.clear();
     for (const auto& member : data_.history->members)
@@ -191,10 +213,6 @@ QFont HistoryPlot::labelFont() const {
 
 void HistoryPlot::setElectionsActivatable(bool activatable) {
     if (std::exchange(data_.activatable, activatable) != activatable) layOut();
-}
-
-void HistoryPlot::highlightElection(std::optional<zk::Instant> during) {
-    if (std::exchange(data_.highlighted, during) != during) layOut();
 }
 
 void HistoryPlot::reserveCorner(QSize size) {
@@ -288,10 +306,6 @@ void HistoryPlot::drawBackground(QPainter* painter, const QRectF& exposed) {
     painter->drawLines(layout_.marks().grid.data(), int(layout_.marks().grid.size()));
     for (const auto& [box, colour] : layout_.marks().lanes)
         painter->fillRect(box, colour);
-
-    painter->setPen(QPen(theme.accent, 2, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
-    for (const HistoryPlotLayout::Band& band : layout_.marks().bands)
-        if (band.outlined) painter->drawRect(band.box);
 
     for (const HistoryPlotLayout::Label& label : layout_.marks().labels) {
         painter->setFont(label.font);

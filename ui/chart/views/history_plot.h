@@ -1,7 +1,8 @@
 // HistoryPlot draws one metric of a History, with a line for each member and a band for each election. The
 // pointer and the arrow keys select a time, for which the plot shows the members' values. Plots of
 // zxids, lags and writes also have a lane with each member's states, and there members with equal
-// values share one line. Labs and the classroom use it too. Text and lines scale with the widget's font.
+// values share one line, which has their leader's colour. Labs and the classroom use it too. Text and lines
+// scale with the widget's font.
 #pragma once
 
 #include <QtCharts/QChartView>
@@ -44,12 +45,12 @@ class HistoryPlot : public QChartView {
     void setLive(bool live) { data_.live = live; }
     // If `activatable` is true, the user can activate the elections whose exact times are known.
     void setElectionsActivatable(bool activatable);
-    // Outlines the election that contains this time, or removes the outline.
-    void highlightElection(std::optional<zk::Instant> during);
     // If `navigable` is true, the plot emits the three signals that change its time range.
     void setNavigable(bool navigable) { navigable_ = navigable; }
     // Marks the next displayed history as paused at this time, from which its time axis then counts back.
     void setPausedAt(std::optional<zk::WallTime> time) { data_.pausedAt = time; }
+    // Shortens the labels around the lines, for a plot with large text. Call this before display().
+    void setCompact(bool compact) { data_.compact = compact; }
     // Keeps an area in the bottom right corner free, and a right margin of at least its width.
     void reserveCorner(QSize size);
 

@@ -79,6 +79,31 @@ bool lanesLookEqual(const std::vector<zk::health::StatePhase>& one,
 
 } // namespace
 
+// During a partition, two members can be LEADING. A learner's leader has then led for most of the learner's
+// phase. Polls miss most elections, so one polled phase can have several leaders, of which the last counts.
+std::optional<std::size_t> HistoryPlotData::leaderOf(std::size_t member, zk::WallTime time) const {
+    using enum zk::trace::ServerState;
+    const auto own = std::find_if(lanes[member].rbegin(), lanes[member].rend(), [&](const auto& phase) {
+        return phase.from.ms <= time.ms &&
+               (phase.state == Leading || phase.state == Following || phase.state == Observing);
+    });
+    if (own == lanes[member].rend()) return {};
+    if (own->state == Leading) return member;
+
+    std::optional<std::size_t> leader;
+    std::pair<std::int64_t, std::int64_t> best;
+    for (std::size_t other = 0; other < lanes.size(); ++other)
+        for (const zk::health::StatePhase& phase : lanes[other]) {
+            const std::int64_t from = std::max(phase.from.ms, own->from.ms),
+                               to = std::min({phase.to.ms, own->to.ms, time.ms});
+            const std::pair rank(history->polled ? to : to - from, phase.from.ms);
+            if (phase.state != Leading || to < from || (leader && rank < best)) continue;
+            leader = other;
+            best = rank;
+        }
+    return leader;
+}
+
 void HistoryPlotLayout::update(QSize size, const QFont& labelFont, const Theme& theme) {
     size_ = size;
     labelFont_ = labelFont;
@@ -111,7 +136,7 @@ QString HistoryPlotLayout::laneText(zk::trace::ServerState state) const {
 
 QString HistoryPlotLayout::laneName(std::size_t member) const {
     const QString name = fromUtf8(data_.keys[member].shortName);
-    return data_.history->members[member].id ? tr("Server %1").arg(name) : name;
+    return data_.history->members[member].id && !data_.compact ? tr("Server %1").arg(name) : name;
 }
 
 // A member without an ID is identified by its colour, because addresses are too long.
@@ -128,6 +153,13 @@ QString HistoryPlotLayout::endText(const zk::health::ChartEnd& end) const {
                             value);
 }
 
+// A compact plot has the members above their zxid or their status, so that its margin is narrow.
+QStringList HistoryPlotLayout::endLines(const zk::health::ChartEnd& end) const {
+    if (!data_.compact) return {endText(end)};
+    return {rowName(end.members),
+            end.status ? fromCore(end.status) : fromUtf8(zk::health::zxidLabel(end.zxid))};
+}
+
 // Returns the height at which a member's line ends.
 double HistoryPlotLayout::lastYOf(std::size_t member) const {
     const auto last = std::find_if(data_.lines.runs.rbegin(), data_.lines.runs.rend(),
@@ -140,10 +172,12 @@ QString HistoryPlotLayout::rowName(const std::vector<std::size_t>& members) cons
 
     std::vector<zk::Sid> ids;
     ids.reserve(members.size());
-    for (const std::size_t member : members)
+    for (const std::size_t member : members) {
+        if (!data_.history->members[member].id) return tr("%Ln servers", nullptr, int(members.size()));
         ids.push_back(data_.keys[member].style);
+    }
     std::ranges::sort(ids);
-    return tr("Servers %1").arg(serverIdRanges(ids));
+    return data_.compact ? serverIdRanges(ids) : tr("Servers %1").arg(serverIdRanges(ids));
 }
 
 // Gives each lane a row. If `combines` is true, members with IDs share a row if their lanes look equal.
@@ -175,17 +209,23 @@ void HistoryPlotLayout::placeAreas() {
         metrics.horizontalAdvance(data_.live ? QStringLiteral("000") : QStringLiteral("00,000,000"));
     for (const zk::health::ChartLabel& label : data_.lines.labels)
         labels = std::max(labels, metrics.horizontalAdvance(fromUtf8(label.text)));
-    if (!data_.lanes.empty()) labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
+    if (!data_.lanes.empty() && !data_.compact)
+        labels = std::max(labels, metrics.horizontalAdvance(tr("Server %1").arg(1000)));
     for (const std::vector<std::size_t>& members : rows_)
-        if (members.size() > 1)
-            labels = std::max(labels, QFontMetricsF(inBold(labelFont_)).horizontalAdvance(rowName(members)));
+        if (members.size() > 1 || data_.compact)
+            labels = std::max(
+                labels, std::min(size_.width() * 0.3,
+                                 QFontMetricsF(inBold(labelFont_)).horizontalAdvance(rowName(members))));
     const double left = std::ceil(labels) + 10;
 
     // The minimum keeps the plot from changing its width whenever a label does.
-    double right = std::max<double>(data_.ends.empty() && data_.live ? 3 : 8 * row, data_.corner.width());
+    const QFontMetricsF ends(data_.compact ? inBold(labelFont_) : labelFont_);
+    const double usual = (data_.compact ? 4 : 8) * row;
+    double right = std::max<double>(data_.ends.empty() && data_.live ? 3 : usual, data_.corner.width());
     for (const zk::health::ChartEnd& end : data_.ends)
-        right = std::max(
-            right, std::min(size_.width() * 0.4, std::ceil(metrics.horizontalAdvance(endText(end))) + 12));
+        for (const QString& line : endLines(end))
+            right =
+                std::max(right, std::min(size_.width() * 0.4, std::ceil(ends.horizontalAdvance(line)) + 12));
 
     // The lanes take more than their share if that makes their text fit, and the lines keep three rows.
     double lane = std::floor(std::min(row + 4, room * 0.45 / count));
@@ -279,19 +319,15 @@ void HistoryPlotLayout::placeTimeAxis() {
     }
 }
 
-bool HistoryPlotLayout::isHighlighted(const zk::health::HistoryNote& note) const {
-    return data_.highlighted && note.began <= *data_.highlighted && *data_.highlighted <= note.ended;
-}
-
 // Returns the text of an election's label. Level 0 is the shortest, and any high level is the whole text.
 QString HistoryPlotLayout::electionText(const zk::health::HistoryNote& note, std::size_t level) const {
     if (data_.lanes.empty()) return tr("Election");
     const QString text = fromCore(level < note.shorter.size() ? note.shorter[level] : note.text);
-    return data_.canActivate(note) && !isHighlighted(note) ? tr("%1 \u00b7 Replay").arg(text) : text;
+    return data_.canActivate(note) ? tr("%1 \u00b7 Replay").arg(text) : text;
 }
 
 // The labels share the row above the lines, and each is above its band. They first get their shortest text,
-// and then grow while there is room. The highlighted election has priority, and then the newest one.
+// and then grow while there is room. The newest election has priority.
 void HistoryPlotLayout::placeElections() {
     constexpr std::size_t kLevels = 4;
     const Theme& theme = *theme_;
@@ -300,14 +336,11 @@ void HistoryPlotLayout::placeElections() {
     std::vector<std::size_t> order;
     for (std::size_t note = data_.notes.size(); note-- > 0;)
         if (!data_.notes[note].member) order.push_back(note);
-    std::ranges::stable_partition(order, [&](std::size_t note) { return isHighlighted(data_.notes[note]); });
 
     for (const std::size_t note : order) {
         const double from = xOf(data_.notes[note].from), to = xOf(data_.notes[note].to);
         const double band = std::max(std::round(row * (data_.activatable ? 0.5 : 0.35)), to - from);
-        marks_.bands.push_back({{(from + to - band) / 2, row + 1, band, laneArea_.bottom() - row - 1},
-                                note,
-                                isHighlighted(data_.notes[note])});
+        marks_.bands.push_back({{(from + to - band) / 2, row + 1, band, laneArea_.bottom() - row - 1}, note});
     }
 
     std::map<std::size_t, Label> placed;
@@ -320,9 +353,8 @@ void HistoryPlotLayout::placeElections() {
                 if (note > band.note) last = std::min(last, other.box.left() - row);
             }
 
-            const QFont font = band.outlined ? inBold(labelFont_) : labelFont_;
             const QString text = electionText(data_.notes[band.note], level);
-            const double length = QFontMetricsF(font).horizontalAdvance(text);
+            const double length = QFontMetricsF(labelFont_).horizontalAdvance(text);
             const bool isBelowOthers = first > band.box.right() || last < anchor;
             if (isBelowOthers || length > last - first) continue;
 
@@ -333,11 +365,11 @@ void HistoryPlotLayout::placeElections() {
             else if (level > 0)
                 continue;
 
-            const bool isLink = data_.canActivate(data_.notes[band.note]) && !band.outlined;
+            const bool isLink = data_.canActivate(data_.notes[band.note]);
             placed[band.note] = {
                 {std::max(first, std::min(anchor - length / 2, last - length)), 0, length, row},
                 text,
-                font,
+                labelFont_,
                 isLink ? theme.accent : theme.looking,
                 band.note};
         }
@@ -358,10 +390,8 @@ void HistoryPlotLayout::placePhase(const std::vector<std::size_t>& members,
             texts.prepend(QStringLiteral("%1 \u00b7 %2").arg(texts.back(), fromCore(note.shorter.front())));
 
     for (const QString& text : texts) {
-        QRectF box(cell.left() + 6, cell.top(), QFontMetricsF(font).horizontalAdvance(text), cell.height());
-        for (const Band& band : marks_.bands)
-            for (const double edge : {band.box.left(), band.box.right()})
-                if (band.outlined && edge > box.left() - 4 && edge < box.right() + 4) box.moveLeft(edge + 6);
+        const QRectF box(cell.left() + 6, cell.top(), QFontMetricsF(font).horizontalAdvance(text),
+                         cell.height());
         if (box.right() + 2 > cell.right()) continue;
         marks_.labels.push_back(
             {box, text, font, mixed(theme.state(phase.state), theme.text, 0.2), {}, true});
@@ -404,24 +434,32 @@ void HistoryPlotLayout::placeEnds() {
     const Theme& theme = *theme_;
     const double row = std::ceil(QFontMetricsF(labelFont_).height());
     const double room = size_.height() - row - data_.corner.height(), left = area_.right() + 8;
-    const auto count = std::min(std::ssize(data_.ends), std::ptrdiff_t(room / (kSmallestPlotText + 1)));
+    const double lines = data_.compact ? 2 : 1;
+    const auto count =
+        std::min(std::ssize(data_.ends), std::ptrdiff_t(room / lines / (kSmallestPlotText + 1)));
 
     double top = row;
     for (std::ptrdiff_t index = 0; index < count; ++index) {
         const zk::health::ChartEnd& end = data_.ends[std::size_t(index)];
-        const double step = std::min(row, std::floor(room / double(count)));
-        const QFont font = fontForPlotRow(labelFont_, step);
-        const QFontMetricsF metrics(font);
-        const QString text = metrics.elidedText(endText(end), Qt::ElideMiddle, size_.width() - left);
+        const double step = std::min(row, std::floor(room / lines / double(count)));
+        const QFont plain = fontForPlotRow(labelFont_, step);
+        QFont font = data_.compact ? inBold(plain) : plain;
+        const std::size_t first = end.members.front();
+        const auto owner =
+            end.members.size() == 1 ? std::optional(first) : data_.leaderOf(first, data_.lines.to);
 
-        top = std::max(top, std::min(lastYOf(end.members.front()) - step / 2,
-                                     row + room - step * double(count - index)));
-        marks_.labels.push_back(
-            {{left, top, metrics.horizontalAdvance(text), step},
-             text,
-             font,
-             end.members.size() == 1 ? theme.lineOf(data_.keys[end.members.front()].style) : theme.text});
-        top += step;
+        top = std::max(top, std::min(lastYOf(first) - step * lines / 2,
+                                     row + room - step * lines * double(count - index)));
+        for (const QString& line : endLines(end)) {
+            const QFontMetricsF metrics(font);
+            const QString text = metrics.elidedText(line, Qt::ElideMiddle, size_.width() - left);
+            marks_.labels.push_back({{left, top, metrics.horizontalAdvance(text), step},
+                                     text,
+                                     font,
+                                     owner ? theme.lineOf(data_.keys[*owner].style) : theme.text});
+            top += step;
+            font = plain;
+        }
     }
 }
 

@@ -24,15 +24,18 @@ struct HistoryPlotData {
 
     // The setters of HistoryPlot describe these options.
     std::optional<zk::WallTime> pausedAt;
-    std::optional<zk::Instant> highlighted;
     QSize corner{0, 0};
     bool live = true, activatable = false;
     bool statesOnly = false; // True if the lanes fill the plot.
+    bool compact = false;
 
     // Returns true if the user can activate this election to replay it.
     bool canActivate(const zk::health::HistoryNote& note) const {
         return activatable && note.voted != zk::kNever;
     }
+    // Returns the member that this member follows at this time, or else followed last. A leader follows
+    // itself.
+    std::optional<std::size_t> leaderOf(std::size_t member, zk::WallTime time) const;
 };
 
 class HistoryPlotLayout {
@@ -50,7 +53,6 @@ class HistoryPlotLayout {
     struct Band {
         QRectF box;
         std::size_t note = 0;
-        bool outlined = false;
     };
     // Marks holds everything around the lines, in the coordinates of the widget.
     struct Marks {
@@ -81,8 +83,8 @@ class HistoryPlotLayout {
 
   private:
     QString laneName(std::size_t member) const;
+    QStringList endLines(const zk::health::ChartEnd& end) const;
     QString electionText(const zk::health::HistoryNote& note, std::size_t level) const;
-    bool isHighlighted(const zk::health::HistoryNote& note) const;
     double lastYOf(std::size_t member) const;
     std::vector<std::pair<zk::WallTime, QString>> timeTicks(int limit) const;
     QString rowName(const std::vector<std::size_t>& members) const;

@@ -22,6 +22,9 @@ namespace viv {
 
 using zk::health::MetricHistory;
 
+// The delays before the chart reloads. A live slide is on screen for a whole class, so it reloads less often.
+constexpr std::chrono::milliseconds kChartDelay(150), kSlideChartDelay(700);
+
 ZxidChart::ZxidChart(QWidget* parent)
     : QWidget(parent), tools_(new QWidget(this)), canvas_(new QWidget(this)), corner_(new QWidget(canvas_)),
       plot_(new HistoryPlot(canvas_)), metrics_(new QButtonGroup(this)), ranges_(new QComboBox(tools_)),
@@ -65,7 +68,6 @@ ZxidChart::ZxidChart(QWidget* parent)
         reload();
     });
     pace_.setSingleShot(true);
-    pace_.setInterval(150);
     connect(&pace_, &QTimer::timeout, this, &ZxidChart::reload);
 }
 
@@ -93,8 +95,10 @@ void ZxidChart::setElectionsActivatable(bool activatable) {
     plot_->setElectionsActivatable(activatable);
 }
 
-void ZxidChart::highlightElection(std::optional<zk::Instant> during) {
-    plot_->highlightElection(during);
+void ZxidChart::makeCompact() {
+    isCompact_ = true;
+    plot_->setCompact(true);
+    fitControls();
 }
 
 void ZxidChart::setPaused(bool paused) {
@@ -120,7 +124,8 @@ void ZxidChart::zoom(bool in, double anchor) {
 }
 
 void ZxidChart::invalidate() {
-    if (plot_->isVisible() && !range_.pausedAt() && !pace_.isActive()) pace_.start();
+    if (plot_->isVisible() && !range_.pausedAt() && !pace_.isActive())
+        pace_.start(isCompact_ && lab_ ? kSlideChartDelay : kChartDelay);
 }
 
 // The chart of an idle lab only scrolls, and is constant once the last change has left the time range.
@@ -135,7 +140,7 @@ void ZxidChart::onSampled() {
 void ZxidChart::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     fitControls();
-    pace_.start();
+    pace_.start(kChartDelay);
 }
 
 void ZxidChart::reload() {
@@ -143,7 +148,7 @@ void ZxidChart::reload() {
     constexpr std::chrono::seconds kShortestSpan(20);
     if (!plot_->isVisible() || plot_->window()->isMinimized()) return;
     // Qt moves a panel out of the window while another tab is in front, and sends no event when it returns.
-    if (plot_->viewport()->visibleRegion().isEmpty()) return pace_.start();
+    if (plot_->viewport()->visibleRegion().isEmpty()) return pace_.start(kChartDelay);
 
     reloaded_ = LiveEnsemble::now();
     const bool paused = range_.pausedAt().has_value();
@@ -168,9 +173,22 @@ void ZxidChart::reload() {
                                });
 }
 
+// Names the members without an ID and a port by their hosts, and gives them colours that no ID has.
+static void nameByHost(std::vector<zk::health::ChartKey>& keys, const MetricHistory& history) {
+    zk::Sid style = 0;
+    for (std::size_t index = 0; index < keys.size(); ++index) {
+        const zk::health::MemberHistory& member = history.members[index];
+        if (member.id || member.address.port != 0) continue;
+        ++style;
+        while (std::ranges::any_of(history.members, [style](const auto& each) { return each.id == style; }))
+            ++style;
+        keys[index] = {style, member.address.host, member.address.host};
+    }
+}
+
 void ZxidChart::display(MetricHistory history) {
-    const bool idle =
-        !source_ && !range_.pausedAt() && zk::health::isIdle(history) && !(lab_ && lab_->load().isRunning());
+    const bool idle = !source_ && !isCompact_ && !range_.pausedAt() && zk::health::isIdle(history) &&
+                      !(lab_ && lab_->load().isRunning());
     idle_->setText(lab_ ? tr("Nothing is being written.") : tr("The last poll found no new writes."));
     idle_->setVisible(idle);
     load_->setVisible(idle && lab_);
@@ -182,9 +200,7 @@ void ZxidChart::display(MetricHistory history) {
 
     auto keys = zk::health::chartKeys(history, health_ ? health_->report()->members
                                                        : std::vector<zk::health::Member>());
-    for (std::size_t member = 0; member < keys.size(); ++member)
-        if (const auto& each = history.members[member]; !each.id && each.address.port == 0)
-            keys[member].name = keys[member].shortName = each.address.host;
+    nameByHost(keys, history);
     plot_->setPausedAt(range_.pausedAt());
     plot_->display(std::make_shared<const MetricHistory>(std::move(history)), std::move(keys),
                    zk::health::Metric(metrics_->checkedId()));
@@ -316,7 +332,7 @@ void ZxidChart::fitControls() {
     const double factor =
         presented ? std::max(kSmallestEnlargement, double(canvas_->height()) / kRowsOnScreen / row) : 1;
 
-    const bool isLow = hasTools && height() < kRowsForTools * row;
+    const bool isLow = isCompact_ || (hasTools && height() < kRowsForTools * row);
     if (isVisible()) tools_->setHidden(isLow);
     menu_->setVisible(isLow || presented);
     leave_->setVisible(presented);
@@ -329,7 +345,8 @@ void ZxidChart::fitControls() {
     }
 
     corner_->layout()->invalidate();
-    const int width = std::max(qRound(kCornerRows * row * factor), corner_->minimumSizeHint().width());
+    const int width =
+        std::max(isCompact_ ? 0 : qRound(kCornerRows * row * factor), corner_->minimumSizeHint().width());
     const QSize size(width, std::max(corner_->heightForWidth(width), corner_->minimumSizeHint().height()));
     corner_->setFixedSize(size);
     plot_->reserveCorner(size);
@@ -354,7 +371,7 @@ void ZxidChart::setPresented(bool presented) {
     canvas_->activateWindow();
     plot_->setFocus();
     fitControls();
-    pace_.start();
+    pace_.start(kChartDelay);
 }
 
 void ZxidChart::resizeEvent(QResizeEvent* event) {

@@ -39,8 +39,8 @@ class ZxidChart : public QWidget {
     HistoryPlot& plot() const { return *plot_; }
     // If `activatable` is true, the chart offers to replay each election. The default is false.
     void setElectionsActivatable(bool activatable);
-    // Outlines the election that contains this time, or removes the outline.
-    void highlightElection(std::optional<zk::Instant> during);
+    // Makes this chart the panel of a slide: it has short labels, and a menu instead of the buttons.
+    void makeCompact();
     // Freezes the chart, so that it can be zoomed and scrolled, or returns to the present.
     void setPaused(bool paused);
     // Shows the plot alone on the full screen with large text, or returns it to this widget.
@@ -85,6 +85,7 @@ class ZxidChart : public QWidget {
     QPushButton* load_;
     QToolButton *pause_, *menu_, *leave_;
     QTimer pace_;
+    bool isCompact_ = false;
     zk::Instant reloaded_;
 };
 

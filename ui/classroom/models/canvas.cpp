@@ -65,6 +65,10 @@ Hue hueOfCandidate(zk::Sid sid) {
     return Hue(int(Hue::Server0) + int(std::max<zk::Sid>(sid, 0) % kColours));
 }
 
+Hue hueOnCandidate(zk::Sid sid) {
+    return Hue(int(Hue::OnServer0) + int(hueOfCandidate(sid)) - int(Hue::Server0));
+}
+
 double legendHeight(const std::vector<LegendEntry>& entries, double width) {
     return entries.empty() ? 0 : legendCells(entries, width).back().bottom();
 }
@@ -159,7 +163,7 @@ void Canvas::tag(const QString& text, Hue hue, QPointF centre, Stroke::Dash dash
     QRectF outline({}, tagSize(text));
     outline.moveCenter(centre);
     box(outline, {Hue::Ground}, {{hue}, 2, dash}, 7);
-    this->text(text, tagTextStyle(hue), centre, Qt::AlignCenter);
+    this->text(text, tagTextStyle(hue >= Hue::Server0 ? Hue::Text : hue), centre, Qt::AlignCenter);
 }
 
 void Canvas::legend(const std::vector<LegendEntry>& entries, const QRectF& area) {

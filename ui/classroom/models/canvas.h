@@ -25,8 +25,11 @@ QString elideText(const QString& text, const TextStyle& style, double width,
 // A path or a word is split only if it is wider than a whole line. Empty text has no lines.
 QStringList wrapText(const QString& text, const TextStyle& style, double width);
 Hue hueOf(zk::trace::ServerState state);
-// Returns the colour of the votes for a server. Nine consecutive IDs have different colours.
+// Returns a server's colour (Theme::lineOf()), which the votes for it have. Nine consecutive IDs have
+// different colours.
 Hue hueOfCandidate(zk::Sid sid);
+// Returns the colour of text on that colour.
+Hue hueOnCandidate(zk::Sid sid);
 
 // An entry of a legend: a sample of a mark, and its meaning.
 struct LegendEntry {

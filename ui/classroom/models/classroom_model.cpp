@@ -174,9 +174,11 @@ void ClassroomModel::addViewer() {
             chooseFirstLab();
     }
 
-    if (requests_ == 0) {
-        choose(0);
-        prefersLab_ = true; // The user did not choose this simulation.
+    const auto remote = std::ranges::find(sources_, Source::Kind::Remote, &Source::kind);
+    const bool opensRemote = prefersLab_ && !holdsWork && current_ == 0 && remote != sources_.end();
+    if (opensRemote || requests_ == 0) {
+        choose(opensRemote ? int(remote - sources_.begin()) : 0);
+        prefersLab_ = true; // The user did not choose this ensemble.
     }
     updateOnScreen();
 }

@@ -45,6 +45,14 @@ QSizeF minimumPanelSize(const DiagramInput& input, std::size_t servers) {
 
 // A step that is not about votes shows the panel that its caption refers to.
 void drawDiagramPanel(Canvas& canvas, DiagramInput input, const QRectF& area) {
+    if (input.showsChart) {
+        canvas.begin(FrameItem::Role::Label, QStringLiteral("heading"));
+        canvas.text(DiagramStatusText::tr("Zxid progress"), {.bold = true}, area.topLeft(),
+                    Qt::AlignLeft | Qt::AlignTop);
+        canvas.begin(FrameItem::Role::Background, QStringLiteral("chart")).bounds =
+            area.adjusted(0, kPanelHeadingHeight - 6, 0, 0);
+        return;
+    }
     if (input.view == View::Timeline) return drawTimeline(canvas, input, area);
     if (input.step != nullptr && input.replay->write) return drawWrite(canvas, input, area);
 

@@ -50,6 +50,10 @@ struct DiagramInput {
     const ReplayStep* step = nullptr;
     std::optional<double> stepProgress{}; // The messages travel from 0 to 1. They stand still if it is empty.
     TimelineFilter timeline{};
+    // The current time, if the diagram shows the present of a live ensemble. It then has pulses instead of
+    // messages, and its caption describes the latest change of leader.
+    std::optional<Instant> now{};
+    bool showsChart = false; // If true, the item "chart" keeps the panel free for the chart's widget.
 
     // Returns the scene to draw.
     ElectionScene scene() const;
@@ -77,7 +81,8 @@ void drawTimeline(Canvas& canvas, const DiagramInput& input, const QRectF& area)
 void drawClients(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 // Draws the logs and the acknowledgements during the replay of a write.
 void drawWrite(Canvas& canvas, const DiagramInput& input, const QRectF& area);
-// Draws the caption of `input.step`, or else a summary of the scene.
+// Draws the caption of `input.step`, or else a summary of the scene. If a live caption describes an election,
+// the item "replay" keeps a place free for the button that replays it.
 void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area);
 // Draws as much of the legend of drawServers() as fits. A captioned diagram has it below the panel.
 void drawServersLegend(Canvas& canvas, const DiagramInput& input, const QRectF& area);

@@ -3,6 +3,7 @@
 
 #include "ui/bridge/text.h"
 #include "ui/classroom/models/diagram_panels.h"
+#include "ui/classroom/models/live_caption.h"
 #include "ui/classroom/models/replay_text.h"
 
 #include <algorithm>
@@ -11,13 +12,26 @@
 
 namespace viv {
 
+static LiveCaption captionOfDiagram(const DiagramInput& input) {
+    if (input.step != nullptr) return {ReplayText::captionOf(input.recording, *input.replay, *input.step)};
+    if (input.now) return liveCaptionOf(input.recording, input.moment, *input.now);
+    return {ProtocolText::summaryOf(input.recording, input.scene(), input.predicts)};
+}
+
 void drawCaption(Canvas& canvas, const DiagramInput& input, const QRectF& area) {
     constexpr double kPadding = 14, kLeading = 1.22;
-    const ProtocolText::Caption caption =
-        input.step != nullptr ? ReplayText::captionOf(input.recording, *input.replay, *input.step)
-                              : ProtocolText::summaryOf(input.recording, input.scene(), input.predicts);
+    constexpr QSizeF kReplayButton(116, 38);
+    const LiveCaption described = captionOfDiagram(input);
+    const ProtocolText::Caption& caption = described.text;
 
-    const QRectF card = area.adjusted(0, 6, 0, 0), inner = card.adjusted(kPadding, 6, -kPadding, -4);
+    const QRectF card = area.adjusted(0, 6, 0, 0);
+    QRectF inner = card.adjusted(kPadding, 6, -kPadding, -4);
+    if (described.election != nullptr) {
+        inner.setRight(inner.right() - kReplayButton.width() - kPadding);
+        canvas.begin(FrameItem::Role::Background, QStringLiteral("replay")).bounds = QRectF(
+            QPointF(inner.right() + kPadding, card.center().y() - kReplayButton.height() / 2), kReplayButton);
+    }
+
     std::vector<std::pair<QString, TextStyle>> lines;
     double height = 0;
     // The text gets the largest size that fits. If none does, the last lines are left out.

@@ -210,8 +210,14 @@ Hue LogsPanel::hueOfEpoch(std::int64_t epoch) {
 std::vector<LegendEntry> LogsPanel::legend() const {
     using Dash = Stroke::Dash;
     constexpr Shape::Kind kBox = Shape::Kind::Box;
+    // Each epoch has its own colour. The legend has that of the newest committed entry.
+    std::int64_t epoch = 1;
+    for (const LogRow& row : grid_.rows)
+        for (const LogCell& cell : row.cells)
+            if (cell.entry.committed) epoch = std::max(epoch, cell.entry.zxid.epoch());
+
     std::vector<LegendEntry> entries{
-        {kBox, {Hue::Following, 14}, {{Hue::Following}, 2}, tr("committed")},
+        {kBox, {hueOfEpoch(epoch), 14}, {{hueOfEpoch(epoch)}, 2}, tr("committed")},
         {kBox,
          {Hue::Ground},
          {{Hue::Quiet}, 2, Dash::Dashed},

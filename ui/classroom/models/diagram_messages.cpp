@@ -351,6 +351,7 @@ Hue messageHue(const zk::trace::Event& sending) {
 std::vector<ShownMessage> shownMessages(const DiagramInput& input, const ElectionScene& scene) {
     const auto& all = input.recording.messages();
     std::vector<ShownMessage> shown;
+    if (input.now) return shown;
     if (input.step != nullptr) {
         shown = messagesOfReplayStep(input);
     } else if (input.clean) {

@@ -130,6 +130,15 @@ void drawCutLink(Canvas& canvas, const QLineF& line, bool forwardCut, bool backw
     space.occupy(centredAt(mark, {14, 14}));
 }
 
+// Returns true if the server has committed a transaction a moment ago. A busy lab reports only samples.
+bool isCommitting(const DiagramInput& input, Sid sid) {
+    constexpr Duration kRecently = std::chrono::milliseconds(800);
+    const auto& events = input.recording.events();
+    for (auto event = events.rbegin(); event != events.rend() && *input.now - event->at < kRecently; ++event)
+        if (event->server == sid && event->is<zk::trace::Committed>()) return true;
+    return false;
+}
+
 } // namespace
 
 Partitions partitionsOf(const ElectionScene& scene) {
@@ -209,6 +218,30 @@ void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& p
             canvas.line(QPolygonF() << line.p1() << line.p2(),
                         {showsLinks ? tint : Tint(), 2, inUse ? Stroke::Dash::Solid : Stroke::Dash::Dotted});
         }
+}
+
+void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene,
+                     const Ring& ring) {
+    constexpr double kPulseSeconds = 1.4, kStagger = 0.37;
+    const double pulses =
+        std::chrono::duration<double>(*input.now - input.recording.start()).count() / kPulseSeconds;
+
+    for (const auto& [sid, server] : scene.servers) {
+        if (!server.isUp() || server.inferred || server.phase != Phase::Broadcast || !server.vote) continue;
+        const Sid leader = server.vote->leader;
+        if (leader == sid || !scene.servers.contains(leader) || !scene.servers.at(leader).isUp() ||
+            !scene.joined(sid, leader))
+            continue;
+
+        const QLineF line = ring.link(leader, sid);
+        canvas.begin(FrameItem::Role::Link, QStringLiteral("follows:%1").arg(sid));
+        canvas.line(QPolygonF() << line.p1() << line.p2(), {{hueOfCandidate(leader)}, 3});
+        if (ProtocolText::lacksQuorum(scene, leader) || !isCommitting(input, leader)) continue;
+
+        const double share = input.reducedMotion ? 0.5 : std::fmod(pulses + kStagger * double(sid), 1);
+        canvas.begin(FrameItem::Role::Link, QStringLiteral("pulse:%1").arg(sid));
+        canvas.ellipse(centredAt(line.pointAt(share), {14, 14}), {hueOfCandidate(leader)});
+    }
 }
 
 } // namespace viv

@@ -27,5 +27,8 @@ std::vector<LegendEntry> networkLegend(const ElectionScene& scene, const Partiti
 // false, only the cuts within a region are visible.
 void drawNetwork(Canvas& canvas, const ElectionScene& scene, const Partitions& partitions, const Ring& ring,
                  LabelSpace& space, bool showsLinks);
+// Draws the links between each leader and its learners in the leader's colour, for the present of a live
+// ensemble. While a leader commits writes, each of its links has one pulse, whose key starts with "pulse:".
+void drawLeaderLinks(Canvas& canvas, const DiagramInput& input, const ElectionScene& scene, const Ring& ring);
 
 } // namespace viv

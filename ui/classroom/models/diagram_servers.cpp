@@ -23,6 +23,7 @@ class ServerText {
 
 // The legend always has room for two rows, so that the servers do not move when its entries change.
 constexpr double kServerLegendHeight = 52;
+constexpr double kSmallestDiscForState = 46; // This is a radius.
 constexpr TextStyle kServerDetailStyle{.tint = {Hue::Quiet}};
 
 enum class Countdown { FinalWait, SyncTimeout, Session };
@@ -141,17 +142,36 @@ TextStyle shrunkToFit(const QString& text, TextStyle style, double width) {
     return style;
 }
 
-// The badge stays until the synchronisation begins, so that the winner's colour is seen on its quorum.
-void drawVoteBadge(Canvas& canvas, const SceneServer& server, const QRectF& badge) {
-    if (!server.vote || !server.isUp() || server.observer || server.inferred ||
-        phaseOf(server) > Phase::Discovery)
-        return;
+// The vote stays until the synchronisation begins, so that the winner's colour is seen on its quorum. In the
+// present of a live ensemble, the badge then names the server's leader.
+void drawVoteBadge(Canvas& canvas, const SceneServer& server, const QRectF& badge, bool isLive) {
+    const bool votes = phaseOf(server) <= Phase::Discovery;
+    if (!server.vote || !server.isUp() || server.observer || server.inferred || (!votes && !isLive)) return;
 
-    const QString text = ServerText::tr("Vote: %1").arg(server.vote->leader);
-    const TextStyle style{
-        .size = badge.height() >= 32 ? 22 : kSmallestText, .tint = {Hue::Ground}, .bold = true};
+    QString text = ServerText::tr("Leads");
+    if (votes || server.state != zk::trace::ServerState::Leading)
+        text = (votes ? ServerText::tr("Vote: %1") : ServerText::tr("Follows %1")).arg(server.vote->leader);
+    const TextStyle style{.size = badge.height() >= 32 ? 22 : kSmallestText,
+                          .tint = {hueOnCandidate(server.vote->leader)},
+                          .bold = true};
     canvas.box(badge, {hueOfCandidate(server.vote->leader)}, {}, badge.height() / 2);
-    canvas.text(text, shrunkToFit(text, style, badge.width() - 4), badge.center(), Qt::AlignCenter);
+    canvas.text(text, shrunkToFit(text, style, badge.width() - (votes ? 4 : 14)), badge.center(),
+                Qt::AlignCenter);
+}
+
+// A small disc has no room for a state that the back row can read. A live diagram has no arrows, so there the
+// state becomes a wide badge, and the vote moves into the disc.
+void drawStateAsBadge(Canvas& canvas, const SceneServer& server, const QRectF& disc, const QRectF& badge) {
+    constexpr double kWidth = 106;
+    const QString state = ProtocolText::stateOf(server);
+    canvas.box(centredAt(badge.center(), {kWidth, badge.height()}), {hueOf(server.state)}, {}, 6);
+    canvas.text(state, shrunkToFit(state, {.tint = {Hue::Ground}, .bold = true}, kWidth - 4), badge.center(),
+                Qt::AlignCenter);
+
+    if (!server.vote || server.state != zk::trace::ServerState::Looking || server.observer) return;
+    const QString vote = ServerText::tr("Vote: %1").arg(server.vote->leader);
+    canvas.text(vote, shrunkToFit(vote, {.bold = true}, 0.8 * disc.width()),
+                disc.center() + QPointF(0, disc.height() * 0.12), Qt::AlignCenter);
 }
 
 void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const SceneServer& server,
@@ -185,9 +205,13 @@ void drawOneServer(Canvas& canvas, const DiagramInput& input, Sid sid, const Sce
     const QString name = elideText(id, {.size = 12, .bold = true}, 1.5 * radius, Qt::ElideMiddle);
     canvas.text(name, shrunkToFit(name, idStyle, 1.5 * radius), disc.center() - QPointF(0, radius * 0.38),
                 Qt::AlignCenter);
-    canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),
-                disc.center() + QPointF(0, radius * 0.22), Qt::AlignCenter);
-    drawVoteBadge(canvas, server, ring.badge(sid));
+    if (input.now && radius < kSmallestDiscForState) {
+        drawStateAsBadge(canvas, server, disc, ring.badge(sid));
+    } else {
+        canvas.text(state, shrunkToFit(state, stateStyle, 1.78 * radius),
+                    disc.center() + QPointF(0, radius * 0.22), Qt::AlignCenter);
+        drawVoteBadge(canvas, server, ring.badge(sid), input.now.has_value());
+    }
 
     canvas.describe(server.hasNoLog
                         ? explanation
@@ -328,6 +352,7 @@ void drawServers(Canvas& canvas, const DiagramInput& input, const QRectF& area) 
 
     LabelSpace space(stage);
     drawNetwork(canvas, scene, partitions, ring, space, input.step == nullptr);
+    if (input.now) drawLeaderLinks(canvas, input, scene, ring);
     for (const auto& [sid, server] : scene.servers)
         space.occupy(ring.bounds(sid));
     const auto write = input.step != nullptr ? input.replay->write : std::nullopt;

@@ -165,15 +165,14 @@ void TimelinePanel::drawServers() {
     for (const auto& [sid, server] : input_.recording.sceneAt(input_.moment).servers) {
         if (!lanes_.contains(sid)) continue;
         const double x = lanes_.at(sid), y = top_ - 16;
-        const QString id = elideText(ProtocolText::nameOf(input_.recording, sid), {.size = 22, .bold = true},
-                                     kStateWidth - 30, Qt::ElideMiddle);
+        const QString id = ProtocolText::nameOf(input_.recording, sid);
         const Tint tint{input_.selected == sid ? Hue::Accent : Hue::Text};
         canvas_
             .begin(Role::Label, QStringLiteral("timeline:server:%1").arg(sid),
                    server.hasNoLog ? ProtocolText::stateOf(server) : ClassroomTooltips::of(server.state))
             .server = sid;
 
-        if (spacing_ >= 60) {
+        if (spacing_ >= 60 && input_.recording.coverage().unidentified.empty()) {
             const TextStyle style{22, tint, true};
             const double left = x - (26 + widthOfText(id, style)) / 2;
             if (!server.hasNoLog)
@@ -182,7 +181,9 @@ void TimelinePanel::drawServers() {
         } else {
             if (!server.hasNoLog)
                 canvas_.stateIcon(server.state, QRectF(x - 9, y - 30, 18, 18), server.inferred);
-            canvas_.text(id, {kSmallestText, tint, spacing_ >= 27}, {x, y + 2}, Qt::AlignCenter);
+            const TextStyle style{kSmallestText, tint, spacing_ >= 27 && id.size() <= 3};
+            canvas_.text(id.size() > 3 ? elideText(id, style, spacing_, Qt::ElideLeft) : id, style,
+                         {x, y + 2}, Qt::AlignCenter);
         }
     }
 }

@@ -193,6 +193,8 @@ void VoteTable::placeColumns() {
             width = std::max(width, measureText(cell(column, sid), style(column)).width() +
                                         (column == Server ? 26 : 0));
 
+        if (column == Zxid && showsRound_)
+            width += gap_; // Otherwise the round looks like a part of the zxid.
         left_[column + 1] = left_[column] + (column == Round && !showsRound_ ? 0 : width + gap_);
     }
 }
@@ -279,10 +281,6 @@ ProtocolText::Reason VoteTable::shownReason(Sid sid) const {
 // Returns why a server has no vote in the table, or an empty string.
 QString VoteTable::whyNoVote(Sid sid) const {
     const SceneServer& server = scene_.servers.at(sid);
-    const auto& addresses = input_.recording.coverage().unidentified;
-    if (addresses.contains(sid))
-        return elideText(fromUtf8(zk::client::toString(addresses.at(sid))), kQuietText,
-                         area_.right() - 4 - left_[Reason], Qt::ElideMiddle);
     if (server.hasNoLog) return VoteText::tr("reported nothing");
     if (server.isOutsider) return VoteText::tr("not a member");
     return server.observer ? VoteText::tr("does not vote") : QString();
@@ -335,7 +333,11 @@ void VoteTable::drawRow(Sid sid, double top, bool selected) const {
         if (!server.isUp() || (column == Vote && server.observer)) cellStyle.tint = {Hue::Quiet};
         if (column == Vote && isElecting(server) && server.vote) {
             cellStyle.bold = true;
-            cellStyle.tint = {hueOfCandidate(server.vote->leader)};
+            cellStyle.tint = {hueOnCandidate(server.vote->leader)};
+            const QSizeF size = measureText(cell(column, sid), cellStyle);
+            canvas_.box(
+                QRectF(QPointF(left_[column], middle - size.height() / 2), size).adjusted(-5, 0, 5, 0),
+                {hueOfCandidate(server.vote->leader)}, {}, 6);
         }
         if (column == Vote && !voteWarning(scene_, sid, server).isEmpty()) cellStyle.tint = {Hue::Crashed};
         canvas_.text(cell(column, sid), cellStyle, {left_[column] + (column == Server ? 26 : 0), middle});

@@ -37,7 +37,8 @@ enum class Hue {
     Looking,
     Stopped,
     Crashed,
-    // These identify candidates. See hueOfCandidate().
+    // These identify servers. They are for shapes, because some have too little contrast for text. See
+    // hueOfCandidate().
     Server0,
     Server1,
     Server2,
@@ -47,6 +48,16 @@ enum class Hue {
     Server6,
     Server7,
     Server8,
+    // These are for text on those colours. See hueOnCandidate().
+    OnServer0,
+    OnServer1,
+    OnServer2,
+    OnServer3,
+    OnServer4,
+    OnServer5,
+    OnServer6,
+    OnServer7,
+    OnServer8,
 };
 struct Tint {
     Hue hue = Hue::None;

@@ -4,18 +4,22 @@
 
 #include <QPainter>
 
-#include <array>
 #include <cmath>
 
 namespace viv {
 
 namespace {
 
-// These avoid the colours of the states, and have enough contrast for text.
-constexpr std::array<QRgb, 9> kCandidatesOnLight{0x6E1248, 0x22272E, 0x566600, 0xA81FA8, 0x332299,
-                                                 0xC2005A, 0x4F2B14, 0x00454F, 0x7A00E6};
-constexpr std::array<QRgb, 9> kCandidatesOnDark{0xFFD0E8, 0xF2F4F6, 0xBEE84A, 0xFF7DF5, 0x9DA2FF,
-                                                0xFF85A5, 0xDDBFA0, 0x8FF7F2, 0xD2A0FF};
+// Returns the colour that has more contrast, by the relative luminance of WCAG 2.
+QColor blackOrWhiteOn(const QColor& ground) {
+    constexpr double kEqualContrast = 0.179;
+    const auto linear = [](double part) {
+        return part <= 0.04045 ? part / 12.92 : std::pow((part + 0.055) / 1.055, 2.4);
+    };
+    const double luminance =
+        0.2126 * linear(ground.redF()) + 0.7152 * linear(ground.greenF()) + 0.0722 * linear(ground.blueF());
+    return luminance > kEqualContrast ? Qt::black : Qt::white;
+}
 
 QColor colourOfHue(Hue hue, const Theme& theme) {
     switch (hue) {
@@ -34,8 +38,8 @@ QColor colourOfHue(Hue hue, const Theme& theme) {
     case Hue::Stopped: return theme.stopped;
     case Hue::Crashed: return theme.crashed;
     default:
-        return (theme.isDark() ? kCandidatesOnDark : kCandidatesOnLight)
-            .at(std::size_t(hue) - std::size_t(Hue::Server0));
+        if (hue >= Hue::OnServer0) return blackOrWhiteOn(theme.lineOf(int(hue) - int(Hue::OnServer0)));
+        return theme.lineOf(int(hue) - int(Hue::Server0));
     }
     return Qt::transparent;
 }

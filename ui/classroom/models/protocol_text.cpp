@@ -148,9 +148,7 @@ ProtocolText::Reason ProtocolText::reasonOf(const ElectionScene& scene, Sid sid)
     return reason;
 }
 
-namespace {
-
-QString absent(const Prediction& prediction, const ElectionScene& scene) {
+QString ProtocolText::absent(const Prediction& prediction, const ElectionScene& scene) {
     std::set<Sid> down, paused, far;
     for (const Sid sid : prediction.out) {
         if (scene.servers.at(sid).state == ServerState::Paused)
@@ -174,6 +172,8 @@ QString absent(const Prediction& prediction, const ElectionScene& scene) {
                    .arg(ProtocolText::list(far));
     return oneAfterTheOther(all);
 }
+
+namespace {
 
 QString whyPredicted(const Prediction& prediction) {
     switch (prediction.edge) {
@@ -287,8 +287,11 @@ QString ProtocolText::nameOf(const Recording& recording, Sid sid) {
         const QString host = fromUtf8(address.host);
         return host.isEmpty() || host.front().isLetter() ? host.section(u'.', 0, 0) : host;
     };
-    if (countEqual(firstLabel) == 1) return firstLabel(own->second);
-    if (countEqual(std::mem_fn(&zk::client::Address::host)) == 1) return fromUtf8(own->second.host);
+    // On this machine, the host does not distinguish a server from those whose IDs are known.
+    const bool isLocal = own->second.host == "localhost" || own->second.host == "127.0.0.1";
+    if (!isLocal && countEqual(firstLabel) == 1) return firstLabel(own->second);
+    if (!isLocal && countEqual(std::mem_fn(&zk::client::Address::host)) == 1)
+        return fromUtf8(own->second.host);
     if (countEqual(std::mem_fn(&zk::client::Address::port)) == 1)
         return QStringLiteral(":%1").arg(own->second.port);
     return fromUtf8(zk::client::toString(own->second));

@@ -8,7 +8,7 @@
 namespace viv {
 
 RecordedZxids::RecordedZxids(const Recording& recording) : recording_(recording) {
-    recorder_.sample(serversOf(recording.contents(recording.start()).first), recording.start());
+    recorder_.sample(serversOf(recording.firstScene()), recording.start());
 
     const auto& events = recording.events();
     auto next = events.begin();

@@ -155,6 +155,8 @@ class Recording : public QObject {
 
     // Returns the scene at this time. The reference is valid until the next call.
     const ElectionScene& sceneAt(Instant moment) const;
+    // Returns the scene before all events. This does not invalidate the result of sceneAt().
+    const ElectionScene& firstScene() const { return checkpoints_.front().scene; }
     // Returns the messages in flight. Each stays visible for at least `least`, even if it arrived sooner.
     std::vector<Flight> inFlight(Instant moment, Duration least) const;
     // Returns true if the message will never arrive: its link is cut, its receiver is down, or it has timed

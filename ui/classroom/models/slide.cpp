@@ -104,6 +104,7 @@ DiagramInput diagramInputOf(const ClassroomEnsemble& ensemble, const LessonPlayb
         input.caption = latestNoteOf(ensemble.recording(), playback.moment());
         input.captioned = true;
         input.predicts = playback.pace() != Playback::Pace::Manual;
+        if (playback.isFollowing()) input.now = LiveEnsemble::now();
         input.step = playback.replayStep();
         if (input.step == nullptr) return input;
 

@@ -83,18 +83,11 @@ class ArrowSpinBox : public QSpinBox {
 } // namespace
 
 namespace {
-// In lower windows, the timeline of messages and the chart of a lab start collapsed.
+// In lower windows, the timeline of messages starts collapsed.
 constexpr int kWindowHeightForLowerPart = 860;
 // The height of the window's and the page's bars, with room for one banner.
 constexpr int kHeightAroundDiagram = 262;
 } // namespace
-
-// Returns the time just before the election's first decision, which the chart's band for it contains.
-static std::optional<Instant> votingTimeOf(const Replay* election) {
-    if (election == nullptr || election->write) return {};
-    const auto decided = std::ranges::find(election->steps, ReplayStep::Kind::Decided, &ReplayStep::kind);
-    return decided == election->steps.end() ? election->until() : decided->from - Duration(1);
-}
 
 ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     : QWidget(parent), model_(model), panel_(new LessonPanel(*this)), view_(new DiagramView(this)),
@@ -114,6 +107,9 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
 
     head_ = makeHead();
     auto* column = makeInnerColumn(this, 0);
+    bannerArea_ = new QWidget(this);
+    makeInnerColumn(bannerArea_, 0);
+    column->addWidget(bannerArea_);
     column->addWidget(head_);
     column->addWidget(&actions_->question());
     auto* page = new QHBoxLayout;
@@ -150,7 +146,7 @@ ClassroomPage::ClassroomPage(ClassroomModel& model, QWidget* parent)
     followModel();
 }
 
-// Creates the diagram between its bars, and below them the timeline of messages or the chart.
+// Creates the diagram between its bars, and below them the timeline of messages.
 QWidget* ClassroomPage::makeWorkArea() {
     const auto stack = [](QWidget* parent, std::initializer_list<QWidget*> parts) {
         auto* column = makeInnerColumn(parent, 0);
@@ -176,17 +172,13 @@ QWidget* ClassroomPage::makeWorkArea() {
     timelines->addLayout(primary, 1);
     timelines->addWidget(comparison_, 1);
 
-    chart_ = new ZxidChart(this);
+    chart_ = &view_->chart();
     connect(chart_, &ZxidChart::electionActivated, this, [this](Instant during) {
         if (model_.lab() != nullptr) replayElection(*model_.lab(), during);
     });
-    work_->addWidget(chart_);
-    connect(&viewBar_->chartButton(), &QToolButton::clicked, this, &ClassroomPage::showChart);
 
     // If a banner takes room from the page, the lower part gives way.
     work_->setStretchFactor(1, 1);
-    work_->setStretchFactor(2, 1);
-    chart_->setMinimumHeight(60);
     work_->setHandleWidth(5);
     work_->setChildrenCollapsible(false);
 
@@ -214,8 +206,8 @@ void ClassroomPage::showProblemsOf(ConnectionTabs& tabs) {
     const auto update = [this, &tabs] {
         const auto index = std::size_t(model_.current());
         Session* session = index < model_.sources().size() ? model_.sources()[index].session.data() : nullptr;
-        delete std::exchange(banner_, session != nullptr ? tabs.makeBanner(session, this) : nullptr);
-        if (banner_ != nullptr) static_cast<QBoxLayout*>(layout())->insertWidget(0, banner_);
+        delete std::exchange(banner_, session != nullptr ? tabs.makeBanner(session, bannerArea_) : nullptr);
+        if (banner_ != nullptr) bannerArea_->layout()->addWidget(banner_);
     };
     connect(&model_, &ClassroomModel::currentChanged, this, update);
     update();
@@ -356,7 +348,6 @@ void ClassroomPage::makePresenter() {
     presenter_->enlargeWhilePresenting(actions_->question());
     presenter_->enlargeWhilePresenting(*done_);
     presenter_->enlargeWhilePresenting(*faults_);
-    presenter_->enlargeWhilePresenting(*chart_);
 
     connect(presenter_, &Presenter::stepRequested, this, &ClassroomPage::step);
     connect(presenter_, &Presenter::playRequested, time_, &TimeBar::playOrPause);
@@ -515,24 +506,22 @@ void ClassroomPage::showLesson() {
     if (lesson() != nullptr && isVisible()) takeFocus();
 }
 
-// Shows and hides the parts of the page. In presentation mode, only the view and the chart remain.
+// Shows and hides the parts of the page. In presentation mode, only the view remains.
 void ClassroomPage::arrange() {
     const bool isTall = !presenting_ && window()->height() >= zoomed(kWindowHeightForLowerPart);
-    const bool showsChart = wantsChart_.value_or(model_.lab() != nullptr && isTall);
-    const bool showsMessages = !showsChart && wantsMessages_.value_or(lesson() == nullptr && isTall);
+    const bool showsMessages =
+        wantsMessages_.value_or(lesson() == nullptr && model_.lab() == nullptr && isTall);
 
-    for (QWidget* each : std::initializer_list<QWidget*>{head_, viewBar_, time_})
+    for (QWidget* each : std::initializer_list<QWidget*>{bannerArea_, head_, viewBar_, time_})
         each->setVisible(!presenting_);
     faultArea_->setVisible(presenting_ && hasUndrawnFaults());
     const bool hasLesson = ensemble() != nullptr && (lesson() != nullptr || ensemble()->isDrivenExternally());
     presenterBar_->present(presenting_ && !hasLesson ? ensemble() : nullptr);
     time_->notes().setEnabled(!presenting_); // Otherwise its shortcut would start editing an invisible note.
     panel_->setVisible(!presenting_ && lesson() != nullptr);
-    chart_->setVisible(showsChart);
-    viewBar_->chartButton().setChecked(showsChart);
     messages_->setVisible(!presenting_ && showsMessages);
     viewBar_->messagesButton().setChecked(showsMessages);
-    shareHeight(showsChart || !messages_->isHidden());
+    shareHeight(!messages_->isHidden());
 }
 
 // The diagram's height follows from that of the window, which no banner changes.
@@ -548,19 +537,12 @@ void ClassroomPage::shareHeight(bool hasLowerPart) {
     // The splitter has its new size only after the pending layout.
     QTimer::singleShot(0, this, [this] {
         const int lower = work_->height() * 3 / 10;
-        work_->setSizes({work_->height() - lower, lower, lower});
+        work_->setSizes({work_->height() - lower, lower});
     });
 }
 
 void ClassroomPage::showMessages(bool shown) {
     wantsMessages_ = shown;
-    if (shown) wantsChart_ = false; // There is room for only one of the two.
-    arrange();
-}
-
-void ClassroomPage::showChart(bool shown) {
-    wantsChart_ = shown;
-    wantsMessages_ = false;
     arrange();
 }
 
@@ -660,7 +642,6 @@ void ClassroomPage::showLabChart(OpenLab& lab, ClassroomEnsemble& shown) {
             chart_->setSource(isLive ? nullptr : std::function(past));
             chart_->follow(isLive ? lab.data() : nullptr, nullptr);
         }
-        chart_->highlightElection(votingTimeOf(shown.playback().replay()));
     };
 
     connect(&shown.playback(), &Playback::changed, chartLink_.get(), follow);
@@ -675,7 +656,6 @@ void ClassroomPage::showChartOf(ClassroomEnsemble* shown) {
     chart_->setSource({});
     chart_->follow(lab, nullptr);
     chart_->setElectionsActivatable(lab != nullptr);
-    chart_->highlightElection({});
     if (shown == nullptr) return;
     if (lab != nullptr) return showLabChart(*lab, *shown);
 

@@ -99,7 +99,6 @@ class ClassroomPage : public QWidget, public Workspace {
     void shareHeight(bool hasLowerPart);
     bool hasUndrawnFaults() const;
     void showMessages(bool shown);
-    void showChart(bool shown);
     void takeFocus();
     void setViewing(bool viewing);
     void present(ClassroomEnsemble* ensemble);
@@ -109,6 +108,7 @@ class ClassroomPage : public QWidget, public Workspace {
     void step(bool forwards);
 
     ClassroomModel& model_;
+    QWidget* bannerArea_; // Presentation mode hides this area, because the banner shows addresses.
     QWidget* banner_ = nullptr;
     QWidget* head_;
     QComboBox* which_;
@@ -136,7 +136,6 @@ class ClassroomPage : public QWidget, public Workspace {
     FaultBar* faults_;
     SuccessMessage* done_;
     std::optional<bool> wantsMessages_; // This is empty until the user shows or hides the timeline.
-    std::optional<bool> wantsChart_;    // This is empty until the user shows or hides the chart.
     bool presenting_ = false;
     bool viewing_ = false; // The model counts this widget as a viewer.
 };

@@ -1,9 +1,12 @@
 #include "ui/classroom/views/diagram_view.h"
 
 #include "ui/bridge/text.h"
+#include "ui/chart/views/zxid_chart.h"
 #include "ui/classroom/models/frame_painter.h"
+#include "ui/classroom/models/live_caption.h"
 #include "ui/classroom/models/protocol_text.h"
 #include "ui/classroom/models/replay_text.h"
+#include "ui/common/views/buttons.h"
 #include "ui/common/views/style.h"
 
 #include <QContextMenuEvent>
@@ -11,6 +14,7 @@
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QPushButton>
 #include <QToolTip>
 
 #include <algorithm>
@@ -33,11 +37,24 @@ bool strokeCrosses(const QLineF& stroke, const FrameItem& link) {
 
 } // namespace
 
-DiagramView::DiagramView(QWidget* parent) : PaintedWidget(parent) {
+DiagramView::DiagramView(QWidget* parent)
+    : PaintedWidget(parent), chart_(new ZxidChart(this)), replay_(new QPushButton(tr("Replay"), this)) {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Ensemble view"));
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
+
+    chart_->makeCompact();
+    chart_->hide();
+    replay_->setObjectName(QStringLiteral("replayElection"));
+    replay_->setToolTip(tr("Replay the election of this leader"));
+    replay_->setFocusPolicy(Qt::TabFocus);
+    makePrimary(*replay_);
+    replay_->hide();
+    connect(replay_, &QPushButton::clicked, this, &DiagramView::replayElection);
+
+    clock_.setSingleShot(true);
+    connect(&clock_, &QTimer::timeout, this, &DiagramView::refresh);
 }
 
 void DiagramView::show(ClassroomEnsemble* ensemble) {
@@ -60,6 +77,7 @@ void DiagramView::follow(LessonPlayback* lesson) {
     if (lesson_) lesson_->disconnect(this);
     lesson_ = lesson;
     chosenView_.reset();
+    chartChoice_.reset();
     chosen_.reset();
     if (lesson != nullptr) connect(lesson, &LessonPlayback::changed, this, &DiagramView::followStep);
     refresh();
@@ -69,6 +87,7 @@ void DiagramView::follow(LessonPlayback* lesson) {
 void DiagramView::followStep() {
     if (!lesson_->isBusy() && std::exchange(step_, lesson_->step()) != lesson_->step()) {
         chosenView_.reset();
+        chartChoice_.reset();
         QToolTip::hideText();
     }
     refresh();
@@ -121,12 +140,37 @@ bool DiagramView::offers(View view) const {
 void DiagramView::setView(View view) {
     if (!offers(view)) return;
     chosenView_ = view;
+    if (offersChart()) chartChoice_ = false;
     refresh();
 }
 
 void DiagramView::showNextView() {
+    if (showsChart_) return setView(View::Votes);
     const View next = view_ == View::Clients ? View::Votes : View(int(view_) + 1);
+    if (!offers(next) && offersChart() && ensemble_->isLive()) return showChart(true);
     setView(offers(next) ? next : View::Votes);
+}
+
+bool DiagramView::offersChart() const {
+    return ensemble_ && ensemble_->playback().replayStep() == nullptr;
+}
+
+bool DiagramView::wantsChart() const {
+    return offersChart() &&
+           chartChoice_.value_or(ensemble_->isLive() && ensemble_->playback().replay() == nullptr);
+}
+
+void DiagramView::showChart(bool shown) {
+    chartChoice_ = shown;
+    refresh();
+}
+
+void DiagramView::replayElection() {
+    if (!ensemble_) return;
+    setFocus(); // The button is about to disappear.
+    const Instant moment = ensemble_->playback().moment();
+    if (const Replay* const election = liveCaptionOf(ensemble_->recording(), moment, moment).election)
+        ensemble_->playback().playFrom(election->steps.front());
 }
 
 // --- Layout and painting ---
@@ -147,12 +191,15 @@ QSizeF DiagramView::diagramArea() const {
 void DiagramView::refresh() {
     const View viewBefore = view_;
     const double scaleBefore = scale_;
+    const bool showedChart = std::exchange(showsChart_, wantsChart());
     const Status statusBefore = std::exchange(status_, {});
 
     Frame frame;
     if (ensemble_) {
         DiagramInput input = diagramInputOf(*ensemble_, lesson_);
         if (chosenView_ && offers(*chosenView_)) input.view = *chosenView_;
+        if (showsChart_) input.view = View::Votes; // The chart needs the same room.
+        input.showsChart = showsChart_;
         input.selected = chosen_;
         input.reducedMotion = !moves(*this);
 
@@ -164,14 +211,49 @@ void DiagramView::refresh() {
         moving_ = isMoving();
     }
 
-    if (frame != frame_ || scale_ != scaleBefore) {
-        frame_ = std::move(frame);
-        if (frame_.description != accessibleDescription()) setAccessibleDescription(frame_.description);
-        update();
-    }
+    if (frame != frame_ || scale_ != scaleBefore) display(std::move(frame), scale_ != scaleBefore);
 
-    if (view_ != viewBefore) Q_EMIT viewChanged();
+    // The samples of a busy lab are a little more frequent than the shorter interval.
+    const auto isPulse = [](const FrameItem& item) { return item.key.startsWith(QLatin1String("pulse:")); };
+    if (ensemble_ && ensemble_->playback().isFollowing())
+        clock_.start(std::ranges::any_of(frame_.items, isPulse) ? 120 : 1000);
+    else
+        clock_.stop();
+
+    if (view_ != viewBefore || showsChart_ != showedChart) Q_EMIT viewChanged();
     if (status_ != statusBefore) Q_EMIT statusChanged();
+}
+
+// Repaints only the items that have changed, so that a moving pulse does not repaint the chart.
+void DiagramView::display(Frame frame, bool isRescaled) {
+    constexpr double kOverhang = 8; // An item's bounds do not include its strokes.
+    const Frame before = std::exchange(frame_, std::move(frame));
+    if (frame_.description != accessibleDescription()) setAccessibleDescription(frame_.description);
+    placeChildren();
+    if (isRescaled || !showsChart_ || before.items.size() != frame_.items.size()) return update();
+
+    for (std::size_t index = 0; index < frame_.items.size(); ++index) {
+        if (frame_.items[index] == before.items[index]) continue;
+        const QRectF changed = (frame_.items[index].bounds | before.items[index].bounds)
+                                   .adjusted(-kOverhang, -kOverhang, kOverhang, kOverhang);
+        update(QRect(toWidget(changed.topLeft()), toWidget(changed.bottomRight())));
+    }
+}
+
+// Puts the chart and the button on the items that keep their places free, with text of the frame's size.
+void DiagramView::placeChildren() {
+    const double factor = kSmallestText * scale_ / std::max(1, QFontInfo(font()).pixelSize());
+    for (const auto& [child, key] : {std::pair<QWidget*, const char*>(chart_, "chart"),
+                                     std::pair<QWidget*, const char*>(replay_, "replay")}) {
+        const auto item = std::ranges::find(frame_.items, QString::fromLatin1(key), &FrameItem::key);
+        if (item != frame_.items.end()) {
+            if (const QFont wanted = scaled(font(), factor); child->font() != wanted) child->setFont(wanted);
+            child->setGeometry(QRect(toWidget(item->bounds.topLeft()), toWidget(item->bounds.bottomRight())));
+        } else if (child->isAncestorOf(window()->focusWidget())) {
+            setFocus();
+        }
+        child->setVisible(item != frame_.items.end());
+    }
 }
 
 QString DiagramView::playbackText() const {

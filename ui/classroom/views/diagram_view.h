@@ -1,6 +1,6 @@
 // DiagramView is the interactive view of the classroom's diagram. A click or the arrow keys select a server,
 // and the context menu lists the actions on it. Dragging across links cuts or restores them. In presentation
-// mode, the view shows the whole slide.
+// mode, the view shows the whole slide. The zxid chart is a child widget that takes the place of the panel.
 #pragma once
 
 #include "ui/classroom/models/lesson_playback.h"
@@ -9,10 +9,15 @@
 
 #include <QLineF>
 #include <QPointer>
+#include <QTimer>
 
 #include <functional>
 
+class QPushButton;
+
 namespace viv {
+
+class ZxidChart;
 
 class DiagramView : public PaintedWidget {
     Q_OBJECT
@@ -40,6 +45,13 @@ class DiagramView : public PaintedWidget {
     // Switches the view. In a lesson, the next step selects its own view again.
     void setView(View view);
     void showNextView();
+
+    // The owner provides the chart's data. A live ensemble opens on the chart.
+    ZxidChart& chart() const { return *chart_; }
+    // Returns false during a step of a replay, whose panel must match its caption.
+    bool offersChart() const;
+    bool showsChart() const { return showsChart_; }
+    void showChart(bool shown);
 
     // If `edit` is not null, the view shows the whole slide, and calls `edit` before each layout of it.
     void setSlideEditor(std::function<void(Slide&)> edit);
@@ -88,6 +100,10 @@ class DiagramView : public PaintedWidget {
     void followPlayback();
     void followStep();
     bool isMoving() const;
+    bool wantsChart() const;
+    void display(Frame frame, bool isRescaled);
+    void placeChildren();
+    void replayElection();
     QString playbackText() const;
     QString replayText() const;
     QSizeF diagramArea() const;
@@ -101,9 +117,14 @@ class DiagramView : public PaintedWidget {
     std::function<void(Slide&)> editSlide_;
     std::optional<Sid> chosen_;
     View view_ = View::Votes;
-    std::optional<View> chosenView_; // Overrides the view of the lesson's step.
-    std::size_t step_ = 0;           // The step to which chosenView_ applies.
-    std::optional<QLineF> stroke_;   // The line that the user is dragging, in widget coordinates.
+    std::optional<View> chosenView_;  // Overrides the view of the lesson's step.
+    std::size_t step_ = 0;            // The step to which chosenView_ applies.
+    std::optional<QLineF> stroke_;    // The line that the user is dragging, in widget coordinates.
+    std::optional<bool> chartChoice_; // This is empty until the user chooses a view.
+    bool showsChart_ = false;
+    ZxidChart* chart_;
+    QPushButton* replay_;
+    QTimer clock_; // Moves the pulses and the ages of a live ensemble while its recording does not grow.
     Frame frame_;
     int heightLimit_ = QWIDGETSIZE_MAX;
     double scale_ = 1; // The number of pixels in a unit of the frame.

@@ -24,8 +24,7 @@ using zk::ensemble::Verb;
 using zk::trace::ServerState;
 
 EnsembleActions::EnsembleActions(DiagramView& view, QWidget& page)
-    : QWidget(&page), view_(view), page_(page), row_(new QHBoxLayout(this)), server_(new QPushButton(this)),
-      question_(new Question(&page)) {
+    : QWidget(&page), view_(view), page_(page), row_(new QHBoxLayout(this)), question_(new Question(&page)) {
     row_->setContentsMargins(0, 0, 0, 0);
     row_->setSpacing(6);
     // With a stretch factor, the buttons get only the space that the other toolbar controls do not need.
@@ -70,9 +69,13 @@ void EnsembleActions::addEnsembleActions() {
     startAll_ = add("classroom.startAll", nullptr, tr("Start &all servers"), "Alt+A",
                     [this](Sid) { ensemble_->actOnAll(Verb::Start); });
     startAll_->setIconText(tr("Start all"));
+    stopAll_ = add("classroom.stopAll", nullptr, tr("Stop all servers"), "",
+                   [this](Sid) { ensemble_->actOnAll(Verb::Stop); });
 
     create_ = add("classroom.create", "add", tr("Create a &znode"), "Alt+Z",
                   [this](Sid sid) { ensemble_->createZnode(sid); });
+    write_ = add("classroom.write", nullptr, tr("Write at the selected server"), "",
+                 [this](Sid sid) { ensemble_->writeAt(sid); });
     writeTargets_ = new QMenu(tr("Write at…"), this);
     writeTargets_->menuAction()->setIconText(writeTargets_->title());
     writeTargets_->menuAction()->setObjectName(QStringLiteral("classroom.writeAt"));
@@ -134,21 +137,29 @@ QPushButton* EnsembleActions::addButton(QHBoxLayout& row, QAction* action) {
     return button;
 }
 
+QPushButton* EnsembleActions::addMenuButton(QHBoxLayout& row, const char* name) {
+    auto* button = new QPushButton(row.parentWidget());
+    button->setObjectName(QLatin1String(name));
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setMenu(new QMenu(button));
+    makeMenuButton(*button);
+    connect(button->menu(), &QMenu::aboutToShow, this, [this, button] { fill(*button->menu()); });
+    row.addWidget(button);
+    return button;
+}
+
 void EnsembleActions::addPresenterButtons(QHBoxLayout& row) {
     for (QAction* action : {crashLeader_, partition_, heal_, startAll_, writeTargets_->menuAction()})
         addButton(row, action)->setObjectName(QLatin1String("presented.") + action->objectName());
+    more_ = addMenuButton(row, "presented.more");
+    more_->setText(tr("More"));
 }
 
 void EnsembleActions::addButtons() {
     for (QAction* action : {crashLeader_, partition_, heal_, startAll_, writeTargets_->menuAction(), load_})
         addButton(*row_, action)->setObjectName(action->objectName());
 
-    server_->setObjectName(QStringLiteral("serverMenu"));
-    server_->setFocusPolicy(Qt::TabFocus);
-    server_->setMenu(new QMenu(server_));
-    makeMenuButton(*server_);
-    connect(server_->menu(), &QMenu::aboutToShow, this, [this] { fill(*server_->menu()); });
-    row_->addWidget(server_);
+    server_ = addMenuButton(*row_, "serverMenu");
     row_->addStretch(1);
 }
 
@@ -229,6 +240,10 @@ void EnsembleActions::refresh() {
         supportsActions &&
         !std::ranges::all_of(ensemble_->servers(), zk::ensemble::isRunning, &ServerView::state));
 
+    stopAll_->setEnabled(supportsActions && std::ranges::any_of(ensemble_->servers(), zk::ensemble::isRunning,
+                                                                &ServerView::state));
+
+    write_->setEnabled(state && ensemble_->hasClient());
     create_->setEnabled(ensemble_ && ensemble_->hasClient());
     writeTargets_->menuAction()->setEnabled(ensemble_ && ensemble_->hasClient());
     load_->setVisible(lab_);
@@ -241,6 +256,7 @@ void EnsembleActions::refresh() {
     }
     server_->setText(view_.chosen() ? tr("Server %1").arg(*view_.chosen()) : tr("Servers"));
     server_->setVisible(supportsActions);
+    if (more_ != nullptr) more_->setVisible(supportsActions);
     fitButtons();
 }
 
@@ -301,7 +317,7 @@ void EnsembleActions::fill(QMenu& menu) {
     }
 
     menu.addSeparator();
-    menu.addMenu(tr("Ensemble"))->addActions({crashLeader_, partition_, heal_, startAll_, load_});
+    menu.addMenu(tr("Ensemble"))->addActions({crashLeader_, partition_, heal_, startAll_, stopAll_, load_});
     menu.addSeparator();
     menu.addAction(tr("What is t&his?"), &view_, &DiagramView::explainSelection);
 }

@@ -51,6 +51,7 @@ class EnsembleActions : public QWidget {
     void addServerActions();
     void addEnsembleActions();
     QPushButton* addButton(QHBoxLayout& row, QAction* action);
+    QPushButton* addMenuButton(QHBoxLayout& row, const char* name);
     void listWriteTargets();
     void addButtons();
     void fitButtons();
@@ -68,14 +69,14 @@ class EnsembleActions : public QWidget {
     QHBoxLayout* row_;
     std::vector<std::pair<QPushButton*, QAction*>> buttons_;
     QMenu* writeTargets_ = nullptr;
-    QPushButton* server_;
+    QPushButton *server_ = nullptr, *more_ = nullptr;
     Question* question_;
     QPointer<ClassroomEnsemble> ensemble_;
     QPointer<OpenLab> lab_;
     QAction *start_ = nullptr, *stop_ = nullptr, *crash_ = nullptr, *pause_ = nullptr, *isolate_ = nullptr,
             *wipe_ = nullptr, *advance_ = nullptr;
     QAction *crashLeader_ = nullptr, *partition_ = nullptr, *heal_ = nullptr, *startAll_ = nullptr,
-            *load_ = nullptr, *create_ = nullptr;
+            *load_ = nullptr, *create_ = nullptr, *stopAll_ = nullptr, *write_ = nullptr;
 };
 
 } // namespace viv

@@ -244,10 +244,12 @@ bool Presenter::typeCount(int key) {
 
 // Returns true if Space shows the next step. Otherwise it plays or pauses.
 bool Presenter::movesBySteps() const {
-    if (view_.followsLesson()) return true;
-    if (view_.ensemble() == nullptr) return false;
-    const Playback& playback = view_.ensemble()->playback();
-    return playback.pace() == Playback::Pace::Manual && playback.replayStep() != nullptr;
+    return view_.followsLesson() ||
+           (showsReplay() && view_.ensemble()->playback().pace() == Playback::Pace::Manual);
+}
+
+bool Presenter::showsReplay() const {
+    return view_.ensemble() != nullptr && view_.ensemble()->playback().replayStep() != nullptr;
 }
 
 // Handles a key. Combinations with Alt, Ctrl or Meta are left to other shortcuts.
@@ -287,7 +289,7 @@ bool Presenter::press(const QKeyEvent& event) {
     case Qt::Key_Down:
     case Qt::Key_Left:
     case Qt::Key_Up:
-        if (!view_.followsLesson()) return false; // The arrow keys then select a server.
+        if (!view_.followsLesson() && !showsReplay()) return false; // The arrow keys then select a server.
         Q_EMIT stepRequested(key != Qt::Key_Left && key != Qt::Key_Up);
         break;
     default: return false;

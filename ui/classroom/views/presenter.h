@@ -57,6 +57,7 @@ class Presenter : public QObject {
     void countNext(std::size_t answer);
     bool typeCount(int key);
     bool movesBySteps() const;
+    bool showsReplay() const;
     bool press(const QKeyEvent& event);
 
     QWidget& page_;

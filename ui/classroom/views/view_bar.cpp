@@ -35,6 +35,17 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
         row->addWidget(button);
     };
 
+    chart_->setObjectName(QStringLiteral("showChart"));
+    chart_->setText(tr("Chart"));
+    chart_->setToolTip(tr("Show each server's zxid and state over time"));
+    chart_->setCheckable(true);
+    chart_->setFocusPolicy(Qt::TabFocus);
+    views_->addButton(chart_);
+    row->addWidget(chart_);
+    CommandSet{*this, MenuSection::ViewPages, CommandContext::Visible}.add(
+        "classroom.chart", tr("Show or hide the zxid chart"), nullptr, {},
+        [this] { view_.showChart(!view_.showsChart()); }, [this] { return view_.offersChart(); });
+
     add(View::Votes, "view-votes", tr("Votes"), tr("Show each server's vote"));
     add(View::Logs, "view-logs", tr("Logs"), tr("Show each server's transaction log"));
     add(View::Timeline, "view-timeline", tr("Timeline"), tr("Show the latest messages in order"));
@@ -58,17 +69,14 @@ ViewBar::ViewBar(DiagramView& view, QWidget* parent)
     row->addWidget(playback_);
     row->addSpacing(8);
 
-    chart_->setObjectName(QStringLiteral("showChart"));
-    chart_->setText(tr("Zxid progress"));
-    chart_->setCheckable(true);
-    addButtonCommand(*chart_, {.id = "classroom.chart",
-                               .text = tr("Show or hide the zxid chart"),
-                               .section = MenuSection::ViewPages,
-                               .context = CommandContext::Visible});
-    row->addWidget(chart_);
     row->addWidget(messages_);
 
-    connect(views_, &QButtonGroup::idClicked, this, [this](int id) { view_.setView(View(id)); });
+    connect(views_, &QButtonGroup::idClicked, this, [this](int id) {
+        if (id == views_->id(chart_))
+            view_.showChart(true);
+        else
+            view_.setView(View(id));
+    });
     connect(messages_, &QToolButton::toggled, this, &ViewBar::refresh); // A comparison also opens it.
     connect(&view, &DiagramView::viewChanged, this, &ViewBar::refresh);
     connect(&view, &DiagramView::statusChanged, this, &ViewBar::refresh);
@@ -99,7 +107,9 @@ void ViewBar::refresh() {
         view_.ensemble() != nullptr ? view_.ensemble()->playback().replayStep() : nullptr;
     const bool showsWrite = step != nullptr && step->write != zk::kNever && view_.view() != View::Timeline;
     views_->button(int(View::Votes))->setEnabled(!showsWrite);
-    views_->button(int(showsWrite ? View::Logs : view_.view()))->setChecked(true);
+    chart_->setEnabled(view_.offersChart());
+    (view_.showsChart() ? chart_ : views_->button(int(showsWrite ? View::Logs : view_.view())))
+        ->setChecked(true);
 
     const auto set = [](QLabel& label, const QString& text, const QString& explanation) {
         if (text == label.text()) return;

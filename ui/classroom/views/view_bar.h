@@ -20,8 +20,6 @@ class ViewBar : public QWidget {
     // The view must outlive the bar.
     ViewBar(DiagramView& view, QWidget* parent);
     QToolButton& messagesButton() { return *messages_; }
-    // Returns the checkable button that shows the zxid chart.
-    QToolButton& chartButton() { return *chart_; }
     void refresh();
     // Includes the height of the banner, so that the diagram does not move when the banner appears.
     QSize sizeHint() const override;

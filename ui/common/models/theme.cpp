@@ -58,8 +58,9 @@ const Theme& lightTheme() {
         .looking = 0x995900,
         .stopped = 0x6B7280,
         .crashed = 0xB93A0E,
-        // Server 9 has the first colour. None resembles the text colour, which shared lines have.
-        .servers = {0x7A1D55, 0x2A2F9C, 0xD97A00, 0xDD3BC9, 0x1DA570, 0x7501F8, 0xF00057, 0x5B4111, 0x8795A2},
+        // Server 9 has the first colour. None resembles the text colour, which a line shared without a leader
+        // has.
+        .servers = {0x7A1D55, 0x2A2F9C, 0xD97A00, 0xDD3BC9, 0x1DA570, 0x7501F8, 0xF00057, 0x007FFF, 0x99001E},
         // After Okabe and Ito, darkened where they would not stand out on white; no yellow.
         .marks = {0x1B1F24, 0x0072B2, 0xC25400, 0x00805E, 0xAF4E88, 0x946200, 0x6F4BC8},
     };
@@ -84,7 +85,7 @@ const Theme& darkTheme() {
         .looking = 0xF2B134,
         .stopped = 0x9AA3AF,
         .crashed = 0xFF8A5C,
-        .servers = {0xF8B3E0, 0x5B6CFF, 0xFFEE5C, 0xD42F9E, 0x39A01C, 0x07FAC1, 0xFE3A0F, 0x9E5133, 0x517D6E},
+        .servers = {0xF8B3E0, 0x5B6CFF, 0xFFEE5C, 0xD42F9E, 0x39A01C, 0x07FAC1, 0xFE3A0F, 0x007A99, 0xCC2859},
         // After Okabe and Ito; no black.
         .marks = {0xE8EAED, 0x56B4E9, 0xFF8A4C, 0x2CC295, 0xE08FBE, 0xF0E442, 0xB7A2FF},
     };

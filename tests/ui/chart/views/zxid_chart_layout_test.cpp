@@ -144,7 +144,7 @@ class InventedChart : public testing::Test {
     void checkAllLayouts(const QString& language) {
         for (const int count : {1, 3, 5, 9}) {
             invent(count, count / 2);
-            // These are the sizes in Browse and in the classroom, in a window of 1280 by 720 pixels.
+            // These are the usual and a low size in Browse, in a window of 1280 by 720 pixels.
             for (const QSize size : {QSize(984, 270), QSize(1280, 180)}) {
                 open(size);
                 const QString name =
@@ -154,8 +154,6 @@ class InventedChart : public testing::Test {
                     expectNoOverlap(name + u'-' + QLatin1String(metric));
                 }
 
-                chart->highlightElection(crash);
-                expectNoOverlap(name + QStringLiteral("-highlighted"));
                 const auto isEnd = [&](const auto& label) {
                     return label.box.left() > plot().marks().grid[0].x2() && !label.note;
                 };
@@ -165,6 +163,10 @@ class InventedChart : public testing::Test {
             chart->setFont(scaled(chart->font(), 1.6));
             chart->resize(1280, 720);
             expectNoOverlap(QStringLiteral("chart-%1-%2-large").arg(language).arg(count));
+
+            chart->makeCompact();
+            chart->resize(626, 450); // This is the panel of a slide on a projector.
+            expectNoOverlap(QStringLiteral("chart-%1-%2-slide").arg(language).arg(count));
         }
     }
 
@@ -192,10 +194,42 @@ TEST_F(InventedChart, EqualServersShareOneLineAndOnlyStoppedOnesAreBroken) {
         if (line.points.back().x() == plot().marks().grid[0].x2()) last.push_back(line.pen);
     ASSERT_EQ(last.size(), 3U);
     for (const QPen& pen : last)
-        EXPECT_EQ(pen.style() == Qt::SolidLine, pen.color() == lightTheme().text);
+        EXPECT_EQ(pen.style() == Qt::SolidLine, pen.color() == lightTheme().lineOf(leader));
     EXPECT_TRUE(labelWith("Servers 3–9: 4·"));
     EXPECT_TRUE(labelWith("Server 2: 210 behind"));
     EXPECT_TRUE(labelWith("FOLLOWING · caught up 150 transactions"));
+}
+
+// Server 3 is elected while servers 4 and 5 have not noticed the partition yet.
+TEST_F(InventedChart, EachSideOfAPartitionHasItsLeadersColour) {
+    servers.assign(5, {});
+    for (Sid sid = 1; sid <= 5; ++sid)
+        servers[std::size_t(sid - 1)].sid = sid;
+    recorder.sample(servers, now);
+    elect(0);
+    write(5, 50);
+
+    for (const auto state : {Looking, Following})
+        for (const Sid sid : {1, 2, 3})
+            become(sid, sid == 3 && state == Following ? Leading : state);
+    report(3, zk::trace::Serving{2});
+    for (std::uint32_t sample = 1; sample <= 50; ++sample) {
+        for (const std::size_t index : {0U, 1U, 2U})
+            servers[index].zxid = zk::Zxid(2, 10 * sample);
+        recorder.sample(servers, now += 100ms);
+        if (sample != 10) continue;
+        become(5, Looking);
+        become(4, Looking);
+    }
+
+    open({1280, 400});
+    std::map<double, QColor> ends;
+    for (const HistoryPlot::Line& line : plot().lines())
+        if (line.points.back().x() == plot().marks().grid[0].x2())
+            ends[line.points.back().y()] = line.pen.color();
+    ASSERT_EQ(ends.size(), 2U);
+    EXPECT_TRUE(ends.begin()->second == lightTheme().lineOf(3));
+    EXPECT_TRUE(ends.rbegin()->second == lightTheme().lineOf(5));
 }
 
 TEST_F(InventedChart, NineServersShareLanesSoThatTheLabelsStayReadable) {
@@ -234,9 +268,6 @@ TEST_F(InventedChart, AnElectionIsActivatedByItsBandItsLabelAndEnter) {
     EXPECT_EQ(during(1), during(0));
     EXPECT_LT(during(2), zk::Instant(1h + 2ms));
 
-    chart->highlightElection(during(2));
-    EXPECT_EQ(std::ranges::count(plot().marks().bands, true, &HistoryPlotLayout::Band::outlined), 1);
-    EXPECT_FALSE(labelWith("Servers started")->text.endsWith(QLatin1String("Replay")));
     EXPECT_TRUE(labelWith("Replay"));
     chart->setElectionsActivatable(false);
     QTest::mouseClick(plot().viewport(), Qt::LeftButton, {}, band);

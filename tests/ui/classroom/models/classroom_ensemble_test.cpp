@@ -189,14 +189,14 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
             std::erase_if(report.members,
                           [&](const auto& member) { return (visible >> (*member.id - 1)) % 2 == 0; });
             const Sid leader = 1 + Sid(rng.below(3));
+            std::optional<zk::client::Address> leaderAddress;
             std::string title = "A follower is visible, but its leader is not";
             for (zk::health::Member& member : report.members) {
                 member.state =
                     member.id == leader ? zk::health::State::Leading : zk::health::State::Following;
                 member.zxid = zk::Zxid(epoch, 0);
-                if (member.id == leader)
-                    title =
-                        "Leader: " + (hasIds ? "server " + std::to_string(leader) : toString(member.address));
+                if (member.id == leader) title = "epoch " + std::to_string(epoch);
+                if (member.id == leader) leaderAddress = member.address;
                 if (!hasIds) member.id.reset();
             }
             monitors.publish(report);
@@ -205,7 +205,15 @@ TEST(ClassroomTruth, HoldsForPolledEnsembles) {
             EXPECT_GE(ensemble.playback().moment(), before) << "The chart moves on without a change.";
 
             const Frame frame = layOutDiagram(diagramInputOf(ensemble, nullptr), {1300, 520});
-            EXPECT_EQ(drawnTexts(frame, QStringLiteral("caption")).value(0).toStdString(), title);
+            const QString drawn = drawnTexts(frame, QStringLiteral("caption")).value(0);
+            EXPECT_TRUE(drawn.contains(QString::fromStdString(title))) << drawn.toStdString();
+            if (leaderAddress) {
+                const std::string name = drawn.section(u' ', 1, 1).toStdString();
+                EXPECT_TRUE(hasIds
+                                ? name == std::to_string(leader)
+                                : toString(*leaderAddress).find(name) != std::string::npos && name.size() > 1)
+                    << name;
+            }
             EXPECT_EQ(frame.description.contains(
                           QStringLiteral("%1 of 3 servers shown").arg(report.members.size())),
                       visible != 7);

@@ -4,6 +4,8 @@
 #include "lesson/reader.h"
 #include "lesson/shipped.h"
 #include "tests/ui/classroom/simulated_stage.h"
+#include "tests/ui/support/fake_monitor.h"
+#include "tests/ui/support/fakes.h"
 #include "tests/ui/support/patience.h"
 
 #include <gtest/gtest.h>
@@ -33,6 +35,17 @@ TEST_F(ClassroomModelTest, PlaysUntilTheLastViewerIsGone) {
     EXPECT_TRUE(model.ensemble()->playback().isPlaying());
     model.removeViewer();
     EXPECT_FALSE(model.ensemble()->playback().isPlaying());
+}
+
+TEST_F(ClassroomModelTest, OpensOnAConnectionIfThereIsNoLab) {
+    FakeDialer dialer;
+    Session session(dialer, {});
+    FakeMonitorService monitors;
+    ClassroomModel connected(stage, &monitors);
+    connected.setLabs({}, {{QStringLiteral("staging"), &session}});
+    connected.addViewer();
+    ASSERT_NE(connected.ensemble(), nullptr);
+    EXPECT_TRUE(connected.ensemble()->isPolled());
 }
 
 TEST_F(ClassroomModelTest, TheLatestChoiceWins) {

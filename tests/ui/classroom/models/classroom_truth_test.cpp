@@ -15,6 +15,7 @@
 #include "ui/classroom/models/classroom_ensemble.h"
 #include "ui/classroom/models/diagram.h"
 #include "ui/classroom/models/diagram_logs_columns.h"
+#include "ui/classroom/models/live_caption.h"
 #include "ui/classroom/models/replay_text.h"
 #include "ui/classroom/models/write_client.h"
 #include "ui/operate/models/log_analysis.h"
@@ -304,6 +305,12 @@ class WatchedEnsemble {
                 ? QStringLiteral("quorum: %1 of %2").arg(all / 2 + 1).arg(all)
                 : QStringLiteral("%1 of %2 running, quorum %3").arg(running).arg(all).arg(all / 2 + 1);
         if (!status.endsWith(count)) return "The status line is wrong: " + status.toStdString();
+
+        const LiveCaption live = liveCaptionOf(recording(), moment, moment);
+        const QString title = leader == 0 ? QStringLiteral("No leader possible")
+                                          : QStringLiteral("Server %1 was elected ").arg(leader);
+        if (!live.text.title.startsWith(title) || (live.election != nullptr) != (leader != 0))
+            return "The live caption is wrong: " + live.text.title.toStdString();
 
         const QString tally = drawnTexts(frame, QStringLiteral("tally")).value(0);
         const QString card = drawnTexts(frame, QStringLiteral("prediction")).value(0);

@@ -8,6 +8,8 @@
 
 #include <QAction>
 #include <QLabel>
+#include <QMenu>
+#include <QPushButton>
 #include <QSignalSpy>
 #include <QWindow>
 
@@ -160,9 +162,10 @@ TEST_F(Presentation, WorksWithoutALesson) {
     playback.advance(std::chrono::hours(1));
     EXPECT_TRUE(says("place", "Step 1 of")) << "A presentation waits for the presenter.";
     view.choose(1);
-    press("Right");
+    press("Tab Right");
     EXPECT_EQ(view.chosen(), 2);
-    press("Space V");
+    EXPECT_TRUE(says("place", "Step 2 of"));
+    press("Left Space V");
     EXPECT_TRUE(says("place", "Step 2 of"));
     EXPECT_EQ(view.view(), View::Logs);
     press("V V PgDown");
@@ -177,6 +180,36 @@ TEST_F(Presentation, WorksWithoutALesson) {
     saveScreenshot("slide-free");
     press("Esc");
     EXPECT_EQ(playback.pace(), Playback::Pace::Reading);
+}
+
+TEST_F(Presentation, TheServerWithTheNewestZxidWinsWithOnlyTheBarsButtons) {
+    present();
+    ClassroomEnsemble& ensemble = *classroom->ensemble();
+    const auto playUntil = [&](const std::function<bool()>& condition) {
+        return wait([&] {
+            ensemble.playback().seek(ensemble.playback().moment() + std::chrono::milliseconds(100));
+            return condition();
+        });
+    };
+    const auto isLedBy = [&](Sid sid) {
+        const SceneServer& server = ensemble.scene().servers.at(sid);
+        return server.state == zk::trace::ServerState::Leading && server.phase == Phase::Broadcast;
+    };
+    const auto choose = [&](const char* id) {
+        QMenu& menu = *child<QPushButton>("presented.more").menu();
+        Q_EMIT menu.aboutToShow();
+        for (QAction* action : menu.actions())
+            if (action->objectName() == QLatin1String(id)) action->trigger();
+    };
+
+    ASSERT_TRUE(
+        playUntil([&] { return isLedBy(5) && ensemble.scene().servers.at(1).phase == Phase::Broadcast; }));
+    choose("classroom.stopAll");
+    ASSERT_TRUE(playUntil([&] { return ensemble.scene().running().empty(); }));
+    view.choose(1);
+    choose("classroom.advance");
+    child<QPushButton>("presented.classroom.startAll").click();
+    EXPECT_TRUE(playUntil([&] { return isLedBy(1); }));
 }
 
 TEST_F(Presentation, ShowsConfirmationsAndErrors) {

@@ -137,6 +137,30 @@ TEST_F(Classroom, ReplaysAFailoverUnderLoadAndThenTheRejoiningServer) {
     EXPECT_EQ(ProtocolText::tallyText(scene), QStringLiteral("Leader %1 has 3 of 3 voters").arg(elected));
 }
 
+TEST_F(Classroom, TheLiveSlideHasTheChartAndPulsesAndOffersTheReplay) {
+    const DiagramView& view = classroom->view();
+    const auto pulses = [&] {
+        return std::ranges::count_if(view.frame().items, [](const FrameItem& item) {
+            return item.key.startsWith(QLatin1String("pulse:"));
+        });
+    };
+    EXPECT_TRUE(view.chart().isVisible());
+    console->lab()->load().setRunning(true);
+    ASSERT_TRUE(wait([&] { return pulses() == 2; }));
+    EXPECT_EQ(std::ranges::count(view.frame().items, FrameItem::Role::Message, &FrameItem::role), 0);
+    console->lab()->load().setRunning(false);
+    EXPECT_TRUE(wait([&] { return pulses() == 0; }));
+
+    ASSERT_TRUE(run("classroom.chart"));
+    EXPECT_FALSE(view.chart().isVisible());
+    ASSERT_TRUE(run("classroom.chart"));
+    click("replayElection");
+    ASSERT_NE(playback().replayStep(), nullptr);
+    EXPECT_FALSE(view.chart().isVisible()) << "The chart would contradict the step.";
+    click("backToLive");
+    EXPECT_TRUE(view.chart().isVisible());
+}
+
 TEST_F(Classroom, KeepsTheElectionsThatHappenWhileSomethingElseIsShown) {
     const QPointer<ClassroomEnsemble> lab = classroom->ensemble();
     const std::size_t before = elections().size();
