@@ -12,12 +12,12 @@ constexpr std::string_view kReportStyle = R"css(
 :root { color-scheme: light dark; --ground: #fff; --line: #dde1e6; --text: #1b1f24; --quiet: #5b6570;
   --good: #00785a; --info: #0067a5; --warning: #995900; --critical: #b93a0e;
   --m0: #7a1d55; --m1: #2a2f9c; --m2: #d97a00; --m3: #dd3bc9; --m4: #1da570;
-  --m5: #7501f8; --m6: #f00057; --m7: #5b4111; --m8: #8795a2; }
+  --m5: #7501f8; --m6: #f00057; --m7: #007fff; --m8: #99001e; }
 @media screen and (prefers-color-scheme: dark) {
   :root { --ground: #16191d; --line: #2e343b; --text: #e8eaed; --quiet: #9aa3af;
     --good: #34c79b; --info: #5ab4f0; --warning: #f2b134; --critical: #ff8a5c;
     --m0: #f8b3e0; --m1: #5b6cff; --m2: #ffee5c; --m3: #d42f9e; --m4: #39a01c;
-    --m5: #07fac1; --m6: #fe3a0f; --m7: #9e5133; --m8: #517d6e; } }
+    --m5: #07fac1; --m6: #fe3a0f; --m7: #007a99; --m8: #cc2859; } }
 body { max-width: 1180px; margin: 0 auto; padding: 24px; background: var(--ground); color: var(--text);
   font: 14px/1.5 system-ui, sans-serif; }
 h1 { margin: 0; font-size: 22px; }
