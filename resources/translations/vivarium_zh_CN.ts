@@ -12479,6 +12479,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <source>Logs of %1 of %2 servers</source>
         <translation>%2 台服务器中有 %1 台的日志</translation>
     </message>
+    <message>
+        <source>Zxid progress</source>
+        <translation>zxid 进度</translation>
+    </message>
 </context>
 <context>
     <name>Encoding</name>
@@ -12896,6 +12900,62 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>%1 %2</source>
         <translation>%1%2</translation>
+    </message>
+</context>
+<context>
+    <name>LiveText</name>
+    <message>
+        <source>The previous leader was server %1.</source>
+        <translation>上一任 Leader 是服务器 %1。</translation>
+    </message>
+    <message>
+        <source>The previous leader, server %1, crashed.</source>
+        <translation>上一任 Leader（服务器 %1）崩溃了。</translation>
+    </message>
+    <message>
+        <source>The previous leader, server %1, stopped.</source>
+        <translation>上一任 Leader（服务器 %1）停止了。</translation>
+    </message>
+    <message>
+        <source>The previous leader, server %1, was paused.</source>
+        <translation>上一任 Leader（服务器 %1）被暂停了。</translation>
+    </message>
+    <message>
+        <source>A partition cut off the previous leader, server %1.</source>
+        <translation>网络分区隔离了上一任 Leader（服务器 %1）。</translation>
+    </message>
+    <message>
+        <source>Server %1 led epoch %2.</source>
+        <translation>服务器 %1 曾是纪元 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>The leader of epoch %1, server %2, stopped responding %3.</source>
+        <translation>纪元 %1 的 Leader（服务器 %2）已停止响应（%3）。</translation>
+    </message>
+    <message>
+        <source>Server %1 leads epoch %2</source>
+        <translation>服务器 %1 是纪元 %2 的 Leader</translation>
+    </message>
+    <message>
+        <source>Server %1 has led epoch %2 for at least %3</source>
+        <translation>服务器 %1 担任纪元 %2 的 Leader 至少已有 %3</translation>
+    </message>
+    <message>
+        <source>Server %1 is an observer and does not vote.</source>
+        <translation>服务器 %1 是观察者，不参加投票。</translation>
+    </message>
+    <message>
+        <source>Servers %1 are observers and do not vote.</source>
+        <translation>服务器 %1 是观察者，不参加投票。</translation>
+    </message>
+    <message>
+        <source>Running voters: %1 of %2. A quorum needs %3 more.</source>
+        <translation>%2 个投票成员中有 %1 个在运行，还差 %3 个才能达到法定人数。</translation>
+    </message>
+    <message>
+        <source>Server %1 was elected %2</source>
+        <extracomment>%2 is &quot;just now&quot;, or an age such as &quot;13 s ago&quot;.</extracomment>
+        <translation>服务器 %1 当选 Leader（%2）</translation>
     </message>
 </context>
 <context>
@@ -13602,24 +13662,8 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>没有响应的服务器可能已宕机，也可能只是网络不通。</translation>
     </message>
     <message>
-        <source>A question mark means that the ID is unknown.</source>
-        <translation>问号表示 ID 未知。</translation>
-    </message>
-    <message>
         <source>Polled servers do not report their votes.</source>
         <translation>被轮询的服务器不报告选票。</translation>
-    </message>
-    <message>
-        <source>NO LOG</source>
-        <translation>无日志</translation>
-    </message>
-    <message>
-        <source>Server %1 has no log, so its state and vote are unknown.</source>
-        <translation>没有服务器 %1 的日志，因此它的状态和选票未知。</translation>
-    </message>
-    <message>
-        <source>Servers %1 have no log, so their states and votes are unknown.</source>
-        <translation>没有服务器 %1 的日志，因此它们的状态和选票未知。</translation>
     </message>
     <message>
         <source>Which server will lead next?</source>
@@ -13648,6 +13692,18 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>The vote for server %1 was delayed. It is compared as it was sent: epoch %2, zxid %3.</source>
         <translation>投给服务器 %1 的选票迟到了，仍按发出时的内容比较：纪元 %2，zxid %3。</translation>
+    </message>
+    <message>
+        <source>UNKNOWN</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Server %1 reported nothing, so its state and vote are unknown.</source>
+        <translation>服务器 %1 没有报告任何事件，因此它的状态和选票未知。</translation>
+    </message>
+    <message>
+        <source>Servers %1 reported nothing, so their states and votes are unknown.</source>
+        <translation>服务器 %1 没有报告任何事件，因此它们的状态和选票未知。</translation>
     </message>
 </context>
 <context>
@@ -14054,10 +14110,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>It becomes LOOKING, and joins the next election.</source>
         <translation>它进入 LOOKING 状态，参加下一次选举。</translation>
-    </message>
-    <message>
-        <source>Every server that joins an election first votes for itself.</source>
-        <translation>每台加入选举的服务器都先投票给自己。</translation>
     </message>
     <message>
         <source>A LOOKING server serves neither reads nor writes.</source>
@@ -14905,10 +14957,6 @@ If you copied this text from a masked value, click “Reveal secrets” there an
         <translation>有客户端与服务器 %1 断开了连接。</translation>
     </message>
     <message>
-        <source>Server %1 has no log, so its state is unknown.</source>
-        <translation>没有服务器 %1 的日志，因此它的状态未知。</translation>
-    </message>
-    <message>
         <source>Vote: %1</source>
         <translation>投给 %1</translation>
     </message>
@@ -14939,6 +14987,18 @@ If you copied this text from a masked value, click “Reveal secrets” there an
     <message>
         <source>Client</source>
         <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Server %1 reported nothing, so its state is unknown.</source>
+        <translation>服务器 %1 没有报告任何事件，因此它的状态未知。</translation>
+    </message>
+    <message>
+        <source>Leads</source>
+        <translation>领导中</translation>
+    </message>
+    <message>
+        <source>Follows %1</source>
+        <translation>跟随 %1</translation>
     </message>
 </context>
 <context>
@@ -15270,12 +15330,12 @@ The rest of the value cannot be shown. %1</source>
         <translation>服务器 %1 不是成员，它的选票不计入。</translation>
     </message>
     <message>
-        <source>no log</source>
-        <translation>无日志</translation>
-    </message>
-    <message>
         <source>not a member</source>
         <translation>非成员</translation>
+    </message>
+    <message>
+        <source>reported nothing</source>
+        <translation>没有报告</translation>
     </message>
 </context>
 <context>
@@ -18722,6 +18782,10 @@ What to do: %2</source>
         <source>Another replay follows.</source>
         <translation>后面还有回放。</translation>
     </message>
+    <message>
+        <source>Replay the election of this leader</source>
+        <translation>回放选出这个 Leader 的选举</translation>
+    </message>
 </context>
 <context>
     <name>viv::DiffDialog</name>
@@ -19108,6 +19172,18 @@ What to do: %2</source>
     <message>
         <source>Ensemble</source>
         <translation>集群</translation>
+    </message>
+    <message>
+        <source>Stop all servers</source>
+        <translation>停止所有服务器</translation>
+    </message>
+    <message>
+        <source>Write at the selected server</source>
+        <translation>写入到所选服务器</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
     </message>
 </context>
 <context>
@@ -28686,12 +28762,16 @@ An address appears if Operate has recorded the session.</source>
         <translation>显示或隐藏全部消息，以便查看消息和移动播放位置</translation>
     </message>
     <message>
-        <source>Zxid progress</source>
-        <translation>zxid 进度</translation>
-    </message>
-    <message>
         <source>Show or hide the zxid chart</source>
         <translation>显示或隐藏 zxid 图表</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Show each server&apos;s zxid and state over time</source>
+        <translation>显示各服务器的 zxid 和状态随时间的变化</translation>
     </message>
 </context>
 <context>
