@@ -38,6 +38,7 @@ constexpr std::string_view kSampledMetrics[] = {"approximate_data_size",
                                                 "sum_readlatency",
                                                 "sum_updatelatency",
                                                 "synced_followers",
+                                                "synced_non_voting_followers",
                                                 "uptime",
                                                 "watch_count",
                                                 "znode_count"};

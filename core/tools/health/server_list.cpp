@@ -64,10 +64,16 @@ ServerList::ServerList(const ServerSettings& lines) {
     version_ = version->second;
     for (const auto& [key, value] : lines) {
         if (key == "serverId") owner_ = parseInteger<Sid>(value);
+        if (key.starts_with("group.")) hasGroups_ = true;
         std::string_view rest = key;
         if (takeUntil(rest, '.') != "server") continue;
         if (const auto id = parseInteger<Sid>(rest)) servers_.emplace(*id, value);
     }
+}
+
+bool ServerList::hasObserver() const {
+    return std::ranges::any_of(servers_,
+                               [](const auto& each) { return parsePeerEntry(each.second).observer; });
 }
 
 std::string ServerList::lineOf(Sid id) const {

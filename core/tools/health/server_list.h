@@ -19,6 +19,10 @@ class ServerList {
     std::optional<Sid> owner() const { return owner_; }
     // Returns true if the list comes from zoo.cfg, and not from a reconfiguration.
     bool isStatic() const { return version_ == "0"; }
+    // Returns true if one of the servers is an observer.
+    bool hasObserver() const;
+    // Returns true if there are voting groups, with which a quorum is not a majority of the voters.
+    bool hasGroups() const { return hasGroups_; }
     // Returns the line of this server, such as "server.1=zk1:2888:3888:participant", or "" if there is none.
     std::string lineOf(Sid id) const;
     // Returns the IDs that only one list has, or whose roles or quorum addresses differ. Client addresses are
@@ -37,6 +41,7 @@ class ServerList {
     std::map<Sid, std::string> servers_;
     std::optional<Sid> owner_;
     std::string version_; // This is "0" for a static configuration.
+    bool hasGroups_ = false;
 };
 
 } // namespace zk::health

@@ -41,8 +41,9 @@ bool provesTolerance(const Situation& situation, const std::vector<Finding>& fin
     const auto examined =
         std::ranges::count_if(situation.members, std::bind_front(isExaminedVoter, std::cref(situation)));
     const bool hasExaminedAll = voting.exact && static_cast<std::size_t>(examined) == voting.quorum.serving;
+    const auto hasGroups = [](const MemberTrend& each) { return each.serverList.hasGroups(); };
 
-    return voting.quorum.exists && hasExaminedAll &&
+    return voting.quorum.exists && hasExaminedAll && std::ranges::none_of(situation.members, hasGroups) &&
            std::ranges::none_of(findings, std::bind_front(castsDoubt, std::cref(situation)));
 }
 

@@ -41,10 +41,25 @@ std::size_t asVoterCount(double reported) {
     return reported > 0 ? static_cast<std::size_t>(std::min(reported, kMostVoters)) : 0;
 }
 
+// Returns how many of synced_followers have no vote, for example because they were removed and still run.
+// Keeper does not include those in that metric.
+std::size_t nonVotingFollowers(const MemberTrend* leader) {
+    if (!leader || leader->member.product == Product::Keeper) return 0;
+    return asVoterCount(leader->metric("synced_non_voting_followers").value_or(0));
+}
+
 // Returns the number of voters that the leader counts, including itself.
 std::optional<std::size_t> votersWithLeader(const MemberTrend* leader) {
     const auto followers = leader ? leader->metric("synced_followers") : std::nullopt;
-    return followers ? std::optional(asVoterCount(*followers) + 1) : std::nullopt;
+    if (!followers) return std::nullopt;
+    return asVoterCount(*followers - static_cast<double>(nonVotingFollowers(leader))) + 1;
+}
+
+// The leader's count says nothing about an observer, which an address that has never responded may lead to.
+bool isKnownVoter(const Situation& situation, const MemberTrend& trend) {
+    const auto listsObserver = [](const MemberTrend& each) { return each.serverList.hasObserver(); };
+    const bool isRoleKnown = trend.member.inConfiguration || !trend.readings.empty();
+    return !trend.member.observer && (isRoleKnown || std::ranges::none_of(situation.members, listsObserver));
 }
 
 std::optional<std::size_t> ensembleSize(const Situation& situation) {
@@ -214,7 +229,7 @@ std::optional<double> Situation::lag(const MemberTrend& member, const Reading& r
 
 bool Situation::isCountedByLeader(const MemberTrend& member) const {
     const auto size = ensembleSize(*this);
-    return member.fails() && !member.member.observer && size && votersWithLeader(leader()) >= size;
+    return member.fails() && isKnownVoter(*this, member) && size && votersWithLeader(leader()) >= size;
 }
 
 bool Situation::isOnlyUnreachable(const MemberTrend& member) const {
@@ -223,7 +238,7 @@ bool Situation::isOnlyUnreachable(const MemberTrend& member) const {
 
 bool Situation::isConfirmedDown(const MemberTrend& member) const {
     const auto counted = votersWithLeader(leader());
-    return member.fails() && !member.member.observer && !member.isAlias && counted &&
+    return member.fails() && isKnownVoter(*this, member) && !member.isAlias && counted &&
            *counted <= voting.seen && *counted < voting.quorum.voters;
 }
 
@@ -304,6 +319,7 @@ void Situation::countVotes() {
     const std::size_t unidentified = result.sizeKnown ? tally.unidentified : 0;
     quorum.duplicates = tally.aliases + unidentified;
     result.seen = tally.serving - unidentified + (result.silentLeader ? 1 : 0);
+    if (counted && nonVotingFollowers(leader()) > 0) result.seen = std::min(result.seen, *counted);
 
     // Unless a leader is visible, one of the voters that serve no clients may be the leader.
     const bool leaderUnseen = tally.looking > 0 && std::ranges::none_of(members, acceptsWritesItself);

@@ -56,6 +56,41 @@ TEST(Tolerance, AHealthyEnsembleIsProvenAlsoThroughTunnels) {
     EXPECT_TRUE(claimsTolerance(model.poll(3)));
 }
 
+TEST(Tolerance, VotingGroupsPreventTheProof) {
+    ModelledEnsemble model;
+    for (ModelledEnsemble::Server& server : model.servers)
+        server.serverList.insert({{"group.1", "1:2:3"}, {"weight.3", "0"}});
+    EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 3 of 3 voters");
+}
+
+TEST(Tolerance, AFollowerWithoutAVoteDoesNotReplaceADeadVoter) {
+    for (const bool isPolled : {false, true}) {
+        ModelledEnsemble model;
+        model.servers[0].state = State::Down;
+        model.servers.emplace_back();
+        model.servers[2].metrics["synced_non_voting_followers"] = 1;
+        if (isPolled) model.monitor({0, 1, 2, 3}, 3);
+
+        EXPECT_EQ(model.poll(3).quorum.summary, "Quorum: 2 of 3 voters, tolerates no failure");
+        ASSERT_NE(model.finding("member-down"), nullptr);
+        EXPECT_NE(model.finding("member-down")->severity, Severity::Info);
+    }
+}
+
+TEST(Tolerance, TheLeadersCountSaysNothingAboutAnAddressThatMayBeAnObserver) {
+    for (const State state : {State::Down, State::NotResponding}) {
+        ModelledEnsemble model;
+        model.servers.emplace_back().state = state;
+        for (ModelledEnsemble::Server& server : model.servers)
+            server.serverList["server.4"] = "zk4:2888:3888:observer";
+        model.monitorThroughTunnels({0, 1, 2, 3}, 3);
+
+        ASSERT_FALSE(model.poll(3).findings.empty());
+        for (const Finding& finding : model.report.findings)
+            EXPECT_EQ(finding.evidence.english().find("The leader"), std::string::npos) << finding.evidence;
+    }
+}
+
 TEST(Tolerance, AWildcardIsProvenOnlyAtTheAddressThatTheOthersUse) {
     ModelledEnsemble model;
     model.servers[0].serverList["server.1"] = "0.0.0.0:2888:3888:participant";
