@@ -11669,6 +11669,10 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>%1 的日志在 %2 的日志开始之前就已结束。</translation>
     </message>
     <message>
+        <source>The log of %1 ends before %2 joins it.</source>
+        <translation>%1 的日志在 %2 加入它之前就已结束。</translation>
+    </message>
+    <message>
         <source>%1 is serving at the end of its log.</source>
         <translation>%1 在日志结束时正在提供服务。</translation>
     </message>

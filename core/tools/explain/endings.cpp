@@ -55,10 +55,16 @@ bool hearsFromPeer(const Sequel& at) {
 }
 
 // "Read timed out" in a LearnerHandler, and then "Follower sid: 2". If the timeout repeats, the follower
-// probably reconnects only to fail again.
+// probably reconnects only to fail again. Older versions do not log "closing socket to learner 2", which
+// shows who must return.
 bool regainsFollower(const Sequel& at) {
-    return at.last.kind == Kind::LearnerLost && at.entry().kind == Kind::LearnerConnected &&
-           at.problem.entries.size() == 1;
+    const bool mayBeReturn = at.last.kind == Kind::LearnerLost && at.entry().kind == Kind::LearnerConnected;
+    if (!mayBeReturn || at.problem.entries.size() != 1) return false;
+
+    const auto later = at.server.after(at.problem.entries.back());
+    const auto closed = std::ranges::find(later, Kind::LearnerClosed, &Entry::kind);
+    const bool isIdentified = closed != later.end() && closed->peer != 0;
+    return !isIdentified || closed->peer == at.entry().peer;
 }
 
 // "my election bind port: /127.0.1.1:3888" or "Have smaller server identifier", and then "Received connection

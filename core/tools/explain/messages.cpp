@@ -150,6 +150,7 @@ const Pattern kPatterns[] = {
     {"Unexpected exception in LearnerHandler", {Kind::LearnerLost}},
     {"Unexpected exception causing shutdown while sock", {Kind::LearnerLost}},
     {"Closing connection to peer due to transaction timeout", meaning(Kind::LearnerLost, Failure::Silent)},
+    {"ynchronously closing socket to learner {peer}", {Kind::LearnerClosed}},
     {"* GOODBYE", {Kind::Routine}, kGeneric},
     {"Not sufficient followers synced", {Kind::QuorumLost}},
     {"reason: Only {*}followers, need", {Kind::QuorumLost}},

@@ -41,6 +41,7 @@ enum class Kind {
     LearnerConnected,
     LearnerCompared,
     LearnerSynchronised,
+    LearnerClosed,
     PhaseChanged,
     SnapshotWritten,
     DataLoaded,

@@ -39,8 +39,10 @@ bool contradicts(const Server& witness, const Server& server, const Entry& proof
     if (index == 0) return false;
 
     const Entry& last = witness.entries[index - 1];
-    const bool isLoss = last.kind == Kind::ChannelBroken || last.kind == Kind::ElectionDialFailed ||
-                        last.kind == Kind::LeaderLost || last.kind == Kind::QuorumDialFailed;
+    const bool isDropped = last.kind == Kind::LearnerClosed && witness.status().state == ServerState::Leading;
+    const bool isLoss = isDropped || last.kind == Kind::ChannelBroken ||
+                        last.kind == Kind::ElectionDialFailed || last.kind == Kind::LeaderLost ||
+                        last.kind == Kind::QuorumDialFailed;
     if (witness.clock != server.clock) return isLoss;
 
     const bool isRejoining = last.peerState == ServerState::Looking || last.kind == Kind::LearnerCompared;
@@ -48,7 +50,7 @@ bool contradicts(const Server& witness, const Server& server, const Entry& proof
 }
 
 // Returns true if the last thing that a leader has logged about its learners is the loss of one, which may be
-// any of those that have no later proof of service. Apache does not log its ID. All servers must have a
+// any of those that have no later proof of service. Older versions do not log its ID. All servers must have a
 // proof.
 bool lacksLearner(const Server& leader, const std::vector<Server>& all) {
     const auto term = leader.after(leader.joinings.back());
@@ -63,12 +65,27 @@ bool lacksLearner(const Server& leader, const std::vector<Server>& all) {
     });
 }
 
+// Returns true if the learner has joined the leader after the end of the leader's log. If their clocks could
+// not be compared, that log must also lack one of the learner's connections.
+bool joinsAfterLog(const Server& learner, const Server& leader) {
+    const auto end = leader.to();
+    if (!end || !leader.id || learner.status().leader != leader.id || learner.joinings.empty()) return false;
+
+    const auto connections = std::ranges::count_if(leader.entries, [&learner](const Entry& each) {
+        return each.kind == Kind::LearnerConnected && each.peer == learner.id;
+    });
+    const bool isLater = learner.entries[learner.joinings.back()].time > *end + kClockError;
+    return isLater && (learner.clock == leader.clock || connections < std::ssize(learner.joinings));
+}
+
 // Returns the servers that the logs mention as members, but whose own logs are missing.
 std::set<Sid> missingServers(const std::vector<Server>& servers) {
     std::set<Sid> missing;
     for (const Server& server : servers) {
         for (const Entry& entry : server.entries) {
-            if (entry.peer >= 0 && entry.kind != Kind::UnknownPeer) missing.insert(*entry.peer);
+            // A connection that never identified itself is closed as that of learner 0.
+            const bool namesMember = entry.kind != Kind::UnknownPeer && entry.kind != Kind::LearnerClosed;
+            if (entry.peer >= 0 && namesMember) missing.insert(*entry.peer);
             if (entry.kind == Kind::VoteReceived && entry.vote.leader >= 0) missing.insert(entry.vote.leader);
         }
     }
@@ -169,6 +186,14 @@ bool examineServer(const Server& server, const std::vector<Server>& all, Explana
         result.verdict.omit(
             {"outdated-log",
              Core::tr("The log of %1 ends before that of %2 begins.", server.name, later->name), remedy});
+        return false;
+    }
+
+    const auto joinsLater = [&server](const Server& other) { return joinsAfterLog(other, server); };
+    if (const auto later = std::ranges::find_if(all, joinsLater); later != all.end()) {
+        result.verdict.omit({"outdated-log",
+                             Core::tr("The log of %1 ends before %2 joins it.", server.name, later->name),
+                             remedy});
         return false;
     }
     return true;

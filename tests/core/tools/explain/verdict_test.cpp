@@ -75,6 +75,27 @@ TEST(LogVerdict, AnotherLogCanShowThatALogEndsTooEarly) {
               "cannot-tell outdated-log");
 }
 
+TEST(LogVerdict, OnlyTheFollowerThatTimedOutCanEndTheProblem) {
+    const std::string loss =
+        kOthersServe + logged(0, kJoined) +
+        logged(60, "Unexpected exception in LearnerHandler:\njava.net.SocketTimeoutException: Read timed out",
+               2) +
+        logged(60, "Synchronously closing socket to learner 1.", 2);
+    for (const Sid joiner : {1, 3}) {
+        const std::string join = logged(70, "Follower sid: " + std::to_string(joiner) + " : info", 2) +
+                                 logged(70, kJoined, joiner);
+        EXPECT_EQ(assessed(loss + join), joiner == 1 ? "none-found" : "found");
+    }
+}
+
+TEST(LogVerdict, TheLeadersLogMustReachTheLastJoining) {
+    const std::string joining = logged(0, "LOOKING") +
+                                logged(60, "election decided: leader 2, zxid 0x0, epoch 1, round 1") +
+                                logged(60, "FOLLOWING") + logged(60, kJoined);
+    EXPECT_EQ(assessed(kOthersServe + joining), "cannot-tell outdated-log");
+    EXPECT_EQ(assessed(kOthersServe + joining + logged(60, "Follower sid: 1 : info", 2)), "none-found");
+}
+
 TEST(LogVerdict, ARecentUnknownErrorPreventsACleanVerdict) {
     const std::string log = kOthersServe + logged(0, kJoined) + logged(5, "Something broke", 1, "ERROR");
     EXPECT_EQ(assessed(log), "cannot-tell unknown-error");
