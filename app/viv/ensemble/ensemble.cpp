@@ -319,7 +319,8 @@ void addEnsembleCommand(CLI::App& program, Action& chosen, const std::vector<std
     // This is set last, so that the subcommands do not inherit it.
     ensemble->footer(
         "viv lab is another name for viv ensemble. Each command works on the saved lab that --name "
-        "selects, or on the one named \"lab\".");
+        "selects, or on the one named \"lab\". Inside \"run\", the default is the lab of that run "
+        "(VIV_LAB).");
 }
 
 } // namespace zk::viv

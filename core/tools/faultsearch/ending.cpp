@@ -18,8 +18,8 @@ constexpr int kFirstAbnormalStatus = 124;
 
 // Each alternative is the form in which some languages report an error.
 constexpr const char* kErrorLine =
-    R"re(^(?:Caused by: |Exception in thread "[^"]*" |=> )?)re"         // The prefixes of Java
-    R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*))re" // An exception's name
+    R"re(^(?:Caused by: |Suppressed: |Exception in thread "[^"]*" |=> )?)re" // The prefixes of Java
+    R"re((?:[\w$.]*(?:Error|Exception)|(?:[a-z_]\w*\.)+[A-Z][\w$]*))re"      // An exception's name
     R"re((?:$|: | \[))re"
     R"re(|^(?:panic|fatal error): |^\w+_test\.go:\d+: )re"                // Go
     R"re(|^error: ['"]|^not ok )re"                                       // TAP, as in node --test
@@ -29,8 +29,17 @@ constexpr const char* kErrorLine =
 constexpr const char* kFooterLine =
     R"re(^\W*$|^[= ]*\d+ (?:failed|errors?)\b|^FAILED |^Tests run: |^\[(?:INFO|ERROR)\]|^BUILD FAILED)re"
     R"re(|^\d+ actionable task|^\[ +\d+ tests |^FAIL(?:\t|$)|^exit status \d|^Node\.js v|^(?:#|\x{2139}) )re"
-    R"re(|^npm |^\d+ FAILED TEST|^make.*: \*\*\* |^Errors while running CTest|^note: run with )re"
+    R"re(|^npm |^\d+ FAILED TEST|^make.*: \*\*\* .* Error \d\d?$|^Errors while running CTest|^note: run with )re"
     R"re(|^error: test failed)re";
+
+// A line with one of these words may report an error in a form that kErrorLine does not know.
+constexpr const char* kAlarmingWord =
+    R"re((?i)fail|error|exception|assert|abort|\bfault\b|panic|fatal|killed|terminated|^make.*: \*\*\* )re";
+
+// These lines have such a word whatever the error was: a runner's headings, and the client library's log.
+constexpr const char* kRoutineLine =
+    R"re(^>|\babove exception\b|^[= ]*(?:FAILURES|ERRORS)\b|^ERROR: \w+ \([\w.]+\)$|^--- FAIL: )re"
+    R"re(|^There (?:was|were) \d+ failure|^Failures \(\d+\)|^\[  FAILED  \] |ZOO_[A-Z]+@|\bClientCnxn\b)re";
 
 // The names of the two errors in the clients for Java, Python, C, Go and Node, and in viv shell.
 constexpr const char* kConnectionError =
@@ -57,6 +66,13 @@ bool isConnectionError(const std::string& line) {
 bool isFooter(const OutputLine& line) {
     static const matching::Matcher kMatcher = compiled(kFooterLine);
     return containsMatch(line.text, kMatcher);
+}
+
+// Indented lines are stack frames and quoted source code.
+bool isAlarming(const OutputLine& line) {
+    static const matching::Matcher kWord = compiled(kAlarmingWord), kRoutine = compiled(kRoutineLine);
+    return !line.isIndented && containsMatch(line.text, kWord) && !containsMatch(line.text, kRoutine) &&
+           !isFooter(line);
 }
 
 // Small numbers remain, because "expected 1 but was 0" and "expected 1 but was 2" are different bugs. A
@@ -114,10 +130,19 @@ std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
 
 } // namespace
 
-bool Ending::isExpected(const std::vector<matching::Matcher>& patterns) const {
-    return !errors.empty() && std::ranges::all_of(errors, [&](const std::string& error) {
-        return std::ranges::any_of(patterns, std::bind_front(containsMatch, error));
-    });
+bool Ending::accept(const std::vector<matching::Matcher>& patterns) {
+    const auto isExpected = [&patterns](const std::string& line) {
+        return std::ranges::any_of(patterns, std::bind_front(containsMatch, line));
+    };
+    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return false;
+
+    const auto other = std::ranges::find_if_not(possibleErrors, isExpected);
+    if (other == possibleErrors.end()) return true;
+
+    kind = Kind::Other;
+    headline = *other;
+    key += '\n' + keyOfLine(headline);
+    return false;
 }
 
 std::string reportable(std::string_view text) {
@@ -157,7 +182,7 @@ std::vector<OutputLine> notableLines(std::string_view output) {
         line.isIndented = lines[index].starts_with(' ') || lines[index].starts_with('\t');
         line.namesError = !error.empty() || containsMatch(line.text, kMatcher);
         const bool isLate = index + kLastLines >= lines.size();
-        if (!isLate && !line.namesError) continue;
+        if (!isLate && !line.namesError && !isAlarming(line)) continue;
 
         line.key = keyOfLine(line.text);
         if (isLate || (errors.size() < kMostErrorLines && errors.insert(line.key).second))
@@ -187,6 +212,9 @@ Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
 
     for (const OutputLine& line : errors)
         if (keys.erase(line.key) > 0) ending.errors.push_back(line.text);
+    for (const OutputLine& line : evidence)
+        if (!line.namesError && isAlarming(line)) ending.possibleErrors.push_back(line.text);
+
     const auto other = std::ranges::find_if_not(ending.errors, isConnectionError);
     ending.kind = other == ending.errors.end() ? Ending::Kind::ConnectionError : Ending::Kind::Other;
     ending.headline = other == ending.errors.end() ? ending.errors.back() : *other;

@@ -33,14 +33,17 @@ struct Ending {
     std::string headline = {};            // The most important error, or else how the command ended.
     std::vector<std::string> errors = {}; // The lines that state why it failed. A hang or a crash has none.
     std::string key = {};                 // It is equal for runs that ended alike.
+    // Holds the other lines that contain a word such as "failed" or "error".
+    std::vector<std::string> possibleErrors = {};
 
-    // Returns true if there are errors, and each matches one of the patterns.
-    bool isExpected(const std::vector<matching::Matcher>& patterns) const;
+    // Returns true if there are errors, and each error and possible error matches one of the patterns. If
+    // only a possible error does not, it becomes the headline, so that the report shows the reason.
+    bool accept(const std::vector<matching::Matcher>& patterns);
 };
 
 // Returns a client's text without colour codes, and without anything that is invalid in JSON or XML.
 std::string reportable(std::string_view text);
-// Returns the lines of a command's output that name errors, and its last lines.
+// Returns the lines of a command's output that may name errors, and its last lines.
 std::vector<OutputLine> notableLines(std::string_view output);
 // `status` is empty if the command timed out. `harmless` has the keys of the lines of passing runs.
 Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,

@@ -50,7 +50,7 @@ void judgeFailure(Outcome& outcome, const Search& search, const std::set<std::st
     if (!outcome.run.hasFailed() || outcome.verdict == Verdict::NotRun) return;
 
     outcome.ending = endingOf(outcome.run.status, outcome.run.lines, harmless);
-    const bool isAccepted = hasReachedFault(outcome.run) && outcome.ending.isExpected(search.expected);
+    const bool isAccepted = hasReachedFault(outcome.run) && outcome.ending.accept(search.expected);
     outcome.verdict = isAccepted ? Verdict::Accepted : Verdict::Failed;
 }
 

@@ -42,20 +42,39 @@ TEST(Ending, AConnectionErrorIsTheSameAtEveryRequest) {
 TEST(Ending, AnotherErrorOrACrashIsNotExpected) {
     const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
     const std::string loss = "kazoo.exceptions.ConnectionLoss\n";
-    EXPECT_TRUE(endingOfOutput(loss).isExpected(expected));
+    EXPECT_TRUE(endingOfOutput(loss).accept(expected));
 
     for (const int status : {124, 139})
-        EXPECT_FALSE(endingOfOutput(loss, status).isExpected(expected));
+        EXPECT_FALSE(endingOfOutput(loss, status).accept(expected));
     for (const char* const other : {"E   StopIteration\nt.py:4: StopIteration\n",
                                     "Traceback (most recent call last):\n  File t.py\nGaveUp: no\n",
                                     "  | Traceback (most recent call last):\n  |   File t.py\n  | GaveUp\n",
                                     "FAILED t.py::a - Failed: wrong\n"})
-        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").isExpected(expected)) << other;
-    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).isExpected(expected));
+        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").accept(expected)) << other;
+    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).accept(expected));
     std::string manyLines;
     for (int line = 0; line < 1000; ++line)
         manyLines += "working\n";
-    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).isExpected(expected));
+    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).accept(expected));
+}
+
+TEST(Ending, AnErrorOfAnUnknownFormIsShownAndNotAccepted) {
+    const std::vector expected{matching::Matcher::compile({"connection loss", true}).value()};
+    const std::string loss = "cannot delete /a: connection loss\n";
+    const std::string footer = "make: *** [Makefile:2: check] Error 1\n";
+    EXPECT_TRUE(endingOfOutput(loss + footer, 2).accept(expected));
+
+    for (const std::string other :
+         {"make: *** [Makefile:2: check] Segmentation fault", "make: *** [Makefile:2: check] Error 124",
+          "CHECK(n == 9) failed", "FAIL: count", "[FAILED] count", "ERROR: the count is 8",
+          ".Exception in thread \"a\" java.lang.IllegalStateException",
+          "Suppressed: a.AssertionFailedError: 8"}) {
+        for (const std::string& output : {other + "\n" + loss, loss + other + "\n"}) {
+            Ending ending = endingOfOutput(output + footer, 2);
+            EXPECT_FALSE(ending.accept(expected)) << output;
+            EXPECT_EQ(ending.headline, other);
+        }
+    }
 }
 
 } // namespace
