@@ -134,11 +134,12 @@ class HungVolume(unittest.TestCase):
                 os.kill(int(trace.read_text().split()[0]), signal.SIGKILL)
                 server.process.wait(60)
 
-            calls = trace.read_text().splitlines()
+            # getcwd reads no volume. strace prints a call on two lines if another thread's call overlaps it.
+            calls = [call for call in trace.read_text().splitlines() if "getcwd" not in call]
             first = next(index for index, call in enumerate(calls) if re.match(r"\d+ +accept.*= \d", call))
             thread = calls[first].split()[0]
-            # /proc, /sys and /dev are not stored on any volume, and getcwd reads none.
-            uses_file = re.compile(r'(\d<|(?<!getcwd\()")/(?!proc/|sys/|dev/)')
+            # /proc, /sys and /dev are not stored on any volume.
+            uses_file = re.compile(r'(\d<|")/(?!proc/|sys/|dev/)')
             self.assertEqual([call for call in calls[first:] if call.split()[0] == thread and uses_file.search(call)], [])
 
 
