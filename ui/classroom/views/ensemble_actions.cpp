@@ -74,8 +74,11 @@ void EnsembleActions::addEnsembleActions() {
 
     create_ = add("classroom.create", "add", tr("Create a &znode"), "Alt+Z",
                   [this](Sid sid) { ensemble_->createZnode(sid); });
-    write_ = add("classroom.write", nullptr, tr("Write at the selected server"), "",
-                 [this](Sid sid) { ensemble_->writeAt(sid); });
+    // The button "Write at…" does the same for the mouse, so this command is in no menu.
+    const CommandSet searchOnly{page_, MenuSection::None, CommandContext::Focus, tr("Classroom")};
+    write_ = searchOnly.add("classroom.write", tr("Write at the selected server"), nullptr, "", [this] {
+        if (const auto sid = view_.chosen(); ensemble_ && sid) ensemble_->writeAt(*sid);
+    });
     writeTargets_ = new QMenu(tr("Write at…"), this);
     writeTargets_->menuAction()->setIconText(writeTargets_->title());
     writeTargets_->menuAction()->setObjectName(QStringLiteral("classroom.writeAt"));

@@ -198,7 +198,10 @@ TEST_F(Presentation, TheServerWithTheNewestZxidWinsWithOnlyTheBarsButtons) {
     const auto choose = [&](const char* id) {
         QMenu& menu = *child<QPushButton>("presented.more").menu();
         Q_EMIT menu.aboutToShow();
-        for (QAction* action : menu.actions())
+        QList<QAction*> actions = menu.actions();
+        for (const QMenu* submenu : menu.findChildren<QMenu*>())
+            actions += submenu->actions();
+        for (QAction* action : actions)
             if (action->objectName() == QLatin1String(id)) action->trigger();
     };
 
