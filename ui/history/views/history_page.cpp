@@ -355,7 +355,8 @@ void HistoryPage::search() {
 
         auto* panel = new SearchPanel(search_);
         // Enter in the search field already starts the search.
-        panel->findChild<QPushButton*>()->setAutoDefault(false);
+        for (QPushButton* const button : panel->findChildren<QPushButton*>())
+            button->setAutoDefault(false);
         auto* column = new QVBoxLayout(search_);
         column->setContentsMargins(4, 8, 4, 8);
         column->addWidget(panel);
