@@ -161,7 +161,10 @@ void expectVotesToContinue(const Recording& recording, const Replay& election) {
 void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
     const LogGrid grid = logGridOf({.recording = recording, .moment = moment});
     for (const LogRow& leader : grid.rows) {
-        if (leader.state != ServerState::Leading) continue;
+        // A successor may commit what a paused leader had only proposed.
+        const auto isNewer = [&leader](const LogRow& row) { return row.epoch > leader.epoch; };
+        if (leader.state != ServerState::Leading || std::ranges::any_of(grid.rows, isNewer)) continue;
+
         zk::Zxid committed(leader.epoch, 0);
         for (const LogCell& cell : leader.cells)
             if (cell.entry.committed) committed = std::max(committed, cell.entry.zxid);
