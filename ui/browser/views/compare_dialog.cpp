@@ -27,11 +27,7 @@ CompareDialog::CompareDialog(ConnectionTabs& tabs)
     makeLink(*undo);
     row->addStretch();
     resultRow_->hide();
-    connect(undo, &QPushButton::clicked, this, [this] {
-        if (!applied_.session) return;
-        Journal& journal = Journal::of(*applied_.session);
-        journal.undo(journal.rowOf(applied_.id));
-    });
+    connect(undo, &QPushButton::clicked, this, &CompareDialog::undoApplied);
 
     update_.setSingleShot(true);
     connect(&update_, &QTimer::timeout, this, &CompareDialog::updateRows);
@@ -130,6 +126,19 @@ void CompareDialog::recordResult() {
     applied_ = {destination, Journal::of(*destination).lastId()};
     result_->setText(tr("Applied %Ln changes.", nullptr, int(review().performed())));
     resultRow_->show();
+}
+
+void CompareDialog::undoApplied() {
+    if (!applied_.session) return;
+    Journal& journal = Journal::of(*applied_.session);
+
+    // The result of an incomplete run would otherwise remain, although it is no longer true.
+    if (review().stage() == Review::Stage::Ended)
+        connect(&journal, &Journal::undone, &review(), [this] {
+            if (review().stage() == Review::Stage::Ended)
+                QTimer::singleShot(0, this, &CompareDialog::compare);
+        });
+    journal.undo(journal.rowOf(applied_.id));
 }
 
 void CompareDialog::scheduleUpdate() {

@@ -29,6 +29,7 @@ class CompareDialog : public ReviewDialog {
     void suspend(const QString& status);
     void display(std::unique_ptr<Review> comparison);
     void recordResult();
+    void undoApplied();
     void scheduleUpdate();
     void updateRows();
     void browse(const std::string& path);

@@ -117,6 +117,22 @@ TEST_F(CompareWindow, AppliesTheSelectionToAnotherConnectionAndUndoesIt) {
     EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
 }
 
+TEST_F(CompareWindow, UndoingAnIncompleteRunListsTheDifferencesAgain) {
+    make("/a/lock", "persistent");
+    make("/b/lock", "ephemeral", zk::jute::CreateMode::Ephemeral);
+    open();
+    ASSERT_TRUE(wait([] { return reviewRows().find("(Change /b/config)") != std::string::npos; }));
+    const std::string differences = reviewRows();
+
+    toggleReviewRow("/b/config");
+    clickInReview("write");
+    ASSERT_TRUE(reviewShows("Applied 1 of 1 change"));
+    clickInReview("undoApplied");
+    ASSERT_TRUE(applyReview("undo"));
+    EXPECT_TRUE(lists(differences));
+    EXPECT_EQ(bytesOf("/b/config"), "host=db2\nport=5432\n");
+}
+
 TEST_F(CompareWindow, TheUndoCommandRevertsAPromotionBeforeAnOlderChangeOfTheSource) {
     connectAgain(false);
     Journal::of(*console->session()).created("/a/config", {});
