@@ -161,9 +161,12 @@ void expectVotesToContinue(const Recording& recording, const Replay& election) {
 void expectNoCommitBeforeTheLeader(const Recording& recording, Instant moment) {
     const LogGrid grid = logGridOf({.recording = recording, .moment = moment});
     for (const LogRow& leader : grid.rows) {
-        // A successor may commit what a paused leader had only proposed.
+        // A leader that is not yet established may have missed its predecessor's last commit. A successor may
+        // commit what a paused leader had only proposed.
+        const bool isEstablished = recording.sceneAt(moment).servers.at(leader.sid).phase == Phase::Broadcast;
         const auto isNewer = [&leader](const LogRow& row) { return row.epoch > leader.epoch; };
-        if (leader.state != ServerState::Leading || std::ranges::any_of(grid.rows, isNewer)) continue;
+        if (leader.state != ServerState::Leading || !isEstablished || std::ranges::any_of(grid.rows, isNewer))
+            continue;
 
         zk::Zxid committed(leader.epoch, 0);
         for (const LogCell& cell : leader.cells)
