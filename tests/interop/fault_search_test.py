@@ -39,7 +39,9 @@ class Search(LabCase):
                                         *APPS, "pipeline", seed).stderr
                 seen = json.loads(printed.splitlines()[-1])
                 self.assertEqual((seen["acknowledged"][target], seen["exists"][target], seen["expired"]), effects[kind])
-                self.assertTrue(all(seen["exists"][:target]), "a session's writes are applied in order")
+                # Unacknowledged writes before a lost request may be lost with its connection, but only the last ones.
+                applied = seen["exists"][:target + 1]
+                self.assertEqual(applied, sorted(applied, reverse=True), "a session's writes are applied in order")
                 self.assertNotIn((True, False), zip(seen["acknowledged"], seen["exists"]))
 
 
