@@ -47,6 +47,8 @@ void CompareEnds::makeLayout() {
     const auto addEnd = [this, row](const QString& text, QComboBox* box) {
         auto* label = new QLabel(text, this);
         label->setBuddy(box);
+        // Qt measures "To" with kerning, but draws the underlined letter without it.
+        label->setMinimumWidth(label->sizeHint().width() + label->fontMetrics().averageCharWidth() / 2);
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->setMinimumContentsLength(12);
         row->addWidget(label);
