@@ -77,6 +77,21 @@ class HungVolume(unittest.TestCase):
             self.assertEqual(server.process.wait(60), 0)
             self.assertRegex(server.log_text(), r"(?s)packet length.*has been in progress.*Stopped")
 
+    def test_a_hung_snapshot_is_reported_while_the_log_continues(self):
+        with peers.Ensemble(["vivarium"], extra="snapCount=10\n") as ensemble, self.own_volume(ensemble.servers[0]):
+            server = ensemble.servers[0]
+            server.log = ensemble.folder / "text.log"
+            server.config.write_text(server.config.read_text() + f"\ndataLogDir={ensemble.folder / 'transactions'}\n")
+            ensemble.start()
+            with connected(server) as writer, self.frozen(server):
+                for _ in range(30):
+                    writer.set_async("/", b"x").get(timeout=30)
+                peers.wait_for("the warning", lambda: "disk of the snapshots" in server.log_text(), 30)
+
+                metrics = peers.mntr(server.client_port)
+                self.assertGreaterEqual(int(metrics["zk_disk_write_age_ms"]), 1000)
+                self.assertEqual(metrics["zk_disk_write_stuck"], "0")
+
     def test_only_the_response_to_an_audited_write_waits_for_the_audit_log(self):
         with peers.Ensemble(["vivarium"] * 3, sync_limit=120, extra="audit.enable=true\n") as ensemble, \
                 self.own_volume(ensemble[1]):

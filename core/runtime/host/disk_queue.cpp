@@ -93,6 +93,11 @@ void DiskQueue::drain() {
     changed_.wait(lock, [this] { return waiting_.empty() && !busy_ && (background_.empty() || ending_); });
 }
 
+Duration DiskQueue::backgroundWriteAge() const {
+    const Instant now = net::now();
+    return now - std::min(now, backgroundSince_.load());
+}
+
 std::vector<DiskQueue::Done> DiskQueue::takeDone() {
     const std::lock_guard lock(mutex_);
     return std::exchange(done_, {});
@@ -143,7 +148,9 @@ void DiskQueue::runSnapshots() {
         if (ending_) break;
         std::vector<server::StoreDuty> duties = std::move(background_.front());
         lock.unlock();
+        backgroundSince_ = net::now();
         Done done{{}, server::performInBackground(*store_, duties)};
+        backgroundSince_ = kNever;
         const bool failed = done.performed.result.has_error(), frees = endsSnapshot(duties);
         duties = {};
         lock.lock();

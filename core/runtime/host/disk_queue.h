@@ -38,6 +38,8 @@ class DiskQueue {
     std::vector<Done> takeDone();
     // Waits until everything submitted is durable (or has failed).
     void drain();
+    // Returns how long the snapshot thread has been working on its current write, or 0 if it is idle.
+    Duration backgroundWriteAge() const;
 
   private:
     struct Batch {
@@ -62,6 +64,7 @@ class DiskQueue {
     bool busy_ = false, ending_ = false;
     std::deque<std::vector<server::StoreDuty>> background_; // The first one is removed when it is done.
     std::condition_variable backgroundChanged_;
+    std::atomic<Instant> backgroundSince_ = kNever;
     bool routineSnapshot_ = false; // The kind of the last snapshot that began. Only the log's thread uses it.
     std::atomic<bool> more_ = false; // there is something to do
     net::WaitAwake awake_;           // the disk thread's, as is the next

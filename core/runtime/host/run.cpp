@@ -29,6 +29,11 @@ storage::Compression compressionOf(const config::ServerConfig& config) {
     return storage::Compression::None;
 }
 
+// Returns the age at which a write counts as stuck.
+Duration stuckWriteAge(const config::ServerConfig& config) {
+    return std::max<Duration>(config.tickTime, config.fsyncWarning);
+}
+
 Error storeProblem(Error problem, storage::Disk& disk, const config::ServerConfig& config) {
     if (problem.code != storage::Errc::Locked) return problem;
     const bool isLogDirectory = !config.dataLogDir.empty() && disk.lock(config.dataDir).has_value();
@@ -90,7 +95,7 @@ storage::StoreOptions storeOptions(const config::ServerConfig& config) {
 Run::Run(net::Loop& loop, config::ServerConfig config, std::unique_ptr<storage::Disk> disk, trace::Sink& sink)
     : loop_(loop), config_(std::move(config)), tracer_(config_.self.value_or(1), sink),
       sink_(sink, [this] { publishReasonSoon(); }), disk_(std::move(disk), config_.fsyncWarning),
-      timer_(loop), reasonTimer_(loop), auditTimer_(loop) {}
+      timer_(loop), reasonTimer_(loop), auditTimer_(loop), snapshotTimer_(loop) {}
 
 Run::~Run() {
     *alive_ = false;
@@ -280,9 +285,10 @@ Result<void> Run::recover() {
     if (config_.sasl.login) node_->setDefaultRealm(sasl::defaultRealm());
     node_->onStatus([this](admin::NodeStatus& status, admin::Parts parts) {
         if (parts.has(admin::Part::Process)) fillProcessStatus(status);
-        if (audit_)
-            status.diskWriteAgeMs = std::max<std::int64_t>(status.diskWriteAgeMs,
-                                                           audit_->writeAge() / std::chrono::milliseconds(1));
+        const Duration otherWrites =
+            std::max(queue_->backgroundWriteAge(), audit_ ? audit_->writeAge() : Duration());
+        status.diskWriteAgeMs =
+            std::max<std::int64_t>(status.diskWriteAgeMs, otherWrites / std::chrono::milliseconds(1));
         status.condition.diskStuck = status.condition.diskStuck || isAuditStuck_;
         if (parts.has(admin::Part::Files)) dataStatus_.fill(status, config_.dataDir, config_.dataLogDir);
         if (parts.has(admin::Part::Measures)) disk_.fillSyncTimes(status);
@@ -320,7 +326,7 @@ void Run::collectAudit() {
 void Run::watchAudit() {
     constexpr std::chrono::milliseconds kInterval{500};
     const Duration age = audit_->writeAge();
-    const bool isStuck = age >= std::max<Duration>(config_.tickTime, config_.fsyncWarning);
+    const bool isStuck = age >= stuckWriteAge(config_);
     if (std::exchange(isAuditStuck_, isStuck) != isStuck) {
         again(); // The end of a turn publishes the condition.
         if (isStuck)
@@ -332,6 +338,22 @@ void Run::watchAudit() {
     }
 
     auditTimer_.at(net::now() + kInterval, [this] { watchAudit(); });
+}
+
+// A stuck snapshot or purge does not delay the log, so it is not part of the server's condition. But the
+// epochs are in the same directory, and the next election would wait for it.
+void Run::watchSnapshots(Duration wait) {
+    snapshotTimer_.at(net::now() + wait, [this] {
+        const Duration age = queue_->backgroundWriteAge();
+        if (age == Duration()) return;
+        if (age < stuckWriteAge(config_)) return watchSnapshots(stuckWriteAge(config_) - age);
+
+        log(trace::Severity::Warning,
+            Core::tr("a write to this server's disk has been in progress for %1 ms; check the disk of the "
+                     "snapshots, %2",
+                     age / std::chrono::milliseconds(1), config_.dataDir));
+        watchSnapshots(std::chrono::minutes(1));
+    });
 }
 
 bool Run::collect() {
@@ -346,6 +368,7 @@ bool Run::collect() {
             continue;
         }
         sync_.came(net::now());
+        if (done.performed.snapshotPending) watchSnapshots(stuckWriteAge(config_));
         for (std::size_t index = 0; index + 1 < done.batches.size(); ++index)
             node().stored(done.batches[index], {});
         node().stored(done.batches.back(), std::move(done.performed));

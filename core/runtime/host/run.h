@@ -72,6 +72,7 @@ class Run : public Turn {
     Result<void> openAuditLog();
     void collectAudit();
     void watchAudit();
+    void watchSnapshots(Duration wait);
     // Tells the node what has become durable. Was there anything?
     bool collect();
     void wake(Instant at);
@@ -99,7 +100,7 @@ class Run : public Turn {
     std::unique_ptr<FileThread> registrar_; // It writes sign_, and must be destroyed first.
     DataStatus dataStatus_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true); // for what was posted to the loop
-    net::Timer timer_, reasonTimer_, auditTimer_;
+    net::Timer timer_, reasonTimer_, auditTimer_, snapshotTimer_;
     bool isReasonPending_ = false; // True while reasonTimer_ is running.
     Instant wakeAt_ = kNever, lastTurn_ = net::now();
     bool inTurn_ = false, anotherTurn_ = false;
