@@ -12213,10 +12213,6 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
         <translation>请在所有服务器的 SERVER_JVMFLAGS 中加入 -Djute.maxbuffer=BYTES，取值须相同且大于日志中的长度，然后重启它们。Apache ZooKeeper 会忽略 zoo.cfg 中的这项设置。如果服务器是在加载数据时失败的，请先运行“viv inspect check zoo.cfg”，它能区分过大的记录和损坏的文件。否则，数百 MB 的长度表示有其他程序连接到了同步端口。</translation>
     </message>
     <message>
-        <source>Free some space or enlarge the volume, and restart this server unless it has rejoined. Do not delete transaction logs by hand. Use zkCleanup.sh, and set autopurge.purgeInterval.</source>
-        <translation>请释放一些空间或扩大存储卷；如果这台服务器尚未重新加入，请重启它。不要手动删除事务日志。请使用 zkCleanup.sh，并设置 autopurge.purgeInterval。</translation>
-    </message>
-    <message>
         <source>In %1, the ID changes from %2 to %3 at a restart, so myid was probably corrected. If these are two servers, use a separate file for each.</source>
         <translation>在 %1 中，ID 在一次重启时从 %2 变为 %3，因此 myid 很可能已被更正。如果这是两台服务器，请为每台使用单独的文件。</translation>
     </message>
@@ -12415,6 +12411,22 @@ The word after the data is the ACL. Put data that contains spaces in straight qu
     <message>
         <source>All servers of this lab are stopped, crashed or paused.</source>
         <translation>此实验集群的所有服务器都已停止、崩溃或暂停。</translation>
+    </message>
+    <message>
+        <source>a write to this server&apos;s disk has been in progress for %1 ms; check the disk of the snapshots, %2</source>
+        <translation>对这台服务器磁盘的一次写入已持续 %1 毫秒；请检查快照所在的磁盘：%2</translation>
+    </message>
+    <message>
+        <source>Free some space or enlarge the volume, and restart this server unless it has rejoined. Do not delete transaction logs by hand. Set autopurge.purgeInterval, which also purges at startup, or use Apache&apos;s zkCleanup.sh.</source>
+        <translation>请释放一些空间或扩大存储卷；如果这台服务器尚未重新加入，请重启它。不要手动删除事务日志。请设置 autopurge.purgeInterval（启动时也会执行清理），或使用 Apache 的 zkCleanup.sh。</translation>
+    </message>
+    <message>
+        <source>A disk write has been in progress there for %1.</source>
+        <translation>该服务器上的一次磁盘写入已持续 %1。</translation>
+    </message>
+    <message>
+        <source>%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for %2.</source>
+        <translation>有 %1 个事务正在等待写入它的日志，且已有 %2 没有任何 fsync 完成。</translation>
     </message>
 </context>
 <context>

@@ -525,9 +525,10 @@ std::optional<Cause> machineProblem(const Server& server, const Entry& entry) {
         return ownProblem(
             "disk-full", Weight::Fatal, Ending::Quiet,
             Core::tr("%1 could not write, because its disk was full", who),
-            Core::tr("Free some space or enlarge the volume, and restart this server unless it has rejoined. "
-                     "Do not delete "
-                     "transaction logs by hand. Use zkCleanup.sh, and set autopurge.purgeInterval."));
+            Core::tr(
+                "Free some space or enlarge the volume, and restart this server unless it has rejoined. "
+                "Do not delete transaction logs by hand. Set autopurge.purgeInterval, which also purges at "
+                "startup, or use Apache's zkCleanup.sh."));
     case Kind::OutOfResources:
         return ownProblem("out-of-resources", Weight::Fatal, Ending::Quiet,
                           Core::tr("%1 ran out of memory, threads or file descriptors", who),

@@ -82,7 +82,8 @@ const std::vector<Rule> kRules{
      "In three consecutive polls with writes, fsync takes at least 100 ms and five times as long as on "
      "another server, or at least 250 ms; or a single fsync takes a second. It is critical if every fsync "
      "takes 500 ms, if none completes during two polls with writes, or if nothing is committed while "
-     "requests wait and the monitor cannot open a session. Vivarium also reports a stuck disk write itself.",
+     "requests wait and the monitor cannot open a session. A write that a server reports as unfinished also "
+     "counts.",
      Core::tr("Look for other processes or volume limits that slow the disk down. To give the transaction "
               "log a disk of its own, stop the server, set dataLogDir, and move the log files into the "
               "version-2 directory there. Restarting a slow leader lets another server take over, but "

@@ -13,6 +13,9 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int kSyncHistoryPolls = 60;
+constexpr auto kShortestStall = 1500ms;
+// The monitor's session may be written just after the first of a check's three polls, which are 1 s apart.
+constexpr auto kShortestWaitForLog = 800ms;
 
 // Returns the fsync times of the latest polls in which the member synced its log, lowest first.
 std::vector<double> recentSyncTimes(const Situation& situation, const MemberTrend& trend) {
@@ -64,7 +67,6 @@ SlowDisk findSteadilySlowSyncs(const Situation& situation, const MemberTrend& tr
 // Finds a member that applies what the others have committed, while its own sync does not complete. One poll
 // with writes is not enough, because their sync may have been counted just before it.
 SlowDisk findUnfinishedSync(const MemberTrend& trend) {
-    constexpr auto kShortestStall = 1500ms;
     // With forceSync=no, or syncEnabled=false on an observer, a server never syncs.
     if (trend.member.observer || trend.metric("cnt_fsynctime").value_or(0) == 0) return {};
 
@@ -84,6 +86,21 @@ SlowDisk findUnfinishedSync(const MemberTrend& trend) {
     return {Core::tr("No fsync has completed there for %1, although the ensemble has committed writes.",
                      durationText(stalled)),
             Severity::Critical};
+}
+
+// Finds a write that the member itself reports as unfinished. On a quiet ensemble, it is the only sign of a
+// hung volume, and it may be the monitor's own session.
+SlowDisk findWaitingWrite(const MemberTrend& trend) {
+    if (const auto age = trend.metric("disk_write_age_ms"); age && *age * 1ms >= kShortestStall)
+        return {Core::tr("A disk write has been in progress there for %1.", durationText(*age * 1ms))};
+
+    const Reading& latest = trend.before(0);
+    const auto isIdle = [](const Reading& reading) { return reading.unlogged == 0; };
+    const auto firstWaiting = std::find_if(trend.readings.rbegin(), trend.readings.rend(), isIdle).base();
+    if (firstWaiting == trend.readings.end() || latest.at - firstWaiting->at < kShortestWaitForLog) return {};
+    return {Core::tr(
+        "%1 {transaction is|transactions are} waiting for its log, and no fsync has completed for %2.",
+        grouped(latest.unlogged), durationText(latest.at - firstWaiting->at))};
 }
 
 // Finds a single sync that took a second or more, or that exceeded the server's own threshold.
@@ -171,6 +188,7 @@ void checkDisk(const Situation& situation, Alarm& alarm) {
 
         SlowDisk slow = findSteadilySlowSyncs(situation, each, alarm.active(subjectOf(each)) ? 0.5 : 1);
         if (!slow.evidence) slow = findUnfinishedSync(each);
+        if (!slow.evidence) slow = findWaitingWrite(each);
         if (!slow.evidence) slow = findVerySlowSync(each);
         if (!slow.evidence) continue;
 

@@ -129,6 +129,7 @@ Reading MemberTrend::read(const Sample& sample) {
     interrupted_ = false;
     // A restart or `srst` resets all counters, although a quick one may already exceed its old value.
     if (!reading.continues || decreased("packets_received")) metrics.clear();
+    reading.unlogged = countUnlogged(sample);
     if (!reading.continues) return reading;
 
     const Reading& previous = readings.back();
@@ -154,6 +155,20 @@ Reading MemberTrend::read(const Sample& sample) {
 std::optional<double> MemberTrend::increase(const Sample& sample, std::string_view key) const {
     const auto now = sample.metric(key), earlier = metric(key);
     return now && earlier && *now >= *earlier ? std::optional(*now - *earlier) : std::nullopt;
+}
+
+// Apache counts the transactions that enter its log's queue, and those that it has synced. A leader that
+// steps down can leave one in the queue for ever, so whatever remained after a completed sync is not counted.
+// Only voters pass every request through the log, and Vivarium reports its write in progress instead.
+double MemberTrend::countUnlogged(const Sample& sample) {
+    const auto queued = sample.metric("sync_processor_request_queued");
+    const auto synced = sample.metric("cnt_sync_processor_queue_and_flush_time_ms");
+    const bool isVoter = sample.state == State::Leading || sample.state == State::Following;
+    if (!queued || !synced || !isVoter || member.product != Product::Apache) return 0;
+
+    const double backlog = std::max(0.0, *queued - *synced);
+    if (backlog < backlogAtLastSync_ || increase(sample, "cnt_fsynctime") > 0) backlogAtLastSync_ = backlog;
+    return backlog - backlogAtLastSync_;
 }
 
 std::optional<double> MemberTrend::currentLatency(const Sample& sample) const {

@@ -78,6 +78,50 @@ TEST(SlowDisk, AnIdleDiskIsNotSlowWhileCommitsArriveLate) {
     EXPECT_TRUE((SyncingServer{.syncSeconds = 1e9, .writeAgeMs = 1900}.severityAfter(3)));
 }
 
+TEST(SlowDisk, AWriteInProgressIsFoundOnAnIdleEnsemble) {
+    EXPECT_FALSE((SyncingServer{.writesPerSecond = 0, .writeAgeMs = 300}.severityAfter(3)));
+    EXPECT_TRUE((SyncingServer{.writesPerSecond = 0, .writeAgeMs = 1900}.severityAfter(3)));
+}
+
+// The monitor's own session may be the only write, and may precede its first poll or follow it.
+TEST(SlowDisk, AHungLogOfAQuietApacheVoterIsFoundByASingleCheck) {
+    for (const unsigned seed : test::SeedRange(100)) {
+        std::mt19937 random(seed);
+        ModelledEnsemble model;
+        for (ModelledEnsemble::Server& server : model.servers)
+            server.metrics.insert({{"sync_processor_request_queued", 13},
+                                   {"cnt_sync_processor_queue_and_flush_time_ms", 13},
+                                   {"cnt_fsynctime", 13}});
+        const bool isHung = random() % 2 == 0;
+        const ModelledEnsemble::Server* const chosen = &model.servers[random() % 3];
+
+        const int pollsBeforeWrite = static_cast<int>(random() % 2);
+        model.poll(pollsBeforeWrite);
+        for (ModelledEnsemble::Server& server : model.servers) {
+            ++server.metrics["sync_processor_request_queued"];
+            if (isHung && &server == chosen) continue;
+            ++server.metrics["cnt_sync_processor_queue_and_flush_time_ms"];
+            ++server.metrics["cnt_fsynctime"];
+        }
+
+        EXPECT_EQ(model.poll(3 - pollsBeforeWrite).quorum.isToleranceProven, !isHung);
+        EXPECT_EQ(model.finding("slow-disk") != nullptr, isHung);
+    }
+}
+
+TEST(SlowDisk, ATransactionThatAFormerLeaderLeftInItsQueueIsNotWaiting) {
+    ModelledEnsemble model;
+    auto& metrics = model.servers[0].metrics;
+    metrics.insert({{"sync_processor_request_queued", 14},
+                    {"cnt_sync_processor_queue_and_flush_time_ms", 13},
+                    {"cnt_fsynctime", 13}});
+    model.poll();
+    ++metrics["cnt_fsynctime"];
+
+    model.poll(100);
+    EXPECT_TRUE(model.eventTexts(Event::Kind::FindingRaised).empty());
+}
+
 TEST(SlowDisk, StalledWritesShowWithSrvrAlone) {
     SyncingServer server{
         .state = State::Standalone, .writesPerSecond = 0, .outstanding = 4, .allowsMntr = false};

@@ -347,6 +347,23 @@ TEST(WithheldEvidence, AHealthyEnsembleIsCleanAndNeverBecomesAProblem) {
     }
 }
 
+TEST(WithheldEvidence, ASyncThatOutlastsSeveralPollsIsFound) {
+    for (const unsigned seed : test::SeedRange(20)) {
+        std::mt19937 random(seed);
+        Model model;
+        model.writesPerSecond = static_cast<std::int64_t>(1 + random() % 9);
+        ASSERT_TRUE(model.poll(3).verdict().isClean());
+
+        // A server counts a sync only when it completes, so undo the ten that the model adds in each round.
+        Model::Server& stalled = model.servers[random() % 3];
+        stalled.fsyncMs = 0;
+        model.eachRound = [&] { stalled.metrics["cnt_fsynctime"] -= 10; };
+
+        const Verdict verdict = model.poll(static_cast<int>(2 + random() % 3)).verdict();
+        EXPECT_EQ(verdict.outcome(), Verdict::Outcome::Found) << verdict.summary();
+    }
+}
+
 TEST(WithheldEvidence, TheDefaultWhitelistIsOneShortOmission) {
     Model model;
     model.srvrOnly = true;
