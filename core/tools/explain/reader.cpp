@@ -426,7 +426,7 @@ void LogReader::discardMiddle() {
     entries_ -= entries.size();
     const auto next = entries.erase(entries.begin() + kept, entries.end() - kept);
     if (next != entries.end()) next->followsGap = true;
-    entries.shrink_to_fit();
+    if (&longest != latest_) entries.shrink_to_fit(); // The current stream would only grow again.
     entries_ += entries.size();
 
     longest.recent.clear();

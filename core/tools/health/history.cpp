@@ -74,7 +74,11 @@ std::string plainNumber(double value, int decimals) {
 }
 
 std::string singleLineUtf8(std::string_view text, std::size_t limit) {
-    std::string line;
+    const auto isPrintableAscii = [](char each) { return each >= ' ' && each <= '~'; };
+    const std::string_view allowed = text.substr(0, limit);
+    std::string line(allowed.begin(), std::ranges::find_if_not(allowed, isPrintableAscii));
+    text.remove_prefix(line.size());
+
     while (!text.empty()) {
         const Character one = firstCharacter(text);
         std::string_view written = text.substr(0, one.bytes);
