@@ -195,8 +195,7 @@ void addSearchOptions(CLI::App& command, EnsembleArguments& arguments) {
     add("--expect", search.expected, "REGEX",
         "Accept a failed run if every error in its output matches, including their causes, such as "
         "ConnectionLoss|SessionExpired. A line with a word such as \"failed\" counts as an error, but a "
-        "silent "
-        "failure cannot be seen. A hang is never accepted. This option can be repeated")
+        "silent failure cannot be seen. A hang is never accepted. This option can be repeated")
         ->check(expectationProblem);
     add("--path", search.paths, "PATH", "Inject faults only in this subtree. This option can be repeated")
         ->check(subtreeProblem);

@@ -128,6 +128,15 @@ std::string runCount(std::size_t runs) {
     return fmt::format("{} {}", runs, runs == 1 ? "run" : "runs");
 }
 
+// If an error is too long for the table, its package is omitted first.
+std::string headlineCell(const std::string& headline) {
+    if (headline.size() <= kHeadlineBytes) return headline;
+
+    const std::size_t dot = headline.substr(0, headline.find_first_of(": ")).rfind('.');
+    const bool namesClass = dot != std::string::npos && headline[dot + 1] >= 'A' && headline[dot + 1] <= 'Z';
+    return shortened(namesClass ? headline.substr(dot + 1) : headline, kHeadlineBytes);
+}
+
 std::string faultsCell(const EndingGroup& ending, bool isVerbose) {
     const FailureGroup& first = ending.front();
     if (!hasFault(first)) return "before any fault";
@@ -156,7 +165,7 @@ std::string endingsTable(const std::vector<EndingGroup>& endings, bool isVerbose
         runs.emplace_back();
         for (const FailureGroup& group : ending)
             runs.back() += group.size();
-        headlines.push_back(shortened(ending.front().front()->ending.headline, kHeadlineBytes));
+        headlines.push_back(headlineCell(ending.front().front()->ending.headline));
     }
     if (endings.empty()) return {};
 
@@ -238,6 +247,8 @@ std::string coverageWarnings(const search::Report& report) {
         text +=
             fmt::format("Only the first {} of {} requests were considered. Select the others with --path.\n",
                         search::kRecordedRequestLimit, report.baseline->recording.requests);
+    if (report.count(search::Verdict::NotRun) > 0 && !report.wasInterrupted() && !report.error)
+        text += "The search is incomplete. To try the remaining faults, raise --max-runs.\n";
     for (const std::string& path : report.unmatchedPaths)
         text += fmt::format(
             "--path {} selected no request. Check its spelling, and include the client's chroot.\n", path);

@@ -27,10 +27,13 @@ constexpr const char* kErrorLine =
 
 // A test runner ends its output with one of these lines, whatever the error was.
 constexpr const char* kFooterLine =
-    R"re(^\W*$|^[= ]*\d+ (?:failed|errors?)\b|^FAILED |^Tests run: |^\[(?:INFO|ERROR)\]|^BUILD FAILED)re"
+    R"re(^\W*$|^[= ]*\d+ (?:failed|errors?)\b|^FAILED |^Tests run: |^BUILD FAILED)re"
     R"re(|^\d+ actionable task|^\[ +\d+ tests |^FAIL(?:\t|$)|^exit status \d|^Node\.js v|^(?:#|\x{2139}) )re"
     R"re(|^npm |^\d+ FAILED TEST|^make.*: \*\*\* .* Error \d\d?$|^Errors while running CTest|^note: run with )re"
-    R"re(|^error: test failed)re";
+    R"re(|^error: test failed|^make.*not remade because of errors|^\d+ of \d+ tests? failed|^\d+% tests passed)re"
+    // The rest are Maven's. A program may log its own errors with the same prefix.
+    R"re(|^\[INFO\]|^\[ERROR\](?:$|   | (?:Tests run:|Errors:|Failures:|Failed to execute goal|Please refer to))re"
+    R"re(| (?:See |-> |\[Help|To see the full|Re-run Maven|For more information|After correcting)|.*<<< ERROR!))re";
 
 // A line with one of these words may report an error in a form that kErrorLine does not know.
 constexpr const char* kAlarmingWord =
@@ -86,6 +89,17 @@ std::string keyOfLine(const std::string& text) {
     return replaced ? replaced->text : text;
 }
 
+// A shell reports a process that a signal has ended as 128 plus the number of the signal.
+std::string statusText(int status) {
+    const std::string text = "exit status " + std::to_string(status);
+    switch (status - 128) {
+    case 6: return text + " (SIGABRT)";
+    case 9: return text + " (SIGKILL)";
+    case 11: return text + " (SIGSEGV)";
+    default: return text;
+    }
+}
+
 // Finds the errors in the reports of Python and pytest by their position, because an exception can have any
 // name.
 class PythonErrors {
@@ -130,19 +144,20 @@ std::vector<OutputLine> errorsAmong(const std::vector<OutputLine>& lines) {
 
 } // namespace
 
-bool Ending::accept(const std::vector<matching::Matcher>& patterns) {
+Ending::Acceptance Ending::match(const std::vector<matching::Matcher>& patterns) const {
     const auto isExpected = [&patterns](const std::string& line) {
         return std::ranges::any_of(patterns, std::bind_front(containsMatch, line));
     };
-    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return false;
+    if (errors.empty() || !std::ranges::all_of(errors, isExpected)) return {};
 
     const auto other = std::ranges::find_if_not(possibleErrors, isExpected);
-    if (other == possibleErrors.end()) return true;
+    return other == possibleErrors.end() ? Acceptance{.isAccepted = true} : Acceptance{.obstacle = *other};
+}
 
+void Ending::leadWith(const std::string& line) {
     kind = Kind::Other;
-    headline = *other;
-    key += '\n' + keyOfLine(headline);
-    return false;
+    headline = line;
+    key += '\n' + keyOfLine(line);
 }
 
 std::string reportable(std::string_view text) {
@@ -194,7 +209,7 @@ std::vector<OutputLine> notableLines(std::string_view output) {
 Ending endingOf(std::optional<int> status, const std::vector<OutputLine>& lines,
                 const std::set<std::string>& harmless) {
     if (!status) return {Ending::Kind::Hang, "the command did not end"};
-    Ending ending{.headline = "exit status " + std::to_string(*status), .key = std::to_string(*status)};
+    Ending ending{.headline = statusText(*status), .key = std::to_string(*status)};
 
     std::vector<OutputLine> evidence = lines;
     std::erase_if(evidence, [&](const OutputLine& line) { return harmless.contains(line.key); });

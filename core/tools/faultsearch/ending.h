@@ -36,9 +36,15 @@ struct Ending {
     // Holds the other lines that contain a word such as "failed" or "error".
     std::vector<std::string> possibleErrors = {};
 
-    // Returns true if there are errors, and each error and possible error matches one of the patterns. If
-    // only a possible error does not, it becomes the headline, so that the report shows the reason.
-    bool accept(const std::vector<matching::Matcher>& patterns);
+    struct Acceptance {
+        bool isAccepted = false;
+        std::string obstacle = {}; // If only a possible error prevents the acceptance, this is its line.
+    };
+
+    // Accepts the ending if it has errors, and each error and possible error matches one of the patterns.
+    Acceptance match(const std::vector<matching::Matcher>& patterns) const;
+    // Makes a possible error the headline, and separates this ending from those without it.
+    void leadWith(const std::string& line);
 };
 
 // Returns a client's text without colour codes, and without anything that is invalid in JSON or XML.

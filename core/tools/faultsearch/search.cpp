@@ -50,8 +50,12 @@ void judgeFailure(Outcome& outcome, const Search& search, const std::set<std::st
     if (!outcome.run.hasFailed() || outcome.verdict == Verdict::NotRun) return;
 
     outcome.ending = endingOf(outcome.run.status, outcome.run.lines, harmless);
-    const bool isAccepted = hasReachedFault(outcome.run) && outcome.ending.accept(search.expected);
-    outcome.verdict = isAccepted ? Verdict::Accepted : Verdict::Failed;
+    outcome.verdict = Verdict::Failed;
+    if (!hasReachedFault(outcome.run)) return;
+
+    const auto [isAccepted, obstacle] = outcome.ending.match(search.expected);
+    if (isAccepted) outcome.verdict = Verdict::Accepted;
+    if (!obstacle.empty()) outcome.ending.leadWith(obstacle);
 }
 
 std::vector<std::string> unmatchedPaths(const Selection& selection, const History& run) {

@@ -42,39 +42,58 @@ TEST(Ending, AConnectionErrorIsTheSameAtEveryRequest) {
 TEST(Ending, AnotherErrorOrACrashIsNotExpected) {
     const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
     const std::string loss = "kazoo.exceptions.ConnectionLoss\n";
-    EXPECT_TRUE(endingOfOutput(loss).accept(expected));
+    EXPECT_TRUE(endingOfOutput(loss).match(expected).isAccepted);
 
     for (const int status : {124, 139})
-        EXPECT_FALSE(endingOfOutput(loss, status).accept(expected));
+        EXPECT_FALSE(endingOfOutput(loss, status).match(expected).isAccepted);
     for (const char* const other : {"E   StopIteration\nt.py:4: StopIteration\n",
                                     "Traceback (most recent call last):\n  File t.py\nGaveUp: no\n",
                                     "  | Traceback (most recent call last):\n  |   File t.py\n  | GaveUp\n",
                                     "FAILED t.py::a - Failed: wrong\n"})
-        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").accept(expected)) << other;
-    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).accept(expected));
+        EXPECT_FALSE(endingOfOutput(other + loss + "FAILED (errors=1)\n").match(expected).isAccepted)
+            << other;
+    EXPECT_FALSE(endingOf(std::nullopt, notableLines(loss), {}).match(expected).isAccepted);
     std::string manyLines;
     for (int line = 0; line < 1000; ++line)
         manyLines += "working\n";
-    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).accept(expected));
+    EXPECT_FALSE(endingOfOutput("ValueError: early\n" + manyLines + loss).match(expected).isAccepted);
 }
 
 TEST(Ending, AnErrorOfAnUnknownFormIsShownAndNotAccepted) {
     const std::vector expected{matching::Matcher::compile({"connection loss", true}).value()};
     const std::string loss = "cannot delete /a: connection loss\n";
     const std::string footer = "make: *** [Makefile:2: check] Error 1\n";
-    EXPECT_TRUE(endingOfOutput(loss + footer, 2).accept(expected));
+    EXPECT_TRUE(endingOfOutput(loss + footer, 2).match(expected).isAccepted);
 
     for (const std::string other :
          {"make: *** [Makefile:2: check] Segmentation fault", "make: *** [Makefile:2: check] Error 124",
           "CHECK(n == 9) failed", "FAIL: count", "[FAILED] count", "ERROR: the count is 8",
-          ".Exception in thread \"a\" java.lang.IllegalStateException",
+          "[ERROR] the count is 8", ".Exception in thread \"a\" java.lang.IllegalStateException",
           "Suppressed: a.AssertionFailedError: 8"}) {
         for (const std::string& output : {other + "\n" + loss, loss + other + "\n"}) {
-            Ending ending = endingOfOutput(output + footer, 2);
-            EXPECT_FALSE(ending.accept(expected)) << output;
-            EXPECT_EQ(ending.headline, other);
+            const Ending ending = endingOfOutput(output + footer, 2);
+            const auto [isAccepted, obstacle] = ending.match(expected);
+            EXPECT_FALSE(isAccepted) << output;
+            EXPECT_EQ(obstacle.empty() ? ending.headline : obstacle, other);
         }
     }
+}
+
+TEST(Ending, TheSummariesOfMavenAndMakeDoNotPreventAnAcceptance) {
+    const std::vector expected{matching::Matcher::compile({"ConnectionLoss", true}).value()};
+    const std::string loss = "org.apache.zookeeper.KeeperException$ConnectionLossException: for /a\n";
+    const std::string maven =
+        "[ERROR] Tests run: 1, Failures: 0, Errors: 1, Skipped: 0 <<< FAILURE! - in LockTest\n"
+        "[ERROR] lock(LockTest)  Time elapsed: 0.2 s  <<< ERROR!\n" +
+        loss +
+        "[INFO] Results:\n[ERROR] Errors: \n[ERROR]   LockTest.lock:23 ConnectionLoss\n[INFO] BUILD FAILURE\n"
+        "[ERROR] Failed to execute goal surefire:test\n[ERROR] \n[ERROR] Please refer to reports\n"
+        "[ERROR] -> [Help 1]\n[ERROR] Re-run Maven using the -X switch\n[ERROR] [Help 1] "
+        "MojoFailureException\n";
+    EXPECT_TRUE(endingOfOutput(maven).match(expected).isAccepted);
+
+    const std::string make = "1 of 1 tests failed\nmake: Target 'check' not remade because of errors.\n";
+    EXPECT_TRUE(endingOfOutput(loss + make, 2).match(expected).isAccepted);
 }
 
 } // namespace
