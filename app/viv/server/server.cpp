@@ -267,7 +267,10 @@ int restartServer(const ServerArguments& given) {
     if (!parsed) return reportConfigError(parsed.error());
     arguments.config = parsed->config.file;
     const int status = stopServer(arguments);
-    return status == 0 ? startServer(arguments) : status;
+    if (status == 0) return startServer(arguments);
+
+    std::cerr << "The server was not restarted. When it has exited, run \"viv server start\".\n";
+    return status;
 }
 
 std::string serviceName(const ServerArguments& arguments) {
