@@ -74,10 +74,14 @@ std::string plainNumber(double value, int decimals) {
 }
 
 std::string singleLineUtf8(std::string_view text, std::size_t limit) {
-    const auto isPrintableAscii = [](char each) { return each >= ' ' && each <= '~'; };
-    const std::string_view allowed = text.substr(0, limit);
-    std::string line(allowed.begin(), std::ranges::find_if_not(allowed, isPrintableAscii));
-    text.remove_prefix(line.size());
+    // Most text is printable ASCII, which needs no decoding.
+    std::size_t plain = 0;
+    for (const char each : text.substr(0, limit)) {
+        if (each < ' ' || each > '~') break;
+        ++plain;
+    }
+    std::string line(text.substr(0, plain));
+    text.remove_prefix(plain);
 
     while (!text.empty()) {
         const Character one = firstCharacter(text);
